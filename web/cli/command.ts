@@ -127,7 +127,7 @@ function parserOf({ name, usage, description, operands = {}, options, examples, 
     if (group !== undefined) option.helpGroup(`${group}:`);
     parser.addOption(option.hideHelp(isHidden));
   }
-  const calls = examples.map(([about, call]) => `  # ${about}\n  ${PROGRAM_NAME} ${call}`);
+  const calls = examples.map(([about, call]) => `  ${about}:\n    ${PROGRAM_NAME} ${call}`);
   const ending = new commander.Help().boxWrap(`Exit status: ${exitStatus}`, helpWidth());
   return parser
     .configureHelp({ optionTerm: ({ flags }) => flags.replace(/[<>]/g, '') })

@@ -1,10 +1,25 @@
 /** Writes commands that a user can paste. `start.ts` imports this file, so it keeps to the syntax of Node 12. */
 
-/** One word for the shell, in quotes if it needs them. */
+/** PowerShell reads `@453` as a variable, and drops `--` before npm's script on Windows sees it. zsh expands `=name`. */
+const isMisread = (word: string): boolean => /^[@=]/.test(word) || (word === '--' && isWindows());
+
+const isWindows = (): boolean => process.platform === 'win32';
+
+/** One word for the shell, in quotes if it needs them. Only double quotes work in bash, zsh, PowerShell and cmd.exe. */
 export function quoted(word: string): string {
-  if (process.platform === 'win32') return /^[\w./\\:=-]+$/.test(word) ? word : `"${word}"`;
-  return /^[\w./:=,@+-]+$/.test(word) ? word : `'${word.replace(/'/g, "'\\''")}'`;
+  const plain = isWindows() ? /^[\p{L}\w./\\:=@+-]+$/u : /^[\p{L}\w./:=@+-]+$/u;
+  if (plain.test(word) && !isMisread(word)) return word;
+
+  // On Windows, a backslash only escapes a quote.
+  if (isWindows()) return `"${word.replace(/(\\+)(?="|$)/g, '$1$1').replace(/"/g, '""')}"`;
+
+  const isExpanded = /["`\\!]|\$(?![|/]|$)/.test(word);
+  return isExpanded ? `'${word.replace(/'/g, "'\\''")}'` : `"${word}"`;
 }
+
+/** Each command gets a line to itself, since Windows PowerShell has no `&&`. */
+export const commandLines = (commands: readonly string[]): string =>
+  commands.map((command) => `\n  ${command}`).join('');
 
 const script = (): string => process.argv[1] || 'cli.mjs';
 

@@ -57,6 +57,7 @@ export const EXCERPT = objectOf({
   label: optional(TEXT),
   facts: TEXTS,
   sentAt: optional(PLACE),
+  span: optional(objectOf({ from: WHOLE, to: WHOLE })),
 });
 
 export const REPORT_FIELDS: Record<string, Rule> = {

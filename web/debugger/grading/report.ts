@@ -34,9 +34,6 @@ export interface SearchResult<Found> extends common.SearchResult<Found> {
 
 export const NO_CONSEQUENCE = 'This run lost no committed entry, but another run could.';
 
-/** The sentences after these words are about that run. */
-export const FAILS_WITHOUT_FAULTS = 'fails even in a run without faults.';
-
 export const ALSO_AT = 'Another run shows the same bug at';
 
 export const MAY_FOLLOW =

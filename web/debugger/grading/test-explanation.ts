@@ -31,6 +31,12 @@ export function shownReport(
   };
 }
 
+/** The first lead, if no finding marks a line. It is then the best place to begin. */
+export function leadToBeginWith({ reports, leads, cause }: TestExplanation): TestReport | undefined {
+  const marksLine = reports.some(({ report }) => report.excerpts.some(({ role }) => role !== 'context'));
+  return marksLine || cause !== 'unknown' ? undefined : leads?.[0];
+}
+
 /** A story says more than the list of a key's RPCs. */
 export const hasStory = ({ reports }: TestExplanation): boolean =>
   reports.some(({ story }) => story !== undefined);

@@ -2,7 +2,6 @@
 import { is_vague, type BugReport, type TrialOutcome } from '../core/pkg/raft_debugger.js';
 import { readEvidence } from '../runtimes/replay/evidence';
 import type { MilestoneResult } from '../runtimes/service';
-import { FAILS_WITHOUT_FAULTS } from './report';
 
 /** The first milestone that fails in a run without faults. */
 export interface Unfinished extends Pick<MilestoneResult, 'warnings'> {
@@ -39,7 +38,7 @@ export function withCause(bug: BugReport, { title, problem }: Unfinished): BugRe
   const { excerpt } = problem;
   if (!is_vague(bug) || !excerpt) return bug;
 
-  const sentences = [`the milestone “${title}” ${FAILS_WITHOUT_FAULTS}`, problem.text];
+  const sentences = [`the milestone “${title}” fails even in a run without faults.`, problem.text];
   if (excerpt.label !== undefined) sentences.push(aboutLine(excerpt.label));
   const what = sentences.join(' ').replace(/\.$/, '');
 

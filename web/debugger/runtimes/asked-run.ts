@@ -25,7 +25,8 @@ export interface Unanswered {
   error: string;
 }
 
-const codeOf = ({ sites, files, replicas, end }: AskedRun) => new AskedCode({ sites, files, replicas, end });
+const codeOf = ({ sites, files, replicas, end, isCut = false }: AskedRun) =>
+  new AskedCode({ sites, files, replicas, end, isCut });
 
 export async function answer(run: AskedRun, question: RunQuestion): Promise<RunAnswer | Unanswered> {
   const code = codeOf(run);

@@ -98,19 +98,52 @@ pub struct Excerpt {
     /// The line that sent that message.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub sent_at: Option<SourceLocation>,
+    /// None for the line that a finding or an answer is about.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub role: Option<ExcerptRole>,
+    /// Whether the marked line only calls the helper that the next excerpt shows.
+    #[serde(default, skip_serializing_if = "std::ops::Not::not")]
+    pub is_caller: bool,
+    /// The period that the counts cover. Only the first excerpt of each replay has it.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub span: Option<TimeSpan>,
 }
 
-/// How the label of a helper's caller begins.
-const CALLS: &str = "calls ";
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[serde(rename_all = "camelCase")]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub enum ExcerptRole {
+    /// A finding's second line, which ran before its own.
+    Earlier,
+    /// Code that is only shown for its counts and values. None of its lines is marked.
+    Context,
+}
+
+/// In µs. Both ends are included.
+#[derive(Clone, Copy, Debug, Serialize, Deserialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct TimeSpan {
+    pub from: u64,
+    pub to: u64,
+}
 
 impl Excerpt {
     pub const fn new(place: SourceLocation, lines: Vec<SourceLine>) -> Self {
-        Self { intro: None, place, lines, label: None, facts: Vec::new(), sent_at: None }
+        Self {
+            intro: None,
+            place,
+            lines,
+            label: None,
+            facts: Vec::new(),
+            sent_at: None,
+            role: None,
+            is_caller: false,
+            span: None,
+        }
     }
 
-    /// Whether the marked line only calls the helper that the next excerpt shows.
-    pub fn is_caller(&self) -> bool {
-        self.label.as_ref().is_some_and(|label| label.starts_with(CALLS))
+    pub fn is_earlier(&self) -> bool {
+        self.role == Some(ExcerptRole::Earlier)
     }
 }
 
@@ -159,6 +192,10 @@ impl StoredBug {
         }
         if let Some((what, place)) = &fault.also {
             let mut more = self.excerpts(place, earlier);
+            for excerpt in &mut more {
+                excerpt.role = Some(ExcerptRole::Earlier);
+            }
+
             if fault.blames_also {
                 more[0].intro = Some(format!("The likely cause: {what}."));
                 excerpts.splice(0..0, more);
@@ -230,9 +267,12 @@ impl StoredBug {
                 lines: source(frame)
                     .map(|source| source.excerpt(frame.line as usize, shows_rest, others))
                     .unwrap_or_default(),
-                label: if nth == 0 { label.clone() } else { called.map(|name| format!("{CALLS}{name}")) },
+                label: if nth == 0 { label.clone() } else { called.map(|name| format!("calls {name}")) },
                 facts: if nth == 0 { facts.clone() } else { Vec::new() },
                 sent_at: sent_at.clone().filter(|_| nth == 0),
+                role: None,
+                is_caller: nth > 0,
+                span: None,
             }
         };
         (0..=helpers).rev().map(excerpt).collect()

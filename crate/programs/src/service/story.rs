@@ -1,6 +1,6 @@
 //! Tells what happened to a key: the write that matters with its retries, the shard's moves, and the impossible answer.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 
 use crate::report::evidence::EventKind;
 use crate::report::key_value::quoted;
@@ -109,6 +109,7 @@ pub fn describe<'a>(
         }
     }
     lines.add_moves(since.unwrap_or(from), cause.map_or(ended, |(when, ..)| when));
+    lines.add_restarts(since.unwrap_or(from));
     if write != Some(answer) && (accepted.is_none() || trace.log.attempts(answer.operation).len() > 1) {
         // These lines may lie between the write's own attempts.
         let whose = format!("{}'s ", answer.operation.clerk());
@@ -252,6 +253,35 @@ impl Lines<'_> {
         for (when, group, what, detail) in steps[first..].iter().rev().take(MAX_STEPS) {
             let text = format!("{} {what} {detail}.", trace.log.group_name(*group));
             self.add(Importance::Essential, *when, Some(*group), EventKind::Entry, &text);
+        }
+    }
+
+    /// The last restart of each group. A restart can lose state without any line that changes it.
+    fn add_restarts(&mut self, from: When) {
+        let (log, ended) = (self.trace.log, self.trace.answer.operation.ended);
+        let mut peers = BTreeSet::new();
+        let mut last_restarts = BTreeMap::new();
+
+        // Instances are numbered in the order in which they started.
+        for server in log.servers.values() {
+            let is_restart = !peers.insert((server.group, server.peer));
+            if is_restart && from <= server.started && server.started <= ended {
+                let (count, last) = last_restarts.entry(server.group).or_insert((0, server));
+                *count += 1;
+                *last = server;
+            }
+        }
+
+        for (group, (count, server)) in last_restarts {
+            let mut text = format!("{} restarts.", log.server_name(server));
+            if count > 1 {
+                text += &format!(
+                    " That makes {count} restarts in {} since {}.",
+                    log.group_name(group),
+                    seconds(from.at)
+                );
+            }
+            self.add(Importance::Evidence, server.started, Some(group), EventKind::Action, &text);
         }
     }
 

@@ -143,6 +143,16 @@ impl Counts<'_> {
         found
     }
 
+    /// The nearest earlier statement that ran, and calls a function which sets a field that this condition reads.
+    fn call_that_sets_input(&self, condition: SiteId) -> Option<SiteId> {
+        let code = self.code;
+        let read = code.paths_read(condition);
+        let sets_input = |id: SiteId| code.written_field(id).is_some_and(|field| read.contains(&field));
+
+        let statements = code.statements(code.function_of(condition)?);
+        statements.into_iter().rfind(|&id| id < condition && self.total(id) > 0 && sets_input(id))
+    }
+
     pub fn blocker_excerpt(&self, &Blocker { site, reason, target, skipped }: &Blocker) -> Excerpt {
         let code = self.code;
         let line = |id: SiteId| code.sites[id].line;
@@ -152,7 +162,10 @@ impl Counts<'_> {
         }
 
         let why = match reason {
-            Reason::Always(outcome) => format!("The condition on line {} was never {}", line(site), !outcome),
+            Reason::Always(outcome) => {
+                numbers.extend(self.call_that_sets_input(site).map(line));
+                format!("The condition on line {} was never {}", line(site), !outcome)
+            }
             Reason::Exit(exit) => {
                 numbers.push(line(exit));
                 format!("Line {} left early {}", line(exit), times(self.total(exit)))
@@ -177,7 +190,7 @@ impl Counts<'_> {
             _ => format!(", nor did the call on line {} that leads there", line(skipped)),
         };
 
-        let scope = self.filter.phrase();
+        let scope = self.scope();
         let mut excerpt = self.excerpt(site, &numbers);
         excerpt.intro = Some(format!("{}{function} never ran{scope}{route}. {why}:", code.address(target)));
         excerpt.facts = self.details(site);

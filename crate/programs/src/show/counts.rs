@@ -4,9 +4,9 @@ use std::collections::BTreeSet;
 
 use crate::report::full::Excerpt;
 
-use super::facts::{ReplayWatch, RunFilter, SiteTally};
+use super::facts::{ReplayFacts, ReplayWatch, RunFilter, SiteTally};
 use super::sites::{Code, SiteId, SiteKind};
-use super::words::{LONGEST_VALUE, cut, number, times};
+use super::words::{LONGEST_VALUE, REPLAY_STOPPED, cut, number, times};
 
 const MAX_TESTS_OF_HELPERS: usize = 5;
 
@@ -17,17 +17,53 @@ pub struct Counts<'a> {
     /// Nothing is known about any other site.
     watched: BTreeSet<SiteId>,
     by_site: Vec<Vec<&'a SiteTally>>,
+    unassigned: &'a [SiteId],
 }
 
 impl<'a> Counts<'a> {
-    pub fn new(code: &'a Code, watch: ReplayWatch, tallies: &'a [SiteTally]) -> Self {
+    pub fn new(code: &'a Code, watch: ReplayWatch, facts: &'a ReplayFacts) -> Self {
         let mut by_site = vec![Vec::new(); code.sites.len()];
-        for tally in tallies {
+        for tally in &facts.tallies {
             by_site[tally.site].push(tally);
         }
 
         let ReplayWatch { replica, from, to, count, .. } = watch;
-        Self { code, filter: RunFilter { replica, from, to }, watched: count.into_iter().collect(), by_site }
+        Self {
+            code,
+            filter: RunFilter { replica, from, to },
+            watched: count.into_iter().collect(),
+            by_site,
+            unassigned: &facts.unassigned,
+        }
+    }
+
+    /// Ends a sentence with where and when the replay has counted. Empty if it has counted everything.
+    pub fn scope(&self) -> String {
+        let end = self.code.end;
+        if self.code.is_cut && self.filter.to.is_none_or(|to| to >= end) {
+            return RunFilter { to: Some(end), ..self.filter.clone() }.phrase() + REPLAY_STOPPED;
+        }
+        self.filter.phrase()
+    }
+
+    /// What a replica's counts of these sites include or leave out, beyond what [`Counts::scope`] says.
+    pub fn caveats(&self, sites: &[SiteId]) -> Vec<String> {
+        let Some(replica) = &self.filter.replica else { return Vec::new() };
+        let mut all = Vec::new();
+
+        // A killed instance reports under a name of its own.
+        if sites.iter().flat_map(|&id| self.tallies(id, None)).any(|tally| tally.when.replica != *replica) {
+            all.push(format!(
+                "The counts include what an instance of {replica} ran after the test had killed it."
+            ));
+        }
+        if sites.iter().any(|id| self.unassigned.contains(id)) {
+            all.push(
+                "Some of this code also ran where we cannot tell the replica. The counts leave that out."
+                    .into(),
+            );
+        }
+        all
     }
 
     /// With any outcome, unless one is given.
@@ -63,22 +99,30 @@ impl<'a> Counts<'a> {
 
     /// "always false", or "true 3 of 40 times"
     fn frequency(&self, id: SiteId, outcome: bool) -> String {
-        match (self.with(id, outcome), self.with(id, !outcome)) {
-            (1, 0) => outcome.to_string(),
-            (_, 0) => format!("always {outcome}"),
-            (own, other) => format!("{outcome} {} of {}", number(own), times(own.saturating_add(other))),
+        let (own, total) = (self.with(id, outcome), self.total(id));
+        match own {
+            // The other passes may also have raised an error, or may still be waiting for a call.
+            _ if own < total => format!("{outcome} {} of {}", number(own), times(total)),
+            1 => outcome.to_string(),
+            _ => format!("always {outcome}"),
         }
     }
 
-    /// The values of the tests that had this outcome in a step.
-    fn deciding(&self, id: SiteId, outcome: bool, step: u64) -> String {
-        let tests = Vec::from_iter(self.code.tests_of(id).into_iter().filter(|&test| self.total(test) > 0));
-        let last = tests.iter().filter_map(|&test| self.last(test, Some(outcome)));
-        let deciding = Vec::from_iter(last.filter(|tally| tally.when.step == step));
+    /// The values of the tests that had this outcome in a tally's last pass.
+    fn deciding(&self, last: &SiteTally, outcome: bool) -> String {
+        let evaluated = self.code.tests_of(last.site).into_iter().filter(|&test| self.total(test) > 0);
+        let deciding = Vec::from_iter(last.tests.iter().filter(|test| test.outcome == Some(outcome)));
 
-        let is_named = deciding.len() < tests.len();
-        let texts = deciding.iter().map(|tally| self.code.test_text(tally.site, &tally.values, is_named));
+        let is_named = deciding.len() < evaluated.count();
+        let texts = deciding.iter().map(|test| self.code.test_text(test.site, &test.values, is_named));
         Vec::from_iter(texts.filter(|text| !text.is_empty())).join(", ")
+    }
+
+    /// Whether the last pass through a condition was decided before it got to this test.
+    fn was_skipped_last(&self, test: SiteId) -> bool {
+        let condition = self.code.sites[test].parent.filter(|&id| self.code.kind(id) != SiteKind::Case);
+        let last = condition.and_then(|id| self.last(id, self.last_outcome(id)));
+        last.is_some_and(|last| !last.tests.is_empty() && last.tests.iter().all(|other| other.site != test))
     }
 
     /// "always false; last 3 > 3". If a condition went both ways, this describes the `wanted` outcome.
@@ -102,22 +146,26 @@ impl<'a> Counts<'a> {
 
             // In `fresh := a > b || c > d`, the tests say why.
             let result = last.values.iter().rev().find_map(|(_, text)| text.to_lowercase().parse().ok());
-            let why = result.map(|result| self.deciding(id, result, last.when.step)).unwrap_or_default();
+            let why = result.map(|result| self.deciding(last, result)).unwrap_or_default();
             let separator = if why.is_empty() { "" } else { ": " };
             return is_news.then(|| format!("{lead}{values}{separator}{why}"));
         };
 
         let values = match self.code.kind(id) {
             SiteKind::Test => self.code.values_text(id, &last.values, LONGEST_VALUE),
-            _ => self.deciding(id, outcome, last.when.step),
+            _ => self.deciding(last, outcome),
         };
         let frequency = self.frequency(id, outcome);
         if values.is_empty() {
             return Some(frequency);
         }
 
-        // The very last pass may have had the other outcome.
-        if self.with(id, !outcome) > 0 {
+        if self.code.kind(id) == SiteKind::Test && self.was_skipped_last(id) {
+            return Some(format!("{frequency}; skipped in the last pass, and earlier {values}"));
+        }
+
+        // The very last pass may have had another outcome.
+        if self.with(id, outcome) < self.total(id) {
             return Some(format!("{frequency}; when last {outcome}, {values}"));
         }
         Some(format!("{frequency}; {lead}{values}"))
@@ -176,7 +224,7 @@ impl<'a> Counts<'a> {
             }
 
             let Some(&first) = sites.first().filter(|first| self.watched.contains(first)) else { continue };
-            if self.total(first) == 0 && self.was_active(first) {
+            if self.total(first) == 0 && (self.was_active(first) || self.unassigned.contains(&first)) {
                 continue;
             }
 

@@ -64,6 +64,8 @@ impl ReplayWatch {
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct ReplayFacts {
     pub tallies: Vec<SiteTally>,
+    /// The sites that also ran where the replica is not known. A watch for one replica does not count those passes.
+    pub unassigned: Vec<usize>,
     pub passes: Vec<SitePass>,
     pub writes: Vec<VariableWrite>,
     pub sightings: Vec<ValueSighting>,
@@ -104,6 +106,9 @@ pub struct SiteTally {
     pub when: When,
     #[serde(default)]
     pub values: Vec<(String, String)>,
+    /// The tests that were evaluated in that last pass.
+    #[serde(default)]
+    pub tests: Vec<SitePass>,
 }
 
 impl SiteTally {
@@ -217,6 +222,7 @@ impl ReplayFacts {
     /// Facts come from the process that runs a student's code, so their site numbers are not trusted.
     pub(super) fn without_unknown_sites(mut self, sites: usize) -> Self {
         self.tallies.retain(|tally| tally.site < sites && tally.count > 0);
+        self.tallies.retain(|tally| tally.tests.iter().all(|test| test.site < sites));
         self.passes.retain(|pass| pass.site < sites && pass.tests.iter().all(|test| test.site < sites));
         self.indexes.retain(|index| index.site < sites);
         self.writes.retain(|write| write.site.is_none_or(|site| site < sites));

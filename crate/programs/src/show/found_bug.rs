@@ -36,17 +36,14 @@ impl UncountedBug {
     pub fn parts(self, code: &Code) -> Vec<ReportFocus> {
         let stall = serde_json::from_str::<Evidence>(&self.evidence).ok().and_then(|evidence| evidence.stall);
 
-        // The excerpts of the report's second line begin with an intro.
-        let mut first = self.excerpts;
-        let split = first.iter().skip(1).position(|excerpt| excerpt.intro.is_some());
-        let second = first.split_off(split.map_or(first.len(), |nth| nth + 1));
+        let (second, first): (Vec<_>, Vec<_>) = self.excerpts.into_iter().partition(Excerpt::is_earlier);
 
         // Counting ends when a line did its harm, so that its last values are the ones that matter.
         let own = RunFilter { replica: self.replica, from: None, to: Some(self.at) };
         let earlier = RunFilter { to: Some(self.caused_at.unwrap_or(self.at)), ..RunFilter::default() };
 
         let mut parts = match stall {
-            _ if self.blames_also => vec![part(earlier, first), part(own, second)],
+            _ if self.blames_also => vec![part(earlier, second), part(own, first)],
             Some(stall) => of_stall(stall, first, second, code),
             None => vec![part(own, first), part(earlier, second)],
         };

@@ -78,7 +78,7 @@ impl Code {
     }
 
     /// The first field that a statement writes, itself or in a function that it calls.
-    fn written_field(&self, id: SiteId) -> Option<&str> {
+    pub(super) fn written_field(&self, id: SiteId) -> Option<&str> {
         let called = self.callees(id).into_iter().flat_map(|function| self.body(function));
         let mut paths = std::iter::once(id).chain(called).flat_map(|one| &self.sites[one].writes);
         paths.find(|path| path.contains('.')).map(String::as_str)
@@ -110,6 +110,10 @@ impl Counts<'_> {
 
         let mut blockers = self.blockers(&targets);
         blockers.retain(|one| except.is_none() || self.code.place(one.site).function.as_deref() != except);
+        if matches!(missing, MissingStep::Call(_)) {
+            // A line that has sent its RPC has done its part. The network may have dropped the request.
+            blockers.retain(|blocker| blocker.reason != Reason::NoCall);
+        }
         if let Some(reached) = inside.map(|name| self.code.reached_from(name)) {
             blockers.retain(|blocker| reached.contains(&blocker.site));
         }
@@ -175,7 +179,12 @@ impl Counts<'_> {
 
     fn writes_that_ran(&self, name: &str, writers: &[SiteId]) -> Vec<Excerpt> {
         let excerpt = |&id: &SiteId| Excerpt {
-            intro: Some(format!("{} assigned {name} {}:", self.code.address(id), times(self.total(id)))),
+            intro: Some(format!(
+                "{} assigned {name} {}{}:",
+                self.code.address(id),
+                times(self.total(id)),
+                self.scope()
+            )),
             ..self.excerpt(id, &self.context(id))
         };
         writers.iter().filter(|&&id| self.total(id) > 0).map(excerpt).collect()

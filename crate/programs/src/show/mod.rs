@@ -2,7 +2,7 @@
 //!
 //! A language's runtime lists the [`sites`] of a program. A [`question`] becomes a [`facts::ReplayWatch`], the runtime replays
 //! the run with that watch, and `answers` turns the resulting facts into an [`answer::RunAnswer`]. A [`report`] uses the same
-//! facts. Nothing here knows Raft.
+//! facts. Only [`found_bug`] and [`related`] know Raft.
 
 pub mod answer;
 mod answers;

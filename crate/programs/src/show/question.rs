@@ -107,7 +107,8 @@ impl Code {
 
     fn within_run(&self, at: u64) -> Result<u64, String> {
         if at > self.end {
-            return Err(format!("The run ends at {}.", time(self.end)));
+            let what = if self.is_cut { "The replay of this hang stops" } else { "The run ends" };
+            return Err(format!("{what} at {}.", time(self.end)));
         }
         Ok(at)
     }

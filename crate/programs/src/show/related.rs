@@ -5,7 +5,7 @@ use std::collections::{BTreeSet, VecDeque};
 use serde::{Deserialize, Serialize};
 
 use crate::engine::process::SourceLocation;
-use crate::report::full::Excerpt;
+use crate::report::full::{Excerpt, ExcerptRole};
 
 use super::counts::Counts;
 use super::missing::MissingStep;
@@ -67,7 +67,7 @@ impl Code {
         (site.line..=last).take(MAX_LINES)
     }
 
-    fn paths_read(&self, id: SiteId) -> Vec<&str> {
+    pub(super) fn paths_read(&self, id: SiteId) -> Vec<&str> {
         let Some(source) = self.sources.get(&self.sites[id].file) else { return Vec::new() };
         self.head_lines(id).flat_map(|line| paths_in(source.code_at(line as usize))).collect()
     }
@@ -117,9 +117,11 @@ impl Counts<'_> {
                 RelatedCode::Inputs => first.or(all.first()).map(|one| self.inputs(one)).unwrap_or_default(),
             };
 
+            // Only the line that took a lock is known to have a part in the failure.
+            let role = (!matches!(one, RelatedCode::Lock(_))).then_some(ExcerptRole::Context);
             for excerpt in found {
                 if !all.iter().chain(first).any(|earlier| contains(earlier, &excerpt)) {
-                    all.push(excerpt);
+                    all.push(Excerpt { role, ..excerpt });
                 }
             }
         }

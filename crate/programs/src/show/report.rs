@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::{Deserialize, Serialize};
 
-use crate::report::full::{Excerpt, NextQuestion};
+use crate::report::full::{Excerpt, NextQuestion, TimeSpan};
 
 use super::counts::Counts;
 use super::facts::{BadIndex, ReplayFacts, ReplayWatch, RunFilter};
@@ -82,8 +82,7 @@ impl Code {
         let targets = focus.missing.as_ref().map(|missing| self.sites_of(missing));
         let mut sites: BTreeSet<SiteId> = self.leading_to(&targets.unwrap_or_default());
         for excerpt in &focus.excerpts {
-            let shown =
-                excerpt.lines.iter().flat_map(|line| self.on_line(&excerpt.place.file, line.number as u32));
+            let shown = self.sites_in(excerpt);
             let helpers = self.marked(excerpt).into_iter().flat_map(|id| self.callees(id));
             sites.extend(
                 shown.chain(self.marked(excerpt)).chain(helpers).flat_map(|id| self.surroundings(id)),
@@ -158,7 +157,7 @@ impl Code {
         arrange: &dyn Fn(&mut ReportFacts),
     ) -> ReportFacts {
         let facts = self.checked(facts);
-        let counts = Counts::new(self, self.watch_report(focus), &facts.tallies);
+        let counts = Counts::new(self, self.watch_report(focus), &facts);
 
         let explained = focus
             .missing
@@ -192,7 +191,7 @@ impl Code {
 
         let mut related = counts.related(&focus.related, blockers.first().or(excerpts.last()));
         for intro in related.iter_mut().filter_map(|excerpt| excerpt.intro.as_mut()) {
-            *intro = format!("{}, with the counts{}:", intro.trim_end_matches(':'), focus.filter.phrase());
+            *intro = format!("{}, with the counts{}:", intro.trim_end_matches(':'), counts.scope());
         }
         excerpts.extend(related);
 
@@ -207,19 +206,33 @@ impl Code {
             excerpts.extend(elsewhere);
         }
 
-        let scope = focus.filter.phrase();
-        let has_counts = |excerpt: &&mut Excerpt| excerpt.lines.iter().any(|line| line.count.is_some());
-        if let Some(first) = blockers.iter_mut().chain(&mut excerpts).find(has_counts)
-            && !scope.is_empty()
-            && !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope))
-        {
-            let step = focus.last_step.map(|step| format!(" (step @{step})")).unwrap_or_default();
-            let everywhere = if focus.filter.replica.is_none() { " in the whole cluster" } else { "" };
-            first.facts.push(format!("The counts show what ran{everywhere}{scope}{step}."));
-        }
+        self.describe_counts(focus, &counts, Vec::from_iter(blockers.iter_mut().chain(&mut excerpts)));
 
         let first = blockers.iter().chain(&excerpts).find_map(|excerpt| self.worth_asking(excerpt));
         ReportFacts { excerpts, blockers, next: self.next_for_report(focus, &counts, first) }
+    }
+
+    /// Says what the counts cover, below the first excerpt that has any.
+    fn describe_counts(&self, focus: &ReportFocus, counts: &Counts<'_>, excerpts: Vec<&mut Excerpt>) {
+        let shown = Vec::from_iter(excerpts.iter().flat_map(|excerpt| self.sites_in(excerpt)));
+        let has_counts = |excerpt: &&mut Excerpt| excerpt.lines.iter().any(|line| line.count.is_some());
+        let Some(first) = excerpts.into_iter().find(has_counts) else { return };
+
+        let RunFilter { replica, from, to } = &focus.filter;
+        first.span =
+            Some(TimeSpan { from: from.unwrap_or(0), to: to.map_or(self.end, |to| to.min(self.end)) });
+
+        let scope = counts.scope();
+        if replica.is_none() || !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope)) {
+            let step = focus.last_step.map(|step| format!(" (step @{step})")).unwrap_or_default();
+            let everywhere = if replica.is_none() { " in the whole cluster" } else { "" };
+            first.facts.push(format!("The counts show what ran{everywhere}{scope}{step}."));
+        }
+        first.facts.extend(counts.caveats(&shown));
+    }
+
+    fn sites_in(&self, Excerpt { place, lines, .. }: &Excerpt) -> impl Iterator<Item = SiteId> {
+        lines.iter().flat_map(|line| self.on_line(&place.file, line.number as u32))
     }
 
     /// The questions that get the facts of a report which had no replay.
@@ -230,12 +243,16 @@ impl Code {
         };
         let marked = focus.excerpts.iter().find_map(|excerpt| self.worth_asking(excerpt));
 
-        self.next_for_report(focus, &Counts::new(self, ReplayWatch::default(), &[]), marked.or(missing))
+        self.next_for_report(
+            focus,
+            &Counts::new(self, ReplayWatch::default(), &ReplayFacts::default()),
+            marked.or(missing),
+        )
     }
 
     /// The values are in the helper, not in the line that calls it.
     fn worth_asking(&self, excerpt: &Excerpt) -> Option<SiteId> {
-        self.marked(excerpt).filter(|_| !excerpt.is_caller())
+        self.marked(excerpt).filter(|_| !excerpt.is_caller)
     }
 
     fn next_for_report(
@@ -248,7 +265,8 @@ impl Code {
         let mut next = Vec::new();
 
         if let Some(id) = first {
-            next.push(filter.ask(&self.address(id), "that line's values"));
+            let address = self.address(id);
+            next.push(filter.ask(&address, &format!("the values at {address}")));
             next.extend(
                 counts.last(id, None).map(|last| ask_step(last.when.step, "its last step, line by line")),
             );

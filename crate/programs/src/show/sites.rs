@@ -80,6 +80,9 @@ pub struct RunOutline {
     pub replicas: Vec<String>,
     /// When the run ends, in µs.
     pub end: u64,
+    /// Whether the run went on after `end`, and only its replays stop there.
+    #[serde(default, rename = "isCut")]
+    pub is_cut: bool,
 }
 
 /// The program of one run.
@@ -88,11 +91,12 @@ pub struct Code {
     pub(super) sources: BTreeMap<String, Source>,
     pub(super) replicas: Vec<String>,
     pub(super) end: u64,
+    pub(super) is_cut: bool,
     children: Vec<Vec<SiteId>>,
 }
 
 impl Code {
-    pub fn new(RunOutline { mut sites, files, replicas, end }: RunOutline) -> Self {
+    pub fn new(RunOutline { mut sites, files, replicas, end, is_cut }: RunOutline) -> Self {
         let mut children = vec![Vec::new(); sites.len()];
         for (id, site) in sites.iter_mut().enumerate() {
             site.last = site.last.max(site.line);
@@ -104,7 +108,7 @@ impl Code {
         }
 
         let sources = files.into_iter().map(|(name, text)| (name, Source::new(&text))).collect();
-        Self { sites, sources, replicas, end, children }
+        Self { sites, sources, replicas, end, is_cut, children }
     }
 
     pub(super) fn find(&self, matches: &dyn Fn(&Site) -> bool) -> Vec<SiteId> {

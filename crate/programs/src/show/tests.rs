@@ -49,9 +49,15 @@ fn about(what: &str) -> RunQuestion {
 /// Each site with its outcome becomes both a tally and a pass.
 fn answer(what: &str, ran: &[(usize, Option<bool>)]) -> Result<RunAnswer, String> {
     let facts = Vec::from_iter(ran.iter().map(|&(site, outcome)| {
-        let values: Value = if site == 7 { json!([["copies", "3"], ["peers", "3"]]) } else { json!([]) };
         let when = json!({"at": 5, "step": 4, "replica": "Peer 0"});
-        json!({"site": site, "outcome": outcome, "count": 1190, "when": when, "values": values})
+        let mut fact = json!({"site": site, "outcome": outcome, "count": 1190, "when": when});
+        let values: Value = json!([["copies", "3"], ["peers", "3"]]);
+        match site {
+            6 => fact["tests"] = json!([{"site": 7, "outcome": outcome, "when": when, "values": values}]),
+            7 => fact["values"] = values,
+            _ => {}
+        }
+        fact
     }));
     code().answer(&about(what), from_value(json!({"tallies": facts, "passes": facts})).unwrap())
 }

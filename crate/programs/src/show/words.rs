@@ -9,6 +9,8 @@ use super::facts::RunFilter;
 /// In characters.
 pub const LONGEST_VALUE: usize = 60;
 
+pub const REPLAY_STOPPED: &str = ", where we stopped the replay";
+
 /// "1,190"
 pub fn number(count: u64) -> String {
     if count < 1_000 { count.to_string() } else { format!("{},{:03}", number(count / 1_000), count % 1_000) }

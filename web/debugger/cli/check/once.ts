@@ -9,6 +9,7 @@ import { askedFromHere, rememberWithoutReplay } from '../show/last-failure';
 import { nextText } from '../show/next-text';
 import { Terminal } from '../../../cli/terminal';
 import { asFailure, MAX_THREADS, startThreads } from '../../../cli/threads';
+import { briefed, briefText } from './brief';
 import { footerText, otherFailuresText, outcomeText, spaced, stageText } from './text';
 
 const NO_REPLAY = {
@@ -76,11 +77,19 @@ async function runAndPrint(prepared: PreparedCheck, call: CheckCall, isJson: boo
   const folder = state.replay && (await prepared.remember?.(state.replay));
   const next = folder === undefined ? [] : askedFromHere(state.problem?.next ?? [], folder);
 
+  // The problem of a Go test has no `replay`, and its questions already name their folder.
+  const asking = state.problem && (state.replay ? { ...state.problem, next } : state.problem);
+  const problem = asking ? briefed(asking, state, pathOf) : null;
+
   if (isJson) {
-    const { result, stages, problem = null, previous = null, warnings, advice, otherFailures } = state;
+    const { result, stages, previous = null, warnings, advice, otherFailures } = state;
     const json = { result, path: main, stages, problem, previous, warnings, advice, replay: replay ?? null };
     await print(`${JSON.stringify({ ...json, otherFailures, ...prepared.json?.() })}\n`);
   } else {
+    // Only Go's checks have a text of their own, and its reports are long.
+    const hasBrief = problem !== null && prepared.outcomeText !== undefined && state.result === 'broken';
+    if (hasBrief) await printColored(spaced([briefText(problem, terminal)]));
+
     const outcome = prepared.outcomeText?.(state, printing) ?? outcomeText(state, printing);
     const more = nextText(next, printing) + spaced([otherFailuresText(state, terminal)]);
     await printColored(outcome + more + footerText(state, replay, terminal));

@@ -1,4 +1,5 @@
 /** `test` on a single folder, which gets the full report. */
+import { briefText, problemOfTest, type BriefedProblem } from '../check/brief';
 import { Workspace } from '../go/workspace';
 import { print, printColored, warn } from '../../../cli/output';
 import { Terminal } from '../../../cli/terminal';
@@ -9,7 +10,7 @@ import type { Target } from './folders';
 import { caveatsOf, checkHint, compareAgainst, compareWithHistory } from './notes';
 import type { TestValues } from './options';
 import { recordResults } from './recorded-failures';
-import { isFailure, type FolderResult } from './results';
+import { errorText, firstSeed, groupsOf, isFailure, type FolderResult } from './results';
 import type { Work } from './runs';
 import { counted, groupsText, labeled, rowsText, summaryText } from './text';
 import { explainTopRun } from './top-run';
@@ -55,13 +56,19 @@ export async function inOneFolder(
     const explain = () => work && explainTopRun({ result, work, workspace, values, terminal, live });
     if (json) {
       explained = await explain();
-      await print(`${JSON.stringify({ ...result, explanation: explained?.json })}\n`);
+      const problem = explained?.problem ?? unexplainedProblem(result);
+      await print(`${JSON.stringify({ ...result, problem, explanation: explained?.json })}\n`);
     } else if (work === undefined)
       await print(result.result === 'not tried' ? 'Not tried.\n' : 'Does not compile.\n');
     else {
       for (const { name } of result.tests) await print(outputs.get(name) ?? '');
-      await printColored(rowsText(result.tests, terminal) + groupsText(result.tests, terminal, verbose));
-      explained = await explain();
+      await printColored(rowsText(result.tests, terminal));
+      try {
+        explained = await explain();
+        if (explained?.problem) await printColored(`\n${briefText(explained.problem, terminal)}`);
+      } finally {
+        await printColored(groupsText(result.tests, terminal, verbose));
+      }
       if (explained?.text) await printColored(`\n${explained.text}`);
       await printColored(summaryText(result, seconds, terminal));
       await printColored(terminal.paragraphs([...notes, ...caveatsOf(result, work, notes.length > 0)]));
@@ -70,6 +77,11 @@ export async function inOneFolder(
     if (result.error !== undefined) warn(result.error);
     return { result, explained };
   }, live.interrupt);
+}
+
+function unexplainedProblem({ tests }: FolderResult): BriefedProblem | undefined {
+  const failed = groupsOf(tests).find(({ group }) => isFailure(group));
+  return failed && problemOfTest(errorText(failed.test.name, firstSeed(failed.group), failed.group));
 }
 
 const debugText = (switches: readonly string[]): string =>

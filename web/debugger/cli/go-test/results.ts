@@ -200,3 +200,6 @@ export const groupsOf = (tests: readonly TestResult[]): GroupOfTest[] =>
 
 export const withPlace = ({ place, message }: Problem): string =>
   place === undefined ? message : `${place}: ${message}`;
+
+export const errorText = (test: string, seed: number, problem: Parameters<typeof withPlace>[0]): string =>
+  `${test} fails with seed ${seed}: ${withPlace(problem)}`;

@@ -85,13 +85,15 @@ export function replayLines(group: Group): string[] {
   if (group.files !== undefined) log.push(`Files:  ${group.files}`);
   if (group.pause !== undefined) log.unshift(`Pause:  ${group.pause}`);
   if (group.kind === 'not tried') return log;
-  if (!isFailure(group)) return [...log, `Rerun:  ${group.replay}`];
-  if (group.isReplayable === true) return [...log, `Replay: ${group.replay}`];
+
+  const command = `  ${group.replay}`;
+  if (!isFailure(group)) return [...log, 'Rerun:', command];
+  if (group.isReplayable === true) return [...log, 'Replay:', command];
   const caveat =
     group.isReplayable === false
       ? `A second run of seed ${firstSeed(group)} went differently, so this failure may not replay.`
       : `Seed ${firstSeed(group)} was not run a second time to check that it replays.`;
-  return [...log, `Rerun:  ${group.replay}`, caveat];
+  return [...log, 'Rerun:', command, caveat];
 }
 
 /** Tests that fail in the same way share a block. */

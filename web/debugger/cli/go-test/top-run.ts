@@ -6,7 +6,7 @@ import type { Terminal } from '../../../cli/terminal';
 import { explainFailure, type Explained } from './explain/explain';
 import type { Live } from './live';
 import type { TestValues } from './options';
-import { firstSeed, groupsOf, isFailure, type FolderResult } from './results';
+import { errorText, firstSeed, groupsOf, isFailure, type FolderResult } from './results';
 import { requestOf, runOnce, type Work } from './runs';
 import { goFailureOf, rememberGoFailure, rememberUnrepeated } from './show/failure';
 
@@ -63,6 +63,7 @@ export async function explainTopRun(context: Context): Promise<Explained | undef
       replayed,
       kind: top?.group.kind ?? 'failure',
       message: top?.group.message ?? '',
+      error: top ? errorText(test.name, seed, top.group) : '',
       details: top?.group.details ?? [],
       terminal,
       out,

@@ -3,7 +3,7 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import { isZipName } from '../../../src/engine/decoded';
 import { isLauncher, languageOfFile } from '../../../src/share/other-language';
-import { programCall, quoted } from '../../../cli/shell';
+import { commandLines, programCall, quoted } from '../../../cli/shell';
 
 const USUAL_LAUNCHER = '3700kvstore';
 
@@ -33,8 +33,13 @@ export async function submissionAt(path: string, language: string | undefined): 
 
   let build: string | undefined;
   if (makefile !== undefined) build = 'make';
-  else if (present === undefined && language === 'Go')
-    build = `go build -o ${launcher} ${names.includes('go.mod') ? '.' : '*.go'}`;
+  else if (present === undefined && language === 'Go') {
+    // Windows only starts a file with this extension, and its shells do not expand `*.go`.
+    const output = process.platform === 'win32' ? `${launcher}.exe` : launcher;
+    const sources = names.filter((name) => name.endsWith('.go') && !name.endsWith('_test.go'));
+    const inputs = names.includes('go.mod') || sources.length === 0 ? ['.'] : sources;
+    build = `go build -o ${output} ${inputs.map(quoted).join(' ')}`;
+  }
   return { folder, launcher, isPresent: present !== undefined, build };
 }
 
@@ -47,18 +52,19 @@ export const launcherInMakefile = (text = ''): string | undefined => /\b\d{4}kvs
 
 /** `path` may also be a zip. The command comes last, to be pasted. */
 export async function gradeAdvice(path: string, language: string | undefined): Promise<string> {
-  const grade = (launcher: string): string => `${programCall()} grade simple-1 -- ${quoted(`./${launcher}`)}`;
+  const grade = (launcher: string): string =>
+    `${programCall()} grade simple-1 ${quoted('--')} ${quoted(`./${launcher}`)}`;
   if (isZipName(path))
-    return `To test it in real time, unpack and build it, then run in its folder: ${grade(USUAL_LAUNCHER)}`;
+    return `To test it in real time, unpack and build it, then run in its folder:${commandLines([grade(USUAL_LAUNCHER)])}`;
 
   const { folder, launcher, isPresent, build } = await submissionAt(path, language);
   const steps = folder === '.' ? [] : [`cd ${quoted(folder)}`];
   if (build !== undefined) steps.push(build);
   else if (!isPresent)
-    return `To test it in real time, build it as ${launcher}, then run: ${[...steps, grade(launcher)].join(' && ')}`;
+    return `To test it in real time, build it as ${launcher}, then run:${commandLines([...steps, grade(launcher)])}`;
 
   if (await lacksExecuteBit(join(folder, launcher))) steps.push(`chmod +x ${quoted(launcher)}`);
-  return `To test it in real time, run: ${[...steps, grade(launcher)].join(' && ')}`;
+  return `To test it in real time, run:${commandLines([...steps, grade(launcher)])}`;
 }
 
 /** An unpacked submission often lies one folder further down. */

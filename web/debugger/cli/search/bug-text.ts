@@ -11,7 +11,7 @@ import { manualLink } from '../../../cli/paths';
 export interface Printing {
   terminal: Terminal;
   /** The path of one of the program's files. */
-  pathOf(file: string): string;
+  pathOf: (file: string) => string;
   isVerbose: boolean;
 }
 
@@ -85,7 +85,7 @@ export function placeText(place: SourceLocation, { pathOf }: Printing): string {
 }
 
 export function excerptText(
-  { intro, place, lines, label, facts, sentAt }: Excerpt,
+  { intro, place, lines, label, facts, sentAt, role }: Excerpt,
   printing: Printing,
   marksLine = true,
 ): string {
@@ -102,7 +102,7 @@ export function excerptText(
   const rows = lines.map((line, nth) => {
     const { number, note = '' } = line;
     const code = plain(withoutTabs(line.text));
-    const isMarked = marksLine && number === place.line;
+    const isMarked = marksLine && role !== 'context' && number === place.line;
 
     const hasGap = marksLine && followsGap(lines, nth);
     const gap = hasGap ? `${terminal.paint('blue', '…'.padStart(countWidth + digits + 2))}\n` : '';

@@ -3,7 +3,7 @@ import type { SourceLocation } from '../../../src/engine/playback/events';
 import { blamedPlace, placeWithCallers } from '../../grading/report';
 import type { ProgramBug } from '../../grading/search-program';
 import { plain } from '../../../cli/output';
-import { programCall } from '../../../cli/shell';
+import { programCall, quoted } from '../../../cli/shell';
 import type { Printing } from './bug-text';
 import type { SearchValues } from './options';
 
@@ -42,10 +42,4 @@ export function commandForBug(bug: number, path: string, values: SearchValues): 
   });
   const operand = quoted(path.startsWith('-') ? `./${path}` : path);
   return plain([programCall(), 'search', operand, ...options, `--bug ${bug}`].join(' '));
-}
-
-/** As one word for the shell. */
-function quoted(word: string): string {
-  if (/^[\p{L}\p{N}_./=:+-]+$/u.test(word)) return word;
-  return process.platform === 'win32' ? `"${word}"` : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 }

@@ -5,5 +5,5 @@ import { programCall, quoted } from '../../../cli/shell';
 
 export function warnOfUnfinished(path: string, { title, problem }: Unfinished): void {
   warn(plain(`Fix this first, since it fails without any fault: ${title}. ${problem.text}`));
-  warn(`For an unfinished program, run: ${programCall()} check ${quoted(path)}\n`);
+  warn(`For an unfinished program, run:\n  ${programCall()} check ${quoted(path)}\n`);
 }

@@ -37,7 +37,7 @@ export const show = command({
   examples: [
     ['See how often a line ran, or what kept it from running', 'show raft.go:277'],
     ["List a variable's writes on one replica", 'show commitIndex --replica 0 --from 3s'],
-    ['Walk through one step', 'show @453'],
+    ['Walk through one step', 'show "@453"'],
     ['Follow a command', 'show --value 101'],
   ],
   exitStatus: '0 if the question was answered, 2 if it is wrong or there is no failure to replay.',

@@ -1,5 +1,5 @@
 /** The problem that ends a check. */
-import type { ProblemReport } from '../../core/pkg/raft_debugger.js';
+import type { ProblemReport, SourceLocation } from '../../core/pkg/raft_debugger.js';
 import type { ShownReport } from '../full-report';
 
 /** What a replica has printed to standard error in real time. */
@@ -10,7 +10,20 @@ export interface ErrorOutput {
   error: string;
 }
 
-export interface CheckProblem extends ProblemReport {
+/** What a student needs first. The command line fills this in. */
+export interface Brief {
+  /** What has failed. */
+  error: string;
+  /** What the run shows about that failure. */
+  finding: string | null;
+  /** Where to begin, with the file's path on disk. */
+  place: SourceLocation | null;
+  advice: string;
+  /** Doubts about the finding, and what else was found. */
+  notes: string[];
+}
+
+export interface CheckProblem extends ProblemReport, Partial<Brief> {
   /** The whole report of a broken rule. */
   bug?: ShownReport | undefined;
   errorOutput?: ErrorOutput | undefined;

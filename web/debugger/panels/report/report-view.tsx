@@ -4,10 +4,10 @@ import { adopt } from '../../../src/adopt';
 import type { Excerpt, LogTable, StoryLine } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
-import { FAILS_WITHOUT_FAULTS, MAY_FOLLOW } from '../../grading/report';
+import { MAY_FOLLOW } from '../../grading/report';
 import { count } from '../../../src/ui/format';
 import css from './report-view.css?inline';
-import { TimedText, type GoTo } from './timed-text';
+import { MomentLink, type GoTo } from './moment-link';
 
 adopt(css);
 
@@ -73,7 +73,7 @@ export function ReportView({ report, later = [], linkTo, onGoTo, children }: Pro
         </span>
       ))}
       <p class="bug-rule">
-        <TimedText text={rule ?? ''} onGoTo={onGoTo} />{' '}
+        {rule}{' '}
         <a href={`manual/${manual}`} target="_blank">
           More in the manual
         </a>
@@ -111,42 +111,33 @@ const Facts = ({
   all,
   sentAt,
   linkTo,
-  onGoTo,
 }: {
   all: string[];
   sentAt?: SourceLocation | undefined;
   linkTo: LinkTo;
-  onGoTo?: GoTo;
 }) =>
   all.length === 0 ? null : (
     <ul class="bug-facts">
       {all.map((fact, nth) => (
-        <li key={nth}>
-          <TimedText text={fact} onGoTo={onGoTo} />
-        </li>
+        <li key={nth}>{fact}</li>
       ))}
       {sentAt ? <li>The message was sent at {linkTo(sentAt)}</li> : null}
     </ul>
   );
 
 export function Source({ excerpt, linkTo, onGoTo }: { excerpt: Excerpt; linkTo: LinkTo; onGoTo?: GoTo }) {
-  const { intro, place, lines, label, facts, sentAt } = excerpt;
-  const isOfOtherRun = intro?.includes(FAILS_WITHOUT_FAULTS) === true;
+  const { intro, place, lines, label, facts, sentAt, role, span } = excerpt;
 
   return (
     <>
-      {intro === undefined ? null : (
-        <p>
-          <TimedText text={intro} onGoTo={isOfOtherRun ? undefined : onGoTo} />
-        </p>
-      )}
+      {intro === undefined ? null : <p>{intro}</p>}
       <figure class="bug-source">
         <figcaption class="finding-place">{linkTo(place)}</figcaption>
         {lines.length > 0 ? (
           <pre tabIndex={0} role="group" aria-label={`The code around line ${place.line}`}>
             {lines.map((line, nth) => {
               const { number, text, count: times, note } = line;
-              const Line = number === place.line ? 'mark' : 'span';
+              const Line = number === place.line && role !== 'context' ? 'mark' : 'span';
               return (
                 <Line key={number} data-line={number} data-gap={followsGap(lines, nth) || undefined}>
                   {times === undefined ? null : (
@@ -167,11 +158,17 @@ export function Source({ excerpt, linkTo, onGoTo }: { excerpt: Excerpt; linkTo: 
         ) : null}
         {label === undefined ? null : (
           <p>
-            <b>Line {place.line}:</b> <TimedText text={label} onGoTo={onGoTo} />
+            <b>Line {place.line}:</b> {label}
           </p>
         )}
       </figure>
-      <Facts all={facts} sentAt={sentAt} linkTo={linkTo} onGoTo={onGoTo} />
+      <Facts all={facts} sentAt={sentAt} linkTo={linkTo} />
+      {span && onGoTo && (
+        <p>
+          {span.from < span.to && <MomentLink at={span.from} onGoTo={onGoTo} />}{' '}
+          <MomentLink at={span.to} onGoTo={onGoTo} />
+        </p>
+      )}
     </>
   );
 }

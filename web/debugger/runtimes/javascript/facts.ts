@@ -60,8 +60,8 @@ export class Recorder implements SiteRecorder {
       .flatMap((byOutcome) => [...byOutcome])
       .sort(([, one], [, other]) => one.order - other.order)
       .map(([outcome, { count, last }]) => {
-        const { site, label, values } = last;
-        return { site, label, values, count, tests: [], ...(outcome !== undefined && { outcome }) };
+        const { site, label, values, tests } = last;
+        return { site, label, values, count, tests, ...(outcome !== undefined && { outcome }) };
       });
     const indexes = [...this.#badIndexes.values()];
     return { tallies, indexes, passes: this.#passes.slice(-this.#watch.keep), dropped: this.#dropped };

@@ -139,11 +139,12 @@ test.each<[string, Record<string, string | Uint8Array>, string]>([
   const { stdout, stderr, status } = await call(['search', 'ada l']);
   expect([stdout, status]).toEqual(['Not tried.\n', 2]);
   expect(stderr).toContain(`is written in ${language},`);
-  // Windows has other quotes, and no execute bit.
-  const steps = [IS_WINDOWS ? 'cd "ada l"' : "cd 'ada l'"];
-  if (!IS_WINDOWS || !step.startsWith('chmod')) steps.push(step);
-  expect(stderr).toContain(`run: ${steps.join(' && ')} && node `);
-  expect(stderr).toMatch(/ grade simple-1 -- \.\/3700kvstore\n$/);
+  // Windows needs an extension, and has no execute bit.
+  const steps = ['cd "ada l"'];
+  if (!IS_WINDOWS || !step.startsWith('chmod'))
+    steps.push(IS_WINDOWS ? step.replace('kvstore', '$&.exe') : step);
+  expect(stderr).toContain(`run:\n  ${steps.join('\n  ')}\n  node `);
+  expect(stderr).toMatch(/ grade simple-1 "?--"? \.\/3700kvstore\n$/);
 });
 
 test('the grader is never started as the replica, and a stray file does not hide a Python program', async () => {
@@ -156,7 +157,7 @@ test('the grader is never started as the replica, and a stray file does not hide
   });
   await expect(programAt('only')).rejects.toThrow('no Python or JavaScript file to start');
   await expect(programAt('only/run')).rejects.toThrow("like the course's grader");
-  await expect(programAt('java.zip')).rejects.toThrow(/written in Java.*unpack.* grade simple-1/);
+  await expect(programAt('java.zip')).rejects.toThrow(/written in Java.*unpack.* grade simple-1/s);
   expect((await programAt('python')).program.main).toBe('server.py');
 });
 

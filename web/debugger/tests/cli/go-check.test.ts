@@ -180,7 +180,7 @@ test('a hang that may be a missed deadline leaves its stage without a verdict, a
 
   expect(status).toBe(0);
   expect(stdout).toMatch(/\? +passes with one slow place.*no verdict: the test hangs only with our pause/s);
-  expect(stdout).toMatch(/Pause: .*raft\.go:20.*Rerun: .* --seed 1 --slow-places\n/s);
+  expect(stdout).toMatch(/Pause: .*raft\.go:20.*Rerun:\n.* --seed 1 --slow-places\n/s);
 });
 
 test('a passing test suggests check, and neither pauses nor records', async () => {
@@ -195,7 +195,7 @@ test('check explains the first part that fails, and builds no search', async () 
 
   expect(status).toBe(1);
   expect(stdout).toMatch(
-    /ok .* 3A\n {2}FAIL .* 3B .*Replay: .* --run TestAgree3B --seed 1\n.*The explanation/s,
+    /ok .* 3A\n {2}FAIL .* 3B .*Replay:\n.* --run TestAgree3B --seed 1\n.*The explanation/s,
   );
   expect(search.buildRaft).not.toHaveBeenCalled();
 });
@@ -473,7 +473,7 @@ test("a race in the tester is no bug, and hides none of the student's, even in a
   await withDetector(() => ({ ...PASSED, outcome, output: testersRace() + studentsRace() }));
   const { status, stdout } = await run('check raft --minutes 1');
   expect(status).toBe(1);
-  expect(stdout).toMatch(/FAIL +shows no data race.*labgob\.go:3.*Rerun: .* --seed 3 --race\n/s);
+  expect(stdout).toMatch(/FAIL +shows no data race.*labgob\.go:3.*Rerun:\n.* --seed 3 --race\n/s);
 });
 
 test('a run that fails only with the race detector is a failure, even without a report', async () => {
@@ -565,7 +565,7 @@ test('--variables, which the reports suggest, reaches the recorder, the search a
 
   behavior = () => failed('no leader');
   const { stdout } = await run('check raft --variables log=entries');
-  expect(stdout).toMatch(/Replay: .* --variables log=entries\n/);
+  expect(stdout).toMatch(/Replay:\n.* --variables log=entries\n/);
   expect(explain.explainFailure).toHaveBeenCalledWith(expect.objectContaining({ variables }));
 });
 

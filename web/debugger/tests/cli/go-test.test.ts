@@ -82,7 +82,7 @@ test('the report has a row per test, and a log and a replay for each message', a
   expect(stderr).toContain('Ctrl+C to see the results so far');
   const stable = stdout
     .replace(/raft-[\da-f]{8}/g, 'raft')
-    .replace(/Replay: .*? test /g, 'Replay: test ')
+    .replace(/Replay:\n.*? test /g, 'Replay: test ')
     .replace(/Summary \[.*?\]/, 'Summary');
   expect(stable).toBe(`    Starting 2 tests in raft, 30 seeds each (go1 fake)
         PASS [    0.30s] TestBasic  30 runs passed

@@ -264,12 +264,7 @@ test('a milestone that cannot be judged does not stop the check', async () => {
 test.each([
   ['== "RequestVote":', 'is "RequestVote":', 'is "RequestVote"', ['SyntaxWarning']],
   ['                self.tick()\n', '$&                break\n', 'break', []],
-  [
-    'timeout = self.deadline - time.time()',
-    'self.socket.recv(65535)\n            continue',
-    'self.socket.recv',
-    [],
-  ],
+  ['timeout = self.deadline - time.time()', 'self.socket.recv(65535)\n            continue', 'continue', []],
 ])('Python without %j gets its line and its warnings', async (right, wrong, line, warnings) => {
   const state = await milestonesOf(edited('python', right, wrong));
   expect(markedLine(state.problem)).toContain(line);

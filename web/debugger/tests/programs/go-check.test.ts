@@ -33,7 +33,7 @@ test('check finds a bug that needs a long pause, explains it, and its Replay lin
   expect(stdout).toMatch(/apply out of order.*--> .*raft\.go:\d+ in apply/s);
 
   const pause = /Pause: .*/.exec(stdout)![0];
-  const replay = cli(.../Replay: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
+  const replay = cli(.../Replay:\n.*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining(pause)]);
 });
 
@@ -51,7 +51,7 @@ test('check finds a data race and marks its line, whatever GORACE says', () => {
   const answer = cli('show', 'GetState', '--folder', 'racy');
   expect(answer.stdout, answer.stderr).toMatch(/GetState was called \d+ times/);
 
-  const replay = cli(.../Rerun: .*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
+  const replay = cli(.../Rerun:\n.*? (test .*)/.exec(stdout)![1]!.split(' '), '--no-explain');
   expect([replay.status, replay.stdout]).toEqual([1, expect.stringContaining('data race')]);
 });
 

@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { FullReport, RunAnswer, TestExplanation } from '../../core/pkg/raft_debugger.js';
 import { freshCache } from '../fresh-cache';
+import type { Brief } from '../../grading/check/problem';
 import { writeTestedService } from './kv-tested';
 import { BUGS, writeLab } from './lab-folders';
 import { runCli } from './run-cli';
@@ -71,6 +72,11 @@ func TestPanics(t *testing.T) {
 	findZero([]int{1, 2})
 }
 
+func TestRetries(t *testing.T) {
+	retry([]int{1, 1, -1})
+	t.Fatal("stop")
+}
+
 func TestOneHeartbeat(t *testing.T) {
 	isSleepy = true
 	cfg := make_config(t, 3, false, false)
@@ -92,6 +98,14 @@ func enter(isEarly bool) {
 		return
 	}
 	gate.Unlock()
+}
+
+func retry(terms []int) {
+	for _, term := range terms {
+		if term < 0 || term > 0 {
+			continue
+		}
+	}
 }
 
 func findZero(terms []int) int {
@@ -133,6 +147,23 @@ describe('a Raft that stalls', () => {
   test('a condition that panics counts as run', () => {
     failingTest(raft, '--run', 'Panics', '--seed', '1', '--no-explain');
     expect(lineWith(show(raft, 'findZero'), 'if terms[index]')!.count).toBe(3);
+  });
+
+  test('the values of a condition come from its last pass, also within one step', () => {
+    failingTest(raft, '--run', 'Retries', '--seed', '1', '--no-explain');
+    expect(lineWith(show(raft, 'retry'), 'if term <')!.note).toBe('always true; last -1 < 0 in `term < 0`');
+  });
+
+  test('a report begins with its answer, and --json has the same', () => {
+    const args = ['--run', 'Return', '--seed', '1'];
+    const top = failingTest(raft, ...args)
+      .split('\n', 12)
+      .join('\n');
+    const { problem } = JSON.parse(failingTest(raft, ...args, '--json')) as { problem: Brief };
+
+    for (const part of [problem.error, problem.finding, `raft.go:${problem.place!.line}`, problem.advice])
+      expect(top).toContain(part);
+    expect(top.match(/^ +node \S+ show [^#\n]+$/gm)).toHaveLength(2);
   });
 
   test('a follower that rejects matching entries is shown at its condition, with the elections that it starts', () => {
@@ -247,7 +278,18 @@ describe('a write that a service loses', () => {
       /The path of .*entered ShardKV.data \(server.go:\d+.*stopped running.*we saw the value in log, and in no other/s;
 
     expect(text).toMatch(path);
+    expect(show(folder, 'data').leftOut.join()).toContain('Restarts: Peer 0 of group 1');
     expect(readFileSync(join(folder, 'run.jsonl'), 'utf8').split('\n')[0]).toMatch(path);
+  });
+
+  test("the key's story has the restarts since the write", () => {
+    const text = failingTest(folder, '--run', 'SnapshotLacksTable$', '--seed', '1');
+    expect(text).toContain('Peer 2 of group 1 restarts. That makes 3 restarts in group 1');
+  });
+
+  test('the counts of a hang say where its replay has stopped', () => {
+    failingTest(folder, '--run', 'AsksGroupThatLeft$', '--seed', '1', '--no-explain');
+    expect(show(folder, 'Clerk.send').summary).toMatch(/up to [\d.]+ s, where we stopped the replay\.$/);
   });
 
   test('shows the branch that ran instead of the one that stores it', () => {

@@ -54,7 +54,7 @@ test("the tutorial's commands print what it quotes, and its edit fixes the test"
   // The tutorial's prose relies on the words in these patterns.
   const outputs = [
     excerpt(checked.stdout, /^( {2}ok .*\n)+ {2}FAIL .*Figure8.*/m),
-    excerpt(before.stdout, /^ +FAIL .*\n\nfailure: apply error: commit index.*\n.*/m, /^ +Replay: .*/m),
+    excerpt(before.stdout, /^ +FAIL .*/m, /^failure: apply error: commit index.*\n.*/m, /^ +Replay:\n.*/m),
     excerpt(
       before.stdout,
       /^Why .*\n.*Entry removed.*/m,
@@ -68,7 +68,7 @@ test("the tutorial's commands print what it quotes, and its edit fixes the test"
     ),
     excerpt(after.stdout, /^ +PASS .*/m, /^.* before your edit.*luck.*/m),
   ];
-  const open = `${/Replay: (.*)/.exec(before.stdout)![1]!} --open\n`;
+  const open = `${/Replay:\n +(.*)/.exec(before.stdout)![1]!} --open\n`;
   if (process.env['RECORD']) record(outputs, open);
   expect(quoted('text').map(withoutTimes), 'run this test with RECORD=1').toEqual(outputs.map(withoutTimes));
   expect(quoted('sh')).toContain(open);

@@ -10,7 +10,7 @@ import { edited } from './wrong-solutions';
 
 inEmptyFolders();
 
-const cli = (line: string, folder = '.') => runCli(line.replaceAll("'", '').split(' '), folder);
+const cli = (line: string, folder = '.') => runCli(line.replaceAll('"', '').split(' '), folder);
 
 const codeOf = ({ files, main }: Program): string => files[main]!;
 

@@ -24,9 +24,11 @@ const path = (name: string): string => fileURLToPath(new URL(`../../../${name}`,
 
 await realCore();
 
-export const service = new Service(() =>
-  Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) }),
-);
+let loading: Promise<Python> | undefined;
+export const python = () =>
+  (loading ??= Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) }));
+
+export const service = new Service(python);
 
 export const testFile = (keys: object = {}): string =>
   JSON.stringify({ lifetime: 5, replicas: 3, requests: 0, start_wait: 2, end_wait: 1, ...keys });

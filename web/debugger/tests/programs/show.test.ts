@@ -298,6 +298,13 @@ test('a value that was removed marks that line, and the answer is quoted as it w
   expect(excerpt?.label).toContain('left store');
 });
 
+test('a value that was never stored marks no line, and leads to the step that received it', async () => {
+  const program = edited('javascript', '  takeEntries(msg) {', '$& if (msg) return true;');
+  const { excerpt, next } = await problemOf(program, WITH_CRASH);
+  expect(excerpt?.role).toBe('context');
+  expect(next?.[0]?.arguments[0]).toMatch(/^@\d+$/);
+});
+
 test('requests that restart the timer are named, with the timeout and the longest silence', async () => {
   const redirects =
     "if (this.role === 'follower' && msg.MID) { this.resetTimer(); return this.onRequest(msg); }";
@@ -359,6 +366,9 @@ test('a stall that the search finds leads with the condition in the way', async 
   expect(lines.find(({ number }) => number === place.line)?.text).toContain("'VoteResponse'");
 });
 
+const firstQuestionIn = (report: string): string[] =>
+  /Look closer:.*\n.* (show .*)/.exec(report)![1]!.replaceAll('"', '').split(' ');
+
 test('the command answers what a report suggests, also after an edit', () => {
   const cwd = mkdtempSync(join(tmpdir(), 'raft-show-'));
   onTestFinished(() => rmSync(cwd, { recursive: true, maxRetries: 5 }));
@@ -372,7 +382,7 @@ test('the command answers what a report suggests, also after an edit', () => {
   expect(report).toMatch(/4× .*» always false; last 5 > 5/);
 
   writeFileSync(join(cwd, main), `// An edit\n${files[main]!}`);
-  const suggested = /Look closer:\n.* (show .*?) +#/.exec(report)![1]!.split(' ');
+  const suggested = firstQuestionIn(report);
   expect(cli(...suggested).stdout).toMatch(/You have edited.*ran 4 times.*false: 5 > 5.*Look closer/s);
 
   const { status, stdout } = cli('show', 'vote', '--json');
@@ -394,6 +404,6 @@ test('search stores its first bug, and does not quote a list as if it were a str
   expect(report).toContain('with [],');
   expect(report).not.toContain('"[]"');
 
-  const suggested = /Look closer:\n.* (show .*?) +#/.exec(report)![1]!.split(' ');
+  const suggested = firstQuestionIn(report);
   expect(cli(...suggested)).toMatch(/ran (once|\d+ times)/);
 });

@@ -41,7 +41,7 @@ test('the summary has a line for each bug, with its places and what it takes', (
 test.skipIf(process.platform === 'win32')('the hint repeats the search, but writes no file again', () => {
   const values = { seeds: '40', ignore: ['Two votes', 'tick'], verbose: true, out: 'bug.json', bug: '2' };
   expect(commandForBug(3, "Ann's 实验", values)).toBe(
-    String.raw`${programCall()} search 'Ann'\''s 实验' --seeds 40 --ignore 'Two votes' --ignore tick --verbose --bug 3`,
+    `${programCall()} search "Ann's 实验" --seeds 40 --ignore "Two votes" --ignore tick --verbose --bug 3`,
   );
 });
 

@@ -1,7 +1,7 @@
 /** The cause of a failed milestone, a failed test or a lost tier, with links into the editor. */
 import type { CheckProblem } from '../../grading/check/problem';
 import { ReportView, Source } from '../../panels/report/report-view';
-import { TimedText, type GoTo } from '../../panels/report/timed-text';
+import { MomentLink, type GoTo } from '../../panels/report/moment-link';
 import { PlaceLink } from '../walk/place';
 
 export function Problem({ problem, onGoTo }: { problem: CheckProblem; onGoTo?: GoTo }) {
@@ -22,7 +22,7 @@ export function Problem({ problem, onGoTo }: { problem: CheckProblem; onGoTo?: G
   return (
     <div class="bug-report">
       <p>
-        <TimedText text={text} onGoTo={onGoTo} />
+        {text} <MomentLink at={problem.at} onGoTo={onGoTo} />
       </p>
       {excerpts.map((one, nth) => (
         <Source
@@ -36,7 +36,7 @@ export function Problem({ problem, onGoTo }: { problem: CheckProblem; onGoTo?: G
         <ul class="bug-facts">
           {details.map((detail, nth) => (
             <li key={nth}>
-              <TimedText text={detail.text} onGoTo={onGoTo} />{' '}
+              {detail.text} <MomentLink at={detail.at} onGoTo={onGoTo} />{' '}
               {detail.excerpt && <PlaceLink place={detail.excerpt.place} alone />}
             </li>
           ))}

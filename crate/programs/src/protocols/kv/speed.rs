@@ -6,6 +6,7 @@ use crate::engine::action::Action;
 use crate::engine::client_action::Verb;
 use crate::engine::process::SourceLocation;
 use crate::raft::{Micros, NodeId};
+use crate::report::words::narrow_margin;
 use crate::rules::finding::{Finding, Kind};
 use crate::rules::key_value::Layer;
 use crate::run::observer::Observer;
@@ -92,8 +93,10 @@ impl Speed {
             } else {
                 "The rest is spent in the service or the clerk: look for a sleep, or a loop that polls."
             };
+            let margin = narrow_margin(each as f64, MAX_MICROS as f64);
+            let margin = margin.map(|sentence| format!(" {sentence}")).unwrap_or_default();
             format!(
-                "An operation takes {} ms, of which {} ms pass between Start and applyCh. {advice}",
+                "An operation takes {} ms, of which {} ms pass between Start and applyCh. {advice}{margin}",
                 each / 1_000,
                 in_raft / 1_000
             )

@@ -11,6 +11,7 @@ use crate::observe::variables::PeerIndex;
 use crate::raft::NodeId;
 use crate::report::stalls::backs_up_by_one;
 use crate::rules::stalls::SmallSteps;
+use crate::rules::stalls::lowering::Lowering;
 
 use super::inspector::Incarnation;
 use super::report::{Report, kind_of};
@@ -63,7 +64,7 @@ pub struct Evidence {
     /// The line that has last sent AppendEntries to each peer.
     appends: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
     /// The last value of nextIndex, by leader and follower, and the line that has last lowered it for each follower.
-    next_indexes: BTreeMap<(NodeId, u8), i64>,
+    next_indexes: BTreeMap<(NodeId, u8), Lowering>,
     lowers: BTreeMap<NodeId, Option<Rc<SourceLocation>>>,
     largest: Option<(u64, NodeId)>,
     saves_snapshot: Option<Rc<SourceLocation>>,
@@ -81,6 +82,11 @@ impl Evidence {
                 } else if kind_of(method, args) == RpcKind::AppendEntries {
                     self.appends_in_step += 1;
                     self.appends.insert(NodeId(*to), line);
+
+                    let next_index = self.next_indexes.entry((from, *to)).or_default();
+                    if next_index.take_request() {
+                        self.lowers.insert(NodeId(*to), next_index.line());
+                    }
                 }
             }
             Report::Reply { method, args, reply, .. }
@@ -92,8 +98,7 @@ impl Evidence {
                     .extend(Numbers::from_iter(args.numbers.clone()).of_append().previous_index);
             }
             &Report::Tracks { index: PeerIndex::Next, peer, value, place, .. } => {
-                let is_lower = self.next_indexes.insert((from, peer), value).is_some_and(|old| value < old);
-                self.lowers.extend(is_lower.then(|| (NodeId(peer), sender.line(place))));
+                self.next_indexes.entry((from, peer)).or_default().take_assignment(value, sender.line(place));
             }
             &Report::Saved { snapshot: 1.., place } => self.saves_snapshot = sender.line(place),
             &Report::Size { bytes } => self.largest = self.largest.max(Some((bytes, from))),

@@ -11,7 +11,7 @@ use crate::observe::variables::Meaning;
 use crate::raft::Micros;
 use crate::report::actions::ActionLine;
 use crate::report::findings::FindingReport;
-use crate::report::full::{FullReport, StoredBug};
+use crate::report::full::{FullReport, NextQuestion, StoredBug};
 use crate::report::stalls::{Delivery, about_line};
 use crate::report::words::{list, seconds};
 use crate::rules::finding::Kind;
@@ -24,7 +24,7 @@ use crate::service::write_path::WritePath;
 
 use super::culprits::{Culprit, FailureCause, ONLY_A_LEAD};
 use super::failure::{FailureKind, Symptom, TestFailure};
-use super::focus::{Planner, ReportPlan, ask_path};
+use super::focus::{Planner, ReportPlan, ask_log, ask_path};
 use super::group::Group;
 use super::replay::Replay;
 use super::service::{ServiceResult, where_time_goes};
@@ -53,6 +53,12 @@ pub struct TestExplanation {
     pub cause: Option<FailureCause>,
     /// Whether Raft kept its rules, and where the time went.
     pub summary: Vec<String>,
+    /// Says so if the test has only just missed a limit on speed. The summary has this sentence too.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub margin: Option<String>,
+    /// The questions to begin with, if no report has any.
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub next: Vec<NextQuestion>,
     pub groups: Vec<GroupResult>,
     #[serde(skip_serializing_if = "Option::is_none")]
     pub service_calls: Option<ServiceCallList>,
@@ -378,7 +384,7 @@ fn summary(
         let lacks_leader = !group.running.is_empty() && group.waiting.leader(group.connected).is_none();
         if waits && stuck.is_none_or(|stuck| stuck.group == Some(id) && lacks_leader) {
             let is_hang = failure.kind == FailureKind::Hang;
-            all.extend(group.waiting.sentence(&group.observer.monitor.sight, is_hang).map(of_group));
+            all.extend(group.waiting.sentence(&group.observer, is_hang).map(of_group));
         }
         if let Symptom::NoAgreement { command: Some(_) } = symptom {
             all.extend(group.waiting.sentence_about_command(&group.observer).map(of_group));
@@ -538,6 +544,13 @@ impl TestExplanation {
             summary
                 .extend(search_hint(replay, service).filter(|_| failure.place.is_none()).map(String::from));
         }
+        let margin = failure.and_then(TestFailure::narrow_margin);
+        summary.extend(margin.clone());
+
+        let unexplained_raft =
+            replay.groups.values().next().filter(|_| reports.is_empty() && !replay.has_service);
+        let next = Vec::from_iter(failure.and(unexplained_raft).and_then(ask_log));
+
         let end = replay.now.0;
         if let Some(failure) = failure.filter(|_| replay.has_failed) {
             for group in replay.groups.values_mut() {
@@ -566,6 +579,8 @@ impl TestExplanation {
             leads,
             cause: failure.map(|_| FailureCause::of(culprits, &service.diagnoses)),
             summary,
+            margin,
+            next,
             groups: replay.groups.values().map(result).collect(),
             service_calls: replay
                 .service_calls

@@ -3,6 +3,7 @@
 use serde::Deserialize;
 
 use crate::engine::process::SourceLocation;
+use crate::report::words::narrow_margin;
 use crate::rules::finding::Goroutine;
 
 use super::messages::{Complaint, complaint_in};
@@ -135,6 +136,12 @@ impl TestFailure {
             FailureKind::Hang => Symptom::Unfinished,
             FailureKind::Panic | FailureKind::Race | FailureKind::BusyLoop => Symptom::Other,
         }
+    }
+
+    /// The speed test says "Operations completed too slowly 33.57ms/op > 33.333333ms/op".
+    pub fn narrow_margin(&self) -> Option<String> {
+        let millis_after = |marker| between(&self.message, marker, "ms/op")?.parse().ok();
+        narrow_margin(millis_after("too slowly ")?, millis_after("/op > ")?)
     }
 
     pub fn topic(&self) -> Option<Topic> {

@@ -49,6 +49,18 @@ pub fn ask_path(value: String) -> NextQuestion {
     }
 }
 
+/// A field that never changes cannot show what it means, so one whose name fits has to do.
+fn field_of(group: &Group, meaning: Meaning) -> Option<String> {
+    let profile = &group.lab.inspector.profile;
+    let path = profile.variables.get(&meaning).or_else(|| profile.rejected.get(&meaning))?;
+    path.rsplit('.').next().map(String::from)
+}
+
+pub fn ask_log(group: &Group) -> Option<NextQuestion> {
+    let arguments = vec![field_of(group, Meaning::Log)?];
+    Some(NextQuestion { arguments, about: "the lines that changed the log, and what they wrote".into() })
+}
+
 /// Nearly every Raft takes this name from Figure 2.
 fn next_index() -> RelatedCode {
     RelatedCode::Writes("nextIndex".into())
@@ -56,14 +68,6 @@ fn next_index() -> RelatedCode {
 
 fn until(at: u64) -> RunFilter {
     RunFilter { to: Some(at), ..RunFilter::default() }
-}
-
-/// Splits off the excerpts of the report's second line, which begin with an intro.
-fn halves(report: &FullReport) -> (Vec<Excerpt>, Vec<Excerpt>) {
-    let mut first = report.excerpts.clone();
-    let second = first.iter().skip(1).position(|excerpt| excerpt.intro.is_some());
-    let rest = first.split_off(second.map_or(first.len(), |nth| nth + 1));
-    (first, rest)
 }
 
 fn marks(excerpts: &[Excerpt], place: &SourceLocation) -> bool {
@@ -114,11 +118,9 @@ pub struct Planner<'a> {
 
 impl Planner<'_> {
     pub fn plan(&self, report: &FullReport) -> ReportPlan {
-        let (mut own, mut other) = halves(report);
-        let leads_with_other = self.finding.place.as_ref().is_none_or(|place| !marks(&own, place));
-        if leads_with_other {
-            std::mem::swap(&mut own, &mut other);
-        }
+        let (mut other, own): (Vec<_>, Vec<_>) =
+            report.excerpts.iter().cloned().partition(Excerpt::is_earlier);
+        let leads_with_other = report.excerpts.first().is_some_and(Excerpt::is_earlier);
 
         let cause_at =
             report.events.iter().find(|event| event.kind == EventKind::Cause).map(|event| event.at);
@@ -155,13 +157,6 @@ impl Planner<'_> {
             from: Some(stall.from.0),
             to: Some(stall.to.0),
         }
-    }
-
-    /// A field that never changes cannot show what it means, so one whose name fits has to do.
-    fn field(&self, meaning: Meaning) -> Option<String> {
-        let profile = &self.group.lab.inspector.profile;
-        let path = profile.variables.get(&meaning).or_else(|| profile.rejected.get(&meaning))?;
-        path.rsplit('.').next().map(String::from)
     }
 
     fn of_moment(&self, excerpts: Vec<Excerpt>) -> ReportFocus {
@@ -292,11 +287,11 @@ impl Planner<'_> {
     /// The step, and the peer that should have taken it.
     fn missing_step(&self, stall: &StallCause) -> (Option<NodeId>, Option<MissingStep>) {
         let trail = &self.group.observer.monitor.trail;
-        let write_to = |meaning| self.field(meaning).map(MissingStep::Variable);
+        let write_to = |meaning| field_of(self.group, meaning).map(MissingStep::Variable);
 
         match stall.pattern {
             Pattern::Stuck { peer, stage: Stage::NotCommitted | Stage::NotCommittedOrApplied, .. } => {
-                (Some(peer), self.field(Meaning::CommitIndex).map(MissingStep::Rise))
+                (Some(peer), field_of(self.group, Meaning::CommitIndex).map(MissingStep::Rise))
             }
             Pattern::Stuck { peer, stage: Stage::NotApplied | Stage::CommitsWithoutApplying, .. } => {
                 let send = trail.apply.as_deref().cloned().map(MissingStep::Place);
@@ -361,7 +356,7 @@ impl Planner<'_> {
 
         let mut followers = part(filter, of_follower);
         followers.inside = answer.and_then(|answer| answer.place.function.clone());
-        followers.missing = answer.and(self.field(Meaning::Log)).map(MissingStep::Variable);
+        followers.missing = answer.and(field_of(self.group, Meaning::Log)).map(MissingStep::Variable);
         followers.is_guess = true;
 
         // The period ends with the last rejection, which the leader only handles afterward.

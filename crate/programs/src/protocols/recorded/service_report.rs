@@ -62,16 +62,10 @@ pub fn service_report(
         (_, false) => " Whether Raft or the service is at fault is not known.",
         (_, true) => " Raft is not ruled out, although applyCh gave all servers the same commands in order.",
     };
-    let excerpt = |(label, place): &(String, SourceLocation)| Excerpt {
-        intro: None,
-        place: place.clone(),
-        lines: files
-            .get(&place.file)
-            .map(|text| Source::new(text).excerpt(place.line as usize, false, &[]))
-            .unwrap_or_default(),
-        label: Some(label.clone()),
-        facts: Vec::new(),
-        sent_at: None,
+    let excerpt = |(label, place): &(String, SourceLocation)| {
+        let lines =
+            files.get(&place.file).map(|text| Source::new(text).excerpt(place.line as usize, false, &[]));
+        Excerpt { label: Some(label.clone()), ..Excerpt::new(place.clone(), lines.unwrap_or_default()) }
     };
     let shows_lines = may_blame || is_intact || diagnosis.is_stuck_call;
     let layer = diagnosis.layer.filter(|_| may_blame).map_or("", in_layer);

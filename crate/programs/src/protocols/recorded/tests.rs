@@ -505,6 +505,35 @@ fn slow_backing_up_is_shown_at_the_line_that_lowers_next_index() {
 }
 
 #[test]
+fn a_line_that_clears_next_index_before_it_is_filled_does_not_lower_it() {
+    let mut tape = Tape::new();
+    tape.wait(20_000);
+    tape.append(0, "104");
+    for previous in (10..110).rev() {
+        for value in [110, 0, 111].into_iter().filter(|_| previous == 12) {
+            let tracks =
+                json!({"index": "next", "peer": 2, "value": value, "unreported": 0, "place": BACKS_UP});
+            tape.report(0, json!({"tracks": tracks}));
+        }
+        tape.reject(0, 2, previous);
+        tape.wait(100);
+    }
+
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    assert_ne!(reports(&explanation)[0].2, BACKS_UP);
+}
+
+#[test]
+fn only_a_narrow_miss_of_the_speed_limit_is_called_one() {
+    let margin = |time: &str| {
+        Tape::new().fail(&format!("Operations completed too slowly {time}/op > 33.333333ms/op")).margin
+    };
+
+    assert!(margin("33.57ms").unwrap().contains("by only 0.7%"));
+    assert_eq!([margin("51.2ms"), margin("1.2s"), margin("NaNms")], [None, None, None]);
+}
+
+#[test]
 fn a_raft_without_an_applier_is_not_shown_the_line_that_sends_entries() {
     let mut tape = Tape::new();
     tape.lines.retain(|line| line["report"]["applied"].is_null());
@@ -556,7 +585,7 @@ fn a_repair_that_ends_too_late_is_not_blamed_on_the_consistency_check() {
     assert_eq!(reports(&explanation), [("No progress", true, SENDS)]);
     let report = serde_json::to_string(&explanation.reports[0].report).unwrap();
     assert!(report.contains("Peer 1 rejects 31 AppendEntries"), "{report}");
-    assert!(report.contains("takes too long"), "{report}");
+    assert!(report.contains("skip a whole term"), "{report}");
 }
 
 #[test]

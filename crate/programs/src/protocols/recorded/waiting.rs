@@ -1,10 +1,10 @@
 //! What the test was waiting for, and where that time went. `rules/stalls` finds the cause, as it does for the search.
 
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeMap;
 
 use crate::engine::message::Names;
 use crate::engine::rpc::{Command, Rpc, RpcKind};
-use crate::observe::sight::{Need, Sight};
+use crate::observe::sight::Need;
 use crate::protocols::lab::SlownessEvidence;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::report::stalls::{Delivery, why_stalled};
@@ -79,7 +79,8 @@ pub struct Waiting {
     spent: BTreeMap<Phase, u64>,
     /// By term, the time in which its winner has sent nothing yet. That counts as `NoLeader` once it does.
     silent: BTreeMap<i64, u64>,
-    election_terms: BTreeSet<i64>,
+    /// The connected candidates of each term.
+    election_terms: BTreeMap<i64, NodeSet>,
     pub last_election: Micros,
 }
 
@@ -105,7 +106,7 @@ impl Waiting {
             counted_until: Micros::ZERO,
             spent: BTreeMap::new(),
             silent: BTreeMap::new(),
-            election_terms: BTreeSet::new(),
+            election_terms: BTreeMap::new(),
             last_election: Micros::ZERO,
         }
     }
@@ -152,7 +153,7 @@ impl Waiting {
         } else if rpc.is_request(RpcKind::RequestVote) {
             self.saw_term(from, term);
             if connected.contains(from) && self.period.is_some_and(|period| at >= period.from) {
-                self.election_terms.insert(term);
+                self.election_terms.entry(term).or_default().insert(from);
                 self.last_election = at;
             }
         } else if rpc.is_response_to(RpcKind::AppendEntries) {
@@ -203,8 +204,19 @@ impl Waiting {
         self.counted_until = now;
     }
 
+    /// A connected peer that was a candidate far less often than the others, with its number of elections.
+    fn rare_candidate(&self) -> Option<(NodeId, usize)> {
+        const RARITY: usize = 8;
+
+        let elections_of = |peer| self.election_terms.values().filter(|all| all.contains(peer)).count();
+        let peer = self.period?.connected.iter().min_by_key(|&peer| elections_of(peer))?;
+        let own = elections_of(peer);
+        (RARITY * own.max(1) <= self.election_terms.len()).then_some((peer, own))
+    }
+
     /// Where the time went. The recording of a hang may end long before the test is given up.
-    pub fn sentence(&self, sight: &Sight, is_hang: bool) -> Option<String> {
+    pub fn sentence(&self, observer: &Observer, is_hang: bool) -> Option<String> {
+        let sight = &observer.monitor.sight;
         let period = self.period.filter(|_| !self.spent.is_empty())?;
         let mut phases = self.spent.clone();
         let silent: u64 = self.silent.values().sum();
@@ -224,11 +236,15 @@ impl Waiting {
             };
             format!("{} {what}", seconds(Micros(length)))
         });
-        let elections = match self.election_terms.len() {
+        let mut elections = match self.election_terms.len() {
             0 => "No connected peer started an election.".into(),
             1 => "The connected peers held one election.".into(),
             terms => format!("The connected peers held elections in {terms} terms."),
         };
+        if let Some((peer, own)) = self.rare_candidate() {
+            elections += &format!(" {} asked for votes in {own} of them.", observer.names.of(peer));
+        }
+
         let (from, to) = (seconds(period.from), seconds(period.to));
         let until = if is_hang { "to" } else { "until the failure at" };
         Some(format!("From {from} {until} {to}, the cluster spent {}. {elections}", list(parts)))

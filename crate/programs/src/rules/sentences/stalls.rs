@@ -216,8 +216,9 @@ fn stuck(leader: &str, peer: &str, stage: Stage, delivery: Delivery) -> String {
 }
 
 pub fn backs_up_by_one(follower: &str, SmallSteps { count, highest, lowest }: SmallSteps) -> String {
+    let pace = if highest.abs_diff(lowest) < count as u64 { "one entry" } else { "about one entry" };
     format!(
-        "The leader backs up one entry per round trip: {follower} rejects AppendEntries at {count} indexes, \
+        "The leader backs up {pace} per round trip: {follower} rejects AppendEntries at {count} indexes, \
          from {highest} down to {lowest}. A rejection can say where the conflict begins (§5.3)."
     )
 }
@@ -246,12 +247,12 @@ fn why_rejected(rejection: Rejection) -> String {
         }
         Rejection::BacksUpByOne(steps) => format!(" {}", backs_up_by_one("the follower", steps)),
         Rejection::BacksUpSlowly => {
-            " The leader takes too long to find where the two logs match. A rejection should let it skip a whole term, and \
+            " To find quickly where the two logs match, a rejection should let the leader skip a whole term, and \
              it should retry right away (§5.3)."
                 .into()
         }
         Rejection::NeverBacksUp => {
-            " The leader never tries an earlier entry. When the logs do not match, it must back up until they do (§5.3).".into()
+            " In that time, the leader never tries an earlier entry. When the logs do not match, it must back up until they do (§5.3).".into()
         }
         Rejection::Unknown => {
             " Check that the leader backs up after a rejection, until it finds an entry that matches (§5.3).".into()

@@ -37,3 +37,17 @@ pub fn counted(count: usize, noun: &str) -> String {
 pub fn schedules(count: usize) -> String {
     counted(count, "schedule")
 }
+
+/// None unless a time is at most 10% above its limit.
+pub fn narrow_margin(measured: f64, limit: f64) -> Option<String> {
+    let percent = 100.0 * (measured / limit - 1.0);
+    if !(0.0..=10.0).contains(&percent) {
+        return None;
+    }
+
+    let excess = if percent < 0.1 { "less than 0.1".into() } else { format!("only {percent:.1}") };
+    Some(format!(
+        "This run misses the speed limit by {excess}%. Timers drift on a real machine, so the test may pass there. \
+         Run it with go test to find out."
+    ))
+}

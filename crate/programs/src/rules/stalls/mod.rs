@@ -22,6 +22,7 @@
 mod cause;
 mod denials;
 pub mod heartbeats;
+pub mod lowering;
 mod messages;
 mod rejections;
 mod repair;

@@ -142,14 +142,16 @@ impl<'a> Rejections<'a> {
     /// The line that lowers nextIndex, if it still does. An older one ran before the stall.
     fn lowering_line(&self) -> Option<Rc<SourceLocation>> {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
-        link.lowered.clone().filter(|_| link.rejections_since_lowered < MIN_REPEATS)
+        link.next_index.line().filter(|_| link.rejections_since_lowered < MIN_REPEATS)
     }
 
     /// A leader that backs up below the follower's snapshot may reach the start of its log long before the stall is
     /// diagnosed.
     fn lowered_too_far(&self, reason: Rejection) -> Option<Rc<SourceLocation>> {
         let link = self.monitor.trail.links.get(&(self.leader, self.follower))?;
-        link.lowered.clone().filter(|_| link.is_lowered && matches!(reason, Rejection::BelowSnapshot { .. }))
+        link.next_index
+            .line()
+            .filter(|_| link.is_lowered && matches!(reason, Rejection::BelowSnapshot { .. }))
     }
 
     fn reason(&self) -> Rejection {

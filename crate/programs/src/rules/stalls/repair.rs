@@ -126,7 +126,8 @@ impl<'a> Repair<'a> {
             one.rpc.is_request(RpcKind::AppendEntries) && one.at <= last.at && one.rpc.call == last.rpc.call
         });
         let reason = self.needless_rejection(monitor).unwrap_or_else(|| self.reason());
-        let lowered = monitor.trail.links.get(&(leader, self.follower)).and_then(|link| link.lowered.clone());
+        let lowered =
+            monitor.trail.links.get(&(leader, self.follower)).and_then(|link| link.next_index.line());
         let (line_of, place) = match lowered {
             Some(line) if !matches!(reason, Rejection::NeverBacksUp | Rejection::LogsMatch { .. }) => {
                 (LineOf::LowersNextIndex, Some(line))

@@ -15,6 +15,8 @@ use crate::observe::variables::PeerIndex;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::sim::Address;
 
+use super::lowering::Lowering;
+
 /// A program may invent any number of message types.
 const MAX_REQUEST_TYPES: usize = 50;
 
@@ -44,9 +46,8 @@ pub struct CommitWait {
 pub struct Link {
     /// The line that sent AppendEntries or a snapshot.
     pub call: Option<Rc<SourceLocation>>,
-    next_index: Option<i64>,
-    /// The line that lowered nextIndex, and how many requests the follower has rejected since then.
-    pub lowered: Option<Rc<SourceLocation>>,
+    pub next_index: Lowering,
+    /// How many requests the follower has rejected since nextIndex was last lowered.
     pub rejections_since_lowered: usize,
     /// Whether nextIndex has not risen since then.
     pub is_lowered: bool,
@@ -151,7 +152,11 @@ impl Trail {
                 self.count_request(&message.name, rpc.kind, place);
             }
             if rpc.is_request(RpcKind::AppendEntries) || rpc.is_request(RpcKind::InstallSnapshot) {
-                self.links.entry((from, to)).or_default().call.clone_from(place);
+                let link = self.links.entry((from, to)).or_default();
+                link.call.clone_from(place);
+                if link.next_index.take_request() {
+                    link.rejections_since_lowered = 0;
+                }
             } else if rpc.is_response_to(RpcKind::AppendEntries) && rpc.refuses() {
                 self.links.entry((to, from)).or_default().rejections_since_lowered += 1;
             } else if let (Some(true), Some(term), Some(command)) =
@@ -277,14 +282,10 @@ impl Trail {
             PeerIndex::Match => {}
             PeerIndex::Next => {
                 let link = self.links.entry((leader, tracked.follower)).or_default();
-                if link.next_index.is_some_and(|before| tracked.value < before) {
-                    link.lowered.clone_from(&tracked.place);
-                    link.rejections_since_lowered = 0;
-                    link.is_lowered = true;
-                } else if link.next_index != Some(tracked.value) {
-                    link.is_lowered = false;
+                if link.next_index.value != Some(tracked.value) {
+                    link.is_lowered = link.next_index.value > Some(tracked.value);
                 }
-                link.next_index = Some(tracked.value);
+                link.next_index.take_assignment(tracked.value, tracked.place.clone());
             }
         }
     }
@@ -294,6 +295,10 @@ impl Trail {
         self.waits_to_commit.remove(&replica);
         self.candidates = self.candidates.without(NodeSet::only(replica));
         self.advances.remove(&replica);
+
+        for (_, link) in self.links.iter_mut().filter(|((leader, _), _)| *leader == replica) {
+            link.next_index = Lowering::default();
+        }
     }
 
     /// The program's name for this kind of request, and the line that last sent one.

@@ -60,10 +60,7 @@ impl Draft<'_> {
         self.answer.heading = format!("The {plural}");
         if total > covered {
             self.answer.heading = format!("The last {plural}");
-            self.leave_out(format!(
-                "Earlier {plural} are left out ({}). {SEE_MORE}",
-                number(total - covered)
-            ));
+            self.leave_out(format!("Other {plural} are left out ({}). {SEE_MORE}", number(total - covered)));
         }
 
         for (mut event, repeats, since) in groups.into_iter().rev() {

@@ -11,8 +11,8 @@ const LINES: usize = 36;
 const MAX_BLOCKERS: usize = 3;
 
 pub fn answer(draft: &mut Draft<'_>, id: SiteId) {
-    let Draft { code, counts, filter, .. } = *draft;
-    let (name, scope) = (&code.sites[id].text, filter.phrase());
+    let Draft { code, counts, .. } = *draft;
+    let (name, scope) = (&code.sites[id].text, counts.scope());
     let total = counts.total(id);
 
     if !counts.was_active(id) {

@@ -9,8 +9,8 @@ const ROWS: usize = 6;
 const MAX_BLOCKERS: usize = 3;
 
 pub fn answer(draft: &mut Draft<'_>, id: SiteId) {
-    let Draft { code, counts, facts, filter, .. } = *draft;
-    let (address, scope) = (code.address(id), filter.phrase());
+    let Draft { code, counts, facts, .. } = *draft;
+    let (address, scope) = (code.address(id), counts.scope());
     let total = counts.total(id);
 
     draft.answer.summary = match total {

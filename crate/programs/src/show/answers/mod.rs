@@ -61,7 +61,9 @@ impl Code {
     pub fn answer(&self, question: &RunQuestion, facts: ReplayFacts) -> Result<RunAnswer, String> {
         let query = self.read(question)?;
         let facts = self.checked(facts);
-        let counts = Counts::new(self, self.watch_query(&query), &facts.tallies);
+        let watch = self.watch_query(&query);
+        let asked = watch.trace.clone();
+        let counts = Counts::new(self, watch, &facts);
 
         let mut draft = Draft {
             code: self,
@@ -79,6 +81,8 @@ impl Code {
             Subject::Time(at) => state::answer(&mut draft, *at),
             Subject::Value(text) => value::answer(&mut draft, text),
         }
+
+        draft.answer.left_out.extend(counts.caveats(&asked));
         Ok(draft.finish())
     }
 }

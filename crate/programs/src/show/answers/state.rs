@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use crate::report::words::list;
 use crate::show::answer::AnswerWait;
 use crate::show::facts::{ProcessState, RunFilter, WaitingThread};
-use crate::show::words::{cut, time, time_argument};
+use crate::show::words::{REPLAY_STOPPED, cut, time, time_argument};
 
 use super::draft::Draft;
 
@@ -22,7 +22,8 @@ pub fn answer(draft: &mut Draft<'_>, at: u64) {
     let is_wanted = |state: &&ProcessState| filter.replica.as_ref().is_none_or(|name| *name == state.replica);
     let (down, up): (Vec<_>, Vec<_>) = facts.states.iter().filter(is_wanted).partition(|state| state.is_down);
 
-    let moment = if at == draft.code.end { ", when the run ends" } else { "" };
+    let end = if draft.code.is_cut { REPLAY_STOPPED } else { ", when the run ends" };
+    let moment = if at == draft.code.end { end } else { "" };
     draft.answer.summary = format!("The state at {}{moment}.", time(at));
     if !down.is_empty() {
         draft.answer.summary += &format!(" Not running: {}.", list(down.iter().map(|state| &state.replica)));

@@ -16,8 +16,8 @@ const fn is_message(sighting: &ValueSighting) -> bool {
 }
 
 pub fn answer(draft: &mut Draft<'_>, value: &str) {
-    let Draft { facts, filter, .. } = *draft;
-    let (value, scope) = (cut(value, LONGEST_VALUE), filter.phrase());
+    let Draft { facts, counts, .. } = *draft;
+    let (value, scope) = (cut(value, LONGEST_VALUE), counts.scope());
 
     let Some(last) = facts.sightings.last() else {
         draft.answer.summary =

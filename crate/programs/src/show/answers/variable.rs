@@ -15,7 +15,7 @@ const MAX_ASSIGNMENTS: usize = 12;
 const MAX_BLOCKERS: usize = 2;
 
 pub fn answer(draft: &mut Draft<'_>, name: &str) {
-    let Draft { code, counts, facts, filter, .. } = *draft;
+    let Draft { code, counts, facts, .. } = *draft;
 
     // A runtime may also find statements that write the variable under another name.
     let seen = facts.passes.iter().map(|pass| pass.site).filter(|&id| !code.sites[id].writes.is_empty());
@@ -25,7 +25,7 @@ pub fn answer(draft: &mut Draft<'_>, name: &str) {
 
     let ran = if total == 0 { "never ran".into() } else { format!("ran {}", times(total)) };
     draft.answer.summary =
-        format!("{name} has {}, which {ran}{}.", counted(writers.len(), "assignment"), filter.phrase());
+        format!("{name} has {}, which {ran}{}.", counted(writers.len(), "assignment"), counts.scope());
     if total > 0 && idle > 0 {
         draft.answer.summary += &format!(" {idle} of them never ran.");
     }

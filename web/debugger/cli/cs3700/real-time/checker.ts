@@ -63,7 +63,8 @@ function introOf({ call, build }: Launcher, unbuilt: string | undefined): string
 
   if (unbuilt !== undefined && build !== undefined)
     intro.push(
-      `${unbuilt} seems newer than your last build, and check does not build. To do that, run: ${build}`,
+      `${unbuilt} seems newer than your last build, and check does not build. To do that, run:`,
+      ...build,
     );
   return intro;
 }

@@ -10,7 +10,7 @@ import { beginningOf } from '../../../../cli/files';
 import { OtherLanguage, programAt } from '../../programs/read-program';
 import { launcherInMakefile, makefileIn, submissionAt, type Submission } from '../../programs/real-time';
 import { foldersAround, pathOf } from '../../../../cli/paths';
-import { callOn, quoted } from '../../../../cli/shell';
+import { callOn, commandLines, quoted } from '../../../../cli/shell';
 import { Failure } from '../../../../cli/status';
 
 export interface Launcher {
@@ -18,16 +18,16 @@ export interface Launcher {
   folder: string;
   /** The port and the IDs follow these words. */
   call: string[];
-  /** The command that builds the program, if we know it. */
-  build: string | undefined;
+  /** The commands that build the program, if we know them. */
+  build: string[] | undefined;
 }
 
 /** For a project without a Makefile. */
 const BUILD_TOOLS = [
-  { file: 'Cargo.toml', build: 'cargo build --release', start: 'target/release/NAME' },
-  { file: 'pom.xml', build: 'mvn package', start: 'java -jar target/NAME.jar' },
-  { file: 'build.gradle', build: 'gradle jar', start: 'java -jar build/libs/NAME.jar' },
-  { file: 'CMakeLists.txt', build: 'cmake -B build && cmake --build build', start: 'build/NAME' },
+  { file: 'Cargo.toml', build: ['cargo build --release'], start: 'target/release/NAME' },
+  { file: 'pom.xml', build: ['mvn package'], start: 'java -jar target/NAME.jar' },
+  { file: 'build.gradle', build: ['gradle jar'], start: 'java -jar build/libs/NAME.jar' },
+  { file: 'CMakeLists.txt', build: ['cmake -B build', 'cmake --build build'], start: 'build/NAME' },
 ];
 
 const buildToolIn = (folder: string) => BUILD_TOOLS.find(({ file }) => existsSync(join(folder, file)));
@@ -44,7 +44,7 @@ export async function launcherOfCommand(folder: string, command: string): Promis
   const call = words.map((word) => word.replace(/"([^"]*)"|'([^']*)'/g, '$1$2'));
   if (!call[0]) throw new Failure('--command is empty: write the command that starts one replica');
 
-  const build = (await makefileIn(folder)) === undefined ? buildToolIn(folder)?.build : 'make';
+  const build = (await makefileIn(folder)) === undefined ? buildToolIn(folder)?.build : ['make'];
   return { folder, call, build };
 }
 
@@ -62,7 +62,11 @@ export async function launcherAt(path: string): Promise<Launcher | undefined> {
   // A file such as notes.txt is no program at all.
   const isNamed = refusal !== undefined && ['', '.exe', '.sh', '.cmd', '.bat'].includes(extname(launcher));
   if (isPresent && (isLauncher(launcher) || isNamed) && !(await isPythonReplica(join(folder, launcher))))
-    return { folder, call: [`./${launcher}`], build: submission.build ?? buildToolIn(folder)?.build };
+    return {
+      folder,
+      call: [`./${launcher}`],
+      build: submission.build ? [submission.build] : buildToolIn(folder)?.build,
+    };
 
   if ('program' in read) {
     const main = pathOf(read.program.main, foldersAround(path, read.program.main), path);
@@ -90,12 +94,11 @@ async function isPythonReplica(file: string): Promise<boolean> {
 
 function buildAdvice({ folder, launcher, build }: Submission, language: string): string {
   const lead = `This program is written in ${language}, and has no ${launcher} that starts it.`;
-  const inFolder = (command: string): string =>
-    folder === '.' ? command : `cd ${quoted(folder)} && ${command}`;
-  if (build !== undefined) return `${lead} Build it, and then check again:\n  ${inFolder(build)}`;
+  const enter = folder === '.' ? [] : [`cd ${quoted(folder)}`];
+  if (build !== undefined) return `${lead} Build it, and then check again:${commandLines([...enter, build])}`;
 
   const tool = buildToolIn(folder);
   const check = `${callOn('check', tool ? '.' : folder)} --command ${quoted(tool?.start ?? 'COMMAND')}`;
-  const steps = tool ? `${inFolder(tool.build)}\n  ${check}` : check;
-  return `${lead} Build it, and then name the command that starts one replica:\n  ${steps}`;
+  const steps = tool ? [...enter, ...tool.build, check] : [check];
+  return `${lead} Build it, and then name the command that starts one replica:${commandLines(steps)}`;
 }

@@ -87,9 +87,10 @@ export class RealTimeRun {
         .flatMap((complaint) => `Counted as ${complaint}`.split(/\n */)),
     );
     if (!hasHeardHello) {
-      const hint = build === undefined ? '' : ` If the program is not built yet, run: ${build}`;
+      const hint = build === undefined ? '' : ' If the program is not built yet, run:';
       remarks.push(
         `No replica said hello over UDP. Each one is started with the arguments PORT ID OTHER_ID….${hint}`,
+        ...(build ?? []),
       );
     }
 

@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { join, normalize } from 'node:path';
 import type { TestExplanation, TestFailure } from '../../../core/pkg/raft_debugger.js';
 import { linesOfRecordedTest, type RecordedTest } from '../../../formats/recorded-test';
+import { problemOfTest, type BriefedProblem } from '../../check/brief';
 import { loadCore } from '../../core';
 import { writeText } from '../../../../cli/files';
 import { readSource } from '../../go/read-source';
@@ -35,6 +36,8 @@ export interface ExplainRequest {
   kind: Problem['kind'];
   /** The test's own message, which the caller prints. Empty if the test has passed. */
   message: string;
+  /** That message with its test, seed and place. */
+  error: string;
   /** The lines that follow the message, such as the expected and the received value. */
   details: string[];
   terminal: Terminal;
@@ -54,6 +57,7 @@ export interface Explained {
   /** Empty for a package that is not one of MIT's labs, unless its run was to be shown. */
   text: string;
   json?: ExplanationJson;
+  problem?: BriefedProblem;
   /** Whether the run was saved or can be shown, as `out` or `open` asked. */
   hasPlayback?: boolean;
   /** Shows the run on the page. It does not need the workspace. */
@@ -103,13 +107,16 @@ export async function explainFailure(explain: ExplainRequest): Promise<Explained
     );
 
   const hasFacts = recording !== undefined && (failure || analysis.explanation.reports.length > 0);
-  const next = hasFacts ? await addFacts(analysis, explain.replayed, workspace, request.signal) : [];
+  if (hasFacts) await addFacts(analysis, explain.replayed, workspace, request.signal);
 
+  const { next = [] } = analysis.explanation;
+  const printing = printingFor(built.files, terminal);
   const heading = failure ? `Why ${test} failed with seed ${seed}` : `${test} did not fail with seed ${seed}`;
   const explained: Explained = {
-    text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, { seed, hasFailed: failure !== undefined }, printingFor(built.files, terminal))}`,
+    text: `${terminal.paragraph(heading, { colour: 'bold' })}${explanationText(analysis.explanation, { seed, hasFailed: failure !== undefined }, printing)}`,
     json: { test, seed, result: 'explained', ...analysis.explanation },
   };
+  if (failure) explained.problem = problemOfTest(explain.error, analysis.explanation, printing.pathOf);
   if (next.length > 0) explained.text += `\n${nextText(next, { terminal })}`;
   if (!wantsPlayback) return explained;
   if (analysis.explanation.groups.length === 0) {

@@ -33,9 +33,18 @@ interface GoState extends Omit<ProcessState, 'threads'> {
   threads?: { state: string; since: number; frames: { file: string; line: number }[] }[];
 }
 
+/** A step that has started a replica's service. */
+export interface ServiceStart {
+  step: number;
+  replica: string;
+}
+
 export interface GoFacts {
   replicas: string[];
-  tallies: (GoPass & { count: number; isUnordered?: boolean })[] | null;
+  tallies: (GoPass & { count: number; isUnordered?: boolean; tests?: Omit<GoPass, 'when'>[] })[] | null;
+  unassigned?: number[] | null;
+  starts?: ServiceStart[] | null;
+  restarts?: When[] | null;
   passes: GoPass[] | null;
   sightings: ValueSighting[] | null;
   states: GoState[] | null;
@@ -47,7 +56,12 @@ function functionOf(sites: readonly GoSite[], site: number): number {
   return sites[site]!.kind === 'function' ? site : functionOf(sites, sites[site]!.parent!);
 }
 
-export function watchText(watch: ReplayWatch, sites: readonly GoSite[], groups: readonly string[]): string {
+export function watchText(
+  watch: ReplayWatch,
+  sites: readonly GoSite[],
+  groups: readonly string[],
+  starts: readonly ServiceStart[] = [],
+): string {
   const { count, trace, to = Number.MAX_SAFE_INTEGER, ...rest } = watch;
   const modes = sites.map(() => MODE.off);
 
@@ -57,7 +71,7 @@ export function watchText(watch: ReplayWatch, sites: readonly GoSite[], groups: 
   for (const site of count) modes[site] = MODE.counted;
   for (const site of trace) modes[site] = MODE.traced;
 
-  return JSON.stringify({ ...rest, to, groups, modes: modes.join('') });
+  return JSON.stringify({ ...rest, to, groups, starts, modes: modes.join('') });
 }
 
 export function factsOf(facts: GoFacts, watch: ReplayWatch, build: ProbedCode): ReplayFacts {
@@ -65,6 +79,7 @@ export function factsOf(facts: GoFacts, watch: ReplayWatch, build: ProbedCode): 
 
   return {
     tallies: talliesOf(facts.tallies ?? [], build.sites),
+    unassigned: facts.unassigned ?? [],
     passes: passesOf(facts.passes ?? [], build.sites),
     sightings: facts.sightings ?? [],
     states: states.filter((state) => isWorthShowing(state, watch)),
@@ -107,7 +122,8 @@ function talliesOf(tallies: NonNullable<GoFacts['tallies']>, sites: readonly GoS
 
   return counted.map((tally) => {
     const outcome = sites[tally.site]!.hasNoCondition ? OUTCOME.none : tally.outcome;
-    return { ...passOf({ ...tally, outcome }, sites), count: tally.count };
+    const tests = (tally.tests ?? []).map((test) => passOf({ ...test, when: tally.when }, sites));
+    return { ...passOf({ ...tally, outcome }, sites), count: tally.count, tests };
   });
 }
 
@@ -156,12 +172,27 @@ function stateOf({ threads = [], ...state }: GoState, { sites, paths }: ProbedCo
   return { ...state, threads: own };
 }
 
-function notesOf({ droppedThreads }: GoFacts, { variable, value }: ReplayWatch, build: ProbedCode): string[] {
+const MAX_RESTARTS = 3;
+
+function restartsText(restarts: When[]): string {
+  const shown = restarts
+    .slice(-MAX_RESTARTS)
+    .map(({ replica, at }) => `${replica} at ${(at / 1e6).toFixed(3)} s`);
+  const which = shown.length < restarts.length ? `The last of ${restarts.length} restarts` : 'Restarts';
+  return `A restart resets a replica's fields without an assignment. ${which}: ${shown.join(', ')}.`;
+}
+
+function notesOf(
+  { droppedThreads, restarts }: GoFacts,
+  { variable, value }: ReplayWatch,
+  build: ProbedCode,
+): string[] {
   const notes = [];
   if (!build.readsValues)
     notes.push('Most values are missing, because our code for reading them did not compile.');
   if (droppedThreads > 0) notes.push(`${droppedThreads} more goroutines are not listed.`);
 
+  if (variable !== undefined && restarts) notes.push(restartsText(restarts));
   if (variable !== undefined)
     notes.push(
       'Writes inside Go’s library, as in sort.Ints, or through a pointer to a deeply nested part are not seen.',

@@ -6,6 +6,7 @@ import { repeatOf } from '../engine/stuck';
 import type { RunRequest, TestRun } from '../engine/types';
 import type { Group } from '../results';
 import { requestOf, type Work } from '../runs';
+import type { ServiceStart } from './facts';
 
 export interface GoFailure {
   kind: 'go-test';
@@ -26,6 +27,7 @@ export interface GoFailure {
   groups: string[];
   /** Known once the run has been replayed. */
   replicas?: string[] | undefined;
+  starts?: ServiceStart[] | undefined;
 }
 
 export function goFailureOf(work: Work, test: Work['tests'][number], seed: number, run: TestRun): GoFailure {

@@ -8,11 +8,11 @@ import type { Workspace } from '../../go/workspace';
 import { removeSync } from '../../../../cli/remove';
 import { Failure } from '../../../../cli/status';
 import { runTest } from '../engine/run';
-import { hasSameTrace } from '../engine/stuck';
+import { hasSameTrace, isStuck } from '../engine/stuck';
 import { recordingRequest } from '../record';
 import type { ProbedBuild } from './build';
 import { cachedBuild } from './cache';
-import { factsOf, watchText, type GoFacts } from './facts';
+import { factsOf, watchText, type GoFacts, type ServiceStart } from './facts';
 import type { GoFailure } from './failure';
 
 export class GoReplay {
@@ -21,6 +21,7 @@ export class GoReplay {
   readonly #signal: AbortSignal | undefined;
   /** The replicas that the last replay has seen. */
   replicas: string[] | undefined;
+  starts: ServiceStart[] | undefined;
 
   static async of(failure: GoFailure, workspace: Workspace, signal?: AbortSignal): Promise<GoReplay> {
     const build = await cachedBuild(failure.folder, workspace, failure.build, failure.toolchain);
@@ -32,12 +33,13 @@ export class GoReplay {
     this.#failure = failure;
     this.#signal = signal;
     this.replicas = failure.replicas;
+    this.starts = failure.starts;
   }
 
   /** The run, for a question with this filter. */
   asked({ replica }: Pick<RunQuestion, 'replica'>): AskedRun {
     const { sites, paths } = this.build;
-    const { build, end } = this.#failure;
+    const { build, end, run } = this.#failure;
 
     return {
       // An RPC runs its handler on another replica, so it cannot explain why that did not run on this one.
@@ -45,6 +47,7 @@ export class GoReplay {
       files: Object.fromEntries(Object.entries(paths).map(([name, path]) => [name, build.texts[path] ?? ''])),
       replicas: this.replicas ?? [],
       end,
+      isCut: isStuck(run) && run.repeats !== undefined,
       replay: async (watch) => factsOf(await this.observe(watch), watch, this.build),
     };
   }
@@ -57,7 +60,7 @@ export class GoReplay {
 
     const again = await runTest(executable, {
       ...recordingRequest(request, path),
-      watch: watchText(watch, sites, groups),
+      watch: watchText(watch, sites, groups, this.starts),
       ...(this.#signal && { signal: this.#signal }),
     });
 
@@ -78,7 +81,11 @@ export class GoReplay {
 
     const facts = JSON.parse(readFileSync(path, 'utf8')) as GoFacts;
     this.replicas = facts.replicas.filter((name) => name !== '');
-    return facts;
+    if (this.starts) return facts;
+
+    // This replay only learned a starting service's replica when that called Make.
+    this.starts = (facts.starts ?? []).toSorted((one, other) => one.step - other.step);
+    return this.starts.length > 0 ? this.observe(watch) : facts;
   }
 }
 

@@ -1,5 +1,6 @@
 /** Adds the facts of a replay to the reports about a test. `recorded/focus.rs` in the core says what to look at. */
 import type { FullReport, NextQuestion, ReportPlan, TestReport } from '../../../core/pkg/raft_debugger.js';
+import { leadToBeginWith } from '../../../grading/test-explanation';
 import { pathOfWrite, questionsFor, reportFacts } from '../../../runtimes/asked-run';
 import type { Workspace } from '../../go/workspace';
 import { shortPath } from '../../../../cli/paths';
@@ -20,14 +21,14 @@ const FIRST_QUESTION: NextQuestion = {
 
 /**
  * Changes the explanation's reports, and makes this the failure that `show` asks about. If no report ends with questions,
- * this returns one to begin with.
+ * the explanation gets some to begin with.
  */
 export async function addFacts(
   { explanation, plans }: Analysis,
   unexplained: GoFailure,
   workspace: Workspace,
   signal: AbortSignal | undefined,
-): Promise<NextQuestion[]> {
+): Promise<void> {
   const failure = withExplanation(unexplained, explanation);
   const withoutFacts: FullReport[] = [];
 
@@ -58,16 +59,24 @@ export async function addFacts(
       }
     }
     failure.replicas = replay.replicas;
+    failure.starts = replay.starts;
   });
 
   const isStored = rememberGoFailure(failure);
   const fromHere = (next: NextQuestion[]) => (isStored ? askedFromHere(next, shortPath(failure.folder)) : []);
 
+  const place = leadToBeginWith(explanation)?.report.excerpts[0]?.place;
+  const ofLead = place
+    ? [{ arguments: [`${place.file}:${place.line}`], about: "when the lead's line ran" }]
+    : [];
+
   const asking = explanation.reports.filter(({ report }) => report.next?.length);
+  asking[0]?.report.next!.unshift(...ofLead);
   for (const { report } of asking) report.next = fromHere(report.next!);
   for (const report of withoutFacts) report.facts.push(aboutMissingFacts(report));
 
-  return asking.length > 0 ? [] : fromHere([FIRST_QUESTION]);
+  if (asking.length === 0)
+    explanation.next = fromHere([...ofLead, ...(explanation.next ?? []), FIRST_QUESTION]);
 }
 
 async function addToReport(report: FullReport, plan: ReportPlan, replay: GoReplay): Promise<void> {

@@ -3,10 +3,11 @@ import type { CheckStage, FailureCause } from '../../../core/pkg/raft_debugger.j
 import type { PartResult } from '../../../grading/check/check';
 import { Failure } from '../../../../cli/status';
 import { Terminal } from '../../../../cli/terminal';
+import { problemOfTest } from '../../check/brief';
 import { explainFailure, type Explained } from '../../go-test/explain/explain';
 import { problemOf } from '../../go-test/problem';
 import { errorOf, modeOf } from '../../go-test/recorded-failures';
-import { isFailure, withPlace, type Problem } from '../../go-test/results';
+import { errorText, isFailure, type Problem } from '../../go-test/results';
 import { requestOf, resultOfRun, runOnce, surveyOf, type Work } from '../../go-test/runs';
 import { goFailureOf, rememberUnrepeated } from '../../go-test/show/failure';
 import { SURVEY_SEED, type JudgedRun } from '../../go-test/slow-places';
@@ -85,6 +86,7 @@ export async function explainedFailure(
   const result = await resultOfRun(work, test, seed, run);
   const group = result.groups[0]!;
   const terminal = new Terminal();
+  const error = errorText(test.name, seed, problem);
 
   let explained: Explained = { text: '' };
   if (group.isReplayable) {
@@ -100,6 +102,7 @@ export async function explainedFailure(
       replayed: goFailureOf(work, test, seed, run),
       kind,
       message,
+      error,
       details,
       terminal,
       open: false,
@@ -123,7 +126,7 @@ export async function explainedFailure(
       replay: group.replay,
     },
     note,
-    problem: { at: 0, text: `${note}: ${withPlace(problem)}`, details: [] },
+    problem: explained.problem ?? problemOfTest(error),
     block: blockText([{ test: result, group }], terminal).trimStart(),
     explanation: explained.text,
   };
@@ -167,7 +170,10 @@ export async function failedStage(
   if (causeOf(failure) !== 'named') {
     const { text, race } = await raceBehind(session, failure.job, reportActivity);
     findings.report += `\n${text}`;
-    if (race) findings.badRun = { ...failure.run, race };
+    if (race) {
+      findings.badRun = { ...failure.run, race };
+      failure.problem.notes.push('Another run has a data race, which may be the cause. It is reported last.');
+    }
   }
   return { stages: [failedRow(stage, failure)], problem: failure.problem };
 }

@@ -5,6 +5,7 @@ import type { CheckStage, TestExplanation, TestReport } from '../../../core/pkg/
 import type { Part, PartResult } from '../../../grading/check/check';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { Terminal } from '../../../../cli/terminal';
+import { problemOfTest } from '../../check/brief';
 import { analyze } from '../../go-test/explain/analyze';
 import { printingFor, textsOf } from '../../go-test/explain/explain';
 import { explanationText } from '../../go-test/explain/text';
@@ -165,6 +166,7 @@ function brokenRule(
 ): PartResult {
   const terminal = new Terminal();
   const replay = `${replayOf(work, test, seed)} --open`;
+  const printing = printingFor(paths, terminal);
   const heading = `${test.name} passes with seed ${seed}, but that run breaks a rule`;
 
   findings.badRun = {
@@ -175,12 +177,12 @@ function brokenRule(
   };
   findings.report =
     terminal.paragraph(heading, { colour: 'bold' }) +
-    `    ${terminal.paint(undefined, `Replay: ${replay}`)}\n\n` +
-    explanationText(explanation, { seed, hasFailed: false }, printingFor(paths, terminal));
+    `    Replay:\n      ${terminal.paint(undefined, replay)}\n\n` +
+    explanationText(explanation, { seed, hasFailed: false }, printing);
 
-  const { at, report } = explanation.reports[0]!;
+  const { report } = explanation.reports[0]!;
   return {
     stages: [{ ...stage, status: 'failed', note: report.title }],
-    problem: { at, text: `${heading}: ${report.headline}`, details: [] },
+    problem: problemOfTest(heading, explanation, printing.pathOf),
   };
 }

@@ -11,6 +11,7 @@ import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { excerptText } from '../../search/bug-text';
 import { shortPath } from '../../../../cli/paths';
 import { Terminal } from '../../../../cli/terminal';
+import { problemOfTest } from '../../check/brief';
 import type { Code } from '../../go-test/code';
 import type { TestRun } from '../../go-test/engine/types';
 import { analyze } from '../../go-test/explain/analyze';
@@ -226,7 +227,8 @@ export async function runWithDetector(
 
   const note = `${run.test} ${kind === 'race' ? 'has a data race' : 'fails under the race detector'} with seed ${run.seed}`;
   const text = `${run.test}, seed ${run.seed}: ${withPlace(run.failure)}`;
-  return { stages: [{ ...stage, status: 'failed', note }], problem: { at: 0, text, details: [] } };
+  const explanation = run.explanation?.result === 'explained' ? run.explanation : undefined;
+  return { stages: [{ ...stage, status: 'failed', note }], problem: problemOfTest(text, explanation) };
 }
 
 /** Looks for a race in the run that has failed. If the stage has not run, it also tries the tests that have passed. */

@@ -1,6 +1,7 @@
 /** What the stages of one check of a lab share. */
-import type { ProblemReport, TestReport } from '../../../core/pkg/raft_debugger.js';
+import type { TestReport } from '../../../core/pkg/raft_debugger.js';
 import type { Part } from '../../../grading/check/check';
+import type { BriefedProblem } from '../../check/brief';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';
 import type { TestEntry, TestRecord } from '../../record/go-tests';
@@ -54,7 +55,7 @@ export interface ExplainedFailure {
   run: BadRun;
   /** For the row of its stage. */
   note: string;
-  problem: ProblemReport;
+  problem: BriefedProblem;
   /** For the terminal: the test's message and the Replay line. */
   block: string;
   explanation: string;

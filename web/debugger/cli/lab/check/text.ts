@@ -28,7 +28,7 @@ export function labOutcomeText(
   if (!state.problem && inconclusive !== undefined) blocks.push(inconclusive);
 
   for (const [nth, lead] of leads.slice(0, MAX_LEADS).entries())
-    blocks.push(`${leadText(lead, nth, printing)}  ${terminal.paint(undefined, `Replay: ${lead.replay}`)}\n`);
+    blocks.push(`${leadText(lead, nth, printing)}  Replay:\n    ${terminal.paint(undefined, lead.replay)}\n`);
   if (leads.length > MAX_LEADS) blocks.push(terminal.paragraph(`--json lists all ${leads.length} leads.`));
 
   if (!state.problem && limitedRun !== undefined)

@@ -32,6 +32,12 @@ func (n *numbering) addIf(statement *ast.IfStmt, in scope) {
 	} else if first != nil {
 		own := n.add("statement", first.Pos(), endOfHead(first), in)
 		own.Writes, own.Names = n.writesOf(first)
+		own.ReportsFirst = true
+
+		// The declaration may wait forever, so it counts before it runs. A block also fits after an else.
+		n.insert(statement.Pos(), "{ "+own.call("Run")+"; ")
+		defer n.insert(statement.End(), " }")
+
 		n.addExpressions(first, in.inside(own))
 		// The comparison makes the result an untyped boolean, which fits any condition.
 		n.insert(statement.Cond.Pos(), fmt.Sprintf("(!%s || %s) == true && ", own.call("Wants"), own.call("Declared", own.Names...)))

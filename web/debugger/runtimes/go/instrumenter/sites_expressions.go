@@ -22,6 +22,9 @@ var comparisons = map[token.Token]string{
 
 func (n *numbering) openCall(at token.Pos, function string, own *site) {
 	n.insert(at, fmt.Sprintf(" %s.%s(%d, ", probe, function, own.number))
+	if own.Kind == "test" {
+		n.insert(at, fmt.Sprintf("%d, ", *own.Parent))
+	}
 }
 
 // addCondition reports the outcome for the scope's parent, which is an if or a loop.

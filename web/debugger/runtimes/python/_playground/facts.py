@@ -190,7 +190,7 @@ class Recorder:
 
     def finish(self) -> str:
         tallies = [
-            last.described() | {"outcome": outcome, "count": self._counts[outcome][site], "tests": []}
+            last.described() | {"outcome": outcome, "count": self._counts[outcome][site]}
             # A loop can have both outcomes in one step, so the order has to tell which came last.
             for is_newest in (False, True)
             for outcome, by_site in self._last.items()

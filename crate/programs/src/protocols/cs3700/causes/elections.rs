@@ -76,10 +76,10 @@ pub fn waits_for_clients(view: &View<'_>) -> Option<Problem> {
 
     let replica = view.name(first.from);
     let start = view.steps_of(first.from, 0).next()?;
-    if !wakes_up(view, first.from) {
+    if never_sets_timeout(view, first.from) {
         let text = format!(
-            "No timeout ever wakes {replica} up, so it only checks its timers when a message arrives. Without \
-             clients, no election starts."
+            "{replica} never waits with a timeout, so only a message can wake it. The replicas send each other \
+             nothing until a client's request arrives."
         );
         return Some(Problem::new(first.at, text).marking([Lookup::Wait(start)]));
     }
@@ -99,10 +99,10 @@ pub fn waits_for_clients(view: &View<'_>) -> Option<Problem> {
     Some(problem)
 }
 
-/// Also true if we cannot know.
-fn wakes_up(view: &View<'_>, replica: NodeId) -> bool {
-    view.transcript.is_real_time
-        || view.steps_of(replica, 0).skip(1).any(|step| view.transcript.steps[step].input == Input::Timer)
+/// False if we cannot know.
+fn never_sets_timeout(view: &View<'_>, replica: NodeId) -> bool {
+    !view.transcript.is_real_time
+        && view.steps_of(replica, 0).all(|step| view.transcript.steps[step].wake == Micros::NEVER)
 }
 
 /// Explains why the sender of `second` acts as the leader, after the sender of `first` did.
@@ -240,8 +240,15 @@ fn no_election(view: &View<'_>, since: Micros) -> Problem {
 
     if let Some(text) = restarted_waits(view, replica, since) {
         problem.text.push_str(&text);
-    } else if !wakes_up(view, replica) {
-        problem.text.push_str(&format!(" No timeout ever wakes {} up.", view.name(replica)));
+    } else if never_sets_timeout(view, replica) {
+        let own = view.steps_of(replica, 0).map(|step| &view.transcript.steps[step]);
+        let requests = own.filter(|step| step.at >= since && matches!(step.input, Input::Request(_))).count();
+        problem.text.push_str(&format!(
+            " {} waits without a timeout, and gets {} in that time.",
+            view.name(replica),
+            counted(requests, "client request")
+        ));
+
         if let Some(start) = view.steps_of(replica, 0).next() {
             problem.lookups.extend(view.blocked(start));
             problem.lookups.push(Lookup::Wait(start));

@@ -2,7 +2,7 @@
 
 use crate::raft::Micros;
 use crate::report::evidence::Awaited;
-use crate::report::full::{Excerpt, NextQuestion};
+use crate::report::full::{Excerpt, ExcerptRole, NextQuestion};
 use crate::show::Code;
 use crate::show::facts::{ReplayFacts, ReplayWatch, RunFilter};
 use crate::show::missing::MissingStep;
@@ -86,7 +86,7 @@ impl Inquiry {
         }
     }
 
-    fn add_path(&mut self, ValuePath { events, loss, history }: ValuePath, paths: &Paths) {
+    fn add_path(&mut self, ValuePath { events, loss, unstored_in, history }: ValuePath, paths: &Paths) {
         self.report.lost_value = history;
         for event in events {
             let excerpt = event.site.map(|site| Excerpt::new(self.code.place(site), Vec::new()));
@@ -96,6 +96,18 @@ impl Inquiry {
                 excerpt,
                 ..ProblemReport::default()
             });
+        }
+
+        if let Some(step) = unstored_in {
+            let about = "the step that received the value, line by line".into();
+            self.report.next.push(NextQuestion { arguments: vec![format!("@{step}")], about });
+
+            // The reply cannot return a value that its replica never stored.
+            for reply in self.focus.iter_mut().flat_map(|focus| &mut focus.excerpts) {
+                reply.intro = Some("This code sent the answer, but the value was already missing:".into());
+                reply.role = Some(ExcerptRole::Context);
+                reply.label = None;
+            }
         }
 
         let Some(Loss { when, site, label, skipped }) = loss else { return };

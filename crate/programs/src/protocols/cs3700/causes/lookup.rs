@@ -121,7 +121,8 @@ impl Lookup {
                 if !["recv", "select"].iter().any(|call| paths.code(last).contains(call)) {
                     return None;
                 }
-                cause(last, "waits here until a message arrives")
+                // Messages may end this wait often enough, so the counts have to show what was in the way.
+                mark(last, "waits here until a message arrives")
             }
             Self::Blocked(steps) => {
                 if !paths.of(*steps.last()?).is_empty() {

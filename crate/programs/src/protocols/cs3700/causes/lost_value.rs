@@ -35,6 +35,8 @@ pub struct Loss {
 pub struct ValuePath {
     pub events: Vec<PathEvent>,
     pub loss: Option<Loss>,
+    /// The step in which the answerer got the value from the acknowledger, if it never stored that value.
+    pub unstored_in: Option<u64>,
     /// None if the replay has dropped facts.
     pub history: Option<ValueHistory>,
 }
@@ -94,6 +96,12 @@ impl LostValue {
                 list(kept.iter().map(|one| &one.holder))
             ),
         };
+
+        if !expected.is_empty() && own.iter().all(|one| one.kind != SightingKind::Entered) {
+            let mut receipts = own.iter().filter(|one| one.kind == SightingKind::Received);
+            path.unstored_in =
+                receipts.rfind(|one| one.peer.as_ref() == Some(acknowledger)).map(|one| one.when.step);
+        }
 
         // A value goes through its variables in order. A leader may also have early ones that a follower never uses.
         let is_kept = |entry: &&ValueSighting| kept.iter().any(|one| one.holder == entry.holder);

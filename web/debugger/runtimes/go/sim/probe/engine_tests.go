@@ -40,7 +40,7 @@ func Making[End clientEnd](peers []End, me int) {
 		groups = append(groups, first)
 	}
 
-	l := newLife(peerName(slices.Index(groups, first), me))
+	l := ownRoutine().lifeForMake(peerName(slices.Index(groups, first), me))
 	byServer[serverOfEnd[peers[me].PlaygroundName()]] = l
 	*runtime.SimTag() = l.tag
 }

@@ -45,6 +45,8 @@ type pass struct {
 type tally struct {
 	pass
 	Count int64 `json:"count"`
+	// The parts of the condition that were evaluated in that pass.
+	Tests []testPass `json:"tests,omitempty"`
 	// Set for a loop over a map with several keys.
 	IsUnordered bool `json:"isUnordered,omitempty"`
 	// order tells which of two passes in one step came last.
@@ -59,13 +61,28 @@ var (
 	oldestPass int
 )
 
-func notePass(site int, result outcome, values ...snapshot) {
-	if modes[site] < counted || !isInFilter() {
-		return
+// unassigned marks the sites that ran for no known replica, while the question is about one replica.
+var unassigned [len(modes)]bool
+
+// notePass returns nil if the question is not about this pass.
+func notePass(site int, result outcome, values ...snapshot) *tally {
+	own := countPass(site, result, values)
+	if r := ownRoutine(); own != nil && r.traces(site) {
+		r.keep(own.pass)
+	}
+	return own
+}
+
+func countPass(site int, result outcome, values []snapshot) *tally {
+	if modes[site] < counted || !isInPeriod() {
+		return nil
+	}
+	if l := ownLife(); !l.replica.isAsked {
+		unassigned[site] = unassigned[site] || l == nobody
+		return nil
 	}
 
-	r := ownRoutine()
-	at := r.when()
+	at := ownRoutine().when()
 	slot := &at.Replica.talliesOf(site)[result]
 	if *slot == nil {
 		*slot = &tally{pass: pass{Site: site, Outcome: result}}
@@ -77,10 +94,8 @@ func notePass(site int, result outcome, values ...snapshot) {
 	own.Count++
 	own.When = at
 	own.Values = append(own.Values[:0], values...)
-
-	if r.traces(site) {
-		r.keep(own.pass)
-	}
+	own.Tests = own.Tests[:0]
+	return own
 }
 
 func (r *routine) traces(site int) bool {
@@ -145,7 +160,7 @@ func allTallies() (all []*tally) {
 	for _, one := range replicas {
 		for _, ofSite := range one.tallies {
 			for _, own := range ofSite {
-				if own != nil {
+				if own != nil && own.Count > 0 {
 					all = append(all, own)
 				}
 			}
@@ -153,6 +168,15 @@ func allTallies() (all []*tally) {
 	}
 
 	slices.SortFunc(all, func(one, other *tally) int { return cmp.Compare(one.order, other.order) })
+	return all
+}
+
+func unassignedSites() (all []int) {
+	for site := range len(watch.Modes) {
+		if unassigned[site] {
+			all = append(all, site)
+		}
+	}
 	return all
 }
 

@@ -39,6 +39,8 @@ var watch struct {
 	Keep     int
 	// Groups has the name of each Raft group, if there are several.
 	Groups []string
+	// Starts is what an earlier replay has reported under that name.
+	Starts []serviceStart
 }
 
 var (
@@ -72,9 +74,11 @@ func setModes(least byte) {
 func now() int64 { return runtime.SimNow() / 1000 }
 
 // isInFilter says whether the question is about this moment and the running goroutine's replica.
-func isInFilter() bool {
+func isInFilter() bool { return isInPeriod() && ownLife().replica.isAsked }
+
+func isInPeriod() bool {
 	at := now()
-	return at >= watch.From && at <= watch.To && ownLife().replica.isAsked
+	return at >= watch.From && at <= watch.To
 }
 
 // finish writes the facts at the test's first failure. The run goes on, so that its trace hash can be checked.
@@ -92,6 +96,9 @@ func finish() {
 	facts, _ := json.Marshal(map[string]any{
 		"replicas":       replicas,
 		"tallies":        allTallies(),
+		"unassigned":     unassignedSites(),
+		"starts":         starts,
+		"restarts":       restarts,
 		"passes":         passesInOrder(),
 		"sightings":      sightings,
 		"states":         states,

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"reflect"
 	"runtime"
+	"slices"
 )
 
 // A replica is a name under which facts are reported. It lasts across restarts.
@@ -29,6 +30,13 @@ type life struct {
 	variables []variable
 }
 
+// A serviceStart is a call such as StartKVServer. Only its call of Make tells which replica it starts, so the lines before
+// that get their replica in a second replay.
+type serviceStart struct {
+	Step    int64  `json:"step"`
+	Replica string `json:"replica"`
+}
+
 type server struct{ network, name any }
 
 // Some tests make 100,000 clerks, and measure the memory that they take.
@@ -46,6 +54,10 @@ var (
 	// The first server of each Raft group.
 	groups []server
 	clerks int
+
+	starts []serviceStart
+	// Only those that the question is about.
+	restarts []when
 )
 
 func ownLife() *life { return lives[*runtime.SimTag()] }
@@ -66,6 +78,9 @@ func newLife(name string) *life {
 	l := &life{tag: uint64(len(lives)), replica: replicaNamed(name)}
 	if earlier := l.replica.life; earlier != nil {
 		earlier.kill()
+		if l.replica.isAsked && isInPeriod() {
+			restarts = append(restarts, when{At: now(), Replica: l.replica})
+		}
 	}
 
 	l.replica.life = l
@@ -73,11 +88,37 @@ func newLife(name string) *life {
 	return l
 }
 
-// kill renames the life, because the lab cannot stop its goroutines.
+func (r *routine) beginKnownStart() {
+	if len(watch.Starts) == 0 || watch.Starts[0].Step != r.step {
+		return
+	}
+
+	r.starting = newLife(watch.Starts[0].Replica)
+	watch.Starts = watch.Starts[1:]
+	*runtime.SimTag() = r.starting.tag
+}
+
+// lifeForMake returns the life that the routine has begun already, or else a new one.
+func (r *routine) lifeForMake(name string) *life {
+	if l := r.starting; l != nil {
+		r.starting = nil
+		return l
+	}
+
+	isKnown := func(start serviceStart) bool { return start.Step == r.step }
+	if r != outside && !r.isOwn && !slices.ContainsFunc(starts, isKnown) {
+		starts = append(starts, serviceStart{r.step, name})
+	}
+	return newLife(name)
+}
+
+// kill renames the life, because the lab cannot stop its goroutines. A question about the replica still covers them.
 func (l *life) kill() {
 	if l.replica.life == l {
 		l.noteCrash()
-		l.replica = replicaNamed(l.replica.name + " (killed)")
+		killed := replicaNamed(l.replica.name + " (killed)")
+		killed.isAsked = killed.isAsked || l.replica.isAsked
+		l.replica = killed
 		l.isDown = true
 	}
 }

@@ -5,7 +5,6 @@ package probe
 import (
 	"cmp"
 	"reflect"
-	"slices"
 )
 
 // Wants guards the calls whose arguments take time to pass.
@@ -35,7 +34,7 @@ func Values(site int, values ...any) { addValues(site, snapshots(site, values)) 
 
 // Declared follows the declaration in the head of an if statement, where only an expression fits.
 func Declared(site int, values ...any) bool {
-	notePass(site, noOutcome, snapshots(site, values)...)
+	Values(site, values...)
 	return true
 }
 
@@ -52,48 +51,28 @@ func Ranges[T any](site int, items T) {
 // Iterates begins each iteration of a loop without a condition.
 func Iterates(site int, values ...any) { notePass(site, isTrue, snapshots(site, values)...) }
 
-// Begins comes before a condition, so that Leave can count it if it panics. It says whether it has noted the site.
-func Begins(site int) bool { return modes[site] != off && openCondition(site) }
-
-func openCondition(site int) bool {
-	r := ownRoutine()
-	if r == outside {
-		return false
-	}
-	r.conditions = append(r.conditions, site)
-	return true
-}
-
-// Condition takes the results of Begins and of the whole condition.
-func Condition[B ~bool](site int, isOpen bool, result B) B {
-	if isOpen {
-		r := ownRoutine()
-		nth := slices.Index(r.conditions, site)
-		r.conditions = slices.Delete(r.conditions, nth, nth+1)
-	}
-	return Test(site, result)
-}
-
-// Test takes a part of a condition that is no comparison.
-func Test[B ~bool](site int, result B) B {
-	if modes[site] != off {
-		notePass(site, outcomeOf(bool(result)))
-	}
-	return result
-}
-
 // These functions replace the comparison operators, so that each side is still evaluated once.
 
-func Less[T cmp.Ordered](site int, a, b T) bool           { return compared(site, a < b, a, b) }
-func LessOrEqual[T cmp.Ordered](site int, a, b T) bool    { return compared(site, a <= b, a, b) }
-func Greater[T cmp.Ordered](site int, a, b T) bool        { return compared(site, a > b, a, b) }
-func GreaterOrEqual[T cmp.Ordered](site int, a, b T) bool { return compared(site, a >= b, a, b) }
-func Equal[A, B any](site int, a A, b B) bool             { return compared(site, areEqual(a, b), a, b) }
-func NotEqual[A, B any](site int, a A, b B) bool          { return compared(site, !areEqual(a, b), a, b) }
+func Less[T cmp.Ordered](site, parent int, a, b T) bool { return compared(site, parent, a < b, a, b) }
+func LessOrEqual[T cmp.Ordered](site, parent int, a, b T) bool {
+	return compared(site, parent, a <= b, a, b)
+}
+func Greater[T cmp.Ordered](site, parent int, a, b T) bool {
+	return compared(site, parent, a > b, a, b)
+}
+func GreaterOrEqual[T cmp.Ordered](site, parent int, a, b T) bool {
+	return compared(site, parent, a >= b, a, b)
+}
+func Equal[A, B any](site, parent int, a A, b B) bool {
+	return compared(site, parent, areEqual(a, b), a, b)
+}
+func NotEqual[A, B any](site, parent int, a A, b B) bool {
+	return compared(site, parent, !areEqual(a, b), a, b)
+}
 
-func compared[A, B any](site int, result bool, a A, b B) bool {
+func compared[A, B any](site, parent int, result bool, a A, b B) bool {
 	if Wants(site) {
-		notePass(site, outcomeOf(result), operand(a), operand(b))
+		noteTest(parent, testPass{site, outcomeOf(result), [2]snapshot{operand(a), operand(b)}})
 	}
 	return result
 }

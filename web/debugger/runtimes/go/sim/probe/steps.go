@@ -17,8 +17,12 @@ type routine struct {
 	// The outermost call, and the open calls whose sites are on.
 	calls       []call
 	callsAtStep int
-	// The sites of the conditions that have begun, and have no result yet.
-	conditions []int
+	// The conditions that have no result yet, and their parts so far.
+	conditions []condition
+	tests      []testPass
+
+	// The life whose service this call starts, until it gets to Make.
+	starting *life
 
 	// Whether the student has started it. A handler or a call from the test stays one step.
 	isOwn bool
@@ -71,6 +75,7 @@ func Enter(site int, receiver any, isStarted bool) {
 		routines[runningID] = running
 		running.workForReceiver()
 		running.beginStep(takeRequest())
+		running.beginKnownStart()
 	}
 	Run(site)
 }
@@ -105,7 +110,9 @@ func Leave() {
 	r := ownRoutine()
 	if len(r.calls) == 1 {
 		for _, panicked := range r.conditions {
-			Run(panicked)
+			if panicked.countedIn != nil && r.traces(panicked.site) {
+				r.keep(pass{Site: panicked.site, Outcome: noOutcome, When: r.when()})
+			}
 		}
 	}
 
