@@ -9,9 +9,11 @@ interface Load {
 
 const LOADS: Record<string, Load> = {
   idle: { replicas: 5, inFlight: 0 },
+  '10': { replicas: 5, inFlight: 10 },
   '300': { replicas: 5, inFlight: 300 },
   '2000': { replicas: 5, inFlight: 2000 },
   '21': { replicas: 21, inFlight: 0 },
+  '21-300': { replicas: 21, inFlight: 300 },
 };
 
 /** Message latency under load, in ms. Timeouts are longer, so the leader stays. */
@@ -37,6 +39,8 @@ const COUNTING = 2000;
 interface Round {
   /** Main-thread time per frame, in ms. */
   task: number;
+  /** The same for all threads, with the workers and the rasterizer. */
+  allThreads: number;
   dropped: number;
   shown: number;
   inFlight: number;
@@ -50,6 +54,7 @@ export async function frames(bench: Bench): Promise<Record<string, number>> {
     for (let round = 0; round < bench.rounds; round++) rounds.push(await once(bench, load));
     const sum = (numbers: number[]) => numbers.reduce((all, one) => all + one, 0);
     measured[`${name}-task-ms`] = median(rounds.map(({ task }) => task));
+    measured[`${name}-all-threads-ms`] = median(rounds.map(({ allThreads }) => allThreads));
     measured[`${name}-in-flight`] = median(rounds.map(({ inFlight }) => inFlight));
     measured[`${name}-dropped`] = sum(rounds.map(({ dropped }) => dropped));
     measured[`${name}-frames`] = sum(rounds.map(({ shown }) => shown));
@@ -88,7 +93,7 @@ function scenario({ replicas, inFlight }: Load): object {
       max_batch: 1,
       window: 1000,
     },
-    workload: { rate: Math.round(rate), gets: 0.5 },
+    workload: { rate: Math.max(1, Math.round(rate)), gets: 0.5 },
   };
 }
 
@@ -119,6 +124,7 @@ export async function taskTime(page: Page): Promise<Omit<Round, 'inFlight'>> {
   const tasks: number[] = [];
   let dropped = 0;
   let shown = 0;
+  const atStart = await rendererTime(page);
   let before = await busy();
   for (let gone = 0; gone < LOOK; gone += PIECE) {
     await page.waitForTimeout(PIECE);
@@ -130,7 +136,19 @@ export async function taskTime(page: Page): Promise<Omit<Round, 'inFlight'>> {
     // At 60 Hz a frame takes 16.7 ms. A gap of 1.5 frames or more means a dropped frame.
     for (const gap of gaps) dropped += Math.max(0, Math.round(gap / (1000 / 60)) - 1);
   }
-  return { task: median(tasks), dropped, shown };
+
+  const allThreads = ((await rendererTime(page)) - atStart) / shown;
+  return { task: median(tasks), allThreads, dropped, shown };
+}
+
+/** The CPU time of the pages' processes so far, in ms. Only one page is open. */
+async function rendererTime(page: Page): Promise<number> {
+  const session = await page.context().browser()!.newBrowserCDPSession();
+  const { processInfo } = await session.send('SystemInfo.getProcessInfo');
+  await session.detach();
+
+  const renderers = processInfo.filter(({ type }) => type === 'renderer');
+  return 1000 * renderers.reduce((sum, { cpuTime }) => sum + cpuTime, 0);
 }
 
 /** Messages sent during one latency, excluding client traffic. */

@@ -24,11 +24,13 @@ const RECORD: f64 = 80.0;
 const DRAGGED: f64 = 8.0;
 
 /// What is on the stage, and the max main-thread time per frame, in ms.
-const LOADS: [(&str, &str, f64); 4] = [
+const LOADS: [(&str, &str, f64); 6] = [
     ("idle", "5 replicas, idle", 1.5),
+    ("10", "5 replicas, 10 messages in flight", 3.0),
     ("300", "5 replicas, 300 messages in flight", 3.0),
     ("2000", "5 replicas, 2,000 messages in flight", 6.0),
     ("21", "21 replicas, idle", 3.0),
+    ("21-300", "21 replicas, 300 messages in flight", 6.0),
 ];
 
 /// The measurements of `web/tests/bench/run-page.ts` that belong to this bench.
@@ -45,6 +47,7 @@ pub fn run(options: &Options) -> Outcome {
     println!("    the first time, with workers that have just started: {:.2} s", of("grader-first"));
     for (load, title, limit) in LOADS {
         at_most(&format!("main thread a frame: {title}"), of(&format!("{load}-task-ms")), "ms", limit);
+        println!("    with all other threads: {:.2} ms", of(&format!("{load}-all-threads-ms")));
         let shown = of(&format!("{load}-frames"));
         at_most(
             &format!("    frames dropped, beside {shown} shown"),
@@ -73,6 +76,7 @@ fn print_peer(options: &Options, of: &impl Fn(&str) -> f64) {
         Some(_) => {
             println!("  RaftScope, in the same run: a leader after {:.2} s,", of("peer-leader"));
             println!("    main thread a frame, idle: {:.2} ms", of("peer-task-ms"));
+            at_most("    ours, as a multiple of that", of("idle-task-ms") / of("peer-task-ms"), "×", 0.5);
         }
         None => println!("  RaftScope was not measured: --peer=FOLDER names a checkout of it"),
     }
