@@ -70,7 +70,9 @@ export function Tour() {
 
   useEffect(() => followStory(text), [text]);
   useEffect(() => showOnly({ symbols: symbolsOfTour(title.peek(), text) }), [text]);
-  useEffect(() => (comparesLogs(title.peek()) ? showTable() : undefined), [text]);
+
+  const wantsTable = comparesLogs(title.value);
+  useEffect(() => (wantsTable ? showTable() : undefined), [wantsTable]);
 
   return wantsCard.value ? null : <Strip />;
 }

@@ -6,19 +6,10 @@
  */
 
 import { CLIENT_BASE } from '../engine/protocol';
+import type { Box, Point, Size } from './box';
 import { trayBox, type Trays, type TraySide } from './scene/trays';
 
-export interface Point {
-  x: number;
-  y: number;
-}
-
-export interface Size {
-  width: number;
-  height: number;
-}
-
-export interface Box extends Point, Size {}
+export type { Box, Point, Size };
 
 export interface StageSize extends Size {
   /** Whether the toolbar lies over the stage's upper corners. By default it does, unless the stage is narrow. */

@@ -1,6 +1,6 @@
 /** The levels of detail, and where a replica's tray and its tiles are. */
 
-import type { Box, Layout, Point, ReplicaSpot, Size } from '../geometry';
+import type { Box, Point, Size } from '../box';
 
 export type View = 'ring' | 'table';
 export type TraySide = 'left' | 'right' | 'above' | 'below';
@@ -70,7 +70,7 @@ export interface Trays extends Sizes {
   hasStubs?: boolean;
 }
 
-type Spot = Point & Pick<ReplicaSpot, 'side'>;
+type Spot = Point & { side?: TraySide };
 
 export const isBeside = ({ side }: Spot): boolean => side === 'left' || side === 'right';
 
@@ -107,7 +107,7 @@ export const crownReach = ({ leaderRadius }: Sizes): number => 1.5 * leaderRadiu
 export const labelHeight = ({ font }: Sizes): number => Math.round(1.25 * font);
 
 /** Without trays, the size of the circles chooses that of messages and labels. */
-export function sizesOf({ trays, timerRadius }: Layout): Sizes {
+export function sizesOf({ trays, timerRadius }: { trays?: Trays | undefined; timerRadius: number }): Sizes {
   return trays ?? { ...(timerRadius > 36 ? MEDIUM : SMALL), radius: timerRadius, leaderRadius: timerRadius };
 }
 
