@@ -58,6 +58,8 @@ test('a clicker goes one caption a press, below the title and the layout switch'
   const tour = she.page.getByRole('region', { name: 'Tour' });
   await tour.getByText('A tour with 7 captions').waitFor();
   await she.page.locator('body').press('z');
+  // The ordinary page has this title and switch too, but does not listen to a clicker.
+  await she.page.getByRole('contentinfo', { name: 'Presenter' }).waitFor();
   await she.page.getByRole('heading', { name: 'Figure 8: an old entry is not counted' }).waitFor();
   await she.page
     .getByRole('group', { name: 'Ring or table' })
