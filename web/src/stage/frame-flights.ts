@@ -45,12 +45,19 @@ export function flightsOf(
     const id = flights[at + FLIGHT.ID]!;
     if (only && !only.includes(id)) continue;
 
+    const from = slotOf(flights[at + FLIGHT.FROM]!, count);
+    const to = slotOf(flights[at + FLIGHT.TO]!, count);
+    const progress = fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now);
+    const isCut = to < count && (((traffic.cuts?.[from] ?? 0) >>> to) & 1) === 1;
+
     whole.push({
       id,
       at,
-      from: slotOf(flights[at + FLIGHT.FROM]!, count),
-      to: slotOf(flights[at + FLIGHT.TO]!, count),
-      progress: fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now),
+      from,
+      to,
+      progress,
+      // A cut stops messages halfway.
+      isBlocked: isCut && progress <= 0.5,
       cargo: cargoOf(traffic, at),
     });
   }

@@ -8,7 +8,7 @@ import { flightsOf, offsetsIn } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName } from '../../src/stage/geometry';
 import { trafficOf } from '../../src/stage/picture';
-import { placeFlight } from '../../src/stage/scene/flights';
+import { flightShapes, placeFlight } from '../../src/stage/scene/flights';
 import { layOutScene } from '../../src/stage/scene/layout';
 import { tileBox } from '../../src/stage/scene/trays';
 import { sentenceAt, SentenceHolder } from '../../src/stage/sentence';
@@ -169,4 +169,33 @@ test('entries that a source does not describe are only counted, and head for no 
   });
   expect(flightsOf(frame)[0]!.cargo).toEqual({ kind: 'entries', tiles: [], count: 2 });
   expect(sentenceAt(frame, {})).toBeUndefined();
+});
+
+/** The put's four tiles, which leave at 220 ms and arrive at 240 ms. */
+function putInFlight(now: number, view: 'ring' | 'table', scenario = PUT) {
+  const frame = opened(scenario).at(now);
+  const flights = flightsOf(trafficOf(frame)).filter(({ cargo }) => cargo.kind === 'entries');
+  expect(flights).toHaveLength(4);
+
+  const layout = layOutScene({ width: 1350, height: 508 }, { view, replicas: 5, clients: 1, columns: 4 });
+  return { scene: { ...sceneOf(frame, replicaName), flights }, layout };
+}
+
+test('no slot waits for a tile that a cut will stop', () => {
+  const { actions, ...settings } = JSON.parse(PUT) as { actions: object[] };
+  const cut = { at_ms: 210, do: 'cut', links: [['S1', 'S3']] };
+  const { scene, layout } = putInFlight(
+    228_000,
+    'ring',
+    JSON.stringify({ ...settings, actions: [...actions, cut] }),
+  );
+
+  const stopped = scene.flights.filter((flight) => !placeFlight(flight, scene, layout).target);
+  expect(stopped.map(({ to }) => replicaName(to))).toEqual(['S3']);
+});
+
+test('tiles that have just been sent have an arrow each', () => {
+  const { scene, layout } = putInFlight(220_001, 'ring');
+  const arrows = flightShapes(scene, layout).filter((shape) => shape.kind === 'path' && shape.dash);
+  expect(arrows.filter(({ opacity = 1 }) => opacity > 0.5)).toHaveLength(4);
 });

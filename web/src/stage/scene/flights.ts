@@ -56,7 +56,7 @@ export function placeFlight(
   const body = bodyOf(flight, scene.replicas[from]?.name ?? '', sizes, words);
   const lane = laneBetween(layout, from, to);
   const source = slotIn(from, flight, scene, layout);
-  const target = slotIn(to, flight, scene, layout);
+  const target = flight.isBlocked ? undefined : slotIn(to, flight, scene, layout);
 
   /** Moves a point toward a slot, in an arc around the tiles in between. */
   const toward = (point: Point, slot: Box | undefined, end: Point, share: number): Point => {
@@ -138,7 +138,9 @@ function trailShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout:
   const shapes: Shape[] = [{ kind: 'path', d, fill, opacity: opacity * strength }];
   if (flight.loss !== undefined) return faded(shapes, 1 - flight.loss);
 
-  if (progress < 0.9) shapes.push(...faded(aheadShapes(flight, body, layout), 0.85 * height ** 6));
+  // Tiles that are just leaving lie on top of each other, so only their arrows tell who will get one.
+  const arrowOpacity = progress < ON_LINK.from ? 0.85 : 0.85 * height ** 6;
+  if (progress < 0.9) shapes.push(...faded(aheadShapes(flight, body, layout), arrowOpacity));
 
   // The outline says where the entry belongs, and not whether the receiver will accept it.
   const column = cargo.kind === 'entries' ? (cargo.first ?? 0) - scene.first : 0;
