@@ -58,6 +58,7 @@ export function flightsOf(
       progress,
       // A cut stops messages halfway.
       isBlocked: isCut && progress <= 0.5,
+      fansOut: true,
       cargo: cargoOf(traffic, at),
     });
   }

@@ -58,6 +58,7 @@ export class MessageLayer {
     for (const flight of flights) {
       if (flight.id === held?.id) {
         flight.progress = held.place;
+        flight.fansOut = false;
         flight.title = held.home ? 'deliver now' : signedMilliseconds(held.by);
       }
       if (marked.includes(flight.id)) {

@@ -8,6 +8,7 @@ import { flightsOf, offsetsIn } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName } from '../../src/stage/geometry';
 import { trafficOf } from '../../src/stage/picture';
+import { centerOf, touches } from '../../src/stage/label-layout';
 import { flightShapes, placeFlight } from '../../src/stage/scene/flights';
 import { layOutScene } from '../../src/stage/scene/layout';
 import { tileBox } from '../../src/stage/scene/trays';
@@ -198,4 +199,16 @@ test('tiles that have just been sent have an arrow each', () => {
   const { scene, layout } = putInFlight(220_001, 'ring');
   const arrows = flightShapes(scene, layout).filter((shape) => shape.kind === 'path' && shape.dash);
   expect(arrows.filter(({ opacity = 1 }) => opacity > 0.5)).toHaveLength(4);
+});
+
+test("in a table, tiles fly along their receivers' rows, clear of each other", () => {
+  for (let now = 227_000; now < 240_000; now += 2000) {
+    const { scene, layout } = putInFlight(now, 'table');
+    const placed = scene.flights.map((flight) => placeFlight(flight, scene, layout));
+
+    for (const { y, box, target } of placed) {
+      expect(Math.abs(y - centerOf(target!).y), `at ${now}`).toBeLessThan(target!.height / 2);
+      expect(placed.filter((other) => touches(box, other.box))).toHaveLength(1);
+    }
+  }
 });

@@ -16,6 +16,9 @@ import { sizesOf, tileBox } from './trays';
 /** Between these shares of their time, tiles are on the link. */
 const ON_LINK = { from: 0.3, to: 0.58 };
 
+/** Between these shares of their time, tiles in a table move to the receiver's row. */
+const TO_ROW = { early: { from: 0.05, to: 0.38 }, late: { from: ON_LINK.to, to: 0.78 } };
+
 function eased(value: number, from: number, to: number): number {
   const share = clamp((value - from) / (to - from), 0, 1);
   return share * share * (3 - 2 * share);
@@ -43,6 +46,8 @@ export interface PlacedFlight extends Point {
   box: Box;
   /** Its way from the sender's circle on. */
   pointAt: (share: number) => Point;
+  /** The same way, but ending at the receiver's circle. */
+  linkAt: (share: number) => Point;
 }
 
 export function placeFlight(
@@ -58,11 +63,22 @@ export function placeFlight(
   const source = slotIn(from, flight, scene, layout);
   const target = flight.isBlocked ? undefined : slotIn(to, flight, scene, layout);
 
+  const isTable = layout.trays?.view === 'table';
+  const linkAt = (share: number): Point => {
+    const { x, y } = alongLane(lane, share);
+    if (!isTable || !target) return { x, y };
+
+    const span = flight.fansOut ? TO_ROW.early : TO_ROW.late;
+    return { x, y: y + (centerOf(target).y - y) * eased(share, span.from, span.to) };
+  };
+
   /** Moves a point toward a slot, in an arc around the tiles in between. */
   const toward = (point: Point, slot: Box | undefined, end: Point, share: number): Point => {
     if (!slot) return point;
     const { x, y } = centerOf(slot);
-    const lift = Math.min(1.15 * slot.height, Math.abs(x - end.x) / 3) * Math.sin(Math.PI * share ** 1.5);
+    // In a table, a higher arc would run along another replica's log.
+    const highest = (isTable ? 0.35 : 1.15) * slot.height;
+    const lift = Math.min(highest, Math.abs(x - end.x) / 3) * Math.sin(Math.PI * share ** 1.5);
     const comesFromBelow = layout.trays?.view === 'ring' && end.y > y + slot.height / 2;
     return {
       x: point.x + (x - end.x) * share,
@@ -70,7 +86,7 @@ export function placeFlight(
     };
   };
   const landing = (share: number) => (target ? eased(share, ON_LINK.to, 1) : 0);
-  const pointAt = (share: number) => toward(alongLane(lane, share), target, lane.b, landing(share));
+  const pointAt = (share: number) => toward(linkAt(share), target, linkAt(1), landing(share));
 
   const leaving = source ? 1 - eased(progress, 0, ON_LINK.from) : 0;
   const height = 1 - Math.max(leaving, landing(progress));
@@ -88,7 +104,7 @@ export function placeFlight(
     width: box.width * scale,
     height: box.height * scale,
   };
-  return { x, y, body, scale, height, target, box: covered, pointAt };
+  return { x, y, body, scale, height, target, box: covered, pointAt, linkAt };
 }
 
 export const pathThrough = (points: Point[]): string =>
@@ -112,10 +128,10 @@ function wakePath(points: Point[], width: number): string {
 }
 
 /** A dotted arrow to the receiver. It starts there, so that its dots stand still. */
-function aheadShapes({ from, to, progress }: Flight, { ink }: Body, layout: Layout): Shape[] {
-  const lane = laneBetween(layout, from, to);
-  const points = sampled((share) => alongLane(lane, share), 1, progress);
-  const turn = (Math.atan2(lane.b.y - lane.control.y, lane.b.x - lane.control.x) * 180) / Math.PI;
+function aheadShapes({ progress }: Flight, { body: { ink }, linkAt }: PlacedFlight): Shape[] {
+  const points = sampled(linkAt, 1, progress);
+  const [before, tip] = [linkAt(0.99), linkAt(1)];
+  const turn = (Math.atan2(tip.y - before.y, tip.x - before.x) * 180) / Math.PI;
   return [
     { kind: 'path', d: pathThrough(points), stroke: ink, line: 2, dash: [0.1, 7] },
     { ...grouped([{ kind: 'path', d: 'M-7-5 0 0-7 5', stroke: ink, line: 2 }], points[0]), turn },
@@ -140,7 +156,7 @@ function trailShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout:
 
   // Tiles that are just leaving lie on top of each other, so only their arrows tell who will get one.
   const arrowOpacity = progress < ON_LINK.from ? 0.85 : 0.85 * height ** 6;
-  if (progress < 0.9) shapes.push(...faded(aheadShapes(flight, body, layout), arrowOpacity));
+  if (progress < 0.9) shapes.push(...faded(aheadShapes(flight, placed), arrowOpacity));
 
   // The outline says where the entry belongs, and not whether the receiver will accept it.
   const column = cargo.kind === 'entries' ? (cargo.first ?? 0) - scene.first : 0;

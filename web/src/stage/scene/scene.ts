@@ -104,6 +104,8 @@ export interface Flight {
   isPointedAt?: boolean | undefined;
   /** A vote request that says only "Vote?", because another one shows the same in full. */
   isBrief?: boolean | undefined;
+  /** In a table, it leaves its link early for the receiver's row, so that tiles sent together do not pile up. */
+  fansOut?: boolean | undefined;
   /** A cut lies ahead, so it heads for no slot. */
   isBlocked?: boolean | undefined;
   /** From 0 to 1, after the receiver has rejected the tiles: they jump out of their slots and fade. */
