@@ -59,6 +59,7 @@ export class MessageLayer {
       if (flight.id === held?.id) {
         flight.progress = held.place;
         flight.fansOut = false;
+        flight.isPointedAt = true;
         flight.title = held.home ? 'deliver now' : signedMilliseconds(held.by);
       }
       if (marked.includes(flight.id)) {

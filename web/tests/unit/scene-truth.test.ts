@@ -212,3 +212,17 @@ test("in a table, tiles fly along their receivers' rows, clear of each other", (
     }
   }
 });
+
+test('in a table, a title covers another message only while the reader points at its own', () => {
+  const { scene } = putInFlight(230_000, 'table');
+  const layout = layOutScene(
+    { width: 1350, height: 340 },
+    { view: 'table', replicas: 5, clients: 1, columns: 4 },
+  );
+  const drawn = (flights: typeof scene.flights) =>
+    JSON.stringify(flightShapes({ ...scene, flights }, layout));
+
+  expect(drawn(scene.flights)).not.toContain('AppendEntries');
+  expect(drawn(scene.flights.filter(({ title }) => title))).toContain('AppendEntries');
+  expect(drawn(scene.flights.map((flight) => ({ ...flight, isPointedAt: true })))).toContain('AppendEntries');
+});

@@ -6,7 +6,7 @@
 import { crossMark, faded, grouped, grown, type Box, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { clamp, laneBetween, type Layout, type Point } from '../geometry';
-import { centerOf } from '../label-layout';
+import { centerOf, touches } from '../label-layout';
 import { alongLane } from '../lane-position';
 import { bodyOf, type Body } from './cargo';
 import { WORDS, type Flight, type Scene, type Words } from './scene';
@@ -166,7 +166,13 @@ function trailShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout:
   return shapes;
 }
 
-function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout: Layout): Shape[] {
+function messageShapes(
+  flight: Flight,
+  placed: PlacedFlight,
+  messages: Box[],
+  scene: Scene,
+  layout: Layout,
+): Shape[] {
   const { bounce = 0, loss, title } = flight;
   const { x, y, body, scale, height, box } = placed;
   const moves = flight.cargo.kind === 'entries' && !scene.reducedMotion;
@@ -196,7 +202,7 @@ function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layou
       layout.trays?.view !== 'table' &&
       box.y + box.height + 2 * size < layout.height;
     const top = box.y > 2 * size && !isAhead ? box.y - size - 9 : box.y + box.height + 5;
-    const ground: Shape = {
+    const ground: Shape & Box = {
       kind: 'rect',
       x: middle - width / 2,
       y: top,
@@ -206,6 +212,9 @@ function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layou
       fill: 'bg',
       opacity: 0.85,
     };
+    const coversAnother = messages.some((other) => other !== box && touches(ground, other));
+    if (coversAnother && layout.trays?.view === 'table' && !flight.isPointedAt) return shapes;
+
     shapes.push({
       ...grouped([ground, centered(title, middle, top + size / 2 + 1, size, body.ink, true)]),
       opacity: titleOpacity,
@@ -220,9 +229,10 @@ export function flightShapes(scene: Scene, layout: Layout, words: Words = WORDS)
   const rank = ({ flight, placed }: (typeof all)[number]) =>
     flight.title ? 2 : placed.body.wake && !flight.isBrief ? 1 : 0;
   all.sort((a, b) => rank(a) - rank(b));
+  const messages = all.filter(({ placed }) => placed.body.wake).map(({ placed }) => placed.box);
 
   return [
     ...all.flatMap(({ flight, placed }) => trailShapes(flight, placed, scene, layout)),
-    ...all.flatMap(({ flight, placed }) => messageShapes(flight, placed, scene, layout)),
+    ...all.flatMap(({ flight, placed }) => messageShapes(flight, placed, messages, scene, layout)),
   ];
 }
