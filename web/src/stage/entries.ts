@@ -1,6 +1,7 @@
 /** What a tile says about an entry. */
 
 import { REPLICA, type Frame } from '../engine/protocol';
+import type { Stub } from './scene/scene';
 
 /** No tile has room for more, and a value may have thousands of characters. */
 const MAX_LETTERS = 60;
@@ -15,4 +16,9 @@ export const commandOf = (text: string): string =>
 export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
   const at = row * REPLICA.STRIDE;
   return index <= replicas[at + (replicas[at + REPLICA.UP] ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH)]!;
+}
+
+/** The stub of an entry in a replica's log. Term 0 means that it has no such entry. */
+export function stubIn(frame: Pick<Frame, 'replicas'>, row: number, index: number, term: number): Stub {
+  return { index, term, isPending: term > 0 && !isCommitted(frame, row, index) };
 }

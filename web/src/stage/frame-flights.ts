@@ -3,7 +3,7 @@
 import { FLIGHT, isClients, KIND, MAX_NAMED, MAX_WHOLE, REPLICA } from '../engine/protocol';
 import { leaderRow } from '../state/roles';
 import { shortened } from './draw/text';
-import { commandOf } from './entries';
+import { commandOf, stubIn } from './entries';
 import { fractionGone, slotOf } from './lane-position';
 import { nameOf } from './message-names';
 import type { Traffic } from './picture';
@@ -115,7 +115,7 @@ function cargoOf(traffic: Traffic, at: number): Cargo {
     case KIND.PRE_VOTE:
       return {
         kind: 'vote-request',
-        last: known && { index: known.index, term: known.term },
+        last: known && stubIn(traffic, flights[at + FLIGHT.FROM]!, known.index, known.term),
         isPreVote: kind === KIND.PRE_VOTE,
       };
     case KIND.VOTE:

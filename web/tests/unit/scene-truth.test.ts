@@ -4,6 +4,7 @@ import type { Core, Instance } from '../../src/engine/core';
 import { FLIGHT, KIND, REPLICA, type Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import { fieldOf } from '../../src/stage/draw/facts';
+import { comparisonOf } from '../../src/stage/draw/tray-labels';
 import { flightsOf, offsetsIn } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName } from '../../src/stage/geometry';
@@ -56,14 +57,31 @@ function checkTrays(frame: Frame, core: Core): void {
   }
 }
 
+const knownCommit = (frame: Frame, row: number): number =>
+  fieldOf(frame, row, fieldOf(frame, row, REPLICA.UP) ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH);
+
+function checkComparison(frame: Frame): void {
+  const comparison = comparisonOf(frame, {});
+  if (!comparison) return;
+
+  for (const { title, stub } of [comparison.left, comparison.right]) {
+    const holder = Number(/\d+/.exec(title)![0]) - 1;
+    expect(stub.isPending, title).toBe(stub.term > 0 && stub.index > knownCommit(frame, holder));
+  }
+}
+
 /** Compares with the fields that the inspector shows, which other code reads from the message. */
 function checkFlights(frame: Frame, core: Core): void {
-  for (const { at, cargo } of flightsOf(trafficOf(frame))) {
+  for (const { at, from, cargo } of flightsOf(trafficOf(frame))) {
     const fields = new Map(core.message(frame.flights[at + FLIGHT.SLOT]!).fields);
     const number = (name: string) => Number(fields.get(name));
 
     if (cargo.kind === 'vote-request')
-      expect(cargo.last).toEqual({ index: number('lastLogIndex'), term: number('lastLogTerm') });
+      expect(cargo.last).toEqual({
+        index: number('lastLogIndex'),
+        term: number('lastLogTerm'),
+        isPending: number('lastLogIndex') > knownCommit(frame, from),
+      });
     if (cargo.kind === 'reply' && cargo.word.startsWith('has'))
       expect(cargo.word).toBe(`has ${number('matchIndex')}`);
     if (cargo.kind !== 'entries') continue;
@@ -115,6 +133,7 @@ test.each(scenarios.map((scenario, nth) => ({ ...scenario, seed: 104_729 * (nth 
       frame = at(frame.now + below(40_000));
       checkTrays(frame, core);
       checkFlights(frame, core);
+      checkComparison(frame);
       checkSentence(frame);
     }
   },

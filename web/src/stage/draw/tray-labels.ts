@@ -1,5 +1,6 @@
 /** The labels that have a place of their own at a tray, and the comparison behind a refusal. */
 
+import { stubIn } from '../entries';
 import type { Denial, Repair } from '../../engine/mechanisms';
 import type { Layout } from '../geometry';
 import { drawSeats, drawStoreLine, drawWords } from '../scene/notes';
@@ -68,23 +69,23 @@ export function comparisonOf(frame: FactFrame, options: FactOptions): Comparison
   const { focus } = options;
   if (focus) {
     const repair = frame.mechanisms?.repairs?.find(({ follower }) => follower === focus.follower);
-    return repair && repair.index > 0 && focus.part === 'match' ? checkOf(repair, name) : undefined;
+    return repair && repair.index > 0 && focus.part === 'match' ? checkOf(frame, repair, name) : undefined;
   }
 
   const { denials, repairs } = factsOf(frame, options);
   const denial = denials.findLast(({ candidateLast, voterLast }) => candidateLast && voterLast);
-  if (denial) return voteOf(denial, name);
+  if (denial) return voteOf(frame, denial, name);
 
   const rejected = repairs.find(
     ({ step, leaderTerm, followerTerm }) => step === 'rejected' && leaderTerm !== followerTerm,
   );
-  return rejected && checkOf(rejected, name);
+  return rejected && checkOf(frame, rejected, name);
 }
 
-function voteOf(denial: Denial, name: Namer): Comparison {
+function voteOf(frame: FactFrame, denial: Denial, name: Namer): Comparison {
   const side = (row: number, [index, term]: [number, number]) => ({
     title: `${name(row)} ends at`,
-    stub: { index, term },
+    stub: stubIn(frame, row, index, term),
   });
   return {
     replica: denial.voter,
@@ -97,13 +98,14 @@ function voteOf(denial: Denial, name: Namer): Comparison {
 }
 
 function checkOf(
+  frame: FactFrame,
   { leader, follower, step, index, leaderTerm, followerTerm }: Repair,
   name: Namer,
 ): Comparison {
   const sides = {
     replica: follower,
-    left: { title: `${name(leader)} expects`, stub: { index, term: leaderTerm } },
-    right: { title: `${name(follower)} has`, stub: { index, term: followerTerm } },
+    left: { title: `${name(leader)} expects`, stub: stubIn(frame, leader, index, leaderTerm) },
+    right: { title: `${name(follower)} has`, stub: stubIn(frame, follower, index, followerTerm) },
   };
 
   if (step === 'check' || step === 'retry')
