@@ -30,6 +30,9 @@ export const indexesOf = ({ grid }: PuzzleDrawing): number[] =>
 /** How much larger than its own size a picture may get. */
 const MAX_SCALE = 1.4;
 
+/** At this scale, a game's smallest text is 11 px. */
+const MIN_SCALE = 0.85;
+
 /** The picture alone. `children` lie on top of it. */
 export function LogsPicture({ drawing, children }: { drawing: PuzzleDrawing; children: ComponentChildren }) {
   return (
@@ -37,6 +40,7 @@ export function LogsPicture({ drawing, children }: { drawing: PuzzleDrawing; chi
       class="puzzle-picture"
       style={{
         '--widest': `${drawing.width * MAX_SCALE}px`,
+        '--narrowest': `${drawing.width * MIN_SCALE}px`,
         '--ratio': String(drawing.width / drawing.height),
       }}
     >
@@ -60,7 +64,8 @@ export function LogsFigure({ onPick, ...look }: LogsFigureProps) {
   const cells = puzzle.replicas.flatMap((_, replica) => indexes.map((index) => ({ replica, index })));
   const caption = captionOf(puzzle);
   return (
-    <figure class="puzzle-figure">
+    // A game's logs can scroll, also with the keyboard.
+    <figure class="puzzle-figure" tabIndex={game ? 0 : undefined} aria-label={game ? 'The game' : undefined}>
       <LogsPicture drawing={drawing}>
         {onPick &&
           cells.map((cell, at) => (

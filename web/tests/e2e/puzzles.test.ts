@@ -1,4 +1,6 @@
 import { expect } from 'vitest';
+import { PAPER_EXAMPLES } from '../../src/puzzles/examples';
+import { puzzleFragment } from '../../src/share/puzzle-link';
 import { violations } from './axe';
 import { test } from './browser';
 import { PHONE } from './tabs';
@@ -27,4 +29,23 @@ test('the puzzles fit a phone, pass axe, and print only the exam', async ({ open
   await page.emulateMedia({ media: 'print' });
   await expect.poll(() => page.getByRole('article').count()).toBe(4);
   await expect.poll(() => dialog.isVisible()).toBe(false);
+});
+
+test('on a phone, the game of Figure 7 scrolls instead of shrinking', async ({ open }) => {
+  const { lines } = PAPER_EXAMPLES.find(({ title }) => title === 'Figure 7')!;
+  const at = await puzzleFragment({ logs: lines.join('\n'), topic: 'play' });
+  const page = await open({ viewport: PHONE, at, colorScheme: 'light' });
+  await page.getByRole('button', { name: 'Play the leader', exact: true }).click();
+
+  const { smallest, scrolled } = await page.getByRole('figure', { name: 'The game' }).evaluate((figure) => {
+    const texts = [...figure.querySelectorAll('text')];
+    const sizes = texts.map((text) => Number(text.getAttribute('font-size')) * text.getScreenCTM()!.a);
+    figure.scrollLeft = 100;
+    return { smallest: Math.min(...sizes), scrolled: figure.scrollLeft };
+  });
+  expect(smallest).toBeGreaterThanOrEqual(11);
+  expect(scrolled).toBe(100);
+
+  const found = await violations(page, true);
+  expect(found).toEqual([]);
 });
