@@ -148,7 +148,9 @@ function trailShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout:
   }
 
   const { fill, width, opacity } = body.wake;
-  const strength = progress < ON_LINK.from ? height ** 6 : Math.sqrt(height);
+  // In a table, the wake of a landing tile passes over the receiver's name, so it fades sooner.
+  const landingStrength = layout.trays?.view === 'table' ? height ** 3 : Math.sqrt(height);
+  const strength = progress < ON_LINK.from ? height ** 6 : landingStrength;
   const tail = target ? 0.7 * eased(progress, ON_LINK.to, 1) : 0;
   const d = wakePath(sampled(pointAt, tail, progress), width * Math.min(1, 3 * progress));
   const shapes: Shape[] = [{ kind: 'path', d, fill, opacity: opacity * strength }];
