@@ -48,7 +48,7 @@ export function flightsOf(
     const from = slotOf(flights[at + FLIGHT.FROM]!, count);
     const to = slotOf(flights[at + FLIGHT.TO]!, count);
     const progress = fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now);
-    const isCut = to < count && (((traffic.cuts?.[from] ?? 0) >>> to) & 1) === 1;
+    const isBlocked = to < count && (((traffic.cuts?.[from] ?? 0) >>> to) & 1) === 1;
 
     whole.push({
       id,
@@ -56,8 +56,7 @@ export function flightsOf(
       from,
       to,
       progress,
-      // A cut stops messages halfway.
-      isBlocked: isCut && progress <= 0.5,
+      isBlocked,
       fansOut: true,
       cargo: cargoOf(traffic, at),
     });

@@ -201,11 +201,11 @@ function putInFlight(now: number, view: 'ring' | 'table', scenario = PUT) {
   return { scene: { ...sceneOf(frame, replicaName), flights }, layout };
 }
 
-test('no slot waits for a tile that a cut will stop', () => {
+test.each([210, 235])('no slot waits for a tile whose link was cut at %i ms', (cutAt) => {
   const { actions, ...settings } = JSON.parse(PUT) as { actions: object[] };
-  const cut = { at_ms: 210, do: 'cut', links: [['S1', 'S3']] };
+  const cut = { at_ms: cutAt, do: 'cut', links: [['S1', 'S3']] };
   const { scene, layout } = putInFlight(
-    228_000,
+    Math.max(228, cutAt + 1) * 1000,
     'ring',
     JSON.stringify({ ...settings, actions: [...actions, cut] }),
   );
