@@ -118,10 +118,17 @@ impl<'a> Counts<'a> {
         Vec::from_iter(texts.filter(|text| !text.is_empty())).join(", ")
     }
 
+    /// Whether the last pass through a condition has raised an error, or still waits, perhaps in this test.
+    fn may_be_unfinished(&self, test: SiteId) -> bool {
+        let condition = self.code.sites[test].parent.filter(|&id| self.code.kind(id) == SiteKind::If);
+        let last = condition.and_then(|id| self.last(id, None));
+        last.is_some_and(|last| last.outcome.is_none() && last.tests.iter().all(|other| other.site != test))
+    }
+
     /// Whether the last pass through a condition was decided before it got to this test.
     fn was_skipped_last(&self, test: SiteId) -> bool {
         let condition = self.code.sites[test].parent.filter(|&id| self.code.kind(id) != SiteKind::Case);
-        let last = condition.and_then(|id| self.last(id, self.last_outcome(id)));
+        let last = condition.and_then(|id| self.last(id, None));
         last.is_some_and(|last| !last.tests.is_empty() && last.tests.iter().all(|other| other.site != test))
     }
 
@@ -160,6 +167,11 @@ impl<'a> Counts<'a> {
             return Some(frequency);
         }
 
+        // A test only counts once it has a result, so its total is not known.
+        if self.code.kind(id) == SiteKind::Test && self.may_be_unfinished(id) {
+            let count = times(self.with(id, outcome));
+            return Some(format!("{outcome} {count}; when last {outcome}, {values}"));
+        }
         if self.code.kind(id) == SiteKind::Test && self.was_skipped_last(id) {
             return Some(format!("{frequency}; skipped in the last pass, and earlier {values}"));
         }

@@ -73,6 +73,37 @@ fn a_blocking_condition_has_its_count_and_its_last_values() {
 }
 
 #[test]
+fn a_test_that_raises_an_error_is_not_called_skipped() {
+    let mut sites = [
+        json!({"kind": "if"}),
+        json!({"kind": "test", "parent": 0, "text": "log"}),
+        json!({"kind": "test", "parent": 0, "text": "log[at] > term", "operator": ">"}),
+    ];
+    for site in &mut sites {
+        site["file"] = "raft.py".into();
+        site["line"] = 1.into();
+    }
+    let files = json!({"raft.py": "if log and log[at] > term: pass"});
+    let code =
+        Code::new(from_value(json!({"sites": sites, "files": files, "replicas": [], "end": 9})).unwrap());
+
+    let fact_after = |last_outcome: Option<bool>| {
+        let when = |step: u64| json!({"at": step, "step": step, "replica": ""});
+        let first = json!({"site": 1, "outcome": last_outcome.is_none(), "count": 1, "when": when(2)});
+        let tallies = json!([
+            {"site": 2, "outcome": true, "count": 8, "when": when(1), "values": [["log[at]", "3"], ["term", "2"]]},
+            {"site": 0, "outcome": true, "count": 8, "when": when(1)},
+            first,
+            {"site": 0, "outcome": last_outcome, "count": 1, "when": when(2), "tests": [first]},
+        ]);
+        let answer = code.answer(&about("raft.py:1"), from_value(json!({"tallies": tallies})).unwrap());
+        answer.unwrap().excerpts[0].facts[1].clone()
+    };
+    assert_eq!(fact_after(None), "`log[at] > term` was true 8 times; when last true, 3 > 2.");
+    assert!(fact_after(Some(false)).contains("skipped in the last pass"));
+}
+
+#[test]
 fn each_way_of_not_getting_there_is_told_apart() {
     for (ran, expected) in [
         (&[(0, None), (1, Some(true)), (2, None)][..], "Line 3 left early 1,190 times"),
