@@ -209,11 +209,19 @@ impl Findings {
         }
     }
 
+    /// Voting twice only does harm if the term gets two leaders.
+    fn is_harmless_vote(&self, seen: &Seen) -> bool {
+        let (Kind::SecondVote { term, .. } | Kind::VoteForgotten { term, .. }) = seen.finding.kind else {
+            return false;
+        };
+        !self.all.iter().any(|other| other.matches(&Symptom::TwoLeaders { term }))
+    }
+
     /// The earliest broken rule from which a chain leads to the finding at this position.
     pub fn cause_of(&self, position: usize, logs: &Logs) -> Option<(&Seen, Shared)> {
         let mut chain = vec![&self.all[position]];
         let mut cause = None;
-        for earlier in self.all[..position].iter().rev() {
+        for earlier in self.all[..position].iter().rev().filter(|seen| !self.is_harmless_vote(seen)) {
             let mut links = chain.iter().filter_map(|later| earlier.shares_with(later));
             let Some(shared) = links.find(|&shared| !earlier.has_lost_another_entry(shared, logs)) else {
                 continue;

@@ -158,6 +158,12 @@ impl Tape {
 
     /// The candidate takes the role of leader, however few have voted.
     fn elect(&mut self, candidate: usize, voters: &[usize]) {
+        self.collect_votes(candidate, voters);
+        self.peers[candidate].leads = true;
+        self.state(candidate, ELECTS);
+    }
+
+    fn collect_votes(&mut self, candidate: usize, voters: &[usize]) {
         let term = self.peers[candidate].term + 1;
         self.peers[candidate] =
             Peer { term, vote: candidate as i64, leads: false, ..self.peers[candidate].clone() };
@@ -174,8 +180,6 @@ impl Tape {
                 tape.state(voter, VOTES);
             });
         }
-        self.peers[candidate].leads = true;
-        self.state(candidate, ELECTS);
     }
 
     fn append(&mut self, leader: usize, text: &str) {
@@ -390,6 +394,31 @@ fn two_leaders_are_linked_to_the_election_of_their_term() {
 }
 
 #[test]
+fn a_second_vote_is_only_the_cause_if_its_term_gets_two_leaders() {
+    let message = "apply error: commit index=2 server=2 103 != server=1 102";
+    let mut tape = Tape::new();
+    tape.elect(1, &[0]);
+
+    let mut both_lead = tape.clone();
+    both_lead.elect(2, &[0]);
+    for (leader, command) in [(1, "102"), (2, "103")] {
+        both_lead.append(leader, command);
+        both_lead.commit(leader, 2);
+    }
+    assert_eq!(reports(&both_lead.fail(message))[0], ("Two votes", true, VOTES));
+
+    // Peer 2 gets the second vote, but only leads the next term.
+    tape.collect_votes(2, &[0]);
+    tape.append(1, "102");
+    tape.commit(1, 2);
+    tape.elect(2, &[0]);
+    tape.append(2, "103");
+    tape.replicate(2, 0);
+    tape.commit(2, 2);
+    assert_eq!(reports(&tape.fail(message))[0], ("Commit without a majority", true, COMMITS));
+}
+
+#[test]
 fn a_killed_instance_is_ignored_and_its_successor_is_checked() {
     let mut tape = Tape::new();
     tape.add_of(1, json!({"killed": {}}));
@@ -521,6 +550,22 @@ fn a_line_that_clears_next_index_before_it_is_filled_does_not_lower_it() {
 
     let explanation = tape.fail("one(104) failed to reach agreement");
     assert_ne!(reports(&explanation)[0].2, BACKS_UP);
+}
+
+#[test]
+fn repeated_requests_are_only_said_to_share_the_fields_that_were_compared() {
+    let mut tape = Tape::new();
+    tape.connect(1, false);
+    tape.wait(20_000);
+    tape.append(0, "104");
+    for _ in 0..100 {
+        tape.reject(0, 2, 5);
+        tape.wait(100);
+    }
+
+    let explanation = tape.fail("one(104) failed to reach agreement");
+    let headline = &explanation.reports[0].report.headline;
+    assert!(headline.contains("times (always with prevlogindex 5, term 1)"), "{headline}");
 }
 
 #[test]

@@ -70,7 +70,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
                 "rejects it"
             };
             format!(
-                "{leader} sends {follower} the same {rpc} {times} times ({fields}), and {follower} {result}."
+                "{leader} sends {follower} {rpc} {times} times (always with {fields}), and {follower} {result}."
             )
         }
         Pattern::NobodyStands { losers, reset } => without_election(*losers, reset.as_ref(), names),
