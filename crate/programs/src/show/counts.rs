@@ -66,6 +66,21 @@ impl<'a> Counts<'a> {
         all
     }
 
+    /// A sentence for each condition in these excerpts whose count includes a pass from before the filter's time.
+    pub fn early_passes(&self, excerpts: &[Excerpt]) -> Vec<String> {
+        let mut shown = BTreeSet::new();
+        for Excerpt { place, lines, .. } in excerpts {
+            shown.extend(lines.iter().flat_map(|line| self.code.on_line(&place.file, line.number as u32)));
+        }
+        shown.retain(|&id| self.tallies(id, None).any(|tally| tally.began_earlier));
+
+        let sentence = |id| {
+            let address = self.code.address(id);
+            format!("The count of {address} includes at least one pass that began before --from.")
+        };
+        shown.into_iter().map(sentence).collect()
+    }
+
     /// With any outcome, unless one is given.
     fn tallies(&self, id: SiteId, outcome: Option<bool>) -> impl Iterator<Item = &'a SiteTally> {
         self.by_site[id].iter().copied().filter(move |tally| outcome.is_none() || tally.outcome == outcome)

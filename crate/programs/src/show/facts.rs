@@ -103,6 +103,9 @@ pub struct SiteTally {
     /// Whether this is a loop that has taken its items in random order.
     #[serde(default, rename = "isUnordered")]
     pub is_unordered: bool,
+    /// Whether the count includes a pass through a condition that began before the watch's `from`.
+    #[serde(default, rename = "beganEarlier")]
+    pub began_earlier: bool,
     pub when: When,
     #[serde(default)]
     pub values: Vec<(String, String)>,

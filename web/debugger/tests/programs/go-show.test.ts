@@ -77,6 +77,11 @@ func TestRetries(t *testing.T) {
 	t.Fatal("stop")
 }
 
+func TestWaits(t *testing.T) {
+	poll()
+	t.Fatal("stop")
+}
+
 func TestOneHeartbeat(t *testing.T) {
 	isSleepy = true
 	cfg := make_config(t, 3, false, false)
@@ -88,7 +93,10 @@ func TestOneHeartbeat(t *testing.T) {
 
 const KEEPS_LOCK = `package raft
 
-import "sync"
+import (
+	"sync"
+	"time"
+)
 
 var gate sync.Mutex
 
@@ -98,6 +106,12 @@ func enter(isEarly bool) {
 		return
 	}
 	gate.Unlock()
+}
+
+func poll() {
+	if (<-time.After(2 * time.Second)).IsZero() {
+		return
+	}
 }
 
 func retry(terms []int) {
@@ -139,7 +153,7 @@ describe('a Raft that stalls', () => {
   test('a test that is blocked on a lock shows the code that took it', () => {
     const report = firstReport(raft, '--run', 'LocksTwice', '--seed', '1', '--timeout', '15s');
 
-    expect(report.headline).toMatch(/^The test's own goroutine .* sync.Mutex.Lock at \S*gate.go:8/);
+    expect(report.headline).toMatch(/^The test's own goroutine .* sync.Mutex.Lock at \S*gate.go:11/);
     expect(report.rule).toContain('the same goroutine took that lock');
     expect(lineWith(report, 'gate.Unlock()')!.count).toBe(0);
   });
@@ -152,6 +166,15 @@ describe('a Raft that stalls', () => {
   test('the values of a condition come from its last pass, also within one step', () => {
     failingTest(raft, '--run', 'Retries', '--seed', '1', '--no-explain');
     expect(lineWith(show(raft, 'retry'), 'if term <')!.note).toBe('always true; last -1 < 0 in `term < 0`');
+  });
+
+  test('a count says when it includes a condition that began before --from', () => {
+    failingTest(raft, '--run', 'TestWaits', '--seed', '1', '--no-explain');
+    const late = show(raft, 'poll', '--from', '1s');
+
+    expect(lineWith(late, 'time.After')!.count).toBe(1);
+    expect(late.leftOut.join()).toMatch(/gate.go:19 includes .* began before --from/);
+    expect(show(raft, 'poll', '--from', '0s').leftOut.join()).not.toContain('began before');
   });
 
   test('a report begins with its answer, and --json has the same', () => {

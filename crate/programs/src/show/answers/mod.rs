@@ -83,6 +83,7 @@ impl Code {
         }
 
         draft.answer.left_out.extend(counts.caveats(&asked));
+        draft.answer.left_out.extend(counts.early_passes(&draft.answer.excerpts));
         Ok(draft.finish())
     }
 }

@@ -33,6 +33,13 @@ interface GoState extends Omit<ProcessState, 'threads'> {
   threads?: { state: string; since: number; frames: { file: string; line: number }[] }[];
 }
 
+interface GoTally extends GoPass {
+  count: number;
+  isUnordered?: boolean;
+  beganEarlier?: boolean;
+  tests?: Omit<GoPass, 'when'>[];
+}
+
 /** A step that has started a replica's service. */
 export interface ServiceStart {
   step: number;
@@ -41,7 +48,7 @@ export interface ServiceStart {
 
 export interface GoFacts {
   replicas: string[];
-  tallies: (GoPass & { count: number; isUnordered?: boolean; tests?: Omit<GoPass, 'when'>[] })[] | null;
+  tallies: GoTally[] | null;
   unassigned?: number[] | null;
   starts?: ServiceStart[] | null;
   restarts?: When[] | null;

@@ -18,6 +18,7 @@ type condition struct {
 	countedIn *tally
 	// Its position in the routine's tests.
 	firstTest int
+	began     int64
 }
 
 // Begins comes before a condition. It returns that condition's position among the open ones, or -1.
@@ -27,7 +28,7 @@ func Begins(site int) int {
 	}
 
 	r := ownRoutine()
-	r.conditions = append(r.conditions, condition{site, countPass(site, noOutcome, nil), len(r.tests)})
+	r.conditions = append(r.conditions, condition{site, countPass(site, noOutcome, nil), len(r.tests), now()})
 	return len(r.conditions) - 1
 }
 
@@ -46,6 +47,7 @@ func (r *routine) closeCondition(site, position int, result outcome) {
 	}
 	if own := notePass(site, result); own != nil {
 		own.Tests = append(own.Tests, r.tests[open.firstTest:]...)
+		own.BeganEarlier = own.BeganEarlier || open.began < watch.From
 	}
 
 	r.conditions, r.tests = r.conditions[:position], r.tests[:open.firstTest]

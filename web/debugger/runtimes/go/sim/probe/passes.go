@@ -49,6 +49,8 @@ type tally struct {
 	Tests []testPass `json:"tests,omitempty"`
 	// Set for a loop over a map with several keys.
 	IsUnordered bool `json:"isUnordered,omitempty"`
+	// Set if a condition began before watch.From, and counts because its result came later.
+	BeganEarlier bool `json:"beganEarlier,omitempty"`
 	// order tells which of two passes in one step came last.
 	order int64
 }
