@@ -2,6 +2,7 @@
 import type { NextQuestion, TestExplanation, TestReport } from '../../core/pkg/raft_debugger.js';
 import type { Brief, CheckProblem } from '../../grading/check/problem';
 import type { CheckState } from '../../grading/check/check';
+import type { ShownReport } from '../../grading/full-report';
 import { placeWithCallers } from '../../grading/report';
 import { leadToBeginWith } from '../../grading/test-explanation';
 import type { Terminal } from '../../../cli/terminal';
@@ -11,6 +12,8 @@ import { nextText } from '../show/next-text';
 const MAX_QUESTIONS = 2;
 
 export type BriefedProblem = CheckProblem & Brief;
+
+type BriefWithQuestions = Brief & Pick<CheckProblem, 'next'>;
 
 type PathOf = Printing['pathOf'];
 
@@ -95,8 +98,23 @@ export function problemOfTest(
   };
 }
 
+/** The brief of a bug that `search` has found. */
+export function briefOfBug(report: ShownReport, pathOf: PathOf): BriefWithQuestions {
+  const { next = [] } = report;
+  const place = placeOnDisk(report.excerpts[0], pathOf);
+
+  return {
+    error: `The search found the bug “${report.title}”.`,
+    finding: report.headline,
+    place,
+    advice: report.rule ?? generalAdvice(place, next),
+    notes: [],
+    next,
+  };
+}
+
 export function briefText(
-  { error, finding, place, advice, notes, next = [] }: BriefedProblem,
+  { error, finding, place, advice, notes, next = [] }: BriefWithQuestions,
   terminal: Terminal,
 ): string {
   const row = (label: string, text: string | null): string =>

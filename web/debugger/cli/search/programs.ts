@@ -323,7 +323,7 @@ async function printText(path: string, outcome: Searched): Promise<void> {
     const only = onlyBug(outcome, terminal);
     return printColored(
       terminal.paragraphs(head, { colour: 'red' }) +
-        bugsText(bugs, program.files, printing, only, { bug: bugToSave, next: outcome.next }) +
+        bugsText(bugs, program, printing, only, { bug: bugToSave, next: outcome.next }) +
         terminal.paragraphs([...notes, ...last, whose]) +
         `\n${summaryText(bugs, printing)}` +
         (only !== undefined && bugs.length > 1 ? hintText(path, outcome, only, terminal) : ''),

@@ -21,6 +21,7 @@ import { aboutInvariant } from '../../../cli/invariants';
 import { plain } from '../../../cli/output';
 import { Failure } from '../../../cli/status';
 import { Terminal } from '../../../cli/terminal';
+import { briefOfBug, briefText } from '../check/brief';
 import { bugText, placeText, type Printing } from './bug-text';
 
 /** A bug in a scenario of our own replicas. */
@@ -39,7 +40,7 @@ export function reportText(head: string, lines: Line[]): string {
 /** The reports of all bugs or `only` of that number, each with an empty line after it. */
 export function bugsText(
   bugs: ProgramBug[],
-  files: Program['files'],
+  { files, go }: Program,
   printing: Printing,
   only?: number,
   questions?: { bug: number; next: NextQuestion[] },
@@ -50,7 +51,10 @@ export function bugsText(
     const places = otherPlaces.map((place) => `${ALSO_AT} ${placeText(place, printing)}.`);
     const shown = { ...report, notes: [...places, ...report.notes] };
     if (questions?.bug === nth + 1) shown.next = questions.next;
-    return `${bugText(`bug ${nth + 1} of ${bugs.length}`, shown, later, printing)}\n`;
+
+    // Go's reports are long, so each begins with its answer.
+    const brief = go ? `${briefText(briefOfBug(shown, printing.pathOf), printing.terminal)}\n` : '';
+    return `${brief}${bugText(`bug ${nth + 1} of ${bugs.length}`, shown, later, printing)}\n`;
   };
   return bugs.map(numbered).join('');
 }

@@ -47,6 +47,9 @@ test('a broken rule comes with its line, and its schedule runs again after the f
     variables: { term: 'term', role: 'role', votedFor: 'votedFor', log: 'log', commitIndex: 'commitIndex' },
   });
   expect(found.status).toBe(1);
+  expect(search('--again found.json -- vote').stdout).toMatch(
+    /^Still fails\.\nError: .*Vote forgotten.*\nFinding: .*\nLook at: .*RequestVote.*\nTo do: .*\nLook closer: .*\n( +node .* show .*\n){2}\nbug 1 of 1/,
+  );
   write('vote', 2025);
   expect(search('--again found.json -- vote').stdout).toMatch(/^Fixed\.\n/);
   writeFileSync(
