@@ -45,7 +45,7 @@ function feedbackFor({ name, total, cells }: Student, { columns, most }: Sheet):
     );
     if (reason !== '') lines.push(...reason.split('\n').map((line) => `  ${line}`));
     lines.push(...details.map((line) => `    ${line}`));
-    if (replay !== undefined) lines.push(`  To repeat it: ${replay}`);
+    if (replay !== undefined) lines.push('  To repeat it:', `    ${replay}`);
   }
   return `${lines.map((line) => plain(line.replaceAll('\t', '  '))).join('\n')}\n`;
 }

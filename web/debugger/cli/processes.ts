@@ -32,7 +32,7 @@ function whyNot(program: string, code: string | undefined, cwd: string): string 
   const path = program.includes('/') ? program : `./${program}`;
   if (process.platform === 'win32') return undefined;
   if ((mode & 0o100) === 0)
-    return `it is not executable. Run chmod +x ${quoted(path)}${path === program ? '' : `, and name it as ${quoted(path)}`}`;
+    return `it is not executable. ${path === program ? 'Run' : `Name it as ${quoted(path)}, and first run`}:\n  chmod +x ${quoted(path)}`;
   if (code !== 'ENOENT') return undefined;
   return path === program
     ? 'the interpreter on its first line (#!) was not found. Check its path, and that the line does not end in CRLF'

@@ -91,9 +91,9 @@ export function footerText(
   if (result === 'broken' && unchecked.length > 0)
     last += terminal.paragraph(`Not checked yet: ${unchecked.join('; ')}.`, { colour: 'dim' });
   if (replayFile !== undefined) {
-    last += terminal.paragraph(
-      `To watch this run, start "${programCall()} serve" and open this file on the page:`,
-    );
+    last += terminal.paragraph('To watch this run, start the playground:');
+    last += `  ${terminal.paint('bold', `${programCall()} serve`)}\n`;
+    last += terminal.paragraph('Then open this file on the page:');
     last += `  ${terminal.paint('bold', replayFile)}\n`;
   }
 

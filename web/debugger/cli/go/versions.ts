@@ -60,7 +60,7 @@ export function chooseGo({ version, setting, isSetInEnvironment, onPath, require
 
   const allow = isSetInEnvironment
     ? 'set the environment variable GOTOOLCHAIN to auto'
-    : 'run: go env -w GOTOOLCHAIN=auto';
+    : 'run:\n  go env -w GOTOOLCHAIN=auto';
   const shown = setting === '' ? 'An empty GOTOOLCHAIN' : `GOTOOLCHAIN=${setting}`;
   const forbidden = mode === 'path' ? 'download another version' : 'switch to another version';
   return { obstacle: `${shown} does not let Go ${forbidden}.\n${GET_GO}\nOr, to let Go fetch it, ${allow}` };
@@ -75,7 +75,7 @@ export function downloadAdvice(
   const set = (name: string, value: string): string =>
     environment[name]
       ? `set the environment variable ${name} to ${value}`
-      : `run: go env -w ${name}=${value}`;
+      : `run:\n  go env -w "${name}=${value}"`;
   const lines: string[] = [];
   const hasArrived = /verifying|checksum database/.test(error);
   if (!hasArrived)

@@ -84,5 +84,5 @@ export async function serviceBeside(path: string): Promise<string | undefined> {
 export async function notesOnService(path: string): Promise<string[]> {
   const folder = await serviceBeside(path);
   if (folder === undefined) return [];
-  return [`This search tested only Raft. To test the key-value service too: search ${folder}`];
+  return [`This search tested only Raft. To test the key-value service too, search the folder ${folder}`];
 }

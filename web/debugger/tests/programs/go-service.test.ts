@@ -222,7 +222,7 @@ test("the service is not blamed while Raft's rules are off", async () => {
   expect(reports[0]!.report.headline).toMatch(/^Group 2/);
   expect(reports[0]!.report.excerpts).toEqual([]);
   expect(reports[0]!.report.rule).toBeUndefined();
-  expect(summary.join(' ')).toMatch(/Raft may still be the cause.*raft-playground check/);
+  expect(summary.join(' ')).toMatch(/Raft may still be the cause.*the `check` command/);
 });
 
 test('a recording that lacks some of its lines still gives an explanation', async () => {

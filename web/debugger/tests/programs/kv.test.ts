@@ -251,7 +251,7 @@ test('other folders are told what the search runs', async () => {
   const root = join(cwd, 'others');
   const folder = writeService(root, 'appends');
   expect(await notesOnService(root)).toEqual([
-    expect.stringMatching(/key-value service too: search .*kvraft$/),
+    expect.stringMatching(/key-value service too, search the folder .*kvraft$/),
   ]);
   await expect(readService(root)).rejects.toThrow('is not a key-value service');
 

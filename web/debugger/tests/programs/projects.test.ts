@@ -15,7 +15,7 @@ const cli = (line: string, folder = '.') => runCli(line.replaceAll('"', '').spli
 const codeOf = ({ files, main }: Program): string => files[main]!;
 
 const replayIn = (file: string): string =>
-  /To repeat it: raft-playground (.*)/.exec(readFileSync(file, 'utf8'))![1]!;
+  /To repeat it:\n +raft-playground (.*)/.exec(readFileSync(file, 'utf8'))![1]!;
 
 test('programs get grades and feedback, also from shards that resume', () => {
   const crashing = codeOf(edited('javascript', 'super();', "super(); throw new Error('unfinished');"));

@@ -295,6 +295,8 @@ test('"all" stands for the 17 tests, and a program that never ran earns no tier'
 
 test.skipIf(process.platform === 'win32')('a file that is not executable is told chmod +x', () => {
   write('kvstore', '#!/bin/sh\n');
-  expect(cli('grade simple-1 -- ./kvstore').stderr).toContain('Run chmod +x ./kvstore\n');
-  expect(cli('grade simple-1 -- kvstore').stderr).toContain('chmod +x ./kvstore, and name it as ./kvstore');
+  expect(cli('grade simple-1 -- ./kvstore').stderr).toContain('Run:\n  chmod +x ./kvstore\n');
+  expect(cli('grade simple-1 -- kvstore').stderr).toContain(
+    'as ./kvstore, and first run:\n  chmod +x ./kvstore\n',
+  );
 });

@@ -40,7 +40,7 @@ test.each(['auto', 'path', 'go1.23.5+path'])(
 
 test.each(['local', 'go1.23.5', ''])('GOTOOLCHAIN=%s pins the user’s Go', (setting) => {
   expect(obstacle({ setting, onPath: ['go1.25.1'] })).toMatch(
-    /does not let Go switch.*\n.*\n.*go env -w GOTOOLCHAIN=auto$/,
+    /does not let Go switch.*\n.*\n.*\n +go env -w GOTOOLCHAIN=auto$/,
   );
 });
 
@@ -62,7 +62,7 @@ test('a Go that is older than go.mod asks for is never chosen', () => {
 });
 
 test('after a failed download, the advice names the setting that is in the way', () => {
-  const settingsIn = (advice: string) => advice.match(/(?<=go env -w )\w+/g);
+  const settingsIn = (advice: string) => advice.match(/(?<=\n +go env -w ")\w+/g);
   const [timeout, unverified] = ['dial tcp: i/o timeout', 'verifying module: dial tcp: i/o timeout'];
   expect(settingsIn(downloadAdvice('', timeout, {}))).toEqual(['GOPROXY']);
   expect(settingsIn(downloadAdvice('', unverified, {}))).toEqual(['GOSUMDB']);

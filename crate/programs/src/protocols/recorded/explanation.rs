@@ -322,11 +322,11 @@ fn search_hint(replay: &Replay, service: &ServiceResult) -> Option<&'static str>
             None
         }
         RaftVerdict::Broken | RaftVerdict::RulesOff => {
-            Some("To check your Raft by itself, run `raft-playground check` on its folder.")
+            Some("To check your Raft by itself, use the `check` command on its folder.")
         }
-        RaftVerdict::Cleared if layer.is_none() && replay.groups.len() == 1 => Some(
-            "For a key-value service, `raft-playground search` on its folder checks more, and shrinks the run.",
-        ),
+        RaftVerdict::Cleared if layer.is_none() && replay.groups.len() == 1 => {
+            Some("For a key-value service, the `search` command checks more, and shrinks the run.")
+        }
         RaftVerdict::Cleared => None,
     }
 }
