@@ -105,7 +105,7 @@ const UNFINISHED: [milestone: string, right: string, wrong: string, sentence: Re
   ['answers', '// Gets go', "return this.send({ dst: src, type: 'fail', MID }); //", /The leader, 000., answers a put with "fail"/, "'fail'"],
   ['answers', 'this.store.set(key, value)', 'this.store.set(value, key)', /answers a get of .* with ""/, "type: 'ok'"],
   ['overwrites', "if (op === 'put') this", "if (op === 'put' && this.store.has(key)) continue;\n$&", /no reply at all.*already exists/, 'this.store.has(key)'],
-  ['elects-again', ...NO_SECOND_ELECTION, /Nobody starts an election/, 'this.leader === null'],
+  ['elects-again', ...NO_SECOND_ELECTION, /Nobody seems to start an election/, 'this.leader === null'],
   ['keeps-data', "if (op === 'put') this", "if (op === 'put' && this.role === 'leader') this", /crashes.*answers a get/, "this.role === 'leader'"],
   ['repairs-log', 'this.log.splice(', 'if (index < this.log.length) this.log.truncate();\n$&', /with a partition: .*TypeError/, 'truncate'],
 ];
@@ -293,7 +293,7 @@ test('an exit in an exception handler names the line of that exception', async (
 test('a failed test gives the reason for its failure, and earns no tier', async () => {
   const program = edited('javascript', ...NO_SECOND_ELECTION);
   const { verdict, problems } = await runTest(service, setupOf(program, { test: CRASH }), true);
-  expect(problems[0]?.text).toMatch(/after 000. crashes .* Nobody starts an election/);
+  expect(problems[0]?.text).toMatch(/after 000. crashes .* Nobody seems to start an election/);
   expect(verdict.report.figures.map(({ tier }) => tier)).toEqual([null, null, null, null]);
 });
 

@@ -23,7 +23,7 @@ pub struct Doubt {
     pub advice: Option<&'static str>,
 }
 
-pub const SURFACED: &str = "The bug only surfaced at this line, which may well be correct.";
+pub const SURFACED: &str = "The bug surfaced at this line, which may well be correct.";
 
 /// `moment` is the position at which the finding's line ran, and `end` is the position of the finding.
 pub fn about(past: &Past<'_>, finding: &Finding, moment: Option<usize>, end: usize) -> Option<Doubt> {

@@ -200,6 +200,6 @@ pub fn hint(hint: &Hint, names: &Names) -> String {
         Hint::StoresDiffer { index, one, other } =>
             format!("After index {index}, {} stores {} and {} stores {}.", names.of(one.0), quoted(&one.1), names.of(other.0), quoted(&other.1)),
         Hint::AfterRaft(server) =>
-            format!("Before that, {}'s applyCh delivered something wrong, so the bug is in Raft.", names.of(*server)),
+            format!("Before that, {}'s applyCh delivered something wrong, so the cause is probably in Raft.", names.of(*server)),
     }
 }

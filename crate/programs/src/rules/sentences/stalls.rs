@@ -126,7 +126,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
         ),
         &Pattern::Stuck { peer, stage: Stage::Repairing { rejections }, .. } if cause.interruptions > 0 => format!(
             "{} rejects {rejections} AppendEntries, and starts {} elections less than {} ms after it heard from its leader. \
-             Each election restarts the repair of its log. An AppendEntries from the current leader must reset the election \
+             Each election may restart the repair of its log. An AppendEntries from the current leader must reset the election \
              timer, even if the follower rejects it (§5.2).",
             names.of(peer),
             cause.interruptions,

@@ -233,13 +233,13 @@ impl<'a> Move<'_, 'a> {
             return None;
         }
         let headline = format!(
-            "{} answers {} without the shard's data: it lacks {}, which {} applied earlier.",
+            "{} answers {}, but lacks {}, which {} applied earlier.",
             self.name(server.group),
             trace.answer.text(),
             write.text(),
             trace.log.group_name(writer)
         );
-        let advice = "The data got lost in or before a move, or the group served the shard while it did not have it. The run does \
+        let advice = "The data may have been lost in or before a move, or the group may have served the shard while it did not have it. The run does \
                       not show which. A group may serve a shard only between installing its data and giving it away.";
         let is_deletion =
             |one: &&Change<'_>| one.after.is_none() && one.is_by_command() && one.when > written;

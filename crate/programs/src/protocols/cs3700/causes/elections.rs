@@ -212,7 +212,10 @@ impl<'a> Election<'a> {
         }
 
         if let Some(refusal) = self.refusal {
-            let text = format!("{asks} and gets too few votes: {} denies its vote.", view.name(refusal.from));
+            let text = format!(
+                "{asks} and seems to get too few votes: {} denies its vote.",
+                view.name(refusal.from)
+            );
             return Problem::new(refusal.at, text).marking(view.sender(refusal));
         }
 
@@ -225,7 +228,7 @@ impl<'a> Election<'a> {
 }
 
 fn no_election(view: &View<'_>, since: Micros) -> Problem {
-    let text = "Nobody starts an election: no running replica gets a message from another.";
+    let text = "Nobody seems to start an election: no running replica gets a message from another.";
     let mut problem = Problem::new(since, text);
     let Some(replica) = view.adapter.names.all().iter().find(|&id| view.is_up(id)) else { return problem };
 

@@ -104,7 +104,8 @@ impl Inquiry {
 
             // The reply cannot return a value that its replica never stored.
             for reply in self.focus.iter_mut().flat_map(|focus| &mut focus.excerpts) {
-                reply.intro = Some("This code sent the answer, but the value was already missing:".into());
+                reply.intro =
+                    Some("This code sent the answer, but the value was probably already missing:".into());
                 reply.role = Some(ExcerptRole::Context);
                 reply.label = None;
             }

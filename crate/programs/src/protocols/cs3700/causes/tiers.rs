@@ -95,7 +95,7 @@ fn latency(view: &View<'_>) -> Option<Problem> {
     let &(wait, attempt, answer) = answered.get(answered.len() / 2)?;
     if 2 * retries > answered.len() {
         let text = format!(
-            "{retries} of {} answers are \"redirect\" or \"fail\", so the clients' retries decide the median.",
+            "{retries} of {} answers are \"redirect\" or \"fail\", so the clients' retries probably decide the median.",
             answered.len()
         );
         return Some(Problem::new(answer.at, text));
