@@ -91,11 +91,13 @@ export function footerText(
   if (result === 'broken' && unchecked.length > 0)
     last += terminal.paragraph(`Not checked yet: ${unchecked.join('; ')}.`, { colour: 'dim' });
   if (replayFile !== undefined) {
-    last += terminal.paragraph('To watch this run, start the playground:');
+    last += terminal.paragraph(
+      'To watch this run, run this command, and open the file below it on the page:',
+    );
     last += `  ${terminal.paint('bold', `${programCall()} serve`)}\n`;
-    last += terminal.paragraph('Then open this file on the page:');
     last += `  ${terminal.paint('bold', replayFile)}\n`;
   }
 
-  return spaced([last]);
+  // With a replay, an empty line would make a short report longer than one screen.
+  return replayFile === undefined ? spaced([last]) : last;
 }

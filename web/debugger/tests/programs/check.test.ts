@@ -437,6 +437,7 @@ test('the command prints one screen, keeps the run, and notices its fix on a sav
     /ok +elects a leader.*FAIL +replicates before answering.*--> replica\.js:\d+.*Not checked yet/s,
   );
   expect(lines.length).toBeLessThanOrEqual(24);
+  expect(lines.at(-2)).toMatch(/^ +node .* serve$/);
   expect(readProgramFile(readFileSync(lines.at(-1)!.trim(), 'utf8'))).toMatchObject({ main: 'replica.js' });
 
   const child = spawn(process.execPath, [CLI, 'check', '--watch', '--json'], { cwd, env });

@@ -23,7 +23,7 @@ export function runCli(args: string[], cwd: string, env: NodeJS.ProcessEnv = pro
   expectConsistentOutput(ended.stdout);
 
   const out = args.includes('--out') ? args[args.indexOf('--out') + 1] : undefined;
-  const saved = out ?? /open this file on the page:\n {2}(.*)/.exec(ended.stdout)?.[1];
+  const saved = out ?? /on the page:\n.* serve\n {2}(.*)/.exec(ended.stdout)?.[1];
   if (saved !== undefined) expectConsistentFile(resolve(cwd, saved));
   return ended;
 }
