@@ -179,7 +179,8 @@ test('a scenario opened late in another run starts at time 0', async ({ visit })
 test('scenarios of every group of the menu open and run', async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   await she.setSpeed('1');
-  const listed = index.filter(({ unlisted }) => !unlisted);
+  // An experiment starts hundreds of runs, so the shortest one stands for its group.
+  const listed = index.filter(({ id, group }) => group !== 'Experiments' || id === 'leader-placement-etcd');
   const ends = listed.filter(({ group }, nth) => listed[nth + 1]?.group !== group && group !== 'Real bugs');
   for (const { title, group } of ends) {
     await she.chooses(title);
