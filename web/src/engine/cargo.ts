@@ -10,7 +10,7 @@ export class CargoReader {
     flights: Float64Array,
     replicas: number,
     selected?: number,
-  ): Pick<Frame, 'cargo' | 'followed'> {
+  ): Pick<Frame, 'cargo' | 'followed' | 'entryTerms'> {
     if (flightOf(flights, this.#followed) < 0) this.#followed = newestAcross(flights, replicas);
 
     const isFew = flights.length <= MAX_WHOLE * FLIGHT.STRIDE;
@@ -22,8 +22,29 @@ export class CargoReader {
       const tiles = core.message_tiles(flights[at + FLIGHT.SLOT]!);
       if (tiles) cargo[id] = tiles;
     }
-    return { cargo, followed: this.#followed };
+    return { cargo, followed: this.#followed, entryTerms: entryTermsOf(core, flights, replicas) };
   }
+}
+
+/** After an entry of a leader's own term, its log has no other term. So few of thousands of messages are read. */
+function entryTermsOf(core: Core, flights: Float64Array, replicas: number): number[] {
+  const ownTermFrom = new Map<number, number>();
+  const terms: number[] = [];
+
+  for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
+    const term = flights[at + FLIGHT.TERM]!;
+    const index = flights[at + FLIGHT.INDEX]!;
+    const leadership = term * replicas + flights[at + FLIGHT.FROM]!;
+
+    if (flights[at + FLIGHT.KIND] !== KIND.APPEND) terms.push(0);
+    else if (index >= (ownTermFrom.get(leadership) ?? Infinity)) terms.push(term);
+    else {
+      const carried = core.message_tiles(flights[at + FLIGHT.SLOT]!)?.entries[0]?.[0] ?? 0;
+      if (carried === term) ownTermFrom.set(leadership, index);
+      terms.push(carried);
+    }
+  }
+  return terms;
 }
 
 /** The newest AppendEntries or RequestVote to the replica opposite its sender, which has the longest way. */

@@ -4,13 +4,13 @@ import { FLIGHT, isClients } from '../engine/protocol';
 import type { Context } from './drop-marks';
 import { laneAt, type Layout } from './geometry';
 import { fractionGone, laneAngle, laneX, laneY, slotOf } from './lane-position';
-import type { PainterState } from './picture';
+import type { PainterState, Traffic } from './picture';
 import { PixelBatch, stampOf, type Stamp } from './pixel-batch';
 import { BATCH_ABOVE, signOf, signScale } from './signs';
 import { cellX, cellY, drawSprites, type Sprites } from './sprites';
 
 /** The sign of the message whose record begins at `at`, and its position. */
-export function signAt(layout: Layout, flights: Float64Array, now: number, at: number) {
+export function signAt(layout: Layout, { flights, now, entryTerms }: Traffic, at: number) {
   const { lanes, replicas } = layout;
   const from = slotOf(flights[at + FLIGHT.FROM]!, replicas.length);
   const lane = laneAt(layout, from, slotOf(flights[at + FLIGHT.TO]!, replicas.length));
@@ -19,7 +19,7 @@ export function signAt(layout: Layout, flights: Float64Array, now: number, at: n
   const kind = flights[at + FLIGHT.KIND]!;
   const angle = isClients(kind) ? laneAngle(lanes, lane, gone) : 0;
   return {
-    sign: signOf(kind, flights[at + FLIGHT.NOTE]!, angle),
+    sign: signOf(kind, flights[at + FLIGHT.NOTE]!, angle, entryTerms?.[at / FLIGHT.STRIDE]),
     x: laneX(lanes, lane, gone),
     y: laneY(lanes, lane, gone),
   };
@@ -37,7 +37,7 @@ export class Crowd {
 
   /** Leaves out the messages that are drawn `whole`. */
   draw(state: PainterState, whole: number[]): void {
-    const { flights, now } = state.picture;
+    const { flights } = state.picture;
     const sprites = this.#spritesFor(state);
     const { image, cell } = sprites;
     const batch = flights.length > BATCH_ABOVE * FLIGHT.STRIDE ? this.#emptyBatch() : null;
@@ -45,7 +45,7 @@ export class Crowd {
     for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
       if (whole.includes(flights[at + FLIGHT.ID]!)) continue;
 
-      const { sign, x, y } = signAt(state.layout, flights, now, at);
+      const { sign, x, y } = signAt(state.layout, state.picture, at);
       const left = Math.round(x * state.size.ratio - cell / 2);
       const top = Math.round(y * state.size.ratio - cell / 2);
       if (batch) batch.put(this.#stampFor(sign, sprites), left, top);

@@ -15,10 +15,15 @@ export type FrameFlight = Flight & { id: number; at: number };
 export const offsetsIn = ({ length }: Float64Array): number[] =>
   Array.from({ length: length / FLIGHT.STRIDE }, (_, nth) => nth * FLIGHT.STRIDE);
 
+/** Up to five replicas leave room for this many whole messages, besides the routine ones. */
+export const MAX_BURST = 24;
+
 /** Whether there are too many messages to draw them all whole. */
 export function isCrowded(traffic: Traffic): boolean {
   if (traffic.flights.length > MAX_WHOLE * FLIGHT.STRIDE) return true;
-  return offsetsIn(traffic.flights).filter((at) => !isRoutine(traffic, at)).length > MAX_NAMED;
+
+  const limit = traffic.replicas.length <= 5 * REPLICA.STRIDE ? MAX_BURST : MAX_NAMED;
+  return offsetsIn(traffic.flights).filter((at) => !isRoutine(traffic, at)).length > limit;
 }
 
 /** A heartbeat, or a reply that tells the leader nothing new. */
@@ -64,11 +69,13 @@ export function flightsOf(
 
   // Of a sender's messages of one kind, the one with the longest way carries the title.
   const way = ({ from, to }: Flight) => Math.min(Math.abs(from - to), count - Math.abs(from - to));
+  // In a burst, a full ballot for each candidate would cover the others.
+  const isBurst = whole.filter(({ at }) => !isRoutine(traffic, at)).length > MAX_NAMED;
   const titles = new Set<string>();
   for (const flight of whole.sort((a, b) => way(b) - way(a) || a.id - b.id)) {
     const isMarked = marked.length === 1 && marked[0] === flight.id;
     const title = titleOf(traffic, flight, isMarked);
-    const key = `${flight.cargo.kind === 'vote-request' && flight.from} ${title}`;
+    const key = `${flight.cargo.kind === 'vote-request' && !isBurst && flight.from} ${title}`;
 
     flight.isPointedAt = isMarked;
     flight.isBrief = titles.has(key) && !isMarked;

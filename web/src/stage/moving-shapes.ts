@@ -2,30 +2,27 @@
 
 import type { Frame } from '../engine/protocol';
 import { signAt } from './crowd';
-import { grouped, type Ink, type Shape } from './draw/shapes';
+import { grouped, type Shape } from './draw/shapes';
 import { flightsOf, offsetsIn } from './frame-flights';
 import type { Layout } from './geometry';
 import { trafficOf } from './picture';
 import { flightShapes } from './scene/flights';
 import type { Scene } from './scene/scene';
-import { ANGLES, shapeOf, signScale, type Ink as SignInk } from './signs';
+import { ANGLES, shapeOf, signScale } from './signs';
 import { timersOf } from './timers';
-
-const inkOf = (ink: SignInk | undefined): Ink | undefined =>
-  ink === 'vote' || ink === 'append' || ink === 'beat' || ink === 'client' ? `k-${ink}` : ink;
 
 export function movingShapes(frame: Frame, scene: Scene, layout: Layout): Shape[] {
   const flights = flightsOf(trafficOf(frame));
   const others = offsetsIn(frame.flights).filter((at) => !flights.some((flight) => flight.at === at));
 
   const crowd = others.map((at): Shape => {
-    const { sign, ...place } = signAt(layout, frame.flights, frame.now, at);
+    const { sign, ...place } = signAt(layout, frame, at);
     const { layers, turn } = shapeOf(sign);
     const paths = layers.map(({ d, fill, stroke, width = 0, dash }): Shape => ({
       kind: 'path',
       d,
-      fill: inkOf(fill),
-      stroke: inkOf(stroke),
+      fill,
+      stroke,
       line: width,
       dash,
     }));

@@ -7,7 +7,7 @@ import type { Held } from './held';
 import type { Palette } from './palette';
 
 export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> & {
-  [Part in 'names' | 'cargo' | 'followed' | 'cuts']?: Frame[Part] | undefined;
+  [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
 } & {
   /** The followers whose logs are being repaired. */
   repaired?: number[] | undefined;
@@ -21,13 +21,14 @@ export function trafficOf({
   names,
   cargo,
   followed,
+  entryTerms,
   cuts,
   mechanisms,
 }: Frame): Traffic {
   const repaired = mechanisms?.repairs
     ?.filter(({ step }) => step !== 'accepted')
     .map(({ follower }) => follower);
-  return { now, replicas, flights, progress, names, cargo, followed, cuts, repaired };
+  return { now, replicas, flights, progress, names, cargo, followed, entryTerms, cuts, repaired };
 }
 
 export type Picture = Traffic & {

@@ -1,7 +1,7 @@
 /**
  * The signs of messages, for when there are too many to draw them whole. The shape tells the kind:
  *
- * - a small tile for each entry of an AppendEntries, gray because its term is not known here
+ * - a small tile for each entry of an AppendEntries, the first in its term's color if that is known
  * - a ring for a heartbeat
  * - a diamond for a RequestVote, a hollow one for a PreVote
  * - a crown for a TimeoutNow, which hands the leadership over
@@ -12,7 +12,8 @@
  */
 
 import { KIND } from '../engine/protocol';
-import type { Palette } from './palette';
+import { termFill, termLine, type Ink } from './draw/shapes';
+import { hueOf, HUES } from './palette';
 
 /** A shape, filled and then outlined. One sign unit is a CSS pixel at full size; (0, 0) is the centre of the sign. */
 export interface Layer {
@@ -24,9 +25,6 @@ export interface Layer {
   /** Whether the line has round ends and corners. */
   round?: boolean;
 }
-
-export type Ink = keyof Palette &
-  ('bg' | 'surface' | 'ink' | 'ok' | 'bad' | 'vote' | 'append' | 'beat' | 'client');
 
 /** How many directions an arrowhead can point in. */
 export const ANGLES = 32;
@@ -50,19 +48,26 @@ const SIGN = {
 };
 
 /** The first arrowhead. Each kind of arrowhead has a sign for every direction. */
-export const ARROWS = 16;
+const ARROWS = 16;
 const ARROWS_OK = ARROWS + ANGLES;
 const ARROWS_BAD = ARROWS_OK + ANGLES;
 
+/** The first colored stack. Each hue has a stack of every height. */
+const STACKS = ARROWS_BAD + ANGLES;
+const HIGHEST_STACK = 4;
+export const SIGN_COUNT = STACKS + HUES * HIGHEST_STACK;
+
 /** The sign for a message. `angle` is its direction of travel in radians. */
-export function signOf(kind: number, note: number, angle: number): number {
+export function signOf(kind: number, note: number, angle: number, entryTerm = 0): number {
   switch (kind) {
     case KIND.REQUEST_VOTE:
       return SIGN.VOTE;
     case KIND.VOTE:
       return note ? SIGN.VOTED : SIGN.DENIED;
-    case KIND.APPEND:
-      return note > 3 ? SIGN.MANY : SIGN.APPEND_1 + Math.max(1, note) - 1;
+    case KIND.APPEND: {
+      const single = entryTerm > 0 ? STACKS + hueOf(entryTerm) * HIGHEST_STACK : SIGN.APPEND_1;
+      return single + Math.min(HIGHEST_STACK, Math.max(1, note)) - 1;
+    }
     case KIND.HEARTBEAT:
       return SIGN.BEAT;
     case KIND.PRE_VOTE:
@@ -87,6 +92,11 @@ export function signOf(kind: number, note: number, angle: number): number {
 /** The layers of a sign, from back to front, and its rotation in steps of which `ANGLES` make a full turn. */
 export function shapeOf(sign: number): { layers: Layer[]; turn: number } {
   if (sign < ARROWS) return { layers: SIGNS[sign] ?? [], turn: 0 };
+  if (sign >= STACKS) {
+    const stack = sign - STACKS;
+    return { layers: tiles(1 + (stack % HIGHEST_STACK), 1 + Math.floor(stack / HIGHEST_STACK)), turn: 0 };
+  }
+
   const at = sign - ARROWS;
   return { layers: ARROWHEADS[Math.floor(at / ANGLES)] ?? [], turn: at % ANGLES };
 }
@@ -111,11 +121,13 @@ const solid = (d: string, fill: Ink, width = 0): Layer[] => [
   { d, fill, ...(width > 0 ? { stroke: fill, width, round: true } : {}) },
 ];
 
-const tiles = (entries: number): Layer[] =>
+const tiles = (entries: number, term = 0): Layer[] =>
   Array.from({ length: entries }, (_, nth) => {
     const offset = 3 * ((entries - 1) / 2 - nth);
     const d = `M${offset - 4} ${-offset - 6.5}h8q4 0 4 4v5q0 4-4 4h-8q-4 0-4-4v-5q0-4 4-4z`;
-    return { d, fill: 'surface', stroke: 'beat', width: 1.75 };
+    const isInFront = nth === entries - 1;
+    if (isInFront && term > 0) return { d, fill: termFill(term), stroke: termLine(term), width: 1.75 };
+    return { d, fill: 'surface', stroke: 'k-beat', width: 1.75 };
   });
 
 const answer = (good: boolean, stroke: Ink, dash?: number[]): Layer[] => [
@@ -142,29 +154,29 @@ const DIAMOND = 'M0-7.5L7.5 0L0 7.5L-7.5 0Z';
 
 /** Indexed by `SIGN`. */
 const SIGNS: Layer[][] = [
-  [{ d: circle(5.25), fill: 'surface', stroke: 'beat', width: 2.5 }],
-  solid('M0-8.5L8.5 0L0 8.5L-8.5 0Z', 'vote'),
-  ...[1, 2, 3, 4].map(tiles),
+  [{ d: circle(5.25), fill: 'surface', stroke: 'k-beat', width: 2.5 }],
+  solid('M0-8.5L8.5 0L0 8.5L-8.5 0Z', 'k-vote'),
+  ...[1, 2, 3, 4].map((entries) => tiles(entries)),
   [{ d: circle(3.5), fill: 'ok' }],
   answer(false, 'bad'),
-  answer(true, 'vote'),
-  answer(false, 'vote'),
+  answer(true, 'k-vote'),
+  answer(false, 'k-vote'),
   [
     { d: DIAMOND, stroke: 'bg', width: 3 },
-    { d: DIAMOND, fill: 'surface', stroke: 'vote', width: 2 },
+    { d: DIAMOND, fill: 'surface', stroke: 'k-vote', width: 2 },
   ],
-  answer(true, 'vote', DASHES),
-  answer(false, 'vote', DASHES),
+  answer(true, 'k-vote', DASHES),
+  answer(false, 'k-vote', DASHES),
   [
     { d: CROWN, stroke: 'bg', width: 3.2 },
     { d: CROWN, fill: 'ink' },
   ],
-  solid('M0-9L7.8-4.5V4.5L0 9L-7.8 4.5V-4.5Z', 'append'),
+  solid('M0-9L7.8-4.5V4.5L0 9L-7.8 4.5V-4.5Z', 'k-append'),
 ];
 
 /** Requests, answers and refusals. Refusals are struck through, so that they differ not just in colour. */
 const ARROWHEADS: Layer[][] = [
-  arrow('client', 'client'),
-  arrow('surface', 'client'),
+  arrow('k-client', 'k-client'),
+  arrow('surface', 'k-client'),
   [...arrow('surface', 'bad'), { d: 'M-1-7V7', stroke: 'bad', width: 1.75 }],
 ];

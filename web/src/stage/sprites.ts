@@ -1,12 +1,11 @@
 /** The signs of messages as images, drawn once per theme, size and pixel ratio, and then only copied. */
 
 import type { Palette } from './palette';
-import { ANGLES, ARROWS, shapeOf } from './signs';
+import { ANGLES, shapeOf, SIGN_COUNT } from './signs';
 
 /** The side of a sprite's cell, in sign units. One sign unit is a CSS pixel at full size. */
 const CELL = 30;
 const COLUMNS = 16;
-const COUNT = ARROWS + 3 * ANGLES;
 
 export interface Sprites {
   image: ImageBitmap;
@@ -23,9 +22,9 @@ export const cellY = (sprites: Sprites, sign: number): number => Math.floor(sign
 
 export function drawSprites(palette: Palette, scale: number, ratio: number): Sprites {
   const cell = Math.ceil(CELL * scale * ratio);
-  const sheet = new OffscreenCanvas(cell * COLUMNS, (cell * COUNT) / COLUMNS);
+  const sheet = new OffscreenCanvas(cell * COLUMNS, (cell * SIGN_COUNT) / COLUMNS);
   const context = sheet.getContext('2d')!;
-  for (let sign = 0; sign < COUNT; sign++) {
+  for (let sign = 0; sign < SIGN_COUNT; sign++) {
     context.save();
     context.translate((sign % COLUMNS) * cell + cell / 2, Math.floor(sign / COLUMNS) * cell + cell / 2);
     context.scale(scale * ratio, scale * ratio);
@@ -41,12 +40,12 @@ function drawSign(context: OffscreenCanvasRenderingContext2D, palette: Palette, 
   for (const { d, fill, stroke, width = 0, dash = [], round } of layers) {
     const path = new Path2D(d);
     if (fill) {
-      context.fillStyle = palette[fill];
+      context.fillStyle = palette.inks[fill]!;
       context.fill(path);
     }
     if (stroke) {
       context.lineWidth = width;
-      context.strokeStyle = palette[stroke];
+      context.strokeStyle = palette.inks[stroke]!;
       context.lineCap = round ? 'round' : 'butt';
       context.lineJoin = round ? 'round' : 'miter';
       context.setLineDash(dash);

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
-import { carries, FLIGHT, flightOf, KIND, MAX_NAMED } from '../../src/engine/protocol';
+import { carries, FLIGHT, flightOf, KIND } from '../../src/engine/protocol';
 import { between, laneBetween, layOut, linkCurve, type Layout } from '../../src/stage/geometry';
 import { heldAt } from '../../src/stage/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../src/stage/hit';
-import { flightsOf } from '../../src/stage/frame-flights';
+import { flightsOf, MAX_BURST } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { placeFlight } from '../../src/stage/scene/flights';
 import { inDueOrder, neighbour } from '../../src/stage/message-lines';
 import { nameOf, sentenceOf, signedMilliseconds } from '../../src/stage/message-names';
-import { signOf } from '../../src/stage/signs';
+import { shapeOf, signOf } from '../../src/stage/signs';
 import { blend, stampOf } from '../../src/stage/pixel-batch';
 import { timerLeft } from '../../src/stage/timers';
 import { client, flightRecords, frameOf, type FlightLike } from './frames';
@@ -168,13 +168,20 @@ describe('the titles of messages', () => {
     expect(titled(broadcast)).toHaveLength(1);
   });
 
+  it('appear once when five candidates ask for votes', () => {
+    const requests = Array.from({ length: 20 }, (_, id) =>
+      flight(id, id % 5, (id + 1) % 5, { kind: 'REQUEST_VOTE' }),
+    );
+    expect(titled(requests)).toHaveLength(1);
+  });
+
   it('stay with the same message', () => {
     expect(titled(broadcast.slice(1).reverse(), 9_000)).toEqual(titled(broadcast));
   });
 
   it('are always shown for a hovered message', () => {
     const crowd = frameOf({
-      flights: Array.from({ length: MAX_NAMED + 1 }, (_, id) => flight(id, 0, 1, { index: 7 })),
+      flights: Array.from({ length: MAX_BURST + 1 }, (_, id) => flight(id, 0, 1, { index: 7 })),
     });
     expect(flightsOf(crowd)).toEqual([]);
     expect(flightsOf(crowd, [9], [9])).toMatchObject([
@@ -191,6 +198,20 @@ describe('the titles of messages', () => {
 });
 
 describe('signs', () => {
+  it('do not replace a burst of 24 messages among heartbeats', () => {
+    const burst = Array.from({ length: 24 }, (_, id) => flight(id, 0, 1));
+    const beats = Array.from({ length: 16 }, (_, nth) => flight(24 + nth, 0, 1, { kind: 'HEARTBEAT' }));
+    expect(flightsOf(frameOf({ flights: [...burst, ...beats] }))).toHaveLength(40);
+  });
+
+  it("have the color of the first entry's term, if that is known", () => {
+    const fills = (entries: number, term: number) =>
+      shapeOf(signOf(KIND.APPEND, entries, 0, term)).layers.map(({ fill }) => fill);
+    expect(fills(1, 0)).toEqual(['surface']);
+    expect(fills(1, 11)).toEqual(['term-3']);
+    expect(fills(9, 8)).toEqual(['surface', 'surface', 'surface', 'term-8']);
+  });
+
   it('show up to three entries, and from four on a stack', () => {
     const of = (entries: number) => signOf(KIND.APPEND, entries, 0);
     expect(new Set([of(1), of(2), of(3), of(4)]).size).toBe(4);

@@ -72,6 +72,9 @@ function checkComparison(frame: Frame): void {
 
 /** Compares with the fields that the inspector shows, which other code reads from the message. */
 function checkFlights(frame: Frame, core: Core): void {
+  const carried = offsetsIn(frame.flights).map((at) => core.message_tiles(frame.flights[at + FLIGHT.SLOT]!));
+  expect(frame.entryTerms).toEqual(carried.map((tiles) => tiles?.entries[0]?.[0] ?? 0));
+
   for (const { at, from, cargo } of flightsOf(trafficOf(frame))) {
     const fields = new Map(core.message(frame.flights[at + FLIGHT.SLOT]!).fields);
     const number = (name: string) => Number(fields.get(name));
