@@ -5,11 +5,17 @@ import { layOutFrame } from '../../src/stage/frame-layout';
 import { controlBoxes, replicaName, type Box, type StageSize } from '../../src/stage/geometry';
 import { networkOf } from '../../src/stage/network';
 import { roleLabel, statesOf } from '../../src/stage/role-label';
+import type { Comparison } from '../../src/stage/scene/scene';
 import { trayBox } from '../../src/stage/scene/trays';
 import type { LayoutOptions } from '../../src/stage/stage-layout';
 import { isLeader } from '../../src/state/roles';
 
-export function labelsOf(frame: Frame, size: StageSize, options: LayoutOptions = {}) {
+export function labelsOf(
+  frame: Frame,
+  size: StageSize,
+  options: LayoutOptions = {},
+  comparison?: Comparison,
+) {
   const layout = layOutFrame(size, frame, options);
   const network = networkOf(frame);
   const replicas = statesOf(frame.replicas).map((state, row) => ({
@@ -19,7 +25,7 @@ export function labelsOf(frame: Frame, size: StageSize, options: LayoutOptions =
   }));
 
   const wanted = stageCards(frame, layout).filter(({ isUnseen }) => !isUnseen);
-  return { layout, network, wanted, ...stageLabels({ layout, network, replicas }, wanted) };
+  return { layout, network, wanted, ...stageLabels({ layout, network, replicas }, wanted, comparison) };
 }
 
 export const distance = (a: Box, b: Box): number =>

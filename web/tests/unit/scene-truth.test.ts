@@ -17,6 +17,7 @@ import { sentenceAt, SentenceHolder } from '../../src/stage/sentence';
 import { scenarios } from '../../src/state/scenario-list';
 import { ORDERLY } from '../clusters';
 import { frameOf as sketched } from './frames';
+import { labelProblems, labelsOf } from './labeled-stage';
 import { randomBelow } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
@@ -247,4 +248,22 @@ test('in a table, a title covers another message only while the reader points at
   expect(drawn(scene.flights)).not.toContain('AppendEntries');
   expect(drawn(scene.flights.filter(({ title }) => title))).toContain('AppendEntries');
   expect(drawn(scene.flights.map((flight) => ({ ...flight, isPointedAt: true })))).toContain('AppendEntries');
+});
+
+test.each(['S2', 'S3', 'S4', 'S5'])("a phone's ring shows the two entries that cost %s a vote", (replica) => {
+  const { actions, ...settings } = JSON.parse(PUT) as { actions: object[] };
+  const faults = [
+    { at_ms: 210, do: 'isolate', replica },
+    { at_ms: 265, do: 'crash', replica: 'S1' },
+    { at_ms: 290, do: 'heal' },
+    { at_ms: 291, do: 'time_out', replica },
+  ];
+  const frame = opened(JSON.stringify({ ...settings, actions: [...actions, ...faults] })).at(320_000);
+
+  for (const width of [360, 390]) {
+    const labels = labelsOf(frame, { width, height: 470 }, {}, comparisonOf(frame, {}));
+    const drawn = JSON.stringify(labels.cards.filter(({ id }) => id === 'comparison'));
+    for (const text of [`${replica} ends at`, '1', '2']) expect(drawn).toContain(`"text":"${text}"`);
+    expect(labelProblems(labels)).toEqual([]);
+  }
 });

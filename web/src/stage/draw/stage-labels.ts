@@ -5,7 +5,7 @@ import { boxOf, centerOf, layOutLabels, outlinesOf, pointBox, trayOutlines } fro
 import { networkOn, type Network } from '../network';
 import { sidesOf, wallsOf } from '../partition';
 import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../role-label';
-import { drawComparison } from '../scene/notes';
+import { drawBriefComparison, drawComparison } from '../scene/notes';
 import type { Comparison } from '../scene/scene';
 import { COMPACT, crownReach, isBeside, labelHeight, sizesOf, trayBox } from '../scene/trays';
 import { crosses } from '../stroke';
@@ -138,6 +138,9 @@ function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
   const smaller = own.font > COMPACT.font ? [{ ...COMPACT, tile: own.tile, font: own.font - 2 }] : [];
   const drawings = [own, ...smaller].map((sizes) => drawComparison(comparison, sizes));
 
+  // A narrow ring may have room only among its links, and only if a note moves aside.
+  const isNarrowRing = layout.width < 560 && layout.trays?.view !== 'table';
+
   const find = ({ width, height }: Drawing): Box[] => {
     const grid: Box[] = [];
     for (let x = layout.width - width - 4; x >= 0; x -= 16) {
@@ -146,12 +149,14 @@ function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
 
     const isOffLinks = (place: Box) =>
       layout.trays?.view === 'table' ? place.x > outline.x : !isInsideRing(place, layout);
-    return nearestFirst(grid.filter(isOffLinks), centeredAt(centerOf(outline), { width, height }, layout));
+    const nearest = nearestFirst(grid, centeredAt(centerOf(outline), { width, height }, layout));
+    const onLinks = isNarrowRing ? nearest.filter((place) => !isOffLinks(place)) : [];
+    return [...nearest.filter(isOffLinks), ...onLinks];
   };
-  const places = placesOf(drawings, (size) =>
+  const places = placesOf(isNarrowRing ? [drawBriefComparison(comparison)] : drawings, (size) =>
     cachedPlaces(layout, ['comparison', comparison.replica, size.width].join(), () => find(size)),
   );
-  return { id: 'comparison', importance: IMPORTANCE.answer, places };
+  return { id: 'comparison', importance: isNarrowRing ? IMPORTANCE.side : IMPORTANCE.answer, places };
 }
 
 /** A role has no shapes, since its text is part of the replica's button. */

@@ -3,7 +3,7 @@
 import { checkMark, grouped, type Drawing, type Ink, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { WORDS, type Comparison, type Note, type Seats, type Words } from './scene';
-import { centered, shadowOf, stubShapes } from './tile';
+import { centered, LEAST_FONT, shadowOf, stubShapes } from './tile';
 import { labelHeight, type Sizes } from './trays';
 
 export function drawWords({ text, ink = 'ink-2' }: Note, sizes: Sizes, bold = true): Drawing {
@@ -108,6 +108,29 @@ export function drawComparison(
     ...sides,
     { ...grouped(signShapes(sign, ink), { x: width / 2, y: height / 2 }), scale: sizes.font / 17 },
     centered(verdict, width / 2, height - line / 2 - 3, type.size, ink, true),
+  ];
+  return { width, height, shapes };
+}
+
+/** For a narrow stage: the two stubs and their sign, without the verdict. */
+export function drawBriefComparison({ left, right, sign, ink }: Comparison): Drawing {
+  const stub = { y: 21, width: 52, height: 34 };
+  const titleWidths = [left, right].map(({ title }) => textWidth(title, { size: LEAST_FONT, bold: true }));
+  const column = Math.ceil(Math.max(stub.width, ...titleWidths));
+  const [width, height] = [Math.max(136, 2 * column + 20), 62];
+
+  const sides = [left, right].flatMap((side, nth) => {
+    const x = nth === 0 ? 6 + column / 2 : width - 6 - column / 2;
+    return [
+      centered(side.title, x, 11.5, LEAST_FONT, 'ink-2', true),
+      ...stubShapes(side.stub, { ...stub, x: x - stub.width / 2 }),
+    ];
+  });
+  const box = { x: 1, y: 1, width: width - 2, height: height - 2 };
+  const shapes: Shape[] = [
+    { kind: 'rect', ...box, radius: 10, fill: 'raised', stroke: ink, line: 1.6 },
+    ...sides,
+    { ...grouped(signShapes(sign, ink), { x: width / 2, y: stub.y + stub.height / 2 }), scale: 0.56 },
   ];
   return { width, height, shapes };
 }
