@@ -355,7 +355,7 @@ export class Session {
     if (trays !== undefined) {
       const count = Math.min(trays.count, MAX_PER_FRAME.entries);
       const first = trays.first ?? firstInTrays(core.replicas(), count);
-      parts.trays = { first, logs: core.log_tiles(first, count) };
+      parts.trays = traysOf(core, first, count);
       Object.assign(parts, this.#cargo.read(core, flights, parts.trays.logs.length, message));
     }
     if (events !== undefined) {
@@ -400,6 +400,14 @@ export class Session {
     const notice = restoredText(reason, run.queue.now);
     return { type: 'restored', text: notice, settings: run.settings, actions, frame };
   }
+}
+
+function traysOf(core: Core, first: number, count: number): NonNullable<Frame['trays']> {
+  const logs = core.log_tiles(first, count).map((log, row) => {
+    if (log.index === 0 || log.index >= first) return log;
+    return { ...log, lastCommand: core.log_tiles(log.index, 1)[row]!.entries[0]?.[1] };
+  });
+  return { first, logs };
 }
 
 /** The content of requests and answers, in the order of `flights`. */

@@ -30,16 +30,17 @@ function logOf(frame: Moment, row: number): SceneLog | undefined {
   if (!trays || !log) return undefined;
 
   const at = row * REPLICA.STRIDE;
-  const tiles = log.entries.map(([term, text], column): Tile | null => {
-    const index = trays.first + column;
+  const tileAt = (index: number, term: number, text: string): Tile | null => {
     if (index > log.index) return null;
     if (index < replicas[at + REPLICA.FIRST]!) return { state: 'snapshot' };
 
     const entry = { term: Math.max(0, term), command: commandOf(text) || undefined };
     if (isCommitted(frame, row, index)) return { ...entry, state: 'committed' };
     return { ...entry, state: index <= replicas[at + REPLICA.DURABLE]! ? 'pending' : 'unsynced' };
-  });
+  };
+  const tiles = log.entries.map(([term, text], column) => tileAt(trays.first + column, term, text));
+  const lastTile = log.lastCommand === undefined ? null : tileAt(log.index, log.term, log.lastCommand);
 
   const last = { index: log.index, term: log.term, isPending: !isCommitted(frame, row, log.index) };
-  return { tiles, last: log.index > 0 ? last : null };
+  return { tiles, lastTile, last: log.index > 0 ? last : null };
 }

@@ -12,6 +12,8 @@ import { trafficOf } from '../../src/stage/picture';
 import { centerOf, touches } from '../../src/stage/label-layout';
 import { flightShapes, placeFlight } from '../../src/stage/scene/flights';
 import { layOutScene } from '../../src/stage/scene/layout';
+import { trayShapes } from '../../src/stage/scene/replica';
+import { WORDS } from '../../src/stage/scene/scene';
 import { tileBox } from '../../src/stage/scene/trays';
 import { sentenceAt, SentenceHolder } from '../../src/stage/sentence';
 import { scenarios } from '../../src/state/scenario-list';
@@ -266,4 +268,31 @@ test.each(['S2', 'S3', 'S4', 'S5'])("a phone's ring shows the two entries that c
     for (const text of [`${replica} ends at`, '1', '2']) expect(drawn).toContain(`"text":"${text}"`);
     expect(labelProblems(labels)).toEqual([]);
   }
+});
+
+test('at 300 requests per second, a log that ends before the window shows its last entry', () => {
+  const { at, core } = opened(JSON.stringify({ ...ORDERLY, workload: { rate: 300 } }));
+  const layout = layOutScene(
+    { width: 1350, height: 508 },
+    { view: 'ring', replicas: 5, clients: 1, columns: 4 },
+  );
+  let behind = 0;
+
+  for (let now = 400_000; now < 700_000; now += 17_000) {
+    const { replicas, first } = sceneOf(at(now), replicaName);
+    for (const [row, replica] of replicas.entries()) {
+      const { last, lastTile } = replica.log!;
+      if (last!.index >= first) continue;
+
+      behind++;
+      const entry = core.entry(replica.name, last!.index)!;
+      expect(entry.short ?? entry.text).toContain(lastTile!.command);
+
+      const drawn = JSON.stringify(trayShapes(replica, layout.replicas[row]!, layout.trays!, first, WORDS));
+      for (const text of [entry.index, `term ${entry.term}`, lastTile!.command])
+        expect(drawn).toContain(`"text":"${text}"`);
+      expect(drawn).not.toContain(`"text":"${first}"`);
+    }
+  }
+  expect(behind).toBeGreaterThan(0);
 });

@@ -195,7 +195,9 @@ function traysOf(
       const entry = first + column <= length ? log[first + column - 1] : undefined;
       return entry ? [entry.term, entryText(entry.text)] : [0, ''];
     });
-    return { index: length, term: log[length - 1]?.term || -1, commit: 0, entries };
+    const last = log[length - 1];
+    const lastCommand = last && length < first ? entryText(last.text) : undefined;
+    return { index: length, term: last?.term || -1, commit: 0, entries, lastCommand };
   });
   return { first, logs };
 }

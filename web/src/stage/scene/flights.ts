@@ -29,6 +29,8 @@ function slotIn(row: number, { cargo }: Flight, scene: Scene, { trays, replicas 
   const replica = scene.replicas[row];
   if (cargo.kind !== 'entries' || cargo.first === undefined) return undefined;
   if (!trays || !replica?.log || replica.role === 'down') return undefined;
+  // That tray shows an earlier entry instead of these slots.
+  if (replica.log.lastTile && trays.head > 0) return undefined;
 
   const column = trays.hasStubs ? 0 : cargo.first - scene.first;
   if (column < 0 || column >= trays.columns) return undefined;

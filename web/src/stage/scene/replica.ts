@@ -145,21 +145,30 @@ export function trayShapes(
 
   const ink = leads ? 'line' : 'ink-3';
   const font = smallFont(trays.tile);
+  const lastTile = trays.head > 0 ? log.lastTile : null;
   const contents: Shape[] = [];
   if (trays.hasStubs) {
     contents.push(...(log.last ? stubShapes(log.last, boxAt(0), words) : [emptySlot(boxAt(0))]));
   } else if (log.last && log.last.index < first) {
-    const all = { ...boxAt(0), width: boxAt(trays.columns).x - boxAt(0).x - trays.gap };
-    contents.push(emptySlot(all), textIn(all, filled(words.endsAt, log.last.index), [font, font + 2], ink));
+    const start = boxAt(lastTile ? 1 : 0);
+    const rest = { ...start, width: boxAt(trays.columns).x - start.x - trays.gap };
+    const text = lastTile && trays.columns <= 2 ? '…' : filled(words.endsAt, log.last.index);
+    contents.push(emptySlot(rest), textIn(rest, text, [font, font + 2], ink));
+    if (lastTile) contents.push(...tileShapes(lastTile, boxAt(0), words));
   } else {
     contents.push(...slotShapes(log, trays.columns, boxAt, words));
   }
   shapes.push(...(role === 'down' ? faded(contents, 0.6) : contents));
   if (trays.hasStubs) return shapes;
 
-  for (let column = 0; trays.head > 0 && column < trays.columns; column++) {
+  const indexAbove = (column: number, index: number): Shape => {
     const { x, y, width } = boxAt(column);
-    shapes.push(centered(String(first + column), x + width / 2, y - trays.head / 2 - 3, font + 1, ink, true));
+    return centered(String(index), x + width / 2, y - trays.head / 2 - 3, font + 1, ink, true);
+  };
+  if (lastTile && log.last) return [grouped([...shapes, indexAbove(0, log.last.index)])];
+
+  for (let column = 0; trays.head > 0 && column < trays.columns; column++) {
+    shapes.push(indexAbove(column, first + column));
   }
 
   const tags: Shape[] = [];

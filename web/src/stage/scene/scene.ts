@@ -39,6 +39,8 @@ export interface SceneLog {
   tiles: (Tile | null)[];
   /** The last entry, even if it is out of view. Null for an empty log. */
   last: Stub | null;
+  /** The last entry of a log that ends before `Scene.first`. A tray with its own line of indexes shows it. */
+  lastTile?: Tile | null;
   /** Rings around entries or empty slots. A mark with a word, such as "nextIndex", is a tag instead. */
   marks?: { index: number; ink: Ink; word?: string }[] | undefined;
 }
