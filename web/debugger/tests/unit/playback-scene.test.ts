@@ -1,0 +1,84 @@
+/** At seeded random moments of a program's run, the scene shows what the playback tells, and nothing more. */
+import { expect, test } from 'vitest';
+import { Tape } from '../../../src/engine/playback/tape';
+import { frameAt } from '../../../src/engine/playback/views';
+import { entryText } from '../../../src/engine/playback/words';
+import { commandOf } from '../../../src/stage/entries';
+import { flightsOf } from '../../../src/stage/frame-flights';
+import { sceneOf } from '../../../src/stage/frame-scene';
+import { randomBelow, seeds } from '../../../tests/unit/random';
+import { starter } from '../../runtimes/starters';
+import { goTo, staged, testFile } from '../programs/run';
+import { edited } from '../programs/wrong-solutions';
+
+const PROGRAMS = {
+  correct: starter('javascript', 'complete'),
+  // Its followers store another command under the same index and term.
+  buggy: edited(
+    'javascript',
+    'Infinity, entry)',
+    "Infinity, { key: 'bug', value: this.id, term: entry.term })",
+  ),
+};
+
+const frameOf = (tape: Tape, now: number) => frameAt(tape, now, now, { trays: { count: 2 } });
+
+/** Returns whether two trays show different commands at one index. */
+function checkTrays(tape: Tape, now: number): boolean {
+  const { replicas, first } = sceneOf(frameOf(tape, now), String);
+
+  for (const [row, { term, log, length, commitIndex = 0 }] of tape.standingsAt(now).entries()) {
+    const told = log.slice(0, length).map((entry, nth) => ({
+      term: entry.term,
+      command: commandOf(entryText(entry.text)) || undefined,
+      state: nth < commitIndex ? 'committed' : 'pending',
+    }));
+    const shown = replicas[row]!;
+    expect(shown.term).toBe(term);
+    expect(shown.log!.tiles).toEqual([told[first - 1] ?? null, told[first] ?? null]);
+    expect(shown.log!.lastTile).toEqual(length > 0 && length < first ? told.at(-1) : null);
+  }
+  return new Set(replicas.flatMap(({ log }) => log!.tiles[0]?.command ?? [])).size > 1;
+}
+
+/** Returns how many messages carry entries. A playback counts those, but does not tell what they are. */
+function checkFlights(tape: Tape, now: number): number {
+  const frame = frameOf(tape, now);
+  const flights = flightsOf(frame, [], null);
+  expect(frame.entryTerms).toBeUndefined();
+
+  for (const { id, from, to, cargo } of flights) {
+    const { event, rpc } = tape.messages.find((message) => message.event.id === id)!;
+    if (!rpc) continue;
+
+    expect([tape.header.members[from], tape.header.members[to]]).toEqual([event.from, event.to]);
+    if (cargo.kind === 'entries') expect(cargo).toEqual({ kind: 'entries', tiles: [], count: rpc.entries });
+    if (cargo.kind === 'vote-request') expect(cargo.last).toBeUndefined();
+    if (cargo.kind === 'reply') {
+      expect(cargo.isYes).toBe(rpc.accepted);
+      expect(cargo.word).not.toMatch(/\d/);
+    }
+  }
+  return flights.filter(({ cargo }) => cargo.kind === 'entries').length;
+}
+
+const RUNS = seeds(2).flatMap((seed) => (['correct', 'buggy'] as const).map((kind) => ({ kind, seed })));
+
+test.each(RUNS)('a $kind program with seed $seed', { timeout: 120_000 }, async ({ kind, seed }) => {
+  const { tape } = await goTo(await staged(PROGRAMS[kind], { seed, test: testFile({ requests: 20 }) }), 4);
+  const below = randomBelow(seed);
+  const moments = Array.from({ length: 120 }, () => tape.messages[below(tape.messages.length)]!.at);
+
+  const withDifferentLogs = moments.filter((now) => checkTrays(tape, now));
+  expect(withDifferentLogs.length > 0).toBe(kind === 'buggy');
+  expect(moments.filter((now) => checkFlights(tape, now) > 0)).not.toEqual([]);
+
+  // Messages alone do not tell what a replica has stored.
+  const traffic = new Tape(
+    tape.header,
+    tape.events.filter(({ type }) => type === 'send' || type === 'receive'),
+  );
+  for (const { term, log } of sceneOf(frameOf(traffic, Math.max(...moments)), String).replicas) {
+    expect([term, log!.last, log!.tiles]).toEqual([undefined, null, [null, null]]);
+  }
+});
