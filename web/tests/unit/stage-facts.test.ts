@@ -6,6 +6,7 @@ import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import { flightShapes } from '../../src/stage/scene/flights';
 import { cardContents } from '../../src/stage/draw/card-contents';
+import { drawNote } from '../../src/stage/draw/cards';
 import { logsOfFrame } from '../../src/stage/draw/frame-logs';
 import { drawLogs } from '../../src/stage/draw/log-rows';
 import { svgFile } from '../../src/stage/draw/svg';
@@ -249,4 +250,10 @@ test('the arrow ahead of a message ends at its receiver', () => {
 test('in a file, a command stays text', () => {
   const drawing = drawLogs({ rows: [{ name: 'S1', cells: [{ term: 2, text: '<b>&' }] }] });
   expect(svgFile(drawing, PRINT_THEME, 'Logs')).toContain('>t2 &lt;b&gt;&amp;</text>');
+});
+
+test('a card counts as a tray does: a seat for each needed vote, and a check mark for each received one', () => {
+  const drawn = JSON.stringify(drawNote({ lines: ['votes'], counts: [{ has: 2, needs: 3, of: 5 }] }));
+  expect(drawn.match(/"circle"/g)).toHaveLength(3);
+  expect(drawn.match(/"path"/g)).toHaveLength(2);
 });

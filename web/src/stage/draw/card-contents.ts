@@ -4,7 +4,7 @@ import type { ClientFacts, Commit, Mechanisms, Missed, StoreFacts, Tally } from 
 import { REPLICA, ROLE } from '../../engine/protocol';
 import { clientName } from '../geometry';
 import { pairText, type NoteLook, type StoreLook } from './cards';
-import { copiesText, dotsOf, factsOf, fieldOf, knownText, namerOf, reasonText, setText } from './facts';
+import { copiesText, seatsOf, factsOf, fieldOf, knownText, namerOf, reasonText, setText } from './facts';
 import type { FactFrame, FactOptions, Namer } from './facts';
 import { sideLabels } from './side-labels';
 import { shortened } from './text';
@@ -204,7 +204,7 @@ function leaderNote({ commits, leases }: Facts, frame: FactFrame, row: number, r
 
 function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): NoteLook {
   const { leader, index, term, state } = commit;
-  const counts = dotsOf(commit);
+  const counts = seatsOf(commit);
   if (state === 'earlier-term') {
     const own = fieldOf(frame, leader, REPLICA.TERM);
     if (room !== 'roomy') return { lines: [`entry ${index} waits for one of term ${own}`], tone: 'warn' };

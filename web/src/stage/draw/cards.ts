@@ -1,7 +1,8 @@
 /** The small cards beside replicas and clients: a store, a count against a majority, or a few words. */
 
 import type { Count } from '../../engine/mechanisms';
-import { checkMark, crossMark, type Drawing, type Ink, type Shape } from './shapes';
+import { drawSeatRow } from '../scene/notes';
+import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from './shapes';
 import { shortened, textWidth, wrapped } from './text';
 
 const PAD = 7;
@@ -99,7 +100,7 @@ export interface NoteLook {
   lines: string[];
   tone?: Tone;
   icon?: 'check' | 'cross' | 'clock' | undefined;
-  /** Drawn as a row of dots before the line with the same number. */
+  /** Drawn as a row of seats before the line with the same number. */
   counts?: Count[];
   /** Longer lines are wrapped. */
   widest?: number;
@@ -114,13 +115,13 @@ export function drawNote({ lines, tone = 'plain', icon, counts = [], widest = 24
   let [row, right] = [0, 0];
   for (const [nth, line] of lines.entries()) {
     const count = counts[nth];
-    const dots = count && countShapes(count, left, middleOf(row), ink);
-    shapes.push(...(dots?.shapes ?? []));
-    let x = dots ? left + dots.width + 5 : left;
+    const seats = count && countShapes(count, left, middleOf(row));
+    shapes.push(...(seats?.shapes ?? []));
+    let x = seats ? left + seats.width + 5 : left;
     const type = { ...WORDS, bold: nth === 0 && (lines.length > 1 || count !== undefined) };
-    // Where the words do not fit beside the dots, they go below.
-    if (dots && x + textWidth(line, type) > widest) {
-      right = Math.max(right, left + dots.width);
+    // Where the words do not fit beside the seats, they go below.
+    if (seats && x + textWidth(line, type) > widest) {
+      right = Math.max(right, left + seats.width);
       row++;
       x = left;
     }
@@ -138,24 +139,8 @@ const ICONS = {
   clock: (x: number, y: number) => `M${x} ${y - 5}a5 5 0 1 0 .01 0M${x} ${y - 2.5}v2.8h2.2`,
 };
 
-/**
- * A dot for each voter: solid if it is counted, and half filled for a copy that the leader does not know of.
- * A bar follows the last one that is needed.
- */
-export function countShapes({ has, exist = has, needs, of }: Count, x: number, y: number, ink: Ink) {
-  const pitch = of > 9 ? 6 : 11;
-  const radius = pitch / 2 - 1.6;
-  const shapes: Shape[] = [];
-  for (let nth = 0; nth < of; nth++) {
-    const center = x + (nth + 0.5) * pitch + (needs > 0 && nth >= needs ? 5 : 0) - 1;
-    const fill = nth < has ? ink : undefined;
-    shapes.push({ kind: 'circle', x: center, y, radius, fill, stroke: ink, line: 1.2 });
-    if (nth >= has && nth < exist) {
-      shapes.push({ kind: 'path', d: `M${center} ${y - radius}a1 1 0 0 0 0 ${2 * radius}z`, fill: ink });
-    }
-  }
-  if (needs > 0) {
-    shapes.push({ kind: 'path', d: `M${x + needs * pitch + 1.5} ${y - 6}v12`, stroke: 'ink', line: 1.5 });
-  }
-  return { shapes, width: of * pitch + 4 };
+/** The seats of a majority, small enough for a line of text whose middle is at `y`. */
+export function countShapes(count: Count, x: number, y: number) {
+  const { shapes, width, height } = drawSeatRow(count, count.needs > 5 ? 9 : 13, 2);
+  return { shapes: [grouped(shapes, { x, y: y - height / 2 })], width };
 }

@@ -130,6 +130,5 @@ export function reasonText(denial: Denial, name: Namer): string {
   }
 }
 
-/** The counts to draw as dots. No number of copies commits an entry of an earlier term, so it gets no bar. */
-export const dotsOf = ({ counts, state }: Commit): Count[] =>
-  state === 'earlier-term' ? counts.map((count) => ({ ...count, needs: 0 })) : counts;
+/** The counts to draw as seats. No number of copies commits an entry of an earlier term, so it gets none. */
+export const seatsOf = ({ counts, state }: Commit): Count[] => (state === 'earlier-term' ? [] : counts);

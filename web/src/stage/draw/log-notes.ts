@@ -2,7 +2,7 @@
 
 import type { Commit, Denial, Repair } from '../../engine/mechanisms';
 import { REPLICA, ROLE } from '../../engine/protocol';
-import { copiesText, dotsOf, factsOf, fieldOf, knownText, miscounted, namerOf } from './facts';
+import { copiesText, seatsOf, factsOf, fieldOf, knownText, miscounted, namerOf } from './facts';
 import type { FactFrame, FactOptions, Namer, RepairPart } from './facts';
 import type { LogLink, LogMark, RowNote } from './log-rows';
 import { repairText } from './repair-text';
@@ -104,7 +104,7 @@ function noteCommit(notes: LogNotes, commit: Commit, frame: FactFrame, name: Nam
   const row = notes.rows[leader];
   if (!row || row.note) return;
   const copies = `${copiesText(commit, frame)}; ${name(leader)} ${knownText(commit)}.`;
-  const note: RowNote = { text: copies, counts: dotsOf(commit) };
+  const note: RowNote = { text: copies, counts: seatsOf(commit) };
   if (state === 'committed') {
     note.text += ' It is committed.';
   } else if (state === 'earlier-term') {

@@ -37,7 +37,7 @@ export interface LogMark {
 export interface RowNote {
   text: string;
   tone?: 'plain' | 'ok' | 'bad' | 'warn' | 'accent';
-  /** Drawn as dots before the text. */
+  /** Drawn as seats before the text. */
   counts?: Count[];
 }
 
@@ -436,9 +436,9 @@ export function noteShapes(
   const shapes: Shape[] = [];
   let left = x;
   for (const count of counts) {
-    const dots = countShapes(count, left, y, ink);
-    shapes.push(...dots.shapes);
-    left += dots.width + 6;
+    const seats = countShapes(count, left, y);
+    shapes.push(...seats.shapes);
+    left += seats.width + 6;
   }
   const room = widest - (left - x);
   const type = { size: textWidth(text, { size: 12 }) <= room ? 12 : 11 };

@@ -75,9 +75,9 @@ export function noteBelow(note: RowNote, x: number, y: number, width: number, mo
     const shapes: Shape[] = [];
     let left = x;
     for (const count of shownCounts) {
-      const dots = countShapes(count, left, middleOf(0), fill);
-      shapes.push(...dots.shapes);
-      left += dots.width + 4;
+      const seats = countShapes(count, left, middleOf(0));
+      shapes.push(...seats.shapes);
+      left += seats.width + 4;
     }
     const lines = wrapped(text, { size }, x + width - left);
     if (lines.length > most) continue;

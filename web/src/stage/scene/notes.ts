@@ -40,24 +40,29 @@ export function drawStoreLine(notes: Note[], sizes: Sizes): Drawing {
   );
 }
 
-export function drawSeats(sets: Seats[], sizes: Sizes): Drawing {
-  const height = labelHeight(sizes);
+/** A seat for each yes that a majority takes. The filled ones have a check mark. */
+export function drawSeatRow({ has, needs }: Seats, height: number, gap: number): Drawing {
   const [radius, y] = [height / 2, height / 2];
+  const shapes: Shape[] = [];
 
-  const parts = sets.flatMap(({ has, needs, text }) => {
-    const shapes: Shape[] = [];
-    for (let nth = 0; nth < needs; nth++) {
-      const x = radius + nth * (height + 3);
-      if (nth >= has) {
-        shapes.push({ kind: 'circle', x, y, radius: radius - 1, fill: 'surface', stroke: 'ok', line: 1.8 });
-        continue;
-      }
-      shapes.push(
-        { kind: 'circle', x, y, radius, fill: 'ok' },
-        { kind: 'path', d: checkMark(x, y, 0.46 * radius), stroke: 'bg', line: 0.22 * radius },
-      );
+  for (let nth = 0; nth < needs; nth++) {
+    const x = radius + nth * (height + gap);
+    if (nth >= has) {
+      const line = Math.min(1.8, radius / 4);
+      shapes.push({ kind: 'circle', x, y, radius: radius - 1, fill: 'surface', stroke: 'ok', line });
+      continue;
     }
-    const seats = { width: needs * (height + 3) - 3, height, shapes };
+    shapes.push(
+      { kind: 'circle', x, y, radius, fill: 'ok' },
+      { kind: 'path', d: checkMark(x, y, 0.46 * radius), stroke: 'bg', line: 0.22 * radius },
+    );
+  }
+  return { width: Math.max(0, needs * (height + gap) - gap), height, shapes };
+}
+
+export function drawSeats(sets: Seats[], sizes: Sizes): Drawing {
+  const parts = sets.flatMap(({ text, ...count }) => {
+    const seats = drawSeatRow(count, labelHeight(sizes), 3);
     return text ? [drawWords({ text, ink: 'ok' }, sizes), seats] : [seats];
   });
   return inLine(parts, 8);
