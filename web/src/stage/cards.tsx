@@ -37,6 +37,8 @@ export function Cards() {
   const cards = labels.value?.cards ?? [];
   const buttons = canEditRegions.value && tool.value === 'select' ? cards.filter(({ button }) => button) : [];
   const pictures = cards.filter((card) => !buttons.includes(card));
+  const inFront = pictures.filter(({ id, button }) => button !== undefined || id === 'comparison');
+  const behind = pictures.filter((card) => !inFront.includes(card));
 
   const network = shownStage.value ? networkSentences(shownStage.value.network) : [];
   const unsaid = network.filter((sentence) => !buttons.some(({ button }) => button?.name === sentence));
@@ -45,12 +47,13 @@ export function Cards() {
   return (
     <>
       <svg class="scene-cards" role="img" aria-label={label} aria-hidden={label === ''}>
-        {pictures.map((card) => (
-          <g key={card.id} class="stage-card" data-card={card.id}>
-            <Shapes {...card} />
-          </g>
-        ))}
+        {behind.map(pictureOf)}
       </svg>
+      {inFront.length > 0 && (
+        <svg class="scene-front" aria-hidden="true">
+          {inFront.map(pictureOf)}
+        </svg>
+      )}
       {buttons.length > 0 && (
         <svg class="scene-buttons" role="group" aria-label="Regions and links">
           {buttons.map((card) => (
@@ -61,6 +64,12 @@ export function Cards() {
     </>
   );
 }
+
+const pictureOf = (card: Card) => (
+  <g key={card.id} class="stage-card" data-card={card.id}>
+    <Shapes {...card} />
+  </g>
+);
 
 function EditButton({ card }: { card: Card }) {
   const { name, edits } = card.button!;

@@ -86,6 +86,12 @@ function problemsOnStage(leastCircle: number): string[] {
     }
   }
 
+  const layerOf = (element: Element) => Number(getComputedStyle(element).zIndex) || 0;
+  for (const { element } of boxesOf('[data-card^="link"], [data-card^="region"]')) {
+    if (layerOf(element.closest('svg')!) < layerOf(document.querySelector('.scene-canvas')!))
+      problems.push(`messages cover ${element.textContent}`);
+  }
+
   if (document.querySelector('#app')!.scrollHeight > innerHeight + 1) problems.push('the page is too high');
   return problems;
 }
