@@ -136,7 +136,9 @@ function planWithTrays(
   const levels = [4, 3, 2].flatMap((columns) =>
     [COMPACT, SMALL].map((sizes) => traysOf(sizes, columns, { columns, hasLongCommands })),
   );
-  levels.push({ ...stubSizes(32), view: 'ring', columns: 1, hasStubs: true });
+  for (const radius of room.width > 400 ? [32] : [32, 24]) {
+    levels.push({ ...stubSizes(radius), view: 'ring', columns: 1, hasStubs: true });
+  }
 
   for (const trays of levels) {
     for (const areClientsBeside of [false, true]) {

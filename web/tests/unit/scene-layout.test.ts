@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Shape } from '../../src/stage/draw/shapes';
 import type { Box, Layout } from '../../src/stage/geometry';
+import { layOutRegions } from '../../src/stage/region-geometry';
 import { flightShapes } from '../../src/stage/scene/flights';
 import { layOutScene, type Cast } from '../../src/stage/scene/layout';
 import { restingShapes } from '../../src/stage/scene/resting';
@@ -109,3 +110,14 @@ test.each([
     expect(smallestText(layout)).toBeGreaterThanOrEqual(font);
   },
 );
+
+test('on a phone, replicas in three regions show their last entries', () => {
+  const regions = [
+    { name: 'West', members: ['S1', 'S2', 'C1'] },
+    { name: 'Central', members: ['S3', 'S4'] },
+    { name: 'East', members: ['S5'] },
+  ];
+  const layout = layOutRegions({ width: 390, height: 470 }, 5, regions, {});
+  expect(layout.trays?.hasStubs).toBe(true);
+  expect(problemsOf(layout, 0)).toEqual([]);
+});
