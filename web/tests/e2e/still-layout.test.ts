@@ -1,5 +1,9 @@
 import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
 import { test } from './browser';
+import { problemsOnStage, REGIONS } from './clear-stage';
+import { DESKTOP, PHONE } from './tabs';
 
 const FRAMES = 20;
 
@@ -24,3 +28,106 @@ test('with load, the client form and Settings, the layout does not flash', async
     }, FRAMES);
   await expect.poll(countLayouts).toBe(1);
 });
+
+const SCREENS = [{ width: 1366, height: 768 }, { width: 1280, height: 720 }, DESKTOP, PHONE];
+
+/** Each panel's name in the menus, and its element. */
+const SIDE_PANELS = {
+  Client: '[data-panel="client"]',
+  Details: '[data-panel="inspector"]',
+  Events: '[data-panel="events"]',
+  Settings: '.sheet',
+};
+const BOTTOM_PANELS = {
+  'Whole logs': '.logs-panel[aria-label="Logs"]',
+  Diagram: '.diagram',
+  History: '.history',
+  Branches: '.branches',
+  Find: '.find',
+};
+const PANELS: Record<string, string> = { ...SIDE_PANELS, ...BOTTOM_PANELS };
+
+/** Clicks a tab or a menu's item directly. Opening the menu each time would take most of the test's time. */
+async function toggles(she: Person, name: string): Promise<void> {
+  await she.page.evaluate((text) => {
+    const buttons = (parent: string) => [...document.querySelectorAll<HTMLElement>(`${parent} button`)];
+    const tab = buttons('.tabs').find(
+      ({ textContent }) => textContent === text.replace('Whole logs', 'Logs'),
+    );
+    const item = buttons('.run-bar .menu').find(({ textContent }) => textContent.startsWith(text));
+    (tab ?? item)!.click();
+  }, name);
+}
+
+const isOpen = (she: Person, name: string): Promise<boolean> =>
+  she.page.evaluate((selector) => document.querySelector(selector) !== null, PANELS[name]!);
+
+async function setsOpen(she: Person, name: string, wanted: boolean): Promise<void> {
+  if ((await isOpen(she, name)) !== wanted) await toggles(she, name);
+  await expect.poll(() => isOpen(she, name), { message: name, interval: 10 }).toBe(wanted);
+}
+
+/** Runs in the page. Finds parts of the page that move, overlap or leave the window. */
+async function problemsOfLayout(): Promise<string[]> {
+  const parts = `.top, .run-bar > *, .toolbar > *, .scene, .say, .left, .right, .sheet, .bottom-sheet,
+    #app > .bottom-panels > *, .transport, .tabs`;
+  const measure = (selector: string) =>
+    [...document.querySelectorAll(selector)]
+      .filter((element) => element.checkVisibility({ visibilityProperty: true }))
+      .map((element) => ({ name: element.getAttribute('class'), box: element.getBoundingClientRect() }));
+
+  const layouts = new Set<string>();
+  for (let frame = 0; frame < 3; frame++) {
+    await new Promise(requestAnimationFrame);
+    layouts.add(JSON.stringify(measure(`${parts}, .scene-nodes .body, .replica .role, .stage-card`)));
+  }
+  const problems = layouts.size > 1 ? ['the layout moves'] : [];
+
+  const boxes = measure(parts);
+  for (const [nth, { name, box }] of boxes.entries()) {
+    const margin = Math.min(box.left, box.top, innerWidth - box.right, innerHeight - box.bottom);
+    if (margin < -1) problems.push(`${name} leaves the window`);
+
+    for (const other of boxes.slice(nth + 1)) {
+      const width = Math.min(box.right, other.box.right) - Math.max(box.left, other.box.left);
+      const height = Math.min(box.bottom, other.box.bottom) - Math.max(box.top, other.box.top);
+      if (width > 1 && height > 1) problems.push(`${name} overlaps ${other.name}`);
+    }
+  }
+  return problems;
+}
+
+async function seesStillLayout(she: Person, message: string): Promise<void> {
+  const problems = async () => [
+    ...(await she.page.evaluate(problemsOfLayout)),
+    ...(await she.page.evaluate(problemsOnStage, 0)),
+  ];
+  await expect.poll(problems, { message }).toEqual([]);
+}
+
+test.for(SCREENS)(
+  'with load, regions and any two panels, the layout is still and clear at $width×$height',
+  async (viewport, { visit }) => {
+    const she = await visit({ panels: '', viewport });
+    await she.standsAt(600, { ...ORDERLY, ...REGIONS, clients: 2, workload: { rate: 30 } });
+    await seesStillLayout(she, 'no panel');
+
+    const names = Object.keys(PANELS);
+    for (const [nth, first] of names.entries()) {
+      await setsOpen(she, first, true);
+      await seesStillLayout(she, first);
+
+      for (const second of names.slice(nth + 1)) {
+        // On a phone, the second panel takes the place of the first.
+        const isSplit = first in BOTTOM_PANELS && viewport !== PHONE;
+        await setsOpen(she, first, true);
+        if (isSplit) await toggles(she, 'Two side by side');
+        await setsOpen(she, second, true);
+        if (viewport !== PHONE) await expect.poll(() => isOpen(she, first), { message: first }).toBe(true);
+        await seesStillLayout(she, `${first} and ${second}`);
+        await setsOpen(she, second, false);
+      }
+      await setsOpen(she, first, false);
+    }
+  },
+);
