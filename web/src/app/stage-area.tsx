@@ -4,6 +4,7 @@ import { Notices } from '../ui/notices';
 import { onDemand } from '../ui/on-demand';
 import { Stage } from '../stage/stage';
 import { onceRunning } from '../state/run';
+import { hasRunControls } from '../state/run-controls';
 import { inStory } from './opening';
 
 const Overlays = onDemand(() => import('../stage/overlays').then((m) => m.Overlays), onceRunning);
@@ -21,8 +22,17 @@ interface StageAreaProps {
 
 export function StageArea({ bar, children }: StageAreaProps) {
   const story = inStory.value;
+  // Without Load and Faults, the toolbar fits into the ring's corners, and takes no row.
+  const joinsBars = !story && hasRunControls.value;
   return (
-    <main class="stage" id="stage" data-region data-story={story} tabIndex={-1} aria-label="Stage">
+    <main
+      class={joinsBars ? 'stage joins-bars' : 'stage'}
+      id="stage"
+      data-region
+      data-story={story}
+      tabIndex={-1}
+      aria-label="Stage"
+    >
       {story ? null : bar}
       {story ? <WhatRaftIs /> : <RulesOff />}
       <div class="stage-row">

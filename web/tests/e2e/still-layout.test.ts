@@ -131,3 +131,18 @@ test.for(SCREENS)(
     }
   },
 );
+
+test('a wide stage has both bars in one row, until a panel opens beside it', async ({ visit }) => {
+  const she = await visit({ panels: '', viewport: { width: 1366, height: 768 } });
+  await she.standsAt(100, ORDERLY);
+  const middleOf = async (name: RegExp) => {
+    const box = await she.stage.getByRole('button', { name }).boundingBox();
+    return box!.y + box!.height / 2;
+  };
+  const distance = async () => Math.abs((await middleOf(/^Load$/)) - (await middleOf(/^Tools$/)));
+  await expect.poll(distance).toBeLessThan(2);
+
+  await she.toolbar.getByRole('button', { name: /Why\?$/ }).click();
+  await she.inspector.waitFor();
+  await expect.poll(distance).toBeGreaterThan(30);
+});

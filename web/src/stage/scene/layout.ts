@@ -374,7 +374,9 @@ function tableOf(stage: StageSize, cast: Cast): Layout | undefined {
     const columns = clamp(1 + Math.floor(spare / (one.tile.width + one.gap)), 1, cast.columns);
     return { ...one, view: 'table', columns };
   };
-  const choices = [86, 72, 62, 54].map((height) => traysFor(Math.min(height, pitch)));
+  // Taller rows have wider tiles, and a laptop would no longer show the twelve indexes of Figure 7.
+  const heights = cast.replicas < 7 ? [86, 72, 62, 54] : [68, 62, 54];
+  const choices = heights.map((height) => traysFor(Math.min(height, pitch)));
   const trays = choices.find(({ columns }) => columns >= Math.min(cast.columns, 9)) ?? choices.at(-1)!;
 
   const spare = room.width - arcs - labels - trays.radius - trayReach(trays);
