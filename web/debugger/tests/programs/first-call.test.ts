@@ -29,7 +29,9 @@ test('a bare search finds the bug in the current folder, and not in a copy of et
   writeLab(join(top, 'lab'), 2025, ['return rf.term, rf.role', panics]);
   writeRawNode(join(top, 'lab/reference/raft'), 'etcd');
   const { stdout, status } = cli('search --first --seeds 1', 'lab');
-  expect(stdout).toMatch(/^bug 1 of 1, .*\?\[2J\?.*etcd-style Raft in reference.raft was not searched/s);
+  expect(stdout).toMatch(
+    /^Error: .*\?\[2J\?.*\nbug 1 of 1, .*\?\[2J\?.*etcd-style Raft in reference.raft was not searched/s,
+  );
   expect(stdout).toMatch(
     /\nSearched src.raft1 \(MIT 6\.5840, Go\)\.\n\nFound 1 bug:\n {2}1\. Error at .* without any fault\.\n$/,
   );

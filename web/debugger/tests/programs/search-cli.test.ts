@@ -218,7 +218,9 @@ test('a report has paths from the current folder, and short notes that name what
 
 test('a Node script without an extension gets the grade command', () => {
   write('on-node', '#!/usr/bin/env node\nrequire("dgram");\n');
-  expect(cli('search -- ./on-node').stderr).toMatch(/is a Node program.* grade simple-1 -- .*on-node/);
+  expect(cli('search -- ./on-node').stderr).toMatch(
+    /is a Node program.*:\n(?: .*\n)*.* grade simple-1 -- .*on-node/,
+  );
 });
 
 test('the search names its languages', () => {
