@@ -128,7 +128,7 @@ export function mainFileOf(project: ProjectTexts, named: readonly string[] = [])
     return {
       main,
       folder: launch?.folder ?? dirname(main),
-      doubt: doubt ?? omitted ?? omittedFileOf(scripts, code),
+      doubt: doubt ?? omitted ?? omittedFileOf(scripts, sources, code),
     };
   };
   if (named.length > 0) return named.length === 1 ? start(named[0]!) : { candidates: [...named] };

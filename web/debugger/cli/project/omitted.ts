@@ -5,6 +5,8 @@ import { isLauncher } from '../../../src/share/other-language';
 import { moduleOf } from '../../../src/share/program-files';
 import { commandsOfScript, forwardsArguments, type Launch } from './launcher';
 
+type Texts = ReadonlyMap<string, string>;
+
 const isQuotedIn = (code: string, name: string): boolean =>
   ['"', "'"].some((quote) => code.includes(quote + name + quote) || code.includes(`/${name}${quote}`));
 
@@ -51,8 +53,22 @@ function filesWrittenBy(words: readonly string[]): string[] {
   return Array.from(words.join(' ').matchAll(/>+ ?([^\s>&]+)/g), ([, file]) => file!);
 }
 
+/** The files that a command's Python script names, if that script writes any and is not part of the program. */
+function filesGeneratedBy(words: readonly string[], sources: Texts, code: string): string[] {
+  const names = words.map((word) => posix.basename(word));
+  const files: string[] = [];
+
+  for (const [path, text] of sources) {
+    const isOtherScript = names.includes(posix.basename(path)) && !code.includes(text);
+    if (!isOtherScript || !/["'][wax]b?\+?["']|\.write_(text|bytes)\(|shutil\./.test(text)) continue;
+
+    files.push(...(text.match(/(?<=["'])[\w./-]+\.[a-z]+(?=["'])/g) ?? []));
+  }
+  return files;
+}
+
 /** A program may notice that such a file is missing, and then fail without a `FileNotFoundError`. */
-export function omittedFileOf(scripts: ReadonlyMap<string, string>, code: string): string | undefined {
+export function omittedFileOf(scripts: Texts, sources: Texts, code: string): string | undefined {
   const imported = new Set(importsOf(code));
   function isNeeded(path: string): boolean {
     if (isLauncher(path) || path.startsWith('/dev/')) return false;
@@ -61,8 +77,12 @@ export function omittedFileOf(scripts: ReadonlyMap<string, string>, code: string
   }
 
   for (const [script, text] of scripts) {
-    const file = commandsOfScript(script, text).flatMap(filesWrittenBy).find(isNeeded);
+    const commands = commandsOfScript(script, text);
+    const file = commands.flatMap(filesWrittenBy).find(isNeeded);
     if (file !== undefined) return `${script} writes ${file}, and our sandbox does not`;
+
+    const generated = commands.flatMap((words) => filesGeneratedBy(words, sources, code)).find(isNeeded);
+    if (generated !== undefined) return `${script} may generate ${generated}, and our sandbox does not`;
   }
   return undefined;
 }

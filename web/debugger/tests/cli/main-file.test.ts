@@ -84,6 +84,14 @@ test.each<[string, Files]>([
   ['joins a.py', { Makefile: 'all:\n\tcat head a.py > 3700kvstore', 'a.py': RAFT }],
   ['writes a.ini', { Makefile: 'a.ini: sample\n\tcp $< $@', '3700kvstore': `${RAFT}read("a.ini")` }],
   ['writes conf.py', { Makefile: 'all:\n\techo A=1 >conf.py', '3700kvstore': `${RAFT}import conf` }],
+  [
+    'may generate a.ini',
+    {
+      Makefile: 'all:\n\tpython3 tools/gen.py',
+      'tools/gen.py': 'open("a.ini", "w")',
+      '3700kvstore': `${RAFT}read("a.ini")`,
+    },
+  ],
   ['belongs to a package', { 'raft/__main__.py': `from . import log\n${RAFT}` }],
 ])('a failure proves nothing: %s', async (doubt, files) => {
   expect((await programOf(files)).doubt).toContain(doubt);
