@@ -5,7 +5,7 @@
 //! carry, and the key yields everything a student's page needs. Hidden seeds come from the salt directly, so
 //! no page can compute them. A seed is the first six bytes of a MAC, big-endian, and so is below 2^48.
 
-use hmac::{Hmac, Mac};
+use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
 use crate::scenario::BadInput;
@@ -113,7 +113,7 @@ fn plain(tag: &str) -> String {
 
 fn code(key: &[u8], words: &[&str]) -> Code {
     // A key of any length is allowed.
-    let Ok(mut hmac) = <Hmac<Sha256> as Mac>::new_from_slice(key) else { return [0; 32] };
+    let Ok(mut hmac) = Hmac::<Sha256>::new_from_slice(key) else { return [0; 32] };
     hmac.update(words.join("\0").as_bytes());
     hmac.finalize().into_bytes().into()
 }

@@ -44,7 +44,7 @@ pub fn draw(random: &mut Rand32, mix: f64) -> (bool, bool, f32) {
 
 /// The MD5 digest of a text as hexadecimal digits.
 fn md5_of(text: &str) -> String {
-    format!("{:x}", Md5::digest(text))
+    format!("{:032x}", u128::from_be_bytes(Md5::digest(text).into()))
 }
 
 fn fresh_key(random: &mut Rand32) -> String {
