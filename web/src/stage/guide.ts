@@ -102,6 +102,11 @@ export class Guide {
     return this.#clock >= this.#readAt;
   }
 
+  /** The step on screen as the frame on screen has it. Several candidates share one step. */
+  get shown(): Step[] {
+    return this.#steps.filter(({ id }) => id === this.current?.id);
+  }
+
   /** Another run or branch is on the stage. It reuses terms and indexes for other stories. */
   beginRun(): void {
     this.#run += 1;
@@ -260,6 +265,7 @@ export class Guide {
           goesOn,
           isOvertaken,
           story,
+          messages: step.messages ?? [],
           crossing: QUICK_CROSSING,
         });
       }

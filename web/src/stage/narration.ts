@@ -14,7 +14,7 @@ import { fieldOf, type FactOptions } from './draw/facts';
 import { Guide, isSummary, type Arrival } from './guide';
 import { stageChoice } from './layers';
 import { loadSummary, summaryOf, type Sentence } from './sentence';
-import { fullSeats, logOptions } from './shown-facts';
+import { fullSeats, logOptions, told, type Told } from './shown-facts';
 import { copySteps } from './steps/requests';
 import { messagesOf, type Step } from './steps/step';
 import { eventSteps, stepsAt } from './steps/steps';
@@ -161,12 +161,25 @@ export const canWatchAgain = computed(() => {
   );
 });
 
+function toldAt(now: Frame | null): Told | undefined {
+  if (!now || !isGuiding.peek()) return undefined;
+  // The opening election is no step, but its votes are all that there is to see.
+  if (isOpening(now)) return { messages: messagesOf(now).map(({ id }) => id) };
+
+  const steps = guide.shown;
+  const messages = steps.flatMap((step) => step.messages ?? []);
+  return { messages, entry: steps[0]?.entry, repaired: steps[0]?.repaired };
+}
+
 function publish(): void {
   batch(() => {
     // While the run is paused, the guide makes the same sentence anew for each frame.
     const shown = line.peek();
     if (guide.current !== shown && JSON.stringify(guide.current) !== JSON.stringify(shown))
       line.value = guide.current;
+
+    const about = toldAt(frame.peek());
+    if (JSON.stringify(about) !== JSON.stringify(told.peek())) told.value = about;
     fullSeats.value = guide.seats;
     lastStory.value = guide.lastStory;
   });

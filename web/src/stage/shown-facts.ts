@@ -15,6 +15,19 @@ import { comparedIndex, showsMarkers, wantedView } from '../state/view-choice';
 /** The seats of the commit or the win that is being told. */
 export const fullSeats = signal<FullSeats | undefined>(undefined);
 
+/** What the step on screen is about. */
+export interface Told {
+  /** The IDs of its messages in the frame on screen. */
+  messages: readonly number[];
+  /** The leader's entry that it copies or commits. */
+  entry?: { row: number; index: number } | undefined;
+  /** The row of the follower whose log it repairs. */
+  repaired?: number | undefined;
+}
+
+/** Undefined unless the pace is guided, whether the run plays or not. */
+export const told = signal<Told | undefined>(undefined);
+
 export const logOptions = computed((): FactOptions => {
   const player = playback.value;
   return {

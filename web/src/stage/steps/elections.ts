@@ -100,6 +100,7 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
     return {
       ...(isCaption ? eventSentence(caption) : own),
       id,
+      messages: reply ? [reply.id] : [],
       at: isCaption ? caption.at : (reply?.sent ?? LONG_AGO),
       question: { about: 'vote', voter: replicaName(voter), candidate: replicaName(candidate) },
       isDecisive: true,

@@ -22,7 +22,7 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
 
   const id = `repair ${repair.follower} ${term} ${began}`;
   const brief = { what: `${leader} repairs the logs that differ from its own.`, question };
-  const common = { question, story: { kind: 'repair', id, brief } };
+  const common = { question, repaired: repair.follower, story: { kind: 'repair', id, brief } };
 
   switch (step) {
     // No follower has noticed a difference yet.
@@ -52,7 +52,7 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
       const what = `${follower} replaces its ${entriesText(removed)} with ${leader}’s.`;
       const claim = `The logs disagreed at index ${removed[0]}, and the leader’s log wins.`;
       const story = { kind: 'replacement', id, brief };
-      return [{ question, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
+      return [{ ...common, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
     }
   }
 }

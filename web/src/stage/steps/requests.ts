@@ -173,7 +173,7 @@ export function copySteps(moment: Moment): Step[] {
   });
   const id = `copy ${term} ${index}`;
   const question = { about: 'entry', replica: replicaName(leader), index } as const;
-  const common = { id, question, ...travelOf(isCounted ? copies : []) };
+  const common = { id, question, entry: { row: leader, index }, ...travelOf(isCounted ? copies : []) };
 
   if (tile?.command === NO_OP && tile.term === term) {
     const why = 'This entry changes no data.';
@@ -270,6 +270,7 @@ export function commitSteps(moment: Moment): Step[] {
       rest: `, so ${namerOf(options)(leader)} commits it.`,
       claim: filled.claim,
       question: { about: 'entry', replica: replicaName(leader), index },
+      entry: { row: leader, index },
       seats: { ...filled.seats, index },
       isDecisive: true,
       // Of several puts in a row, only the last one is held.

@@ -5,8 +5,9 @@ import { majority } from '../../state/roles';
 import { namerOf, type FactOptions, type FullSeats } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
 import { capitalized, share, type Sentence } from '../sentence';
+import type { Told } from '../shown-facts';
 
-export interface Step extends Sentence {
+export interface Step extends Sentence, Partial<Told> {
   /** The same in all frames of the step. A step is told once. */
   id: string;
   /** When it happened, or when its latest message left, in µs. `LONG_AGO` if the frame does not tell. */
@@ -82,13 +83,14 @@ export function messagesOf({ flights, names }: Frame): Message[] {
 }
 
 /** The timing of a step that lasts while these messages travel. */
-export function travelOf(messages: Message[]): Pick<Step, 'at' | 'hop' | 'goesOn'> {
+export function travelOf(messages: Message[]): Pick<Step, 'at' | 'hop' | 'goesOn' | 'messages'> {
   // The median, so that one slow link does not hurry all other messages.
   const hops = messages.map(({ sent, arrives }) => arrives - sent).sort((a, b) => a - b);
   return {
     at: Math.max(LONG_AGO, ...messages.map(({ sent }) => sent)),
     hop: hops[Math.floor((hops.length - 1) / 2)] ?? 0,
     goesOn: messages.length > 0,
+    messages: messages.map(({ id }) => id),
   };
 }
 
