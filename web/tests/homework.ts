@@ -5,8 +5,8 @@ import type { ReplicaAnswer } from '../src/engine/pkg/raft_playground';
 import type { TimedAction } from '../src/engine/exercise-protocol';
 import { nameOfAssignment } from '../src/share/assignment-id';
 import { idsOfTasks, type Course } from '../src/share/course';
-import { puzzleSetOf } from '../src/site/puzzle-set';
-import { replicaSetOf } from '../src/site/replica-set';
+import { puzzleSetOf } from '../src/share/puzzle-set';
+import { replicaSetOf } from '../src/share/replica-set';
 
 const CRATE = new URL('../../crate/', import.meta.url);
 

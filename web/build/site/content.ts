@@ -8,7 +8,7 @@ import type { ExerciseKind } from '../../src/engine/exercise-protocol.ts';
 import { STEPS } from '../../src/grading/steps.ts';
 import type { Checks } from '../../src/lessons/lesson/lesson.ts';
 import { ideasOf } from '../../src/replica/progress.ts';
-import { QUESTION_SUMMARIES, QUESTIONS } from '../../src/site/puzzle-questions.ts';
+import { QUESTION_SUMMARIES, QUESTIONS } from '../../src/share/puzzle-questions.ts';
 import type { Activity } from '../../src/site/activity.ts';
 import { chapterNumber, CHAPTERS, type ChapterId } from '../../src/state/essay.ts';
 import type { Language } from '../../src/state/language.ts';

@@ -11,7 +11,7 @@ import { drawn, solve, solved, stopSolving, topic, unanswered, type Solved } fro
 import { GameSetup } from './game-setup';
 import { chosenCandidate, entriesExcept, pointed, pointsAt, shownCandidate, type DrawnEntry } from './marks';
 import { marked, namesOf } from './picture';
-import { QUESTION_TITLES } from '../site/puzzle-questions';
+import { QUESTION_TITLES } from '../share/puzzle-questions';
 import { Searcher } from './solver';
 import { showRun } from './stage';
 import type { PuzzleLimits } from './types';

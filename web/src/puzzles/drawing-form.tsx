@@ -6,7 +6,7 @@ import { readPuzzleLink } from '../share/puzzle-link';
 import { Select } from '../ui/select';
 import { lastDrawing, unambiguous } from './stored-logs';
 import { LogsFigure } from './logs-figure';
-import { QUESTIONS, type DrawnQuestion, type QuestionId } from '../site/puzzle-questions';
+import { QUESTIONS, type DrawnQuestion, type QuestionId } from '../share/puzzle-questions';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from './solver';
 import type { GeneratedPuzzle, Puzzle } from './types';
 

@@ -6,7 +6,7 @@ import { PRINT_THEME } from '../stage/draw/theme';
 import { plural } from '../ui/format';
 import { codeOf, totalPoints, type ExamPlan, type ExamQuestion, type Variant } from './exam-plan';
 import { drawPuzzle, forPaper, statusOf } from './picture';
-import { DIFFICULTY_TITLES, QUESTION_TITLES } from '../site/puzzle-questions';
+import { DIFFICULTY_TITLES, QUESTION_TITLES } from '../share/puzzle-questions';
 import type { GeneratedPuzzle, Puzzle } from './types';
 
 export interface SheetHead {

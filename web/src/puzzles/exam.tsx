@@ -22,7 +22,7 @@ import {
 } from './exam-plan';
 import { ExamSheet, KeySheet, KeyTable, type SheetHead } from './exam-sheets';
 import css from './exam.css?inline';
-import { DIFFICULTIES, QUESTION_TITLES, QUESTIONS } from '../site/puzzle-questions';
+import { DIFFICULTIES, QUESTION_TITLES, QUESTIONS } from '../share/puzzle-questions';
 import { generate, loadLimits, pose, randomSeed } from './solver';
 
 adopt(css);

@@ -7,7 +7,7 @@ import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { isPracticed, PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';
 import { PuzzleQuestionView } from './question';
-import { DIFFICULTIES, DIFFICULTY_TITLES, QUESTION_SUMMARIES, QUESTIONS } from '../site/puzzle-questions';
+import { DIFFICULTIES, DIFFICULTY_TITLES, QUESTION_SUMMARIES, QUESTIONS } from '../share/puzzle-questions';
 import { copyPuzzleLink } from './sharing';
 import { generate, grade, randomSeed } from './solver';
 import type { GeneratedPuzzle, Puzzle, PuzzleAnswer, PuzzleGrade, PuzzleLimits, PuzzleSpec } from './types';

@@ -1,7 +1,7 @@
 /** How many practice puzzles the learner has tried and solved. It is stored only in the browser. */
 import { signal } from '@preact/signals';
 import { writeStorage, readStorage } from '../state/storage';
-import { DIFFICULTIES, type DifficultyId, type QuestionId } from '../site/puzzle-questions';
+import { DIFFICULTIES, type DifficultyId, type QuestionId } from '../share/puzzle-questions';
 
 /** Holds an object such as `{"winners easy": {"tried": 4, "solved": 3}}`. */
 const STORAGE_KEY = 'raft-playground.practice';

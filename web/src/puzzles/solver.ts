@@ -3,7 +3,7 @@ import type { Refusable } from '../engine/core';
 import { CoreWorker } from '../engine/core-client';
 import type { BadInput } from '../engine/protocol';
 import { reasonOf } from '../workers/serve';
-import type { DrawnQuestion } from '../site/puzzle-questions';
+import type { DrawnQuestion } from '../share/puzzle-questions';
 import type { Puzzle, PuzzleAnswer, PuzzleLimits, PuzzleMove, PuzzleSpec } from './types';
 
 type Call<T> = (worker: CoreWorker) => Promise<Refusable<T>>;

@@ -13,7 +13,7 @@ import { addressOf, type ActivityKey } from './activity';
 import { course } from './assignment';
 import { activityAfter, findActivity } from './catalog';
 import { DESTINATIONS } from './destinations';
-import { generatedSetOf } from './generated-set';
+import { generatedSetOf } from '../share/generated-set';
 
 export interface NextTarget {
   label: string;

@@ -6,16 +6,17 @@ import { answerIn, type Answer } from './answer';
 import { rows, textOfHandIn } from './hand-ins';
 import type { Row } from '../grading/class/sheet';
 import { debuggerPart } from '../panels/programs';
-import { replicaSetOf } from '../site/replica-set';
+import { kindOfSet } from '../share/generated-set';
 import { ItemRow } from './marking/item-row';
 import { textOfExercise } from './sheet-state';
 import { Verdict } from './verdict';
 
 const CodeDetails = onDemand(() => debuggerPart('codeDetails').then((m) => m.CodeDetails));
 
-const PuzzleDetails = onDemand(() => import('./puzzle-details').then((m) => m.PuzzleDetails));
-
-const ReplicaDetails = onDemand(() => import('./replica-details').then((m) => m.ReplicaDetails));
+const SET_DETAILS = {
+  puzzle: onDemand(() => import('./puzzle-details').then((m) => m.PuzzleDetails)),
+  replica: onDemand(() => import('./replica-details').then((m) => m.ReplicaDetails)),
+};
 
 const WhatIfDetails = onDemand(() => import('./what-if-details').then((m) => m.WhatIfDetails));
 
@@ -31,7 +32,7 @@ export function Details({ row }: { row: Row }) {
   const answer = useAnswer(row);
   const program = answer?.program;
   const isPuzzles = row.kind === 'puzzles';
-  const GeneratedDetails = replicaSetOf(row.exercise) ? ReplicaDetails : PuzzleDetails;
+  const GeneratedDetails = SET_DETAILS[kindOfSet(row.exercise).name];
   const isWhatIf = row.kind === 'what-if';
   const hasOnlyItems = row.items !== undefined && row.actions === 0;
   return (
@@ -92,7 +93,7 @@ function Alike({ to }: { to: Row }) {
     <p>
       <AlikeMark group={to.group} />{' '}
       {to.kind === 'puzzles'
-        ? `These ${replicaSetOf(to.exercise) ? 'cases' : 'puzzles'} belong to the same student as those in ${names.join(', ')}${more}. Check who uploaded each file.`
+        ? `These ${kindOfSet(to.exercise).noun}s belong to the same student as those in ${names.join(', ')}${more}. Check who uploaded each file.`
         : `Nearly the same actions as ${names.join(', ')}${more}. In a short exercise, this can happen by chance.`}
     </p>
   );

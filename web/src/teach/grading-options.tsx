@@ -1,7 +1,7 @@
 /** The folded part of the assignment's form: the salt, and Gradescope. */
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { generatedSetOf } from '../site/generated-set';
+import { generatedSetOf } from '../share/generated-set';
 import { AssignmentSalt } from './assignment-salt';
 import { exercises, own, steps } from './course-form';
 import { hasKeys } from './keys';

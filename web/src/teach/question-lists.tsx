@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { WhatIfTask } from '../engine/pkg/raft_playground';
-import { QUESTION_TITLES, type DrawnQuestion } from '../site/puzzle-questions';
+import { QUESTION_TITLES, type DrawnQuestion } from '../share/puzzle-questions';
 import { COURSE_LIMITS } from '../share/course';
 import { questionIn, textOfQuestion, whatIfTaskIn, type SingleQuestion } from '../share/single-question';
 import { KIND_NAMES, type Activity } from '../site/activity';

@@ -1,5 +1,5 @@
 /** The sets of "You are the replica" that a teacher can assign. */
-import type { ReplicaTopic } from '../site/replica-set';
+import type { ReplicaTopic } from '../share/replica-set';
 import type { ChapterId } from '../state/essay';
 
 /** A topic is listed under the last chapter that it needs. At first, each of its ideas has one or two cases. */

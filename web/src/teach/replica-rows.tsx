@@ -6,7 +6,7 @@ import {
   REPLICA_TOPICS,
   replicaSetOf,
   type ReplicaSet,
-} from '../site/replica-set';
+} from '../share/replica-set';
 import type { ChapterId } from '../state/essay';
 import { Select } from '../ui/select';
 import { exercises, replaceExercise } from './course-form';

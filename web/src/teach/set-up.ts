@@ -5,7 +5,7 @@ import type { OpenExercise } from '../engine/exercise-protocol';
 import { rounded } from '../grading/class/counting';
 import { bundledExercises, type Budget, type BundledExercise } from '../lessons/exercise/bundled-exercises';
 import { examine } from '../lessons/exercise/examiner';
-import { generatedSetOf } from '../site/generated-set';
+import { generatedSetOf } from '../share/generated-set';
 import { copied } from '../ui/clipboard';
 import { download, fileName } from '../ui/download';
 import {

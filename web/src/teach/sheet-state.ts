@@ -4,7 +4,7 @@ import { columnFor, fillGradebook } from '../grading/class/gradebook';
 import { missingWithPoints, sheetAsCsv, sheetOf } from '../grading/class/sheet';
 import { asCsvFile } from '../grading/results';
 import { STEPS } from '../grading/steps';
-import { generatedSetOf } from '../site/generated-set';
+import { generatedSetOf } from '../share/generated-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../share/course';
 import { download } from '../ui/download';
 import { counts, title } from './course-form';

@@ -1,6 +1,6 @@
 /** Compares two versions of an assignment, to warn the teacher. The grader goes by each answer's own version. */
 import { readStepFile, STEPS, stepVersionOf } from '../grading/steps';
-import { generatedSetOf } from '../site/generated-set';
+import { generatedSetOf } from '../share/generated-set';
 import { idOfExercise, idOfStep, nameOf, nameOfStep, type Course } from '../share/course';
 
 type Tasks = Pick<Course, 'exercises' | 'steps'>;

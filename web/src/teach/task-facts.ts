@@ -1,7 +1,7 @@
 /** What a teacher should know before assigning a task: its time, and how students can get around the work. */
 import type { ExerciseKind } from '../engine/exercise-protocol';
-import type { PuzzleSet } from '../site/puzzle-set';
-import type { ReplicaSet } from '../site/replica-set';
+import type { PuzzleSet } from '../share/puzzle-set';
+import type { ReplicaSet } from '../share/replica-set';
 
 export interface TaskFacts {
   /** Our guess. Nobody has timed students. */

@@ -10,8 +10,8 @@ import {
   puzzleSetOf,
   titleOfPuzzleSet,
   type PuzzleSet,
-} from '../site/puzzle-set';
-import { DIFFICULTIES, type QuestionId } from '../site/puzzle-questions';
+} from '../share/puzzle-set';
+import { DIFFICULTIES, type QuestionId } from '../share/puzzle-questions';
 import { nameOfStep } from '../share/course';
 import { questionIn } from '../share/single-question';
 import { KIND_NAMES, type Activity } from '../site/activity';

@@ -7,7 +7,7 @@ import { blocksOf, questionsOf, readDocument, readGlossary, readSource } from '.
 import { QUESTIONS } from '../../build/site/questions.ts';
 import { FIGURES } from '../../src/essay/figures/figures';
 import { LECTURE_HOMEWORK } from '../../src/grading/ready-homework';
-import { puzzleSetOf } from '../../src/site/puzzle-set';
+import { puzzleSetOf } from '../../src/share/puzzle-set';
 import { idOfExercise, idsOfTasks, pointsOf } from '../../src/share/course';
 import { readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { CHAPTERS } from '../../src/state/essay';

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import * as core from '../../src/engine/pkg/raft_playground.js';
-import { idOfReplicaSet, replicaSetOf } from '../../src/site/replica-set';
+import { idOfReplicaSet, replicaSetOf } from '../../src/share/replica-set';
 import { realCore } from './real-core';
 
 beforeAll(async () => {

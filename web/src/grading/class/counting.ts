@@ -1,4 +1,5 @@
 /** What counts when a student submits a task several times: on the page, in `verify` and in the autograder. */
+import { kindOfSet } from '../../share/generated-set';
 import type { Result } from '../results';
 import { isAnswered, withItems, type Item } from './items';
 import { overrideOfAll, withoutOverride, withOverride } from './overrides';
@@ -43,9 +44,7 @@ const RULE_TEXTS = {
   latest: 'Where answers differ, the latest upload counts.',
 };
 
-/** "You are the replica" has the kind of puzzles, but its parts are cases. */
-export const partNameOf = ({ exercise }: Result): string =>
-  exercise.startsWith('replica-v') ? 'case' : 'puzzle';
+export const partNameOf = ({ exercise }: Result): string => kindOfSet(exercise).noun;
 
 /** How a student's several files for a task count. */
 export function ruleText({ rule, result }: Counted<Result>): string {

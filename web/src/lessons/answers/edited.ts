@@ -5,7 +5,7 @@
 import { idsOfTasks, nameOf } from '../../share/course';
 import { digest } from '../../share/digest';
 import { course } from '../../site/assignment';
-import { generatedSetOf } from '../../site/generated-set';
+import { generatedSetOf } from '../../share/generated-set';
 import { objectIn, readWork, workKeys } from '../../state/saved-work';
 import { solve } from '../state/progress';
 import { assignmentOf } from './owner';

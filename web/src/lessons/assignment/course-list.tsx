@@ -5,7 +5,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course, leaveCourse } from '../../panels/course';
 import { idsOfTasks, type Course } from '../../share/course';
-import { replicaSetOf } from '../../site/replica-set';
+import { kindOfSet } from '../../share/generated-set';
 import { openCourseTask } from '../../state/course-task';
 import { fetched } from '../../state/parts';
 import { onDemand } from '../../ui/on-demand';
@@ -178,19 +178,19 @@ function WhatIfRow(props: CourseTaskProps) {
   );
 }
 
-const PUZZLE_SET = { about: 'Log puzzles', items: 'puzzles', Work: Puzzles };
-const CASE_SET = { about: 'Apply the rules', items: 'cases', Work: Cases };
+const SET_CARDS = { puzzle: Puzzles, replica: Cases };
 
 function PuzzleSetRow(props: CourseTaskProps) {
   const { task } = props;
   const awaitsName = needsName(task) && task.tag === '';
-  const { about, items, Work } = replicaSetOf(task.exercise) ? CASE_SET : PUZZLE_SET;
+  const { name, noun, about } = kindOfSet(task.exercise);
+  const Work = SET_CARDS[name];
 
   return (
     <OpeningRow {...props} about={about} awaitsName={awaitsName}>
       {awaitsName ? (
         <CourseTaskCard {...props}>
-          <p role="status">{`Type your name below, and press Enter to get your ${items}.`}</p>
+          <p role="status">{`Type your name below, and press Enter to get your ${noun}s.`}</p>
         </CourseTaskCard>
       ) : (
         <Work key={answerKey(task)} {...props} />

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { KIND_NAMES, withPage } from '../../site/activity';
 import { ActivityFrame } from '../../site/frame';
-import { replicaSetOf } from '../../site/replica-set';
+import { kindOfSet } from '../../share/generated-set';
 import { statusOf } from '../answers/status';
 import type { Answerable } from '../answers/task';
 
@@ -34,13 +34,8 @@ const GOALS = {
     'Decide what this change does to Raft. You can change your answer until you upload your submission.',
 };
 
-function kindOf({ kind, exercise }: Answerable): keyof typeof GOALS {
-  if (kind !== 'puzzles') return 'what-if';
-  return replicaSetOf(exercise) ? 'replica' : 'puzzle';
-}
-
 export function CourseTaskCard({ id, title, task, children, stepButton }: CardProps) {
-  const kind = kindOf(task);
+  const kind = task.kind === 'puzzles' ? kindOfSet(task.exercise).name : 'what-if';
 
   return (
     <ActivityFrame

@@ -3,7 +3,7 @@ import { idOfExercise, nameOf, type Course, type CourseExercise } from '../../sh
 import type { BundledExercise } from '../exercise/bundled-exercises';
 import type { Answerable } from '../answers/task';
 import { forWhom } from './course-exercise';
-import { generatedSetOf } from '../../site/generated-set';
+import { generatedSetOf } from '../../share/generated-set';
 import { ownerIn } from '../answers/owner';
 
 export interface CourseTask {

@@ -1,7 +1,7 @@
 /** How far the learner is with each activity, and where the path continues. */
 import { hasRepairedLogs, PRACTICE_GOAL, solvedCount } from '../../puzzles/progress';
 import { hasLearned, ideasOf } from '../../replica/progress';
-import type { QuestionId } from '../../site/puzzle-questions';
+import type { QuestionId } from '../../share/puzzle-questions';
 import type { Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';

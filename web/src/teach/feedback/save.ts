@@ -3,7 +3,7 @@ import { strToU8, Zip, ZipDeflate } from 'fflate';
 import type { Cell, Column, Row } from '../../grading/class/sheet';
 import type { Explanations } from '../../grading/explanations';
 import { questionIn } from '../../share/single-question';
-import { replicaSetOf } from '../../site/replica-set';
+import { replicaSetOf } from '../../share/replica-set';
 import { download, fileName } from '../../ui/download';
 import { answerIn } from '../answer';
 import { puzzlesOf, reviewsOf } from '../graded-puzzles';

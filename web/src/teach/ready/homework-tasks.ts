@@ -2,8 +2,8 @@
 import { idsOfTasks, pointsOf, type Course } from '../../share/course';
 import type { Activity } from '../../site/activity';
 import { findActivity } from '../../site/catalog';
-import { puzzleSetOf } from '../../site/puzzle-set';
-import { replicaSetOf } from '../../site/replica-set';
+import { puzzleSetOf } from '../../share/puzzle-set';
+import { replicaSetOf } from '../../share/replica-set';
 import { REPLICA_OFFERS } from '../replica-offers';
 import { factsOfCases, factsOfExercise, factsOfLesson, factsOfPuzzles, type TaskFacts } from '../task-facts';
 

@@ -1,6 +1,5 @@
 /** Sets of generated puzzles in a course. A set's id says all about it; `exercise/puzzle_set.rs` reads the same ids. */
 import { DIFFICULTY_TITLES, QUESTION_TITLES, type DifficultyId, type QuestionId } from './puzzle-questions';
-import { plural } from '../ui/format';
 
 export interface PuzzleSet {
   generator: number;
@@ -32,4 +31,4 @@ export function puzzleSetOf(id: string): PuzzleSet | null {
 
 /** Such as "Who can win? (3 medium puzzles)". */
 export const titleOfPuzzleSet = ({ question, difficulty, count }: PuzzleSet): string =>
-  `${QUESTION_TITLES[question]} (${plural(count, `${difficulty} puzzle`)})`;
+  `${QUESTION_TITLES[question]} (${count} ${difficulty} ${count === 1 ? 'puzzle' : 'puzzles'})`;
