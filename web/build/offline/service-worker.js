@@ -13,6 +13,9 @@ const PAGE = 'index.html';
 /** Each cache has its FILES under this name, so that the next version can check it. */
 const MANIFEST = 'cached-files.json';
 
+/** A cache gets this entry when its version becomes active. */
+const SHOWN = 'was-shown';
+
 self.addEventListener('install', (event) => {
   event.waitUntil(install());
 });
@@ -37,18 +40,34 @@ async function install() {
   const names = Object.keys(FILES);
   const responses = await Promise.all(names.map(download));
 
-  const versions = await completeCaches();
-  // A version that is still waiting was never shown, and this one replaces it.
-  const replaced = self.registration.waiting ? versions.pop() : undefined;
-  const active = versions.at(-1);
+  const { active, neverShown } = await cachesByUse();
   // A damaged page may never get as far as offering the update.
   const mustTakeOver = self.registration.active && (active === undefined || (await isDamaged(active)));
 
+  // A site may go back to an earlier version. The caches must still be listed in the order of installation.
+  if (active !== CACHE) await caches.delete(CACHE);
   await store(new Map(names.map((name, nth) => [name, responses[nth]])));
+
   // The user may have switched to the waiting version in the meantime.
-  if (replaced && replaced !== CACHE && self.registration.waiting) await caches.delete(replaced);
+  if (neverShown && neverShown !== CACHE && self.registration.waiting) await caches.delete(neverShown);
   if (mustTakeOver) void self.skipWaiting();
 }
+
+/** The active version's cache, and a waiting version's if we are sure that no tab uses it. */
+async function cachesByUse() {
+  const versions = await completeCaches();
+  const [newest, previous] = [versions.at(-1), versions.at(-2)];
+  if (!self.registration.waiting) return { active: newest };
+
+  // If the site went back to the active version, the waiting worker shares the active cache.
+  if (previous === undefined || (await wasShown(newest))) return { active: newest };
+
+  // Releases up to 1.4 did not mark their caches, so either one may be in use.
+  if (!(await wasShown(previous))) return { active: previous };
+  return { active: previous, neverShown: newest };
+}
+
+const wasShown = async (cacheName) => (await caches.match(SHOWN, { cacheName })) !== undefined;
 
 async function download(name) {
   // The HTTP cache may hold the previous version under the same name. It may even hold a wrong copy that the host
@@ -67,13 +86,15 @@ async function isRight(name, bytes, expected) {
   // Some hosts add a script to every page, so a page has no fixed hash.
   if (name.endsWith('.html')) return new TextDecoder().decode(bytes).includes(expected);
 
+  // Some hosts optimize pictures, and no code depends on their bytes. But a host's error page is no picture.
+  if (/\.(png|svg|webp)$/.test(name))
+    return bytes.byteLength > 0 && !/<(!doctype )?html/i.test(new TextDecoder().decode(bytes));
+
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('') === expected;
 }
 
 async function store(responses) {
-  // A site may go back to an earlier version. The caches must still be listed in the order of installation.
-  await caches.delete(CACHE);
   const cache = await caches.open(CACHE);
 
   await cache.put(MANIFEST, new Response(JSON.stringify(FILES)));
@@ -138,7 +159,14 @@ async function takeOver() {
   const ours = await ourCaches();
   const earlier = ours.slice(0, Math.max(0, ours.indexOf(CACHE)));
   // The previous version stays for tabs that still show it and have not fetched all of its parts.
-  await Promise.all(earlier.slice(0, -1).map((name) => caches.delete(name)));
+  const previous = earlier.pop();
+  // Without the mark, those tabs may show the version before it.
+  if (previous && !(await wasShown(previous))) earlier.pop();
+  await Promise.all(earlier.map((name) => caches.delete(name)));
+
+  const cache = await caches.open(CACHE);
+  // A full disk must not stop the update.
+  await cache.put(SHOWN, new Response()).catch(() => undefined);
   await self.clients.claim();
 }
 

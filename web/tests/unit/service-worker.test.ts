@@ -12,7 +12,7 @@ type Site = Map<string, Buffer>;
 const wasmOf = (name: string): Buffer =>
   Buffer.from([0, 97, 115, 109, 1, 0, 0, 0, 0, name.length + 1, name.length, ...Buffer.from(name)]);
 
-function release(name: string): Site {
+function release(name: string, otherFiles: Site = new Map()): Site {
   const page = (text: string) => Buffer.from(`<html><body>${text} of ${name}</body>\n</html>\n`);
   const site: Site = new Map([
     ['index.html', page(`<script src="./assets/index-${name}.js"></script>The page`)],
@@ -23,6 +23,7 @@ function release(name: string): Site {
     [`assets/index-${name}.js`, Buffer.from(`start('${name}');`)],
     [`assets/core-${name}.wasm`, wasmOf(`the core of ${name}`)],
     ['assets/same.js', Buffer.from('neverChanges();')],
+    ...otherFiles,
   ]);
   for (const [file, text] of releaseFiles(site)) site.set(file, Buffer.from(text));
   return site;
@@ -215,7 +216,56 @@ test('an intact cache without hashes stays active, whatever later installations 
 
   await browser.visits(NEW);
   expect(browser.registration.waiting).not.toBeNull();
-  expect(browser.versions).toEqual(['old', 'new']);
+  expect(browser.versions, 'neither earlier cache says whether it was shown').toEqual([
+    'old',
+    'unseen',
+    'new',
+  ]);
+
+  await browser.acceptsUpdate();
+  expect(await browser.opens('assets/index-old.js')).toBe("start('old');");
+  await browser.visits(release('next'));
+  await browser.acceptsUpdate();
+  expect(browser.versions).toEqual(['new', 'next']);
+});
+
+test('in whatever order releases are published, the active cache stays until the user reloads', async () => {
+  const sites = [OLD, NEW, release('third')];
+  const choices = [...sites, 'reload'] as const;
+  const length = 3;
+
+  for (let order = 0; order < choices.length ** length; order++) {
+    const browser = new Browser();
+    let [shown, published] = [OLD, OLD];
+    await browser.visits(release('first'));
+    await browser.visits(OLD);
+    await browser.acceptsUpdate();
+
+    for (const digit of order.toString(choices.length).padStart(length, '0')) {
+      const choice = choices[Number(digit)]!;
+      if (choice === 'reload') {
+        if (browser.registration.waiting) await browser.acceptsUpdate();
+        shown = published;
+      } else if (choice !== published) {
+        published = choice;
+        await browser.visits(published);
+      }
+      expect(await browser.opens(''), `order ${order}`).toBe(shown.get('index.html')!.toString());
+    }
+  }
+});
+
+test('a host may optimize an icon, but may not send a page in its place', async () => {
+  const icon = 'icon-512.png';
+  const site = release('new', new Map([[icon, Buffer.from('PNG, as built')]]));
+  const browser = new Browser();
+  await expect(browser.visits(withFault(site, icon, 'another page'))).rejects.toThrow(icon);
+
+  site.set(icon, Buffer.from('PNG, optimized'));
+  await browser.visits(site);
+  // The icon is no damage either, so the next release waits.
+  await browser.visits(release('next'));
+  await browser.runs(site);
 });
 
 test('a version that was never shown is replaced by the next, and shown ones stay', async () => {
