@@ -12,7 +12,7 @@ const withoutCoreAddresses: Plugin = {
 };
 
 /**
- * Builds the package's `browser` export: the library as one file, with the core inside. Bundlers disagree on how to
+ * Builds the package's main export: the library as one file, with the core inside. Bundlers disagree on how to
  * find a dependency's other files, and on what to do with an import of Node's modules.
  */
 export default defineConfig({

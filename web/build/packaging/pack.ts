@@ -33,8 +33,8 @@ const MANIFEST = {
   exports: {
     '.': {
       types: './site/raft-playground.d.mts',
-      browser: './browser/raft-playground.mjs',
-      default: './site/raft-playground.mjs',
+      // A bundler for a server uses Node's conditions, and would leave separate WebAssembly files behind.
+      default: './browser/raft-playground.mjs',
     },
     './examples/*': './examples/*',
     './package.json': './package.json',

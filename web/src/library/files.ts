@@ -1,4 +1,4 @@
-/** Reads a file of the site that this module belongs to. The package's browser build uses `inlined-files.ts` instead. */
+/** Reads a file of the site that this module belongs to. The package's main export uses `inlined-files.ts` instead. */
 export async function bytesAt(name: string): Promise<BufferSource> {
   const address = new URL(`.${name}`, import.meta.url);
   // Node cannot fetch files.

@@ -1,4 +1,4 @@
-/** The manual's browser example runs beside the unpacked site, and from the installed package with common bundlers. */
+/** The manual's examples run beside the unpacked site, and from the installed package with common bundlers. */
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -10,11 +10,17 @@ import { createServer as viteServer } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { folder, install, run, unzipSite } from './installed';
 
-const EXAMPLE = /```html\n(.*?)```/s.exec(readFileSync('docs/library.md', 'utf8'))![1]!;
+const MANUAL = readFileSync('docs/library.md', 'utf8');
+const EXAMPLE = /```html\n(.*?)```/s.exec(MANUAL)![1]!;
 const FROM_PACKAGE = EXAMPLE.replace("'./raft-playground.mjs'", "'raft-playground'");
 const SCRIPT = /(?<=<script type="module")>(.*)(?=<\/script>)/s;
 
 const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
+
+async function newProject(): Promise<void> {
+  await run('npm', ['init', '-y']);
+  await install();
+}
 
 async function served(name: string): Promise<string> {
   const server = createServer(sirv(join(folder, name)));
@@ -46,7 +52,7 @@ test('the example runs as a plain module script beside the unpacked site', async
 });
 
 test('the example runs with Vite, served and built', async () => {
-  await install();
+  await newProject();
   write('index.html', FROM_PACKAGE);
 
   const server = await viteServer({ root: folder, logLevel: 'warn', server: { host: '127.0.0.1', port: 0 } });
@@ -59,12 +65,29 @@ test('the example runs with Vite, served and built', async () => {
 });
 
 test('the example runs with esbuild', async () => {
-  await install();
-  write('main.js', SCRIPT.exec(FROM_PACKAGE)![1]!);
+  await newProject();
+  write('main.mjs', SCRIPT.exec(FROM_PACKAGE)![1]!);
   write('index.html', FROM_PACKAGE.replace(SCRIPT, ' src="bundle.js">'));
 
   const options = ['--bundle', '--format=esm', '--outfile=bundle.js'];
-  await run(resolve('node_modules/.bin/esbuild'), ['main.js', ...options]);
+  await run(resolve('node_modules/.bin/esbuild'), ['main.mjs', ...options]);
   expect(readFileSync(join(folder, 'bundle.js'), 'utf8').match(/["']node:\w+|import\.meta/g)).toBeNull();
   await expectExampleAt(await served('.'));
+});
+
+test("the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
+  await newProject();
+  write('history.json', '{ "operations": [] }');
+  const scripts = MANUAL.match(/(?<=```js\n).*?(?=```)/gs)!;
+  expect(scripts).toHaveLength(3);
+
+  for (const script of scripts) {
+    write('main.mjs', script);
+    const printed = await run('node', ['main.mjs']);
+    expect(printed, script).toMatch(/^linearizable|\d/);
+
+    const options = ['--bundle', '--format=esm', '--platform=node', '--outfile=server/main.mjs'];
+    await run(resolve('node_modules/.bin/esbuild'), ['main.mjs', ...options]);
+    expect(await run('node', ['server/main.mjs']), script).toBe(printed);
+  }
 });
