@@ -8,7 +8,7 @@
  * 2. Declare each option that names a file with `input` and `output` from `options.ts`. `overwrite.ts` then
  *    refuses an output that would destroy something.
  * 3. Print with `print` and `warn` from `output.ts`, which filter control characters.
- * 4. Run `RECORD=1 npx vitest run --project cli commands && npm run format` in `web`, which writes
+ * 4. Run `RECORD=1 cargo xtask test cli commands --dev && npm run format` in `web`, which writes
  *    `web/docs/commands.md`.
  */
 import { existsSync } from 'node:fs';

@@ -20,10 +20,10 @@ import { why } from './why';
 
 /** The commands by who needs them, in the order of the help. */
 const GROUPS: Record<string, Command[]> = {
-  'For students who write Raft': programCommands,
   'For learners': [serve, puzzle, whatIf],
   'For teachers': [verify(wholeProjects), merge(programResults), gradescope],
   'For engineers': [why, lin, run, trace, explore],
+  'For students who write Raft': programCommands,
 };
 
 export const COMMANDS: readonly Command[] = Object.values(GROUPS).flat();

@@ -19,6 +19,7 @@ test('help fits a screen of 80 by 24, with one line for each command', async () 
   expect(lines.length).toBeLessThan(24);
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
   const cells = lines.map((line) => line.trim().split(/ {2,}/));
+  expect(cells[2]![0], 'the first command').toBe('serve');
   for (const { name, summary } of ALL) expect(cells).toContainEqual([name, summary]);
   expect((await call(['--help'])).stdout).toBe(stdout);
   expect((await call(['--version'])).stdout).toBe(`${version}\n`);

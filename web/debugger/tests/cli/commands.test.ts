@@ -133,6 +133,6 @@ test('the manual lists the commands as they are declared', () => {
   const unescaped = (text: string): string => text.replaceAll('\\', '');
   expect(
     unescaped(readFileSync(file, 'utf8')),
-    'RECORD=1 npx vitest run --project cli commands && npm run format',
+    'RECORD=1 cargo xtask test cli commands --dev && npm run format',
   ).toBe(unescaped(page));
 });
