@@ -83,6 +83,7 @@ fn main() -> ExitCode {
         ["fuzz", arguments @ ..] => fuzz::named_target(arguments),
         ["mutants", "rules", arguments @ ..] => mutants::try_mutants_of_rules(arguments),
         ["mutants", arguments @ ..] => mutants::try_mutants(arguments),
+        [] => Err(format!("{USAGE}\n\nTo build the page and serve it, run: cargo xtask serve")),
         _ => Err(USAGE.to_owned()),
     };
     match outcome {
