@@ -119,7 +119,7 @@ export const DESTINATIONS = {
   },
   program: {
     title: 'Python or JavaScript',
-    summary: 'Run your Raft in this page, test it, and trace each bug to a line.',
+    summary: 'Run your Raft in this page, test it, and replay the runs in which it fails.',
     address: '#debug.program',
     keywords:
       'debug my Raft, test my implementation, find a bug in my code, upload, CS 3700 4730 Northeastern',

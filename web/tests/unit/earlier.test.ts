@@ -34,7 +34,7 @@ test('a bundled scenario whose run changed keeps the earlier text for old links'
   ).toEqual([]);
   const missing = [...now].map((line) => line.join(' ')).filter((line) => !recorded.includes(line));
   if (process.env['RECORD'] === '1') writeFileSync(file, [...recorded, ...missing, ''].join('\n'));
-  else expect(missing, 'RECORD=1 npx vitest run tests/unit/earlier.test.ts takes note of them').toEqual([]);
+  else expect(missing, 'RECORD=1 cargo xtask test web earlier --dev takes note of them').toEqual([]);
 });
 
 test('earlier texts come with the latest first', () => {

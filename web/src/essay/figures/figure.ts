@@ -18,7 +18,7 @@
  *
  * The words within the picture are translated in `web/translations/zh/scene.json`.
  *
- * Tests: `npx vitest run essay` in `web` checks each step with the rule off and on, and that no glossary term is
+ * Tests: `cargo xtask test web essay --dev` checks each step with the rule off and on, and that no glossary term is
  * used before its defining link.
  */
 import type { Action } from '../../engine/protocol';
