@@ -33,6 +33,7 @@ jobs:
     timeout-minutes: 120
     permissions:
       contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v6
         with:
@@ -45,7 +46,14 @@ jobs:
           RAFT_PLAYGROUND_NO_SKIPS: 1
           # Firefox does not start as root in a home folder that another user owns.
           HOME: /root
+      # Only this branch goes to Pages. A release's zip may be hosted anywhere.
+      - id: site
+        uses: actions/configure-pages@v5
+        if: github.ref == 'refs/heads/main' && github.event.repository.has_pages
       - run: cargo xtask package ${{ vars.WITHOUT_LAB && '--without-lab' || '' }}
+        env:
+          RAFT_PLAYGROUND_SITE_URL: ${{ steps.site.outputs.base_url }}
+          RAFT_PLAYGROUND_REPOSITORY_URL: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-pages-artifact@v5
         if: github.ref == 'refs/heads/main'
         with:

@@ -2,12 +2,15 @@
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
-use std::{fs, io};
+use std::{env, fs, io};
 
 use crate::{Outcome, project};
 
 /// Folders that tools write. The lock files stand for the packages in them.
 const GENERATED: [&str; 6] = [".git", "target", "node_modules", "dist", "test-results", "corpus"];
+
+/// The addresses that web/build/site/about.ts writes into the site.
+const VARIABLES: [&str; 2] = ["RAFT_PLAYGROUND_SITE_URL", "RAFT_PLAYGROUND_REPOSITORY_URL"];
 
 /// Runs `step`, unless the project and the folders that the step `writes` are as they were after its last success.
 ///
@@ -25,9 +28,12 @@ pub fn unless_unchanged(
 
 /// `input` is taken before the step, so that an edit during the step counts as a change.
 fn guarded(stamp: &Path, input: Option<u64>, writes: &[PathBuf], step: impl FnOnce() -> Outcome) -> Outcome {
+    let mut variables = DefaultHasher::new();
+    VARIABLES.map(env::var_os).hash(&mut variables);
+
     let state = || {
         let output: Vec<_> = writes.iter().map(|folder| digest(folder, &[]).ok()).collect();
-        format!("{input:?} {output:?}")
+        format!("{input:?} {} {output:?}", variables.finish())
     };
     if input.is_some() && fs::read_to_string(stamp).is_ok_and(|last| last == state()) {
         return Ok(());

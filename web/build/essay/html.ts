@@ -1,6 +1,7 @@
 /** The HTML that the essay, the glossary and the lecture share. */
 import { POLICY } from '../config/content-security-policy.ts';
 import { escaped } from '../manual/markdown.ts';
+import { previewTags } from '../site/about.ts';
 import { headerHtml } from '../site/header.ts';
 import { WORDS, type Words } from '../../src/essay/words.ts';
 import { ESSAY_LINK, LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/essay.ts';
@@ -47,7 +48,7 @@ export function documentOf(page: Page, { script, style }: Assets): string {
 ${style === undefined ? '' : built}
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
-<meta name="description" content="${escaped(description.replace(/<[^>]*>/g, '').trim())}">
+${previewTags(`${title} · ${words.site}`, description.replace(/<[^>]*>/g, '').trim())}
 <title>${escaped(title)} · ${words.site}</title>
 <link rel="icon" href="favicon.svg" type="image/svg+xml">
 ${alternateLinks(file)}

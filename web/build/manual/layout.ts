@@ -1,5 +1,6 @@
 /** The HTML around a page of the manual: the header with the search, the list of pages, and the page's contents. */
 import { POLICY } from '../config/content-security-policy.ts';
+import { previewTags } from '../site/about.ts';
 import { headerHtml } from '../site/header.ts';
 import { CHINESE, type Language } from '../../src/state/language.ts';
 import { withNamesUntranslated } from '../../translations/names.ts';
@@ -70,6 +71,12 @@ function movedNotices({ file }: Page): string {
   return notices.join('');
 }
 
+/** The page's first two sentences. */
+function summaryOf({ sections }: Page): string {
+  const sentences = (sections[0]?.text ?? '').split(/(?<=\. |。)/);
+  return sentences.slice(0, 2).join('').trim();
+}
+
 export function documentOf(page: Page, groups: Group[], language: Language = 'en'): string {
   const labels = LABELS[language];
   const header = headerHtml({
@@ -85,6 +92,7 @@ export function documentOf(page: Page, groups: Group[], language: Language = 'en
 <meta http-equiv="Content-Security-Policy" content="${POLICY}">
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta name="color-scheme" content="light dark">
+${previewTags(`${page.title} · Raft Playground`, summaryOf(page), '../')}
 <title>${escaped(page.title)} · Raft Playground</title>
 <link rel="icon" href="../favicon.svg" type="image/svg+xml">
 ${alternateLinks(page.file)}

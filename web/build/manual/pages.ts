@@ -5,6 +5,7 @@ import { CHINESE, type Language } from '../../src/state/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../../translations/pages.ts';
 import chineseWords from '../../translations/zh/words.json' with { type: 'json' };
+import { sourceAndLicense } from '../site/about.ts';
 import { FLAKY_LAB, withoutLabLink } from './lab-link.ts';
 import { documentOf, groupsOf, HOME } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
@@ -52,6 +53,7 @@ function forwardingPage(file: string, target: string): Page {
 export function manualFiles(lab?: Uint8Array): Map<string, string | Uint8Array> {
   const read = (name: string, language: Language): string => {
     const text = readText(`docs/${name}`, language);
+    if (name === 'about.md') return `${text}\n${sourceAndLicense()}`;
     return lab ? text : withoutLabLink(text, language);
   };
   const names = readdirSync(DOCS).sort();

@@ -3,7 +3,15 @@ import { SEARCH_HINT, SECTIONS, type Section } from '../../src/site/sections.ts'
 import { CHINESE, type Language } from '../../src/state/language.ts';
 
 const LABELS = {
-  en: { ...SECTIONS, site: 'Site', search: 'Search the site', hint: SEARCH_HINT, help: 'Help', more: 'More' },
+  en: {
+    ...SECTIONS,
+    site: 'Site',
+    search: 'Search the site',
+    hint: SEARCH_HINT,
+    help: 'Help',
+    about: 'About',
+    more: 'More',
+  },
   [CHINESE]: {
     learn: '学习',
     play: '演练',
@@ -13,6 +21,7 @@ const LABELS = {
     search: '搜索本站',
     hint: '搜索：脑裂、votedFor…',
     help: '手册',
+    about: '关于',
     more: '更多',
   },
 };
@@ -32,6 +41,7 @@ interface Header {
 
 export function headerHtml({ root, language, current, skipLink, links }: Header): string {
   const labels = LABELS[language];
+  const manual = root === '' ? 'manual/' : '';
   const sections = (Object.keys(SECTIONS) as Section[]).map(
     (id) => `<a href="${root}index.html#${id}" aria-current="${id === current}">${labels[id]}</a>`,
   );
@@ -44,6 +54,6 @@ ${skipLink}
 <input type="search" aria-label="${labels.search}" placeholder="${labels.hint}" autocomplete="off" spellcheck="false">
 </div>
 <button class="site-more" popovertarget="site-tools" aria-label="${labels.more}">${MORE_ICON}</button>
-<div class="site-tools" id="site-tools" popover>${links}<a href="${root === '' ? 'manual/' : ''}index.html">${labels.help}</a></div>
+<div class="site-tools" id="site-tools" popover>${links}<a href="${manual}index.html">${labels.help}</a><a href="${manual}about.html">${labels.about}</a></div>
 </header>`;
 }

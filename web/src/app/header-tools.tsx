@@ -31,6 +31,7 @@ export function HeaderTools() {
     { text: 'Play the introduction', run: playIntroduction },
     { text: `Theme: ${theme.value}`, run: () => (theme.value = NEXT_THEME[theme.value]) },
     !isPhone && { text: 'Keyboard shortcuts', shortcut: '?', run: () => (openDialog.value = 'help') },
+    { text: 'About and license', run: () => open(manualAddress('about'), '_blank', 'noopener') },
   ];
 
   // On a phone, a task or a panel takes the room of the run's bar.
