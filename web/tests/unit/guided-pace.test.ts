@@ -401,6 +401,7 @@ test('between two captions, "Watch again" repeats that stretch, even after a dou
   const page = await guidedPage({ ...ORDERLY, captions });
   const tour = await import('../../src/state/tour');
   const stop = tour.syncTour();
+  await page.watch(LONG, () => tour.captions.value.length > 0);
   await page.watch(LONG, ({ frame }) => frame.now > 200_000);
   page.run.pause();
 

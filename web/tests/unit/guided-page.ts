@@ -1,11 +1,14 @@
 /** The page's state and its guide over the real core, in virtual real time. */
-import { vi } from 'vitest';
+import { afterEach, vi } from 'vitest';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import type { Step } from '../../src/stage/steps/step';
+import { loadInquiries } from './load-inquiries';
 import { realCore } from './real-core';
 
 const load = await realCore();
+
+afterEach(() => void vi.useRealTimers());
 
 /** The real time between two pictures, in ms. */
 export const TICK = 50;
@@ -21,9 +24,10 @@ export interface Picture {
 
 export type GuidedPage = Awaited<ReturnType<typeof guidedPage>>;
 
-/** A first visit that plays this scenario. */
+/** A first visit that plays this scenario. Only `watch` moves its clock and its timers. */
 export async function guidedPage(scenario: object, prefersStill = false) {
   vi.resetModules();
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   const callbacks: ((ms: number) => void)[] = [];
   vi.stubGlobal('requestAnimationFrame', (callback: (ms: number) => void) => callbacks.push(callback));
   vi.stubGlobal('matchMedia', () => ({ matches: prefersStill, addEventListener: () => undefined }));
@@ -38,6 +42,7 @@ export async function guidedPage(scenario: object, prefersStill = false) {
   narration.visibleLines.value = 1;
   const session = new Session(load, () => 0);
   await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(session.answer(body)) });
+  await loadInquiries(session);
   run.play();
 
   const pictures: Picture[] = [];
@@ -59,6 +64,7 @@ export async function guidedPage(scenario: object, prefersStill = false) {
     const first = pictures.length;
     for (const end = time + ms; time < end;) {
       time += TICK;
+      vi.advanceTimersByTime(TICK);
       for (const callback of callbacks.splice(0)) callback(time);
       await new Promise((resolve) => setImmediate(resolve));
 

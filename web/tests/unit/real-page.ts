@@ -6,6 +6,7 @@ import type * as opening from '../../src/panels/share/opening';
 import type * as moment from '../../src/state/moment';
 import type * as notices from '../../src/state/notices';
 import type * as run from '../../src/state/run';
+import { loadInquiries } from './load-inquiries';
 import { realCore } from './real-core';
 
 const load = await realCore();
@@ -43,5 +44,6 @@ export async function realPage(clock: () => number = () => 0, instance = load): 
     },
   });
   page.run.pause();
+  await loadInquiries(session);
   return page;
 }
