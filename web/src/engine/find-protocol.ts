@@ -7,7 +7,7 @@ import type {
   SettingView,
   SuggestionsView,
 } from './pkg/raft_playground';
-import type { BadInput, EventView } from './protocol';
+import type { AnswerView, BadInput, EventView } from './protocol';
 
 /** Rare questions about a run. The worker loads the code for them on first use. */
 export type Inquiry =
@@ -17,6 +17,7 @@ export type Inquiry =
   | TourInquiry
   | SettingsInquiry
   | EventsInquiry
+  | AnswerInquiry
   | MeasureInquiry;
 
 export type MeasureInquiry =
@@ -33,6 +34,9 @@ export type MeasureInquiry =
 
 /** The last `count` events with a number below `before`. */
 export type EventsInquiry = { ask: 'events'; before: number; count: number };
+
+/** A request that is too old to be among a frame's `answers`. */
+export type AnswerInquiry = { ask: 'answer'; request: number };
 
 /** How the settings that can change during a run are shown. It is the same for every run. */
 export type SettingsInquiry = { ask: 'settings' };
@@ -113,6 +117,7 @@ export type InquiryAnswer =
   | { ask: 'timing'; warnings: string[] }
   | { ask: 'raft'; raft: ModeledRaft }
   | { ask: 'values'; values: Valued[] }
+  | { ask: 'answer'; found: AnswerView | undefined }
   | { ask: 'events'; events: EventView[] }
   /** The next part of the journal, and the share of it that is written, from 0 to 1. */
   | { ask: 'journal'; journal: number; text: string; share: number; done: boolean }

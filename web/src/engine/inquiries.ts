@@ -87,6 +87,8 @@ export class Inquiries {
         return { ask: 'values', values: inquiry.of.map((text) => this.#valueOf(on, text)) };
       case 'events':
         return { ask: 'events', events: on.core.events(inquiry.count, inquiry.before) };
+      case 'answer':
+        return { ask: 'answer', found: on.core.answer(inquiry.request) };
       case 'complete':
         return { ask: 'complete', ...on.core.complete(inquiry.text) };
       case 'settings':

@@ -3,12 +3,13 @@
  * guided pace once. At a fixed speed it tells only the important events, at a limited rate.
  * It always tells the answers to the user's own requests.
  */
-import { effect, signal } from '@preact/signals';
+import { effect, signal, untracked } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import type { AnswerView, EventKind, Frame } from '../engine/protocol';
 import { duration, withoutMicroseconds } from '../ui/format';
+import { inquire } from '../state/find';
 import { slowFrame } from '../state/paced-frame';
-import { actions, frame, lastMove, playback, playing } from '../state/run';
+import { actions, frame, lastMove, playback, playing, runsSeen } from '../state/run';
 
 /** A violation is left to its banner, or to the workbench. */
 const SPOKEN: ReadonlySet<EventKind> = new Set(['election', 'fault', 'setting', 'network']);
@@ -36,6 +37,8 @@ interface OwnRequest {
 }
 
 const pending = new Set<OwnRequest>();
+
+runsSeen.subscribe(() => pending.clear());
 
 /** Call this right after the action. `shownAt` is the time that was on screen before it. */
 export function announceAnswer(client: string, shownAt: number): void {
@@ -86,6 +89,15 @@ function numberOf({ client, from }: OwnRequest, { answers }: Frame): number | un
   return answers.find((one) => one.client === client && one.asked >= from && !taken.has(one.number))?.number;
 }
 
+/** A frame lists only the latest requests. Under load, the user's may be gone by the next one. */
+async function lookUp(request: OwnRequest): Promise<void> {
+  if (request.number === undefined || playback.peek()) return;
+
+  const reply = await inquire({ ask: 'answer', request: request.number });
+  const answer = reply?.ask === 'answer' ? reply.found : undefined;
+  if (answer?.outcome && pending.delete(request)) sayAnswers([answer]);
+}
+
 function listenForAnswers(shown: Frame): void {
   for (const request of pending) {
     if (request.from > shown.now) pending.delete(request);
@@ -95,6 +107,7 @@ function listenForAnswers(shown: Frame): void {
   const arrived: AnswerView[] = [];
   for (const request of pending) {
     const answer = shown.answers.find(({ number }) => number === request.number);
+    if (answer === undefined) void lookUp(request);
     if (!answer?.outcome) continue;
     pending.delete(request);
     arrived.push(answer);
@@ -114,7 +127,7 @@ effect(() => {
   if (!now) return;
 
   listenForEvents(now);
-  listenForAnswers(now);
+  untracked(() => listenForAnswers(now));
 });
 
 /** A modal dialog silences the page behind it, so one in which the run can move needs its own. */

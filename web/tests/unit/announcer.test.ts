@@ -69,3 +69,10 @@ test('the opening of a session is not taken for the answer', async () => {
   for (let steps = 0; steps < 30; steps++) heard.push(...(await hears(() => pass(10))));
   expect(heard).toEqual([expect.stringMatching(/^put.*blue.*: ok/)]);
 });
+
+test('an answer is heard although a hundred other requests pass between two frames', async () => {
+  const { pass, hears, put } = await listener({ workload: { rate: 100 } });
+  await put('blue');
+
+  expect(await hears(() => pass(1000))).toEqual([expect.stringMatching(/^put.*blue.*: ok/)]);
+});
