@@ -164,12 +164,43 @@ export function mainFileOf(project: ProjectTexts, named: readonly string[] = [])
   return start(main, rival ? `the student may have meant ${rival}. Name the file with --main` : doubt);
 }
 
-/** The grader's choice. Where the grader would not choose, this guesses among its candidates by their names. */
+/** How much a file looks like a replica. A client may follow redirects, but it never votes. */
+function replicaRank(path: string, sources: Texts): number {
+  const code = codeRunBy(path, sources);
+  const votes = /vote/i.test(code);
+  if (!STARTS_REPLICA.test(code)) return votes ? 1 : 0;
+  if (votes) return 3;
+  return hasRaft(code) ? 2 : 1;
+}
+
+/** The programs that look more like a replica than `main`. A Makefile may start a demo or a client, for example. */
+function likelierThan(main: string, sources: Texts): string[] {
+  // The course starts this file, and it may read its arguments in a way that we do not know.
+  if (isLauncher(main) && hasRaft(codeRunBy(main, sources))) return [];
+
+  const rank = replicaRank(main, sources);
+  const isLikelier = (path: string): boolean => !TEST_FILE.test(path) && replicaRank(path, sources) > rank;
+
+  // A launcher may load its Raft by name, in a way that we do not follow.
+  const quoted = isLauncher(main) ? sources.get(main)!.split(/['"]/) : [];
+  const isLoaded = (path: string): boolean => quoted.includes(path) || quoted.includes(moduleOf(path));
+
+  const likelier = programsIn(sources).filter(isLikelier);
+  return likelier.some(isLoaded) ? [] : likelier;
+}
+
+function guessAmong(candidates: readonly string[], sources: Texts): string | undefined {
+  const startable = candidates.filter((path) => !startsPrograms(sources.get(path)!));
+  return mainOf(new Map(startable.map((path) => [path, sources.get(path)!])));
+}
+
+/** The grader's choice, unless that is no replica. Where the grader would not choose, this guesses by the names. */
 export function likeliestMainOf(project: ProjectTexts): string | undefined {
   const { sources } = project;
   const chosen = sources.size > MAX_SOURCES ? { candidates: [...sources.keys()] } : mainFileOf(project);
-  if ('main' in chosen) return chosen.main;
+  const main = 'main' in chosen ? chosen.main : guessAmong(chosen.candidates, sources);
+  if (main === undefined || sources.size > MAX_SOURCES) return main;
 
-  const startable = chosen.candidates.filter((path) => !startsPrograms(sources.get(path)!));
-  return mainOf(new Map(startable.map((path) => [path, sources.get(path)!])));
+  const likelier = likelierThan(main, sources);
+  return likelier.length === 1 ? likelier[0] : (guessAmong(likelier, sources) ?? main);
 }

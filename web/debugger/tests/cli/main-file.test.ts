@@ -63,6 +63,21 @@ test.each<Files>([
   expect(await otherChoices(files)).toEqual([RAFT, RAFT, RAFT]);
 });
 
+test.each([
+  ['demo.js', 'console.log("put x 1");', 'replica.js', 'class Replica extends Server { vote() {} }'],
+  ['demo.js', 'console.log("put x 1");', 'replica.js', 'class Replica extends Server {}'],
+  ['demo.py', 'print("Watch them vote")', 'node.py', RAFT],
+  ['client.py', `${HANDOUT}follow("redirect")`, 'node.py', RAFT],
+])('a Makefile that runs %s with %j does not hide the replica', async (helper, text, replica, code) => {
+  const Makefile = `run:\n\t${helper.endsWith('.js') ? 'node' : 'python3'} ${helper}`;
+  expect(await otherChoices({ Makefile, [helper]: text, [replica]: code })).toEqual([code, code, code]);
+});
+
+test('a launcher that loads its Raft by name is started', async () => {
+  const launcher = '#!/usr/bin/env python3\nimport importlib\nimportlib.import_module("node").main()';
+  expect(await otherChoices({ '3700kvstore': launcher, 'node.py': RAFT })).toEqual(Array(3).fill(launcher));
+});
+
 test.each(seeds(2))(
   'check, search and the page start the file that the grader starts, seed %i',
   async (seed) => {
@@ -81,6 +96,15 @@ test.each(seeds(2))(
 
       const graded = await programOf(files).catch(() => undefined);
       const choices = await otherChoices(files);
+
+      // The grader leaves such a total blank, and the others start the Raft.
+      const hasOwnRaft = sources.some((path) => !path.startsWith('test') && files[path]!.startsWith(RAFT));
+      if (graded && hasOwnRaft && !files[graded.program.main]!.startsWith(RAFT)) {
+        expect(graded.doubt).toContain('may have meant');
+        expect(choices, JSON.stringify(files)).toEqual(Array(3).fill(expect.stringContaining(RAFT)));
+        continue;
+      }
+
       expect(choices, JSON.stringify(files)).toEqual(
         Array(3).fill(graded ? files[graded.program.main] : choices[0]),
       );
