@@ -250,6 +250,7 @@ function hasValidExtras(result: Partial<Result>): boolean {
     if (assignment?.titles !== undefined && !Object.values(assignment.titles).every(isText)) return false;
     if (![made_for ?? [], assignment?.names ?? []].flat().every(isAssignmentName)) return false;
     if (!isText(replay) || !details.every(isText) || !ran.every(isText)) return false;
+    if (result.untested && !result.untested.every(isText)) return false;
     if (!gradescope) return true;
     const { submitters } = gradescope;
     return submitters.length > 0 && submitters.every(({ name, ids }) => isText(name) && ids.every(isText));

@@ -37,6 +37,8 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   details?: string[];
   /** For a project's test: the student's files that ran, beginning with the main file if there is one. */
   ran?: string[];
+  /** For a Go lab's test: the submission's other versions and archives, in words. */
+  untested?: string[];
 }
 
 export interface TaskOverride {

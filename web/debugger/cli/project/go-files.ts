@@ -1,6 +1,8 @@
 /** Puts a student's Go code together with the teacher's tests. All paths use "/". No I/O. */
 import { posix } from 'node:path';
 import TESTER_FILES from '../../../../crate/programs/src/protocols/recorded/tester_files.txt?raw';
+import type { Prepared } from './grader';
+import { archivesAmong, doubtAboutArchives } from './tree';
 
 const { basename, dirname, join } = posix;
 
@@ -96,11 +98,24 @@ function foldersBuilt(module: Files, tested: string): Set<string> {
   return built;
 }
 
+/** Whether the student has changed nothing in this folder of the module. An editor may have changed the spacing. */
+function equalsHandout(module: Files, teacher: TeachersCopy, folder: string): boolean {
+  const withoutSpaces = (code: Buffer): string => code.toString().replace(/\s/g, '');
+  const handout = new Set(filesIn(teacher.files, folder).map(withoutSpaces));
+  return filesIn(module, folder).every((code) => handout.has(withoutSpaces(code)));
+}
+
 /**
- * Why a failure might not be the student's fault. The handout often stays in its place, and the real work lies in
- * another folder. `module` is the result of `withTeachersTests`.
+ * What the parts of a submission that we do not test mean for its grade. The handout often stays in its place, and the
+ * real work lies in another folder or in an archive. `module` is the result of `withTeachersTests`.
  */
-export function doubtAboutFolders(own: Files, teacher: TeachersCopy, module: Files): string | undefined {
+export function aboutUntested(
+  own: Files,
+  teacher: TeachersCopy,
+  module: Files,
+  paths: readonly string[],
+): Pick<Prepared, 'doubt' | 'untested'> {
+  const untested = new Set<string>();
   const tested = testedFolder(own, teacher);
   const built = foldersBuilt(module, teacher.folder);
   const used = new Set(module.values());
@@ -119,12 +134,21 @@ export function doubtAboutFolders(own: Files, teacher: TeachersCopy, module: Fil
     const rivals = foldersOfPackage(own, name).filter(
       (other) => isElsewhere(other) && addsTo(own, other, folder),
     );
-    if (rivals.length === 0) continue;
-
-    const meant = rivals.map(folderName).join(' or ');
-    return `we tested package ${name} in ${folderName(folder)}, and the student may have meant ${meant}`;
+    if (rivals.length > 0 && equalsHandout(module, teacher, placeOf(folder, tested, teacher))) {
+      const meant = rivals.map(folderName).join(' or ');
+      return {
+        doubt: `we tested package ${name} in ${folderName(folder)}, and the student may have meant ${meant}`,
+      };
+    }
+    for (const rival of rivals) untested.add(`another version of package ${name} in ${folderName(rival)}`);
   }
-  return undefined;
+
+  const doubt = doubtAboutArchives(paths);
+  if (doubt && equalsHandout(module, teacher, teacher.folder)) return { doubt };
+
+  // We tested the student's own work, so an older copy or a compressed log is no reason for a blank.
+  for (const archive of archivesAmong(paths)) untested.add(`the archive ${archive}`);
+  return untested.size > 0 ? { untested: [...untested] } : {};
 }
 
 /**

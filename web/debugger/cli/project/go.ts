@@ -12,9 +12,9 @@ import { runTests } from '../go-test/runs';
 import { firstError } from '../go-test/table';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { isOfTool } from '../../../src/share/program-files';
-import { doubtAboutFolders, isGoCode, withTeachersTests, type Files, type TeachersCopy } from './go-files';
+import { aboutUntested, isGoCode, withTeachersTests, type Files, type TeachersCopy } from './go-files';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
-import { childrenOf, doubtAboutArchives, filesBelow, newBudget, treeAt, type TreeFile } from './tree';
+import { childrenOf, filesBelow, newBudget, treeAt, type TreeFile } from './tree';
 
 const MAX_DETAILS = 20;
 
@@ -41,7 +41,7 @@ export async function goGrader(path: string, options: TestValues): Promise<Proje
       return {
         ran: [...own.keys()].filter((file) => used.has(own.get(file)!)),
         hash: hashOfFiles(files),
-        doubt: doubtAboutFolders(own, teacher, files) ?? doubtAboutArchives([...submitted.keys()]),
+        ...aboutUntested(own, teacher, files, [...submitted.keys()]),
         run: (tests) => Workspace.with((workspace) => run({ ...teacher, files }, tests, options, workspace)),
       };
     },

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Result } from '../../../src/grading/results';
 import type { TreeFile } from './tree';
 
-export type Outcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details' | 'ran'>;
+export type Outcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details' | 'ran' | 'untested'>;
 
 export interface Prepared {
   /** The same for two submissions with the same code. */
@@ -12,6 +12,8 @@ export interface Prepared {
   ran: string[];
   /** Why a failure might not be the student's fault. A failed test then gets no verdict. */
   doubt?: string | undefined;
+  /** Other versions and archives that leave no such doubt. */
+  untested?: string[];
   /** An outcome for each test. */
   run(tests: readonly string[]): Promise<Outcome[]>;
 }

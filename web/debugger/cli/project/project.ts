@@ -171,8 +171,11 @@ async function outcomesOf(
       for (const [nth, outcome] of (await prepared.run(left)).entries()) known.set(left[nth]!, outcome);
       storeFinished(key, known);
     }
+
+    const { ran, untested, doubt } = prepared;
+    const files = { ran, ...(untested && { untested }) };
     return {
-      outcomes: tests.map((test) => withDoubt({ ...known.get(test)!, ran: prepared.ran }, prepared.doubt)),
+      outcomes: tests.map((test) => withDoubt({ ...known.get(test)!, ...files }, doubt)),
       isResumed: left.length === 0,
     };
   } catch (failure) {

@@ -38,9 +38,12 @@ export const newBudget = (): Budget => new Budget(MAX_BYTES);
 export const isArchive = (name: string): boolean =>
   isZipName(name) || /\.(tar|tgz|gz|bz2|xz|rar|7z)$/i.test(name);
 
+export const archivesAmong = (paths: readonly string[]): string[] =>
+  paths.filter((path) => isArchive(path) && !isOfTool(path));
+
 /** Why a failure might not be the fault of the student who submitted these paths. */
 export function doubtAboutArchives(paths: readonly string[]): string | undefined {
-  const archive = paths.find((path) => isArchive(path) && !isOfTool(path));
+  const [archive] = archivesAmong(paths);
   return archive && `${archive} was not opened, and may hold the program that the student meant`;
 }
 

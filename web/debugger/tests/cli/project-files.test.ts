@@ -1,6 +1,6 @@
 /** What `verify --points` reads before it runs anything. `programs/projects.test.ts` runs projects. */
 import { expect, test } from 'vitest';
-import { doubtAboutFolders, withTeachersTests } from '../../cli/project/go-files';
+import { aboutUntested, withTeachersTests } from '../../cli/project/go-files';
 import { readPoints } from '../../cli/project/points';
 import { filesOf, submissionsIn } from '../../cli/project/submissions';
 import { isValidPoints } from '../../../src/share/course';
@@ -119,11 +119,11 @@ test.each(TYPED_NUMBERS)('reads $text as every other reader does, unless it is u
   expect('points' in read ? read.points['simple-1'] : null).toBe(isRefused ? null : value);
 });
 
-const STARTER = 'package raft\n// Your code here.\n';
+const STARTER = 'package raft\n// Your code here.\nconst dot = "."\n';
 const FINISHED = 'package raft\nfunc vote() {}\n';
 const SERVICE = 'package kvraft\nimport "6.5840/raft"\n';
 
-function doubtAbout(submitted: Record<string, string>, folder = 'raft'): string | undefined {
+function untestedIn(submitted: Record<string, string>, folder = 'raft', otherPaths: string[] = []) {
   const filesOfTexts = (texts: Record<string, string>) =>
     new Map(Object.entries(texts).map(([path, text]) => [path, Buffer.from(text)]));
   const files = filesOfTexts({
@@ -135,10 +135,29 @@ function doubtAbout(submitted: Record<string, string>, folder = 'raft'): string 
     'mr/worker.go': 'package mr',
   });
   const [own, teacher] = [filesOfTexts(submitted), { files, folder }];
-  return doubtAboutFolders(own, teacher, withTeachersTests(own, teacher));
+  return aboutUntested(own, teacher, withTeachersTests(own, teacher), otherPaths);
 }
 
-test('a failure proves nothing if a package that is built has another version elsewhere', () => {
+const doubtAbout = (submitted: Record<string, string>, folder?: string) =>
+  untestedIn(submitted, folder).doubt;
+
+test.for([
+  { 'src/raft/raft.go': FINISHED },
+  { 'src/raft/raft.go': STARTER, 'src/raft/election.go': FINISHED },
+])('beside the student’s own work, an older copy and an archive get only a note: %j', (work) => {
+  const files = { ...work, 'backup/raft.go': `${FINISHED}// old` };
+  expect(untestedIn(files, 'raft', ['test.log.gz'])).toEqual({
+    untested: ['another version of package raft in backup', 'the archive test.log.gz'],
+  });
+});
+
+test('a starter that Windows has saved again leaves a doubt about an archive', () => {
+  const files = { 'src/raft/raft.go': `\ufeff${STARTER.replaceAll('\n', '\r\n')}` };
+  expect(untestedIn(files, 'raft', ['final.tgz']).doubt).toContain('final.tgz was not opened');
+  expect(untestedIn(files)).toEqual({});
+});
+
+test('a failure proves nothing if a starter that is built has another version elsewhere', () => {
   const files = { 'lab3/src/raft/raft.go': STARTER, 'final/raft.go': FINISHED };
   const doubt = 'we tested package raft in lab3/src/raft, and the student may have meant final';
   expect(doubtAbout(files)).toBe(doubt);
@@ -151,7 +170,7 @@ test.for([
   ['src/raft/raft.go', 'src/main/raft.go', 'src/main'],
   ['src/raft/raft.go', 'src/raft/final/raft.go', 'src/raft/final'],
 ] as const)('a starter in %s leaves a doubt about the work in %s', ([starter, work, name]) => {
-  const doubt = doubtAbout({ [starter]: `${STARTER}const dot = "."`, [work]: FINISHED });
+  const doubt = doubtAbout({ [starter]: STARTER, [work]: FINISHED });
   expect(doubt?.split(' may have meant ')[1]).toBe(name);
 });
 

@@ -126,6 +126,11 @@ test('an untouched Go starter gets no zero while the work lies in another folder
     'class/cy.zip': zipOf({ 'lab3/src/raft/raft.go': starter }),
     'class/di.zip': zipOf({ 'src/raft/raft.go': starter, 'src/raft.go': finished }),
     'class/ed.zip': zipOf({ 'src/raft/raft.go': starter, 'final.tar.gz': '' }),
+    'class/flo.zip': zipOf({
+      'src/raft/raft.go': starter.replace('false', 'votes > size'),
+      'old/raft.go': starter,
+      'test.log.gz': '',
+    }),
   });
 
   const options = '--tests handout/raft --count 1 --unsandboxed --regrade --grades -';
@@ -134,4 +139,5 @@ test('an untouched Go starter gets no zero while the work lies in another folder
     /ann,unjudged,,30,.*lab3\/src\/raft.* meant final.*bo,30,30,30,.*cy,0,0,30,/s,
   );
   expect(stdout).toMatch(/di,unjudged,,30,.* meant src.*ed,unjudged,,30,.*final\.tar\.gz was not opened/s);
+  expect(stdout).toMatch(/flo,0,0,30,.*did not test .* in old or the archive test\.log\.gz/);
 });

@@ -113,7 +113,12 @@ export function rejectionReasons(tasks: readonly Answered[]): string[] {
 
 /** Which of a project's files were graded. A student with several uploads may have several lists. */
 export function filesRunNotes(results: readonly Result[]): string[] {
-  return [...new Set(results.flatMap(({ ran }) => (ran ? `Files run: ${ran.join(', ')}` : [])))];
+  const notes = new Set<string>();
+  for (const { ran, untested } of results) {
+    if (untested) notes.add(`We did not test ${untested.join(' or ')}.`);
+    if (ran) notes.add(`Files run: ${ran.join(', ')}`);
+  }
+  return [...notes];
 }
 
 /** A student who tries every answer may upload hundreds. */
