@@ -1,7 +1,6 @@
 /** What the submission holds for a task, in words. The list, the task's card and the saved file's summary all use it. */
 import { whatIfResponseIn } from '../../share/single-question';
 import { objectIn } from '../../state/saved-work';
-import { isSolved } from '../state/progress';
 import { storedDraft } from './exercise-draft';
 import { puzzleAnswersIn } from './puzzles';
 import { HUNT_SCORES } from './score';
@@ -26,7 +25,7 @@ export function statusOf(task: Answerable): Status {
   if (answer === null) {
     if (outdatedAnswerOf(task)) return unfinished('Changed: answer again');
 
-    const hasWorked = storedDraft(task)?.blank === false || isSolved(task);
+    const hasWorked = storedDraft(task)?.blank === false;
     return unfinished(hasWorked ? 'Not in submission' : '');
   }
 

@@ -15,6 +15,7 @@ import { actsOnRun, isPersonal, kindOf } from './kinds/all';
 import { attempted } from './kinds/schedule';
 import { allowsPractice, canJudgeLocally, taskOf } from './owner';
 import { hasQuestions } from './scenario';
+import { solvedMoment } from './solved-moment';
 import { isOnStage } from './stage';
 import { advice, expectVerdict, judgement, meetsGoal } from './verdict';
 
@@ -89,5 +90,7 @@ export async function handInOf(at: CurrentExercise): Promise<string | null> {
   }
 
   const named = isPersonal(at) ? {} : { tag: tag.peek() };
-  return examine({ ask: 'hand_in', ...at.of, ...named, ...kindOf(at).workOf(at) });
+  const solvedAt = solvedMoment(at);
+  const work = { ...kindOf(at).workOf(at), ...(solvedAt !== undefined && { until_ms: solvedAt }) };
+  return examine({ ask: 'hand_in', ...at.of, ...named, ...work });
 }

@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { AttemptProgress, Judgement } from '../../engine/exercise-protocol';
 import type { CurrentExercise } from '../state/current';
+import { solvedMoment } from './solved-moment';
 
 /** Progress towards the goal, or null while another run is on the stage. */
 export const goalProgress = signal<AttemptProgress | null>(null);
@@ -42,7 +43,10 @@ export function meetsGoal({ verdict, items }: Judgement): boolean {
 /** A condition holds or fails until the whole goal is met. Some parts are unknown until a full check. */
 export type PartStatus = 'met' | 'unmet' | 'holds' | 'fails' | undefined;
 
-export function partsOf({ goal }: CurrentExercise): PartStatus[] {
+export function partsOf(at: CurrentExercise): PartStatus[] {
+  const { goal } = at;
+  if (goalProgress.value !== null && solvedMoment(at) !== undefined) return goal.map(() => 'met');
+
   const parts = goal.map((_, nth) => ({ met: isMet(nth), idle: goalProgress.value?.idle[nth] === true }));
   const isDone = parts.some(({ met, idle }) => met && !idle) && parts.every(({ met }) => met !== false);
   return parts.map(({ met, idle }) => {

@@ -75,7 +75,7 @@ function playOnToGoal(at: CurrentExercise): void {
   const shown = frame.peek();
   const isAtViolation = shown !== null && shown.violation?.at === shown.now;
   const run = `${runsSeen.peek()} ${changes.peek()}`;
-  if (!isAtViolation || !actsOnRun(at) || isInAssignment(at) || playedOn === run) return;
+  if (!isAtViolation || !actsOnRun(at) || playedOn === run) return;
 
   playedOn = run;
   void playOutViolation(at.of, { endMs: at.budget?.timeMs, onlyToSolve: true });

@@ -12,6 +12,7 @@ import { startOver } from './progress';
 import type { Owner } from '../../state/student';
 import { ScopedNotices, type notify } from '../../state/notices';
 import type { Frame, Hold } from '../../engine/protocol';
+import { course } from '../../site/assignment';
 import { held } from '../../state/limits';
 
 export const lesson = signal<Lesson | null>(null);
@@ -65,8 +66,9 @@ export { tag } from '../../state/student';
 const exerciseNotices = new ScopedNotices();
 
 exercise.subscribe(() => exerciseNotices.end());
+course.subscribe(() => exerciseNotices.end());
 
-/** Shows a notice that closes with the current exercise, since it would be wrong for any other. */
+/** Shows a notice that closes with the current exercise or its assignment, since it would be wrong for any other. */
 export const notifyAboutExercise = (...what: Parameters<typeof notify>): void =>
   exerciseNotices.notify(...what);
 
