@@ -119,6 +119,9 @@ export function CaptionText({
   const { nth, all, story, ended } = at;
   const passage: Passage | undefined = ended?.ending ?? (nth === 0 ? story?.opening : undefined);
 
+  // An embed has no header to name its tour. Some tours have a caption from the start.
+  const showsTitle = embedded && (nth === 0 || captions.value[nth - 1]?.at === 0);
+
   return (
     <p
       ref={textRef ?? ownRef}
@@ -128,6 +131,7 @@ export function CaptionText({
       data-between={isBetweenCaptions.value}
     >
       <span class="tour-caption">
+        {showsTitle && <b>{/[.?!]$/.test(title.value) ? title.value : `${title.value}.`} </b>}
         {passage ? (
           <>
             <b>{passage.lead}</b> {passage.text}

@@ -16,6 +16,7 @@ import { Transport } from '../panels/transport';
 import { ViolationBanner } from '../app/commentary';
 import { hidesMessages, showsMarkers } from '../state/view-choice';
 import { StageArea } from '../app/stage-area';
+import { lastMove, play, type Move } from '../state/run';
 import { question } from '../state/selection';
 import { applyTheme, theme } from '../state/theme';
 import css from './embed.css?inline';
@@ -41,7 +42,17 @@ export function show(root: HTMLElement): void {
   root.dataset['sentence'] = String(panels.includes('sentence'));
   keepFocus();
   speakSteps();
+  lastMove.subscribe(playAfterAction);
   render(<Embed panels={panels} wrong={wrong} />, root);
+}
+
+/** A copied run starts paused, and its embed may have no Play button. */
+function playAfterAction(move: Move | null): void {
+  if (move?.by !== 'act') return;
+
+  // The run pauses to show a violation.
+  const breaksInvariant = move.after.violation !== null && move.before.violation === null;
+  if (!breaksInvariant) play();
 }
 
 function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {

@@ -221,7 +221,6 @@ test.for([
     await frame.getByRole('textbox', { name: 'Key' }).fill('x');
     await frame.getByRole('textbox', { name: 'Value' }).fill('blue');
     await button('Send').click();
-    if (await button('Play').isVisible()) await button('Play').click();
     await answer(/^put.*blue.*: ok/m);
     await button('Get').click();
     await answer(/^get.*blue/m);

@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
 import { test } from './page';
 
 test('an embed shows the stage and the transport by default, or else the named panels', async ({ open }) => {
@@ -39,14 +40,41 @@ test('an embed shows the scenario that its address names, and keeps its logs', a
   await expect.poll(() => embed.evaluate(() => localStorage.length + sessionStorage.length)).toBe(0);
 });
 
-test.for([
-  ['#scenario.figure-77', /a scenario that this page does not have/],
-  ['#learn', /An embed can only show a run or a scenario/],
-] as const)('an embed says that it cannot show %s', async ([fragment, notice], { open }) => {
-  const embed = await open({ at: `?embed${fragment}`, panels: null });
-  await embed.getByText(notice).first().waitFor();
+test('an embed says that it does not have a scenario', async ({ open }) => {
+  const embed = await open({ at: '?embed#scenario.figure-77', panels: null });
+  await embed
+    .getByText(/a scenario that this page does not have/)
+    .first()
+    .waitFor();
   await embed.getByRole('button', { name: /^S1, / }).waitFor();
 });
+
+test.for(['#play', '#learn', '#lesson.02-first-election'])(
+  'an embed of %s plays the first election, and shows no error',
+  async (fragment, { open }) => {
+    const embed = await open({ at: `?embed${fragment}`, panels: null });
+    await embed.getByRole('button', { name: /leader, term/ }).waitFor();
+    await expect.poll(() => embed.locator('.notice').count()).toBe(0);
+  },
+);
+
+test('the first frame of an embedded tour names it', async ({ open }) => {
+  const embed = await open({ at: '?embed#scenario.figure-8', panels: null });
+  await expect.poll(() => embed.locator('.tour-caption').innerText()).toMatch(/Figure 8.*A tour with/s);
+});
+
+test.for(['stage,toolbar,sentence,transport', 'stage,toolbar'])(
+  'a paused embed with %s answers its reader’s put',
+  async (panels, { visit, open }) => {
+    const she = await visit();
+    await she.standsAt(400, ORDERLY);
+    const embed = await open({ at: `?embed=${panels}${(await she.address()).hash}`, panels: null });
+    await embed.getByRole('button', { name: /leader, term/ }).waitFor();
+
+    await embed.getByRole('button', { name: /^Put x=/ }).click();
+    await expect.poll(() => embed.locator('.announcer').innerText()).toMatch(/^put.*: ok/);
+  },
+);
 
 test('invalid embed parameters are reported with the valid values, and the rest still apply', async ({
   open,

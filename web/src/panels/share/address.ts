@@ -10,7 +10,6 @@ import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../..
 import { activityOnStage, leaveActivity } from '../../state/learning';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../../state/loading';
 import { goingTo } from '../../state/moment';
-import { notify } from '../../state/notices';
 import { changes, frame, playing, runsSeen } from '../../state/run';
 import { FREE_PLAY } from '../../state/scenarios';
 import { selected } from '../../state/selection';
@@ -138,7 +137,11 @@ async function openAddress(isNew = true): Promise<void> {
 
 async function openRoute(route: () => unknown): Promise<void> {
   if (embedded && !written.startsWith('#scenario.')) {
-    notify('An embed can only show a run or a scenario, so it cannot open this address.', 'bad');
+    if (written === '#play') return;
+
+    // Only the page's author can correct the address, so its readers just see the default run.
+    // oxlint-disable-next-line no-console
+    console.warn('An embed can only show a run or a scenario, so it ignores this address.');
     return;
   }
   if (leavesStage(written)) beginLoadingPlace();
