@@ -13,6 +13,8 @@ export function startEssay(): void {
   trackProgress(players);
   addEventListener('hashchange', focusChapter);
   addEventListener('hashchange', revealOptionalLevel);
+  addEventListener('hashchange', replaceUnknownParagraph);
+  replaceUnknownParagraph();
   revealOptionalLevel();
 
   // The figures have changed the page's height since the browser went to the anchor.
@@ -23,6 +25,13 @@ export function startEssay(): void {
 
   // Printing needs the engine at once. If this fails, each figure tries again and reports it.
   addEventListener('load', () => void loadEngine().catch(() => undefined));
+}
+
+/** An edit renumbers a chapter's paragraphs, so an old link may name one that is gone. It opens the chapter instead. */
+function replaceUnknownParagraph(): void {
+  const anchor = location.hash.slice(1);
+  const chapter = anchor.replace(/-p\d+$/, '');
+  if (!document.getElementById(anchor) && document.getElementById(chapter)) location.replace(`#${chapter}`);
 }
 
 /** Not every browser opens the optional practice for a link to a level within it. */

@@ -258,3 +258,15 @@ test('a Chinese browser gets the translation at the same place, until its reader
   await page.getByRole('link', { name: '中文' }).click();
   await page.getByRole('heading', { name: '术语表' }).waitFor();
 });
+
+test('a link to a paragraph that is gone opens its chapter', async ({ open }) => {
+  const page = await open({ at: 'raft.html#log-p999', reducedMotion: 'reduce' });
+  const isInView = (heading: Element) => {
+    const { top } = heading.getBoundingClientRect();
+    return top >= 0 && top < innerHeight;
+  };
+  await expect.poll(() => page.locator('#log > h2').evaluate(isInView)).toBe(true);
+
+  await page.evaluate(() => void (location.hash = '#commit-p999'));
+  await expect.poll(() => page.locator('#commit > h2').evaluate(isInView)).toBe(true);
+});
