@@ -105,7 +105,7 @@ pub fn summarize(plan: &ComparePlan, runs: &[ComparedRun]) -> CompareSummary {
         time_lost: time_lost(plan, metric, &variants),
         metrics: Metric::ALL
             .into_iter()
-            .filter_map(|metric| metric_summary(metric, labels, &variants))
+            .filter_map(|metric| metric_summary(metric, plan, &variants))
             .collect(),
         leader_regions: leader_regions(&variants),
         caveat: "The model has no limit on bandwidth, processors or disk throughput.",
@@ -204,16 +204,21 @@ fn loses_more_than_time(run: &ComparedRun) -> bool {
 
 fn metric_summary(
     metric: Metric,
-    labels: &[String],
+    plan: &ComparePlan,
     variants: &[Vec<&ComparedRun>],
 ) -> Option<MetricSummary> {
+    let (mut label, unit) = metric.label_and_unit();
+    if metric == Metric::Availability && !plan.has_load {
+        label = "Availability (no steady load)";
+    }
+
     let quantity = Quantity {
         metric,
-        label_and_unit: metric.label_and_unit(),
+        label_and_unit: (label, unit),
         is_higher_better: metric.is_higher_better(),
         value: &|run| run.values.get(&metric).copied(),
     };
-    summary_of(&quantity, labels, variants)
+    summary_of(&quantity, &plan.variants, variants)
 }
 
 fn summary_of(

@@ -8,6 +8,7 @@ use crate::compare::ModeledRaft;
 use crate::explain::timing_warnings;
 use crate::measure::{self, Durations, Failover, Leadership, Outage, Requests};
 use crate::raft::Micros;
+use crate::scenario::Workload;
 use crate::sim::Cluster;
 
 use super::convert::shown;
@@ -31,6 +32,9 @@ pub struct Measurement {
     normal_wait_ms: f64,
     /// The share of the time outside outages, from 0 to 1. Null if no request counts.
     availability: Option<f64>,
+    /// Whether a workload sends requests up to the end. If not, one lost request can make an outage of any length.
+    #[tsify(optional)]
+    has_load: bool,
     /// Each loss of a leader.
     failovers: Vec<MeasuredFailover>,
     /// Who led when.
@@ -146,6 +150,13 @@ pub(super) fn millis(time: Micros) -> f64 {
     time.0 as f64 / 1_000.0
 }
 
+fn has_load(cluster: &Cluster) -> bool {
+    match *cluster.generator().workload() {
+        Workload::Steady { rate, .. } => rate > 0.0,
+        Workload::Course { requests, .. } => requests > 0,
+    }
+}
+
 impl Measurement {
     fn new(measured: &measure::Measurement, cluster: &Cluster) -> Self {
         Self {
@@ -156,6 +167,7 @@ impl Measurement {
             longest_wait_ms: measured.longest_wait.map(millis),
             normal_wait_ms: millis(measured.normal_wait),
             availability: measured.availability,
+            has_load: has_load(cluster),
             failovers: measured.failovers.iter().map(MeasuredFailover::new).collect(),
             leaders: measured.leaders.iter().map(|led| MeasuredLeader::new(led, cluster)).collect(),
             leader_changes: measured.leader_changes(),

@@ -150,7 +150,7 @@ function inWords(result: CompareResult): string {
       metric.chance,
     ],
     aligned(medians),
-    [caveatOf(summary)],
+    [caveatOf(result)],
   ];
   const texts = paragraphs.map((lines) => lines.filter(Boolean).map(plain).join('\n'));
   return `${texts.filter(Boolean).join('\n\n')}\n`;

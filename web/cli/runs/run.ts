@@ -1,5 +1,5 @@
 import type { Core } from '../../src/engine/core';
-import { allFigures, type Measurement } from '../../src/engine/measurement';
+import { detailedFigures, outcomeFigures, type Measurement } from '../../src/engine/measurement';
 import { Queue } from '../../src/engine/queue';
 import type {
   Counters,
@@ -163,12 +163,11 @@ function inWords(outcome: Outcome): string {
     ['until', `${outcome.until_ms} ms${becameTrue(outcome)}`],
     ['events', outcome.processed],
     ['messages', outcome.messages],
-    ['requests', outcome.requests],
-    ['ok', outcome.ok],
-    ['failed', outcome.failed],
-    ['redirected', outcome.redirected],
+    // The counters are of answers, and one request can get several. The measurement counts each request once.
+    ...outcomeFigures(outcome.measurement),
+    ['redirects', outcome.redirected],
     ['committed', outcome.committed],
-    ...allFigures(outcome.measurement),
+    ...detailedFigures(outcome.measurement),
     ['invariants', held],
     ...(violation ? aboutInvariant(violation.invariant) : []).map((text): [string, string] => ['', text]),
     ['history', linearizable(outcome)],

@@ -98,8 +98,17 @@ export function notModeledLines({ not_modeled }: ComparePlan): string[] {
 }
 
 /** What all figures leave out. */
-export function caveatOf({ metrics, time_lost, caveat }: CompareSummary): string {
+export function caveatOf({ plan, summary }: CompareResult): string {
+  const { metrics, time_lost, caveat } = summary;
   const sentences = [];
+  if (time_lost) {
+    sentences.push(
+      'Slow answers are not an outage, so a cluster can lose less time, or none, and still be worse. Compare the latencies too.',
+    );
+  }
+  if (!plan.has_load) {
+    sentences.push('Without load, an outage needs a waiting request, and one lost request can make it last.');
+  }
   if (metrics.some(({ after_start }) => after_start !== null)) {
     sentences.push('Latencies leave out requests from before the first leader.');
   }

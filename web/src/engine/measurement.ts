@@ -19,9 +19,12 @@ export function millis(ms: number): string {
   return `${ms.toLocaleString('en', { maximumFractionDigits: ms < 10 ? 2 : 0 })} ms`;
 }
 
-function latencyText(latency: Latency | null): string {
+function latencyText(latency: Latency | null, { failed }: MeasuredRequests): string {
   if (latency === null) return '–';
-  return latency === 'never' ? 'no answer' : millis(latency);
+  if (latency !== 'never') return millis(latency);
+
+  // A failed request did get an answer.
+  return failed > 0 ? 'no success' : 'no answer';
 }
 
 export const outageLength = (outage: MeasuredOutage): number => outage.until_ms - outage.from_ms;
@@ -45,8 +48,8 @@ export function mainFigures(measured: Measurement): Figure[] {
   const { puts, gets, availability } = measured;
   const figures: Figure[] = [];
 
-  if (puts.sent > 0) figures.push(['Median put', latencyText(puts.after_start.median_ms)]);
-  if (gets.sent > 0) figures.push(['Median get', latencyText(gets.after_start.median_ms)]);
+  if (puts.sent > 0) figures.push(['Median put', latencyText(puts.after_start.median_ms, puts)]);
+  if (gets.sent > 0) figures.push(['Median get', latencyText(gets.after_start.median_ms, gets)]);
 
   if (puts.sent + gets.sent === 0) {
     if (measured.failovers.length > 0) figures.push(['Longest failover', longestFailover(measured)]);
@@ -54,35 +57,44 @@ export function mainFigures(measured: Measurement): Figure[] {
     const [longest] = longestOutages(measured, 1);
     const outage = longest ? millis(outageLength(longest)) + (longest.over ? '' : ' so far') : 'none';
     const overdue = puts.unanswered - puts.in_flight + gets.unanswered - gets.in_flight;
-    figures.push(
-      ['Longest outage', outage],
-      ['Overdue', count(overdue)],
-      ['Availability', percent(availability)],
-    );
+    figures.push(['Longest outage', outage], ['Overdue', count(overdue)]);
+    if (measured.has_load) figures.push(['Availability', percent(availability)]);
   }
 
   figures.push(['Leader changes', count(measured.leader_changes)]);
   return figures;
 }
 
-/** All figures but the number of messages, under the names that `run` prints. */
-export function allFigures(measured: Measurement): Figure[] {
-  const { puts, gets, availability, outages, failovers } = measured;
+/** The requests, and their outcomes, which add up to them. */
+export function outcomeFigures({ puts, gets }: Measurement): Figure[] {
+  const failed = puts.failed + gets.failed;
+  const inFlight = puts.in_flight + gets.in_flight;
+  const meaning = failed > 0 ? ' (the last answer was a refusal or a redirect)' : '';
+  const recent = inFlight > 0 ? ` (${inFlight} still in flight)` : '';
+
+  return [
+    ['requests', `${puts.sent + gets.sent}`],
+    ['ok', `${puts.ok + gets.ok}`],
+    ['failed', `${failed}${meaning}`],
+    ['unanswered', `${puts.unanswered + gets.unanswered}${recent}`],
+  ];
+}
+
+/** The other figures, apart from the number of messages, under the names that `run` prints. */
+export function detailedFigures(measured: Measurement): Figure[] {
+  const { puts, gets, outages, failovers } = measured;
   const figures: Figure[] = [];
 
   if (puts.sent > 0) figures.push(['puts', requestsText(puts)]);
   if (gets.sent > 0) figures.push(['gets', requestsText(gets)]);
 
   if (puts.sent + gets.sent > 0) {
-    const inFlight = puts.in_flight + gets.in_flight;
-    const recent = inFlight > 0 ? ` (${count(inFlight)} still in flight)` : '';
     const [longest] = longestOutages(measured, 1);
 
     figures.push(
       ['latency', 'leaves out requests from before the first leader'],
-      ['unanswered', count(puts.unanswered + gets.unanswered) + recent],
       ['outages', longest ? `${count(outages.length)}; longest: ${outageText(longest)}` : '0'],
-      ['available', percent(availability)],
+      ['available', availabilityText(measured)],
     );
   }
 
@@ -95,12 +107,21 @@ export function allFigures(measured: Measurement): Figure[] {
   return figures;
 }
 
-function requestsText({ sent, ok, after_start }: MeasuredRequests): string {
+function availabilityText({ availability, has_load, outages }: Measurement): string {
+  if (has_load) return percent(availability);
+
+  const aboutOutages = outages.length > 0 ? '; an outage may be just one waiting request' : '';
+  return `unknown without steady load up to the end${aboutOutages}`;
+}
+
+function requestsText(requests: MeasuredRequests): string {
+  const { sent, ok, after_start } = requests;
   const { median_ms, p99_ms, max_ms } = after_start;
   const answered = `${count(ok)} of ${count(sent)} ok`;
   if (median_ms === null) return answered;
 
-  return `${answered}; median: ${latencyText(median_ms)}, 99th percentile: ${latencyText(p99_ms)}, slowest: ${latencyText(max_ms)}`;
+  const [median, p99, slowest] = [median_ms, p99_ms, max_ms].map((latency) => latencyText(latency, requests));
+  return `${answered}; median: ${median}, 99th percentile: ${p99}, slowest: ${slowest}`;
 }
 
 function longestFailover({ failovers }: Measurement): string {

@@ -56,3 +56,77 @@ test('the module measures as run does, and refuses bad input', async () => {
   expect(() => measure({ replicas: 0 })).toThrow(/replicas/);
   expect(() => measure(scenario, { until_ms: NaN })).toThrow(/^options\.until_ms: /);
 });
+
+const textOf = async (scenario: object, ...options: string[]): Promise<string> =>
+  (await call(['run', '-', ...options], JSON.stringify(scenario))).stdout;
+
+const put = (at_ms: number, to: string) => ({
+  at_ms,
+  do: 'request',
+  client: 'C1',
+  to,
+  op: 'put',
+  key: 'x',
+  value: '1',
+});
+
+test('a run and a comparison name each rule and defense that is off', async () => {
+  const scenario = { end_ms: 500, rules_off: ['VoteOncePerTerm'], defences_off: ['MonotonicClock'] };
+  const off = 'with the rule VoteOncePerTerm and the defense MonotonicClock switched off';
+  const compared = (...options: string[]) => textOf(scenario, '--seeds', '2', '--jobs', '1', ...options);
+
+  expect(await textOf(scenario)).toContain(`the paper's Raft, ${off}`);
+  expect(JSON.parse(await textOf(scenario, '--json'))).toMatchObject({
+    measurement: { raft: { is_exact: false, by_settings: { is_exact: true } } },
+  });
+  expect(await compared()).toContain(off);
+  expect(await compared('--vary', 'raft=paper,etcd')).toContain(off);
+  expect(await compared('--vary', 'rules_off.ApplyOnce=no,yes')).toContain(
+    `${off}, and the rule ApplyOnce switched off in some runs`,
+  );
+});
+
+test.for([false, true])('the outcomes add up to the requests (sessions: %s)', async (sessions) => {
+  const text = await textOf({
+    asking: { sessions },
+    actions: [
+      { at_ms: 0, do: 'time_out', replica: 'S1' },
+      put(500, 'leader'),
+      { at_ms: 900, do: 'crash', replica: 'S5' },
+      ...['S2', 'S3', 'S5'].map((to) => put(1000, to)),
+    ],
+  });
+
+  expect(text).toMatch(/^requests +4\nok +1\nfailed +2 .*\nunanswered +1$/m);
+  expect(text).not.toContain('median: no answer');
+});
+
+test('only a run under load prints its availability', async () => {
+  const loaded = withFault('crash');
+  expect(await textOf(loaded)).toMatch(/^available +9[\d.]+%$/m);
+
+  const lostPut = { actions: [put(500, 'leader'), put(1999, 'leader'), ...loaded.actions] };
+  expect(await textOf(lostPut)).toMatch(/^available +unknown without steady load.*one waiting request$/m);
+  expect(await textOf(lostPut, '--seeds', '2', '--jobs', '1')).toContain('Availability (no steady load)');
+});
+
+test('a comparison says why a cluster that keeps its slow leader loses no time', async () => {
+  const scenario = {
+    revision: 2,
+    replicas: 3,
+    first_leader: 'S1',
+    end_ms: 25_000,
+    raft: { election_timeout_ms: [1000, 2000], heartbeat_ms: 100 },
+    disk: { blocks: true, sync_ms: 1 },
+    asking: { retry_ms: 300, sessions: true },
+    workload: { rate: 20 },
+    actions: [
+      { at_ms: 3000, do: 'fault', kind: 'slow_disk', target: 'leader', sync_ms: 1800, for_ms: 14_000 },
+    ],
+  };
+  const vary = 'raft.election_timeout_ms=1000-1500,5000-10000';
+  const text = await textOf(scenario, '--seeds', '1', '--jobs', '1', '--vary', vary);
+
+  expect(text).toMatch(/^Time lost in outages +[1-9][\d,]+ ms +0 ms/m);
+  expect(text).toContain('Slow answers are not an outage');
+});

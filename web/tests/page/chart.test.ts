@@ -116,3 +116,24 @@ test('Settings warns if nobody can win an election', async ({ visit }) => {
 
   await expect.poll(() => she.page.locator('.timing-warning').innerText()).toContain('at least 480 ms');
 });
+
+test('the chart names a rule that is off, and "Which Raft" ignores it', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(300, { ...LOADED, rules_off: ['ApplyOnce'] });
+
+  await chart(she).getByRole('button', { name: 'As text' }).click();
+  await chart(she).getByText('with the rule ApplyOnce switched off').waitFor();
+
+  await she.shows('settings');
+  await expect.poll(() => she.settings.getByLabel('Which Raft').inputValue()).toBe('paper');
+});
+
+test('the chart does not name the rule that an exercise hides', async ({ visit }) => {
+  const she = await visit({ at: '#exercise.find-the-bug' });
+  await she.page.getByText('A rule is off. Find out which.').waitFor();
+  await she.page.getByRole('button', { name: 'Close the exercise' }).click();
+
+  await she.picks('View', 'What clients see');
+  await chart(she).getByRole('button', { name: 'As text' }).click();
+  await chart(she).getByText('with a rule switched off').waitFor();
+});

@@ -105,7 +105,7 @@ function Picture({ result }: { result: Result }) {
     [`${plural(runs.length / plan.variants.length, 'seed')}.`, plan.setup, ...actions, ...plan.notes].join(
       ' ',
     ),
-    `Simulated with Raft Playground. ${raftSentence(plan)} ${caveatOf(summary)}`,
+    `Simulated with Raft Playground. ${raftSentence(plan)} ${caveatOf(result)}`,
   ].flatMap((note) => note.match(/\S.{0,112}(?=\s|$)/g) ?? []);
 
   const tableTop = PLOT_TOP + PLOT_HEIGHT + 30;

@@ -105,8 +105,7 @@ function Results({ result }: { result: Result }) {
         <MetricTable result={result} metric={metric} />
       </div>
       <p class="quiet-text">
-        <b>{metric.chance}</b> {caveatOf(summary)}
-        {!plan.has_load && ' Without load, an outage counts only if a request happens to fall into it.'}
+        <b>{metric.chance}</b> {caveatOf(result)}
       </p>
       <Repeated result={result} />
       <KeepValue result={result} />

@@ -21,13 +21,15 @@ function tuneRaft(choice: RaftChoice): void {
 }
 
 export function RaftSelect({ raft, set }: { raft: ModeledRaft; set: (choice: RaftChoice) => void }) {
+  // A choice sets no rules, so the menu compares only settings.
+  const { is_exact } = raft.by_settings ?? raft;
   const options = Object.entries(NAMES) as [RaftChoice | 'changed', string][];
-  if (!raft.is_exact) options.push(['changed', `${NAMES[raft.closest]}, changed`]);
+  if (!is_exact) options.push(['changed', `${NAMES[raft.closest]}, changed`]);
 
   return (
     <Select
       label="Which Raft"
-      value={raft.is_exact ? raft.closest : 'changed'}
+      value={is_exact ? raft.closest : 'changed'}
       options={options}
       set={(choice) => {
         if (choice !== 'changed') set(choice);

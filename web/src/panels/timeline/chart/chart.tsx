@@ -2,7 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../../../adopt';
-import { mainFigures } from '../../../engine/measurement';
+import { mainFigures, type Measurement } from '../../../engine/measurement';
+import { hidesRules } from '../../../state/run';
 import { useInquiry } from '../../../state/use-inquiry';
 import { ManualLink } from '../../../ui/manual-link';
 import { SwitchToEtcd } from '../../settings/raft-choice';
@@ -44,8 +45,17 @@ export function Chart() {
           {raft.note} <SwitchToEtcd />
         </p>
       )}
-      <div class="client-chart-body">{data && <Body measured={data.measurement} dots={data.dots} />}</div>
+      <div class="client-chart-body">
+        {data && <Body measured={withoutSecrets(data.measurement)} dots={data.dots} />}
+      </div>
       <div aria-live="polite">{selectedRequest.value !== null && <RequestCard />}</div>
     </section>
   );
+}
+
+/** The student may have to find out which rule is off. */
+function withoutSecrets(measured: Measurement): Measurement {
+  const { raft } = measured;
+  if (!hidesRules.value || !raft.by_settings) return measured;
+  return { ...measured, raft: { ...raft, text: `${raft.by_settings.text}, with a rule switched off` } };
 }

@@ -1,10 +1,11 @@
 /** The chart as text: all figures, and lists of the outages, leaders and slow requests. */
 import type { ComponentChild } from 'preact';
 import {
-  allFigures,
+  detailedFigures,
   longestOutages,
   millis,
   outageText,
+  outcomeFigures,
   type Measurement,
   type RequestDot,
 } from '../../../engine/measurement';
@@ -46,7 +47,13 @@ export function TextForm({ measured, dots }: { measured: Measurement; dots: Requ
 
   return (
     <div class="client-text" role="group" aria-label="The chart as text" tabIndex={0}>
-      <FigureList figures={[...allFigures(measured), ['messages', count(measured.messages)]]} />
+      <FigureList
+        figures={[
+          ...outcomeFigures(measured),
+          ...detailedFigures(measured),
+          ['messages', count(measured.messages)],
+        ]}
+      />
       <List title="Longest outages" rows={outages} />
       <List title="Latest leaders" rows={leaders} />
       <List title="Slow requests" rows={requests} />
