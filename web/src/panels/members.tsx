@@ -86,7 +86,7 @@ export function Members() {
           {playback.value ? null : 'The leader catches up new voters first. '}
           {isOneByOne
             ? 'This Raft adds or removes one voter at a time.'
-            : 'If several voters change, decisions need both the old and the new majority until the change commits (§6).'}
+            : 'If several voters change, decisions need both the old and the new majority until the joint configuration commits (§6).'}
         </p>
         <EachReplica
           label="Role"

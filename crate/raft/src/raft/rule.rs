@@ -72,7 +72,7 @@ rules! {
     /// A leader counts itself for an entry only once its own copy is durable.
     LeaderCountsItselfWhenDurable, "dissertation §10.2.1", "A copy that a crash can lose must not count.";
     /// A vote goes only to a candidate whose log is at least as up to date as the voter's.
-    CandidateLogUpToDate, "§5.4.1", "Every leader must hold every committed entry.";
+    CandidateLogUpToDate, "§5.4.1", "A leader must hold every entry that was committed in an earlier term.";
     /// A leader commits by counting only entries of its own term.
     CommitOnlyCurrentTerm, "§5.4.2", "An old entry on a majority can still be overwritten (Figure 8).";
     /// A pre-vote request from an earlier term is answered, not ignored.

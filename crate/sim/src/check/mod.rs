@@ -183,7 +183,7 @@ invariants! {
     persist_before_send::PersistBeforeSend:
         "State is durable before a message reports it.", "Figure 2; dissertation §3.8";
     monotone::Monotone:
-        "Term, commit index, last applied and matchIndex never decrease.", "§5.1, Figure 2";
+        "A term never decreases; nor do commit index and last applied until a crash, or matchIndex in a term.", "§5.1, Figure 2";
     order::Order:
         "Snapshot ≤ last applied ≤ commit index ≤ last index; matchIndex < nextIndex; no message has \
          a later term than its sender.", "§5.1, §5.3, Figure 2";
