@@ -7,13 +7,18 @@ import { isRaft, variantsOf, type Claim } from '../../src/essay/figures/figure';
 import { FIGURES } from '../../src/essay/figures/figures';
 import { takeOf, verdictOf, type Take } from '../../src/essay/figures/take';
 import { comparedAt, signBetween } from '../../src/essay/picture/compared';
-import { sceneAt } from '../../src/essay/picture/film-scene';
+import { layoutOf, sceneAt } from '../../src/essay/picture/film-scene';
 import { sentencesOf } from '../../src/essay/picture/sentences';
 import { Player, READING_TIME } from '../../src/essay/player';
 import { playgroundLink } from '../../src/essay/playground-link';
 import { isCut, lastRequestOf, momentAt, type Entry } from '../../src/essay/runs/film';
+import { WORDS } from '../../src/essay/words';
 import { readLink } from '../../src/share/link';
 import type { SharedRun } from '../../src/share/shared-run';
+import type { Shape } from '../../src/stage/draw/shapes';
+import { textWidth } from '../../src/stage/draw/text';
+import { LEAST_SLIDE_FONT } from '../../src/stage/figure/layout';
+import { drawScene } from '../../src/stage/figure/shapes';
 import { realCore } from './real-core';
 
 const TEXTS = new Map(blocksOf(readDocument('essay').sections, 'figure').map(({ text }) => [text.id, text]));
@@ -45,6 +50,7 @@ function factsOf({ film }: Take, name: string, time: number): string[] {
     ...(['term', 'votes', 'commit', 'durable', 'snapshot'] as const).map((key) => `${key} ${replica[key]}`),
     ...moment.replicas.flatMap((other) => (isCut(moment, name, other.name) ? [] : `reaches ${other.name}`)),
     ...(replica.progress ?? []).map((follower) => `next ${follower.replica} ${follower.nextIndex}`),
+    ...(replica.progress ?? []).map((follower) => `match ${follower.replica} ${follower.matchIndex}`),
     ...rejections.flatMap(({ kind, compared }) =>
       kind === 'rejected' && compared ? `rejects ${compared.own.index}` : [],
     ),
@@ -146,11 +152,43 @@ function scenesAtStops(id: string) {
   return take.stops.map((time) => sceneAt(FIGURES[id]!, take, time));
 }
 
-test('nextIndex is drawn moving back, and then at the end again', () => {
+test('nextIndex is drawn on the follower’s log, moving back, and then at the end again', () => {
   const tags = scenesAtStops('next-index').map(({ replicas }) =>
-    replicas[2]!.log!.marks!.find(({ word }) => word),
+    replicas[1]!.log!.marks!.find(({ word }) => word),
   );
   expect(tags.map((tag) => tag?.index)).toEqual([4, 4, 3, 4]);
+});
+
+test('matchIndex, commitIndex and leaderCommit are drawn with the values that the captions give', () => {
+  const scenes = scenesAtStops('commit-index');
+  const matched = scenes.map(({ replicas }) =>
+    replicas.flatMap(({ log }) => log!.marks!.map(({ index }) => index)).join(' '),
+  );
+  expect(matched).toEqual(['1 1', '1 1', '2 1', '2 1', '3 1', '3 1', '3 1']);
+
+  const titles = scenes.flatMap(({ flights }) => flights.flatMap(({ title }) => title ?? []));
+  expect(titles).toEqual(['leaderCommit 2', 'leaderCommit 3']);
+  expect(scenes.at(-1)!.replicas[2]!.note?.text).toBe('commitIndex 2');
+});
+
+test('on a slide, a tag is wider than its enlarged word', () => {
+  const figure = FIGURES['retry']!;
+  const take = takeOf(figure, 'on', () => instance);
+  const layout = { ...layoutOf(figure, take, false), leastFont: LEAST_SLIDE_FONT };
+  const { shapes } = drawScene(sceneAt(figure, take, take.stops.at(-1)!), layout, WORDS.scene);
+
+  function tagsIn(shape: Shape): { fits: boolean; size: number }[] {
+    if (shape.kind !== 'group') return [];
+
+    const [ground, word] = shape.shapes;
+    if (ground?.kind !== 'rect' || word?.kind !== 'text' || !/^(request|skipped)/.test(word.text))
+      return shape.shapes.flatMap(tagsIn);
+    return [{ fits: textWidth(word.text, word) < ground.width, size: word.size * (shape.scale ?? 1) }];
+  }
+
+  const tags = shapes.flatMap(tagsIn);
+  expect(tags.map(({ fits }) => fits)).toEqual([true, true, true, true]);
+  for (const { size } of tags) expect(size).toBeCloseTo(LEAST_SLIDE_FONT);
 });
 
 test('the majorities of a commit and of a winner are drawn with the replica that they share', () => {

@@ -1,7 +1,7 @@
 /** The texts of the essay, the glossary and the lecture, and the pages that the build makes of them. */
-import { existsSync, readdirSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { partOf } from '../../build/essay/lecture.ts';
+import { partOf, readLecture } from '../../build/essay/lecture.ts';
 import { essayFiles } from '../../build/essay/pages.ts';
 import { blocksOf, questionsOf, readDocument, readGlossary, readSource } from '../../build/essay/text.ts';
 import { QUESTIONS } from '../../build/site/questions.ts';
@@ -131,9 +131,33 @@ test('the lecture takes 90 minutes, shows every figure, and has every prediction
 });
 
 test('slides keep their released numbers', () => {
+  const released = readFileSync(new URL('../stored/slide-addresses.txt', import.meta.url), 'utf8');
+  const now = readLecture(essay).deck.map(({ number, kind, title }) => `${number} ${kind} ${title}`);
+  expect(now).toEqual(expect.arrayContaining(released.trim().split('\n')));
+
   const slides = files.get('lecture.html')!.split('<section');
   expect(slides.find((html) => html.includes('figure-consistency-check'))).toContain('data-number="27"');
   expect(slides.at(-1)).toContain('data-number="55"');
+});
+
+test.for([
+  ['elections', /same candidate asks again/],
+  ['elections', /late, or twice/],
+  ['elections', /any request or reply has a higher term/],
+  ['log', /A heartbeat deletes nothing/],
+  ['log', /even if the check then fails/],
+  ['commit', /late (reply|message) never lowers/],
+  ['commit', /reply to a request from an earlier term/],
+  ['commit', /matchIndex.*commitIndex.*leaderCommit/s],
+  ['election-restriction', /ends in the same term and is shorter/],
+  ['membership', /leader that isn’t on the new list/],
+] as const)('the chapter "%s" and a slide teach %s outside any answer', ([chapter, phrase]) => {
+  const { blocks } = essay.sections.find(({ id }) => id === chapter)!;
+  const paragraphs = blocks.filter((block) => block.kind === 'prose' || block.kind === 'rule');
+  const slides = readLecture(essay).deck.filter(({ kind }) => kind === 'with-text' || kind === 'with-rule');
+
+  for (const pieces of [paragraphs, slides])
+    expect(pieces.map(({ html }) => html.replace(/<[^>]*>/g, '')).join(' ')).toMatch(phrase);
 });
 
 test('the homework is a course of existing tasks, as a link and as a file', async () => {

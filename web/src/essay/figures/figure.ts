@@ -117,6 +117,8 @@ export interface Figure {
   pause?: Pause;
   /** The follower whose nextIndex is drawn. */
   nextIndexOf?: string;
+  /** Draws each replica's commitIndex, each follower's matchIndex, and leaderCommit on the leader's messages. */
+  showsCommitIndexes?: boolean;
   /** Paper shows the picture after this many steps, if the end no longer shows the idea. */
   printedStop?: number;
   /** Two majorities to draw: of a commit and an election, or of the old and the new configuration. */

@@ -287,15 +287,15 @@ export const RAFT: Record<string, Figure> = {
     source: { replicas: 3 },
     clients: 2,
     layers: ['terms', 'logs'],
-    nextIndexOf: 'S1',
+    nextIndexOf: 'S2',
     printedStop: 2,
     // A rejection has a hint that can save the leader some tries. With these logs it saves none, as in the paper.
     setup: joined([
-      { actions: [timeOut(1, 'S2'), put(90, 'C1', 'S2', 'A')], ms: 200 },
-      { actions: [isolate(1, 'S2'), put(5, 'C1', 'S2', 'B')], ms: 50 },
-      { actions: [timeOut(1, 'S1'), isolate(45, 'S1'), put(50, 'C2', 'S1', 'C'), crash(80, 'S1')], ms: 100 },
-      { actions: [heal(1), timeOut(200, 'S2'), put(330, 'C1', 'S2', 'D')], ms: 450 },
-      { actions: [timeOut(1, 'S3'), restart(30, 'S1')], ms: 41 },
+      { actions: [timeOut(1, 'S1'), put(90, 'C1', 'S1', 'A')], ms: 200 },
+      { actions: [isolate(1, 'S1'), put(5, 'C1', 'S1', 'B')], ms: 50 },
+      { actions: [timeOut(1, 'S2'), isolate(45, 'S2'), put(50, 'C2', 'S2', 'C'), crash(80, 'S2')], ms: 100 },
+      { actions: [heal(1), timeOut(200, 'S1'), put(330, 'C1', 'S1', 'D')], ms: 450 },
+      { actions: [timeOut(1, 'S3'), restart(30, 'S2')], ms: 41 },
     ]),
     steps: [
       {
@@ -303,16 +303,16 @@ export const RAFT: Record<string, Figure> = {
         tells: ['rejected'],
         actions: [],
         ms: 31,
-        shows: { S1: 'log A1 C2, rejects 3', S3: 'leader, log A1 B1 D3, next S1 4' },
+        shows: { S2: 'log A1 C2, rejects 3', S3: 'leader, log A1 B1 D3, next S2 4' },
       },
       {
         id: 'second',
         tells: ['rejected'],
         actions: [],
         ms: 40,
-        shows: { S1: 'log A1 C2, rejects 2', S3: 'next S1 3' },
+        shows: { S2: 'log A1 C2, rejects 2', S3: 'next S2 3' },
       },
-      { id: 'third', tells: ['copy'], actions: [], ms: 55, shows: { S1: 'log A1 B1 D3', S3: 'next S1 4' } },
+      { id: 'third', tells: ['copy'], actions: [], ms: 55, shows: { S2: 'log A1 B1 D3', S3: 'next S2 4' } },
     ],
     pause: {
       variant: 'on',
@@ -320,9 +320,9 @@ export const RAFT: Record<string, Figure> = {
       at: 22.4,
       compares: [
         ['S3', 'entry', 2],
-        ['S1', 'entry', 2],
+        ['S2', 'entry', 2],
       ],
-      assumes: { S3: 'next S1 3', S1: 'log A1 C2' },
+      assumes: { S3: 'next S2 3', S2: 'log A1 C2' },
     },
   },
 
@@ -361,6 +361,51 @@ export const RAFT: Record<string, Figure> = {
       ],
       assumes: { S1: 'commit 2', S2: 'log A1 B1', S3: 'log A1', S4: 'candidate, log A1' },
     },
+  },
+
+  'commit-index': {
+    columns: 3,
+    // With one entry at a time, a request can cover less than is committed.
+    source: {
+      replicas: 3,
+      settings: { raft: { commit_at_once: false, max_batch: 1, window: 1, heartbeat_ms: 250 } },
+    },
+    clients: 1,
+    layers: ['terms', 'logs'],
+    showsCommitIndexes: true,
+    printedStop: 5,
+    setup: { actions: [...WITH_A.actions, isolate(405, 'S3')], ms: 410 },
+    steps: [
+      {
+        id: 'put',
+        tells: ['copy'],
+        actions: [put(1, 'C1', 'S1', 'B')],
+        ms: 51,
+        shows: { S1: 'commit 1, match S2 1', S2: 'log A1 B1, commit 1' },
+      },
+      {
+        id: 'reply',
+        tells: ['commits'],
+        actions: [],
+        ms: 35,
+        shows: { S1: 'commit 2, match S2 2, match S3 1', S2: 'commit 1' },
+      },
+      {
+        id: 'next',
+        actions: [put(1, 'C1', 'S1', 'C')],
+        ms: 31,
+        shows: { S1: 'log A1 B1 C1, commit 2', S2: 'log A1 B1, commit 1' },
+      },
+      {
+        id: 'learn',
+        tells: ['commits'],
+        actions: [],
+        ms: 55,
+        shows: { S1: 'commit 3, match S2 3', S2: 'log A1 B1 C1, commit 2' },
+      },
+      { id: 'back', actions: [heal(1)], ms: 109, shows: { S1: 'commit 3', S3: 'log A1, commit 1' } },
+      { id: 'limit', actions: [], ms: 15, shows: { S3: 'log A1 B1, commit 2' } },
+    ],
   },
 
   'election-restriction': {

@@ -8,15 +8,7 @@ import { timerLeft } from '../../stage/timers';
 import { isRaft, watchedIn, type Figure } from '../figures/figure';
 import type { Take } from '../figures/take';
 import type { Change } from '../runs/changes';
-import {
-  isInFlight,
-  lastRequestOf,
-  momentAt,
-  replicaIn,
-  type Film,
-  type Replica,
-  type Request,
-} from '../runs/film';
+import { isInFlight, lastRequestOf, momentAt, type Film, type Replica, type Request } from '../runs/film';
 import { filled, WORDS } from '../words';
 import { CHANGE_TIME, changeSentencesOf } from './change-sentences';
 import { comparedAt } from './compared';
@@ -80,7 +72,9 @@ export function sceneAt(figure: Figure, take: Take, time: number): FigureScene {
     const text = x === null ? WORDS.scene.emptyStore : filled(WORDS.scene.store, { value: x });
     shown.store = { text, isWrong: harmed.includes(name) };
     if (session) shown.note = session.note;
-    if (!majorities) shown.seats = seatsOf(replica);
+    if (figure.showsCommitIndexes)
+      shown.note = { text: filled(WORDS.replica.commitIndex, { index: replica.commit }), ink: 'ok' };
+    else if (!majorities) shown.seats = seatsOf(replica);
     if (timer && layers.includes('timers')) shown.timer = timerLeft(timer.set, timer.due, time);
     return shown;
   });
@@ -89,7 +83,7 @@ export function sceneAt(figure: Figure, take: Take, time: number): FigureScene {
     replicas,
     clients,
     first: firstIndex,
-    flights: flightsAt(withLateDepartures(figure, take), time, slots, hasLogs, watched),
+    flights: flightsAt(withLateDepartures(figure, take), time, slots, figure),
     cuts: moment.cuts.map(([a, b]) => [slots.indexOf(a), slots.indexOf(b)]),
     comparison: refusal && !majorities ? comparisonOf(refusal, WORDS.scene) : undefined,
     removed: hasLogs ? removedAt(take, time, slots) : [],
@@ -110,18 +104,20 @@ function withLateDepartures(figure: Figure, take: Take): Take {
   return { ...take, messages };
 }
 
-/** Rings around the entries that a prediction compares, and in a leader's log, its nextIndex for one follower. */
-function marksOf(name: string, { pause, nextIndexOf }: Figure, take: Take, time: number) {
+/** Rings around the entries that a prediction compares, and on a follower's log, the leader's indexes for it. */
+function marksOf(name: string, { pause, nextIndexOf, showsCommitIndexes }: Figure, take: Take, time: number) {
   const marks: SceneLog['marks'] = [];
   for (const [side, fact] of time === take.pause ? pause!.compares.entries() : []) {
     const { stub } = comparedAt(fact, take.film, time);
     if (stub && fact[0] === name) marks.push({ index: stub.index, ink: side === 0 ? 'k-vote' : 'ink' });
   }
 
-  const { progress } = replicaIn(momentAt(take.film, time), name);
-  const follower = progress?.find(({ replica }) => replica === nextIndexOf);
-  // The spaces widen the tag, whose text is larger on a slide.
-  if (follower) marks.push({ index: follower.nextIndex, ink: 'accent', word: '  nextIndex  ' });
+  const leader = momentAt(take.film, time).replicas.find(({ up, role }) => up && role === 'leader');
+  const progress = leader?.progress?.find(({ replica }) => replica === name);
+  if (!progress || name === leader?.name) return marks;
+
+  if (name === nextIndexOf) marks.push({ index: progress.nextIndex, ink: 'accent', word: 'nextIndex' });
+  if (showsCommitIndexes) marks.push({ index: progress.matchIndex, ink: 'accent', word: 'matchIndex' });
   return marks;
 }
 

@@ -1,6 +1,7 @@
 /** A film's messages as the scene's flights. */
 import { stubOf } from '../../stage/figure/refusal';
 import type { Cargo, Flight, Tile } from '../../stage/scene/scene';
+import { watchedIn, type Figure } from '../figures/figure';
 import type { Take } from '../figures/take';
 import { isCut, isInFlight, momentAt, type Entry, type Film, type Message } from '../runs/film';
 import { filled, WORDS } from '../words';
@@ -12,14 +13,15 @@ const LOST_AT = { 'on-the-way': 0.3, 'receiver-down': 0.55 };
 /** How long rejected tiles take to jump out of their slots, in ms of the run. */
 const BOUNCE = 8;
 
-/** `slots` has the names of the scene's replicas and clients. Of equal messages, the one to `watched` is drawn in full. */
+/** `slots` has the names of the scene's replicas and clients. Of equal messages, the watched replica's is drawn in full. */
 export function flightsAt(
   { film, messages, stops }: Take,
   time: number,
   slots: string[],
-  hasLogs: boolean,
-  watched?: string,
+  figure: Figure,
 ): Flight[] {
+  const hasLogs = figure.layers.includes('logs');
+  const watched = watchedIn(figure);
   const flights: Flight[] = [];
   const losses = new Set<string>();
   const isWatched = ({ kind, to }: Message) => Number(kind === 'ask-vote' && to === watched);
@@ -44,9 +46,15 @@ export function flightsAt(
       cargo,
       isBrief: isRepeated || message.lost !== undefined,
       ...position,
+      ...(figure.showsCommitIndexes && leaderCommitTitle(message)),
     });
   }
   return flights;
+}
+
+function leaderCommitTitle({ kind, lost, commit = 0 }: Message): Pick<Flight, 'title' | 'isPointedAt'> {
+  if (lost || (kind !== 'copy' && kind !== 'heartbeat')) return {};
+  return { title: filled(WORDS.message.leaderCommit, { index: commit }), isPointedAt: true };
 }
 
 /** How far a message gets. In a table, the wall may be at any row between its sender and its receiver. */

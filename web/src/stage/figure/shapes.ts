@@ -74,7 +74,14 @@ export function besideCircles(scene: FigureScene, layout: FigureLayout, words: W
 /** A text grows around its middle, so that it takes equally from the gaps at both ends. */
 function withLegibleText(shapes: Shape[], size: number): Shape[] {
   return shapes.map((shape) => {
-    if (shape.kind === 'group') return { ...shape, shapes: withLegibleText(shape.shapes, size) };
+    if (shape.kind === 'group') {
+      // A tag's ground is only as wide as its word, so the two grow together.
+      const [ground, word, ...rest] = shape.shapes;
+      const isTag = ground?.kind === 'rect' && word?.kind === 'text' && word.x === 0 && rest.length === 0;
+      if (isTag && word.size < size) return { ...shape, scale: size / word.size };
+
+      return { ...shape, shapes: withLegibleText(shape.shapes, size) };
+    }
     if (shape.kind !== 'text' || shape.size >= size) return shape;
     if (shape.anchor === 'middle') return { ...shape, size };
 
