@@ -4,6 +4,7 @@ import { ESSAY_LINK } from '../../src/state/essay.ts';
 import { THEME_KEY } from '../../src/state/storage.ts';
 import { CHINESE, type Language } from '../../src/state/language.ts';
 import { linkIn, translationNote } from '../../translations/pages.ts';
+import { runsOfAnswer } from '../site/glossary-runs.ts';
 import { chapterEnd } from './chapter-end.ts';
 import {
   blockHtml,
@@ -83,9 +84,14 @@ function glossaryPage(language: Language): Page {
     );
     const link = chapter ? ` <a href="${ESSAY_LINK}#${chapter.id}">${escaped(chapter.title)}</a>` : '';
     const original = language === 'en' ? '' : ` <span lang="en">${escaped(english.get(id)!.term)}</span>`;
-    const answers = questions.map(({ question, answer }, nth) =>
-      withParagraphId(`<p><b>${escaped(curled(question))}</b> ${escaped(curled(answer))}</p>`, id, nth),
-    );
+    const answers = questions.map(({ question, answer }, nth) => {
+      const runs = runsOfAnswer(id, nth).map(
+        ({ address, label }) =>
+          ` <a class="answer-run" href="${address}" lang="en">${escaped(curled(label))}</a>`,
+      );
+      const html = `<p><b>${escaped(curled(question))}</b> ${escaped(curled(answer))}${runs.join('')}</p>`;
+      return withParagraphId(html, id, nth);
+    });
     return `<div id="${id}"><dt>${escaped(term)}${original}</dt><dd>${escaped(curled(definition))}${link}${answers.join('')}</dd></div>`;
   });
   const body = `${siteHeader(GLOSSARY_LINK, language)}

@@ -16,6 +16,7 @@ import {
   type Block,
   type Section,
 } from '../essay/text.ts';
+import { runsOfAnswer } from './glossary-runs.ts';
 import { QUESTIONS } from './questions.ts';
 import { RULE_COLUMNS } from './rule-card.ts';
 
@@ -110,6 +111,7 @@ export function glossaryPassages(language: Language): Entry[] {
       heading: term,
       text: `${question} ${answer}`,
       keywords: question,
+      runs: runsOfAnswer(id, nth),
       isPassage: true,
     })),
   );

@@ -55,33 +55,28 @@ function element<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, ...children:
   return made;
 }
 
-function itemOf({ id, title, heading, excerpt }: Hit, host: Host): HTMLElement {
+function itemOf({ id, title, heading, excerpt, runs = [] }: Hit, host: Host): HTMLElement {
   const pieces = excerpt.map((piece, nth) => (nth % 2 === 1 ? element('mark', piece) : piece));
   const page = element('small', title === heading ? '' : title);
   const link = element('a', element('b', heading), ' ', page, element('p', ...pieces));
   link.href = linkFrom(host, id);
   link.lang = /\p{sc=Han}/u.test(title + heading) ? CHINESE : 'en';
-  return element('li', link);
+
+  const runLinks = runs.map(({ address, label }) =>
+    Object.assign(element('a', label), { href: linkFrom(host, address), className: 'site-run', lang: 'en' }),
+  );
+  return element('li', link, ...runLinks);
 }
 
-/** About this many results are in view at once. */
-const FIRST_HITS = 3;
-
-export const isWeakMatch = (hits: Hit[]): boolean =>
-  hits.length > 0 && hits.slice(0, FIRST_HITS).every(({ isWeak }) => isWeak);
-
-function chineseSummary(count: number | undefined, isWeak: boolean): string {
+function chineseSummary(count: number | undefined): string {
   if (count === undefined) return '无法加载搜索，请检查网络。';
-  if (isWeak) return '没有很匹配的结果。以下内容只包含部分词语，可能回答不了你的问题。';
   return count === 0 ? '没有找到结果。请换一个词，例如“选举”或“快照”。' : `最相关的 ${count} 条结果`;
 }
 
-function summary(count: number | undefined, isWeak: boolean): string {
-  if (isPageChinese()) return chineseSummary(count, isWeak);
+function summary(count: number | undefined): string {
+  if (isPageChinese()) return chineseSummary(count);
   if (count === undefined) return 'The search could not be loaded. Are you offline?';
   if (count === 0) return 'Nothing found. Try another word, such as election, snapshot or assignment.';
-  if (isWeak)
-    return 'No close match. These results share some of your words, but may not answer your question.';
   return count === 1 ? '1 result' : `The ${count} best results`;
 }
 
@@ -100,9 +95,7 @@ export function startSearch(box: HTMLElement, host: Host): void {
     if (field.value.trim() !== query) return;
 
     results.hidden = query === '';
-    const isWeak = isWeakMatch(hits ?? []);
-    status.textContent = summary(hits?.length, isWeak);
-    status.classList.toggle('site-weak-match', isWeak);
+    status.textContent = summary(hits?.length);
     list.replaceChildren(...(hits ?? []).map((hit) => itemOf(hit, host)));
   }
 

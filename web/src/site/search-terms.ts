@@ -114,7 +114,7 @@ const QUESTION =
   /\b(why|what|when|how|vs)\b|^(who|which|can|could|does|do|is|are|will|should)\b|[?？]|什么|怎|如何|吗/i;
 
 /** A whole sentence is a question without its question mark. */
-export const isQuestion = (query: string): boolean => QUESTION.test(query) || wordsOf(query).length > 6;
+const isQuestion = (query: string): boolean => QUESTION.test(query) || wordsOf(query).length > 6;
 
 /** Everything here is about Raft, so its name says nothing in a longer query. */
 export function withoutRaft(query: string): string {

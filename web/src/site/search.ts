@@ -7,7 +7,6 @@ import {
   indexedTerm,
   isChinese,
   intentOf,
-  isQuestion,
   joinedTerm,
   partsOfName,
   termOf,
@@ -15,6 +14,11 @@ import {
   wordsOf,
 } from './search-terms.ts';
 import { isManual, usesCourseWords } from './search-vocabulary.ts';
+
+export interface RunLink {
+  address: string;
+  label: string;
+}
 
 export interface Entry {
   /** Its address, from the site's root. Of several entries with one address, only the best is shown. */
@@ -32,13 +36,13 @@ export interface Entry {
   /** Whether it is a paragraph of the course, which is the best answer to a question about Raft. */
   isPassage?: boolean;
   isDefinition?: boolean;
+  /** The activities that show this answer. They do not affect its rank. */
+  runs?: RunLink[];
 }
 
 export interface Hit extends Entry {
   /** A part of the text. The pieces at odd indexes are the words that matched. */
   excerpt: string[];
-  /** Whether the query is a question, and this only shares some words with it. */
-  isWeak: boolean;
 }
 
 const MAX_HITS = 12;
@@ -61,9 +65,6 @@ const WEIGHTS_FOR_QUESTION = { definition: 1.5, activity: 0.6 };
 
 /** What the manual is worth for a question about Raft. */
 const MANUAL_WEIGHT_FOR_RAFT = 0.3;
-
-/** A close match has this share of a question's weight in one passage or sentence. */
-const CLOSE_SHARE = 0.75;
 
 /** Among this many first results, a passage or a definition is shown whole: a cut could leave out the answer. */
 const WHOLE_HITS = 5;
@@ -236,21 +237,6 @@ function isFound(index: MiniSearch, word: string): boolean {
   return term === null || synonymsOf(term).length > 0 || index.search(term, { prefix: true }).length > 0;
 }
 
-/** Most pairs of Chinese characters are no words, so they don't count. */
-const unknownWordsIn = (index: MiniSearch, query: string): string[] =>
-  wordsOfQuery(index, query).filter((word) => !isChinese(word) && !isFound(index, word));
-
-/** How much of the query an entry has in one place. A passage is short, but a section has most words somewhere. */
-function closenessOf({ heading, text, keywords = '', isPassage }: Entry, words: FoundWord[]): number {
-  if (isPassage) return shareOf(words);
-
-  const shares = [...text.split(/[.?!] |[。？]/), keywords].map((sentence) => {
-    const inSentence = tokenize(`${heading} ${sentence}`, 'keywords');
-    return shareOf(words.filter(({ terms }) => terms.some((term) => inSentence.includes(term))));
-  });
-  return Math.max(...shares);
-}
-
 export function searchIn(entries: Entry[]): (query: string) => Hit[] {
   const index = indexOf(entries);
   const correct = correctorFor(
@@ -296,23 +282,18 @@ export function searchIn(entries: Entry[]): (query: string) => Hit[] {
       if (intent === 'question' && entry.details && !isNamed) score *= WEIGHTS_FOR_QUESTION.activity;
       if (intent === 'question' && entry.isDefinition) score *= WEIGHTS_FOR_QUESTION.definition;
       if (isAboutRaft && isManual(entry) && !isNamed) score *= MANUAL_WEIGHT_FOR_RAFT;
-      return { entry, score, terms, found };
+      return { entry, score, terms };
     });
     ranked.sort((a, b) => b.score - a.score);
 
-    // A word that the site never uses cannot change the order, but it is the best sign that there is no answer.
-    const unknownRarity = unknownWordsIn(index, query).length * Math.log(1 + entries.length);
-    const knownShare = totalRarity / (totalRarity + unknownRarity);
-
     const hits = new Map<string, Hit>();
-    for (const { entry, terms, found } of ranked) {
+    for (const { entry, terms } of ranked) {
       if (hits.size === MAX_HITS) break;
       if (hits.has(entry.id)) continue;
 
       const isWhole = hits.size < WHOLE_HITS && (entry.isPassage ?? entry.isDefinition);
       const part = isWhole ? entry.text : partAround(entry.text, rarestMatch(entry.text, terms));
-      const isWeak = isQuestion(query) && knownShare * closenessOf(entry, found) < CLOSE_SHARE;
-      hits.set(entry.id, { ...entry, isWeak, excerpt: withMatchesMarked(part, terms) });
+      hits.set(entry.id, { ...entry, excerpt: withMatchesMarked(part, terms) });
     }
     return [...hits.values()];
   };

@@ -74,12 +74,9 @@ test('Next and Back lead between Learn, the essay and a lesson, and the search o
   expect(page.url()).toMatch(/#lesson\.01-one-server$/);
 });
 
-test('the search says when it has no close match', async ({ open }) => {
+test('an answer in the search leads to its run', async ({ open }) => {
   const page = await open({ at: '#learn' });
-  const field = page.getByLabel('Search the site');
-  await field.fill('How does a leader find the other servers?');
-  await page.getByText('No close match.').waitFor();
-
-  await field.fill('How does a client find the leader?');
-  await page.getByText('best results').waitFor();
+  await page.getByLabel('Search the site').fill('can a heartbeat delete uncommitted logs');
+  await page.getByRole('link', { name: 'What if? · Always cut the log' }).click();
+  await page.getByRole('heading', { name: 'Always cut the log' }).waitFor();
 });

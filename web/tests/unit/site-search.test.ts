@@ -3,7 +3,6 @@ import { essayFiles } from '../../build/essay/pages';
 import { chineseEntries, searchEntries } from '../../build/site/search-entries';
 import { KEYWORDS, PASSAGE_SUBJECTS } from '../../build/site/search-keywords';
 import { searchIn } from '../../src/site/search';
-import { isWeakMatch } from '../../src/site/search-box';
 
 const entries = searchEntries();
 const search = searchIn(entries);
@@ -58,6 +57,8 @@ test.for([
 test.for([
   ['client timed out but the write was committed', /next leader may commit it/],
   ['two node cluster', /majority of two is both/],
+  ['state machine returns an error when applying a committed entry', /no replica may skip it/],
+  ['how can followers serve reads safely', /asks the leader for a read index/],
   ['what is an RPC', /remote procedure call/],
   ['In Raft, do dead nodes count toward the majority?', /those that are down/],
   ['how do followers find out that an entry got committed', /leaderCommit/],
@@ -83,21 +84,31 @@ test.for([
   'My etcd cluster keeps losing its leader, why?',
 ])('"%s" finds the manual first', (query) => expect(search(query)[0]?.id).toMatch(/^manual/));
 
-test.for(['How does a leader find the other servers?', 'Can a leader choose its favorite follower?'])(
-  '"%s" has only a weak match',
-  (query) => expect(isWeakMatch(search(query))).toBe(true),
-);
+test.for([
+  ['can a heartbeat delete uncommitted logs', 'what-if.always-truncate'],
+  ['leader cannot reach one follower but the others can', 'scenario.cloudflare-switch'],
+  ['is it safe to clear all entries when applying a snapshot', 'what-if.install-keeps-matching-tail'],
+  ['should the election timer be reset if the vote is rejected', 'what-if.any-request-resets'],
+] as const)('"%s" has an answer among its first three results that leads to %s', ([query, run]) => {
+  const links = search(query)
+    .slice(0, 3)
+    .flatMap(({ runs = [] }) => runs);
+  expect(links.map(({ address }) => address)).toContain(`index.html#${run}`);
+});
 
-test('no question that the glossary answers is a weak match, in either language', () => {
-  for (const [all, find] of [
-    [entries, search],
-    [chineseEntries(), searchChinese],
-  ] as const) {
-    const answers = all.filter(({ id, isPassage }) => isPassage && id.startsWith('glossary'));
-    const questions = answers.map(({ keywords }) => keywords!.split(' ; ')[0]!);
-    expect(questions).not.toEqual([]);
-    expect(questions.filter((question) => isWeakMatch(find(question)))).toEqual([]);
-  }
+test('each answer of the glossary links to its runs in both languages, unless we have none', async () => {
+  const answers = entries.filter(({ runs }) => runs);
+  expect(answers.filter(({ runs }) => runs!.length === 0).map(({ heading }) => heading)).toEqual([
+    'Apply',
+    'Configuration',
+    'Consensus',
+    'ReadIndex',
+  ]);
+
+  const files = await essayFiles({ script: 'essay.js' });
+  const addresses = answers.flatMap(({ runs }) => runs!.map(({ address }) => address));
+  for (const name of ['glossary.html', 'glossary-zh.html'])
+    expect(files.get(name)!.match(/(?<="answer-run" href=")[^"]+/g)).toEqual(addresses);
 });
 
 test.for(['any replica accepts a write', 'makes itself leader'])('"%s" is not shown as Raft', (phrase) => {
