@@ -381,6 +381,14 @@ fn election_timeouts_collide_in_at_most_30_percent_of_rounds() {
     }
 }
 
+#[test]
+fn without_random_timeouts_all_replicas_time_out_together() {
+    for number in 1..=3 {
+        let rig = cluster_of(3).named(number).without(Rule::RandomizedTimeouts).follower();
+        assert_eq!(rig.deadline(), TIMEOUT_MIN);
+    }
+}
+
 /// Runs a cluster with 10 ms latency until it has a leader, and returns that term.
 fn first_led_term(replicas: u8, seed: u64, rules: Rules) -> Option<u64> {
     let latency = Micros::from_millis(10);
