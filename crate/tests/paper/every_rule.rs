@@ -2,14 +2,13 @@
 
 use raft_playground::raft::{Rule, Rules};
 
-const CLAIMS: [&str; 19] = [
+const CLAIMS: [&str; 18] = [
     include_str!("clients.rs"),
     include_str!("disruption.rs"),
     include_str!("installing.rs"),
     include_str!("learners.rs"),
     include_str!("leases.rs"),
     include_str!("membership.rs"),
-    include_str!("membership_runs.rs"),
     include_str!("persistence.rs"),
     include_str!("reads.rs"),
     include_str!("reads_in_change.rs"),

@@ -16,7 +16,6 @@ mod late;
 mod learners;
 mod leases;
 mod membership;
-mod membership_runs;
 mod messages;
 mod node_rig;
 mod own_state_machine;

@@ -7,7 +7,6 @@ use raft_playground::raft::{
     Effects, Event, Input, Log, LogIndex, Message, Micros, Node, NodeId, Persist, PersistId, ReadId, Role,
     Roster, Rule, Rules, Settings, Snapshot,
 };
-use raft_playground::sim::{Action, Cluster, Run, Scenario, Timed};
 
 use super::messages::{append, conflict, granted, matched, refused, s, vote_request};
 use super::node_rig::{Rig, Sent, Setup, cluster_of};
@@ -323,37 +322,6 @@ fn a_restarted_replica_waits_an_election_timeout_before_it_stands() {
     rig.idles(Micros::from_millis(5_000));
     rig.crashes_and_restarts();
     assert!(rig.deadline().0 - rig.now().0 >= 150_000);
-}
-
-/// S3 hears of term 1 by an append, and crashes in the middle of writing term and entries. Returns its term
-/// and its log's terms after the restart.
-fn restarted_after_a_torn_write(seed: u64) -> (u64, Vec<u64>) {
-    let mut scenario = Scenario { replicas: 3, clients: 1, seed, ..Scenario::default() };
-    // Only the test starts elections.
-    scenario.raft.election_timeout_least = Micros::from_millis(10_000);
-    scenario.raft.election_timeout_most = Micros::from_millis(20_000);
-    scenario.sync_of = vec![(s(3), Micros::from_millis(40))];
-    let at = |millis, action| Timed { at: Micros::from_millis(millis), action };
-    scenario.script =
-        vec![at(0, Action::Isolate(s(3))), at(10, Action::TimeOut(s(1))), at(500, Action::HealAll)];
-    let mut run = Run::new(&scenario, ());
-    let writes = |cluster: &Cluster| cluster.replica(s(3)).expect("there is S3").disk().unsynced() > 0;
-    assert!(run.run_until_that(Micros::from_millis(2_000), writes), "seed {seed}: S3 hears of nothing");
-    let now = run.cluster().now();
-    run.enqueue(Timed { at: now, action: Action::CrashTorn(s(3)) });
-    run.enqueue(Timed { at: now.after(Micros(1)), action: Action::Restart(s(3)) });
-    run.run_until(now.after(Micros(1)));
-    let (hard_state, log) = run.cluster().replica(s(3)).expect("there is S3").disk().durable();
-    (hard_state.term.0, log.from(LogIndex(1)).map(|entry| entry.term.0).collect())
-}
-
-#[test]
-fn a_restart_keeps_the_intact_prefix_of_a_torn_write() {
-    // Neither was promised, and the entry never stays without its term.
-    let mut left: Vec<_> = (0..20).map(restarted_after_a_torn_write).collect();
-    left.sort();
-    left.dedup();
-    assert_eq!(left, [(0, vec![]), (1, vec![])]);
 }
 
 /// S1 hears of term 3 by an append, and crashes when the first resulting write is durable. Returns what it

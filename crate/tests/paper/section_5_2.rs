@@ -1,7 +1,6 @@
 //! §5.2, leader election.
 
-use raft_playground::raft::{Event, Micros, Role, Rule, Rules, Term, Timer, VoteRefusal};
-use raft_playground::sim::{NetworkSettings, Run, Scenario};
+use raft_playground::raft::{Event, Micros, Role, Rule, Term, Timer, VoteRefusal};
 
 use super::messages::{append, carried, conflict, granted, matched, refused, s, set, vote_request};
 use super::node_rig::{Rig, Setup, cluster_of};
@@ -386,38 +385,6 @@ fn without_random_timeouts_all_replicas_time_out_together() {
     for number in 1..=3 {
         let rig = cluster_of(3).named(number).without(Rule::RandomizedTimeouts).follower();
         assert_eq!(rig.deadline(), TIMEOUT_MIN);
-    }
-}
-
-/// Runs a cluster with 10 ms latency until it has a leader, and returns that term.
-fn first_led_term(replicas: u8, seed: u64, rules: Rules) -> Option<u64> {
-    let latency = Micros::from_millis(10);
-    let network =
-        NetworkSettings { latency_least: latency, latency_most: latency, loss: 0.0, duplication: 0.0 };
-    let mut run = Run::new(&Scenario { replicas, seed, rules, network, ..Scenario::default() }, ());
-    let leads = |role| role == Role::Leader;
-    run.run_until_that(Micros::from_millis(30_000), |cluster| {
-        cluster.replicas().iter().any(|replica| replica.node().is_some_and(|node| leads(node.role())))
-    });
-    let leader = run.cluster().replicas().iter().filter_map(|replica| replica.node());
-    leader.filter(|node| leads(node.role())).map(|node| node.term().0).next()
-}
-
-#[test]
-fn at_most_30_percent_of_first_elections_split_the_vote() {
-    let rules = Rules::default();
-    let split = (0..300).filter(|&seed| first_led_term(5, seed, rules) != Some(1)).count();
-    assert!(split <= 90, "{split} of 300 first elections ended without a leader");
-}
-
-#[test]
-fn without_random_timeouts_votes_are_split_for_ever() {
-    let rules = Rules::default();
-    for replicas in [2, 3, 5] {
-        let led = first_led_term(replicas, 1, rules);
-        assert!(led.is_some(), "{replicas} replicas elect a leader");
-        let led = first_led_term(replicas, 1, rules.without(Rule::RandomizedTimeouts));
-        assert_eq!(led, None, "{replicas} replicas that always stand together");
     }
 }
 

@@ -2,10 +2,14 @@
 //! on.
 
 use raft_playground::check::{Checker, Invariant};
-use raft_playground::raft::{Event, Micros, Role, Rule, Rules};
+use raft_playground::raft::{Event, Micros, NodeSet, Role, Rule, Rules};
 use raft_playground::sim::{Cluster, Record, Run, Scenario, Watcher, What};
 
-use super::messages::{s, set};
+use super::trial::s;
+
+fn set(numbers: &[u8]) -> NodeSet {
+    numbers.iter().map(|&number| s(number)).collect()
+}
 
 /// The checks, and the events.
 #[derive(Default)]
