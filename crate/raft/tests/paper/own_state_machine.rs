@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::raft::{
+use playground_raft::raft::{
     Effects, Event, HardState, Input, Log, LogIndex, Message, Micros, Node, NodeId, Persist, PersistId,
     ReadId, Roster, Rules, Settings, Snapshot, Term,
 };

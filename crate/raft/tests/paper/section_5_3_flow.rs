@@ -2,7 +2,7 @@
 
 use std::collections::VecDeque;
 
-use raft_playground::raft::{Micros, Settings};
+use playground_raft::raft::{Micros, Settings};
 
 use super::messages::{append, carried, conflict, matched, s};
 use super::node_rig::{Rig, Sent, cluster_of};

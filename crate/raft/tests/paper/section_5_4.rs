@@ -1,6 +1,6 @@
 //! §5.4, safety: who may be elected, and what a leader may commit.
 
-use raft_playground::raft::{Event, LogIndex, Rule, Term};
+use playground_raft::raft::{Event, LogIndex, Rule, Term};
 
 use super::messages::{append, conflict, granted, matched, refused, s, vote_request};
 use super::node_rig::{Setup, cluster_of};

@@ -2,8 +2,8 @@
 
 use std::collections::{BTreeSet, VecDeque};
 
+use playground_raft::raft::{Appended, Message};
 use proptest::prelude::*;
-use raft_playground::raft::{Appended, Message};
 
 use super::messages::{conflict, granted, matched, s};
 use super::node_rig::{Sent, cluster_of};

@@ -1,7 +1,7 @@
 //! The rules of the Raft paper, section by section, and those of the dissertation, mechanism by mechanism, each as
 //! a claim about one node or a few.
 //!
-//! Every [`Rule`](raft_playground::raft::Rule) has a pair of claims: what happens with it, and what goes wrong
+//! Every [`Rule`](playground_raft::raft::Rule) has a pair of claims: what happens with it, and what goes wrong
 //! without it.
 
 mod batches;

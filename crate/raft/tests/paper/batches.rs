@@ -1,6 +1,6 @@
 //! Proposing several commands with one write (dissertation §10.2.2).
 
-use raft_playground::raft::LogIndex;
+use playground_raft::raft::LogIndex;
 
 use super::messages::{carried, granted, matched};
 use super::node_rig::{Sent, cluster_of};

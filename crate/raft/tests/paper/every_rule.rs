@@ -1,6 +1,6 @@
 //! Every rule has a test of what happens without it.
 
-use raft_playground::raft::{Rule, Rules};
+use playground_raft::raft::{Rule, Rules};
 
 const CLAIMS: [&str; 18] = [
     include_str!("clients.rs"),

@@ -1,6 +1,6 @@
 //! §5.2, leader election.
 
-use raft_playground::raft::{Event, Micros, Role, Rule, Term, Timer, VoteRefusal};
+use playground_raft::raft::{Event, Micros, Role, Rule, Term, Timer, VoteRefusal};
 
 use super::messages::{append, carried, conflict, granted, matched, refused, s, set, vote_request};
 use super::node_rig::{Rig, Setup, cluster_of};

@@ -1,6 +1,6 @@
 //! §8 and the dissertation's §6.4: reads that write nothing to the log. Those by lease are in `leases`.
 
-use raft_playground::raft::{Assurance, Event, Impossibility, LogIndex, Micros, ReadId, ReadWay, Role, Rule};
+use playground_raft::raft::{Assurance, Event, Impossibility, LogIndex, Micros, ReadId, ReadWay, Role, Rule};
 
 use super::messages::{append, conflict, granted, matched, of_round, refused, round, s};
 use super::node_rig::{Rig, Setup, cluster_of};

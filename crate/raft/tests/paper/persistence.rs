@@ -3,7 +3,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::raft::{
+use playground_raft::raft::{
     Effects, Event, Input, Log, LogIndex, Message, Micros, Node, NodeId, Persist, PersistId, ReadId, Role,
     Roster, Rule, Rules, Settings, Snapshot,
 };

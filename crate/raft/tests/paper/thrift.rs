@@ -1,7 +1,7 @@
 //! What leaders and candidates resend, and when (§5.1: servers retry), and how many followers a thrifty
 //! leader sends an entry to.
 
-use raft_playground::raft::{Change, Message, Micros, NodeId, NodeSet, Settings};
+use playground_raft::raft::{Change, Message, Micros, NodeId, NodeSet, Settings};
 
 use super::messages::{
     append, carried, commit_notice, conflict, granted, leader_commit, matched, pre_granted, pre_refused,

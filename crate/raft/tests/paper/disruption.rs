@@ -3,7 +3,7 @@
 
 use std::fmt::Debug;
 
-use raft_playground::raft::{Event, Micros, NodeSet, Role, Rule, Term, VoteRefusal};
+use playground_raft::raft::{Event, Micros, NodeSet, Role, Rule, Term, VoteRefusal};
 
 use super::messages::{
     append, granted, matched, pre_granted, pre_refused, pre_vote, refused, s, vote_request,

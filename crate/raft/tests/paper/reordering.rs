@@ -1,7 +1,7 @@
 //! Messages may arrive late, twice, or out of order. An old round must not count for the current one.
 
+use playground_raft::raft::{Appended, Message, Role, Rule};
 use proptest::prelude::*;
-use raft_playground::raft::{Appended, Message, Role, Rule};
 
 use super::messages::{append, conflict, granted, matched, refused, s, vote_request};
 use super::node_rig::{Setup, cluster_of};

@@ -1,6 +1,6 @@
 //! §7, Figure 13: a follower receives its leader's snapshot chunk by chunk, and installs it.
 
-use raft_playground::raft::{Event, Impossibility, LogIndex, Message, Micros, Role, Rule, Term};
+use playground_raft::raft::{Event, Impossibility, LogIndex, Message, Micros, Role, Rule, Term};
 
 use super::messages::{append, conflict, install, matched, received, received_whole, s, snapshot, voters};
 use super::node_rig::{Rig, Setup, cluster_of};

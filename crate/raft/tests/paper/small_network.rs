@@ -3,7 +3,7 @@
 
 use std::collections::VecDeque;
 
-use raft_playground::raft::{Change, Message, Micros, NodeId, NodeSet, Role};
+use playground_raft::raft::{Change, Message, Micros, NodeId, NodeSet, Role};
 
 use super::messages::s;
 use super::node_rig::{Rig, Sent, Setup};

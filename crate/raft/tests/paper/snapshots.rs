@@ -1,7 +1,7 @@
 //! §7: a snapshot replaces a log's first entries, and a leader sends it to a follower that lacks them.
 //! `installing` covers the follower's side.
 
-use raft_playground::raft::{Appended, Event, Impossibility, LogIndex, Message, Micros, ReadWay, Term};
+use playground_raft::raft::{Appended, Event, Impossibility, LogIndex, Message, Micros, ReadWay, Term};
 
 use super::messages::{
     append, carried, conflict, install, matched, of_round, received, received_whole, round, s, snapshot,

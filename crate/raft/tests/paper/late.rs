@@ -1,6 +1,6 @@
 //! Messages that come too late (§5.1): they change nothing, and the node says by which rule.
 
-use raft_playground::raft::{Event, Lateness, LogIndex, Message, Micros, Role, Rule, Term};
+use playground_raft::raft::{Event, Lateness, LogIndex, Message, Micros, Role, Rule, Term};
 
 use super::messages::{
     conflict, granted, install, matched, pre_granted, received, received_whole, refused, s, timeout_now,

@@ -1,6 +1,6 @@
 //! §5.3, log replication: the rules that keep logs alike and decide what is committed.
 
-use raft_playground::raft::{Event, LogIndex, Micros, Role, Rule, Settings};
+use playground_raft::raft::{Event, LogIndex, Micros, Role, Rule, Settings};
 
 use super::messages::{append, commit_notice, conflict, granted, leader_commit, matched, s};
 use super::node_rig::{Rig, Setup, cluster_of};

@@ -1,6 +1,6 @@
 //! §5.1, Raft basics: terms act as a logical clock.
 
-use raft_playground::raft::{Event, Impossibility, Message, Micros, Role, Rule};
+use playground_raft::raft::{Event, Impossibility, Message, Micros, Role, Rule};
 
 use super::messages::{append, conflict, granted, matched, refused, s, vote_request};
 use super::node_rig::{Rig, Setup, cluster_of};

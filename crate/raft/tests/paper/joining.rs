@@ -1,6 +1,6 @@
 //! A former member returns with an empty disk. Each case shows what it does with an invitation, and without one.
 
-use raft_playground::raft::{
+use playground_raft::raft::{
     Change, ChangeRefusal, Configuration, Event, Invitation, InvitationRequest, LogIndex, Message, Micros,
     Role, Term, VoteRefusal,
 };

@@ -3,7 +3,7 @@
 
 use std::ops::Range;
 
-use raft_playground::raft::{
+use playground_raft::raft::{
     Configuration, Event, Impossibility, LogIndex, Message, NodeSet, Role, Rule, Term,
 };
 

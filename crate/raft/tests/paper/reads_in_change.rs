@@ -1,6 +1,6 @@
 //! Dissertation §6.4 with §4: who confirms a read, and what happens to a lease, during a membership change.
 
-use raft_playground::raft::{Change, ReadWay, Rule};
+use playground_raft::raft::{Change, ReadWay, Rule};
 
 use super::joint_consensus::{entered, entering};
 use super::leases::with_leases;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use raft_playground::raft::{
+use playground_raft::raft::{
     Appended, Configuration, Entries, Entry, LogIndex, Message, NodeId, NodeSet, Payload, Received, Round,
     Snapshot, Term,
 };

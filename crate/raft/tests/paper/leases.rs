@@ -1,6 +1,6 @@
 //! Dissertation §6.4.1: a leader that reads without asking anyone, and the followers' promise that allows it.
 
-use raft_playground::raft::{Message, Micros, ReadWay, Role, Rule};
+use playground_raft::raft::{Message, Micros, ReadWay, Role, Rule};
 
 use super::messages::{append, granted, matched, of_round, refused, round, s, timeout_now, vote_request};
 use super::node_rig::{Rig, Setup, cluster_of};
