@@ -5,6 +5,9 @@ use std::fs::{self, File};
 use std::io::{self, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
+use super::error::LogFileError;
+use super::lock::{Lock, is_replaced};
+
 /// One path, a temporary path beside it, and at most one open file.
 pub(super) trait Disk: Debug {
     /// The file at the path, or `None` if there is none.
@@ -32,17 +35,18 @@ pub(super) struct FileSystem {
     path: PathBuf,
     temporary: PathBuf,
     file: Option<File>,
+    _lock: Lock,
 }
 
 impl FileSystem {
-    pub fn new(path: &Path) -> io::Result<Self> {
+    /// Takes the lock, before anything is read or written.
+    pub fn new(path: &Path) -> Result<Self, LogFileError> {
         // Renaming would replace a symbolic link, and leave an outdated log at its target.
-        let path = fs::canonicalize(path).or_else(|_| std::path::absolute(path))?;
+        let path = canonical(path)?;
 
-        // With `with_extension`, the files `log.1` and `log.2` would share their temporary file.
-        let mut temporary = path.clone().into_os_string();
-        temporary.push(".new");
-        Ok(Self { path, temporary: temporary.into(), file: None })
+        // Not `.lock`, which a host may be using for a lock of its own.
+        let lock = Lock::acquire(with_suffix(&path, ".in-use"))?;
+        Ok(Self { temporary: with_suffix(&path, ".new"), path, file: None, _lock: lock })
     }
 
     fn file(&mut self) -> io::Result<&mut File> {
@@ -90,20 +94,27 @@ impl Disk for FileSystem {
         }
     }
 
-    #[cfg(unix)]
     fn is_replaced(&mut self) -> io::Result<bool> {
-        use std::os::unix::fs::MetadataExt;
-
-        let open = self.file()?.metadata()?;
-        match fs::metadata(&self.path) {
-            Ok(named) => Ok((named.dev(), named.ino()) != (open.dev(), open.ino())),
-            Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(true),
-            Err(error) => Err(error),
+        match &self.file {
+            Some(file) => is_replaced(file, &self.path),
+            None => Ok(false),
         }
     }
+}
 
-    #[cfg(not(unix))]
-    fn is_replaced(&mut self) -> io::Result<bool> {
-        Ok(false)
-    }
+/// The path without symbolic links. Only its folder has to exist.
+fn canonical(path: &Path) -> io::Result<PathBuf> {
+    let path = std::path::absolute(path)?;
+
+    fs::canonicalize(&path).or_else(|error| match (path.parent(), path.file_name()) {
+        (Some(folder), Some(name)) => Ok(fs::canonicalize(folder)?.join(name)),
+        _ => Err(error),
+    })
+}
+
+/// With `with_extension`, the files `log.1` and `log.2` would get the same result.
+fn with_suffix(path: &Path, suffix: &str) -> PathBuf {
+    let mut name = path.as_os_str().to_owned();
+    name.push(suffix);
+    name.into()
 }

@@ -42,6 +42,8 @@ pub enum LogFileError {
     Replaced,
     /// An earlier call failed, so nobody knows what the file holds. Drop the node, and open the file again.
     Stopped,
+    /// Another process is using the file, and can go on. Nothing was changed.
+    Locked,
 }
 
 impl fmt::Display for LogFileError {
@@ -70,6 +72,9 @@ impl fmt::Display for LogFileError {
             }
             Self::Replaced => {
                 out.write_str("the log file was deleted, moved or opened again while it was in use")
+            }
+            Self::Locked => {
+                out.write_str("another process is using the log file; is this replica running already?")
             }
             Self::Stopped => {
                 out.write_str("an earlier write failed; drop the node, and open the log file again")

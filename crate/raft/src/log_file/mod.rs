@@ -19,9 +19,11 @@
 
 mod disk;
 mod error;
+mod lock;
 #[cfg(test)]
 mod tests;
 
+use std::io::ErrorKind;
 use std::path::Path;
 
 use crate::codec::log_format::{Contents, Header, repeats_a_write};
@@ -75,8 +77,11 @@ impl NodeOptions {
 
 /// Owns one replica's file, for as long as its node runs. It stays on the node's thread.
 ///
-/// Beside the file, it uses a temporary one whose name ends in `.new`. Open a file only once at a time. If it is opened
-/// again on Unix, the first `LogFile` fails at its next call, but that is no lock.
+/// It locks the file until it is dropped or its process ends. Meanwhile, every start from another process fails with
+/// [`LogFileError::Locked`]. If the same process opens the file again on Unix, the first `LogFile` fails at its next call.
+///
+/// Beside the file, it uses two others, whose names end in `.new` and `.in-use`. The second one holds the lock, so do not
+/// delete it. After a crash, it does no harm.
 #[derive(Debug)]
 pub struct LogFile {
     disk: Box<dyn Disk>,
@@ -132,7 +137,7 @@ impl LogFile {
         options: &NodeOptions,
         now: Micros,
     ) -> Result<(Self, Node), LogFileError> {
-        let file = Self::open_on(file_system(path.as_ref())?, options)?;
+        let file = Self::open_on(existing_file(path.as_ref())?, options)?;
         Ok(file.with_node(options, now))
     }
 
@@ -145,7 +150,7 @@ impl LogFile {
     /// If the file is missing, if [`recover`] refuses it, or if its writes' IDs show that one was repeated. It is then
     /// left as it was. Also if it cannot be read or written.
     pub fn convert(path: impl AsRef<Path>, options: &NodeOptions) -> Result<(), LogFileError> {
-        Self::convert_on(file_system(path.as_ref())?, options).map(drop)
+        Self::convert_on(existing_file(path.as_ref())?, options).map(drop)
     }
 
     /// Appends the node's next writes, which are durable when this returns. Each call syncs twice, so pass several
@@ -282,6 +287,14 @@ impl LogFile {
 
 fn file_system(path: &Path) -> Result<Box<dyn Disk>, LogFileError> {
     Ok(Box::new(FileSystem::new(path)?))
+}
+
+/// Without its folder, a file cannot be locked, but the caller needs to know that it is missing.
+fn existing_file(path: &Path) -> Result<Box<dyn Disk>, LogFileError> {
+    match file_system(path) {
+        Err(LogFileError::Io(error)) if error.kind() == ErrorKind::NotFound => Err(LogFileError::Missing),
+        result => result,
+    }
 }
 
 /// Replaces the file atomically, so that a crash leaves either the old or the new one.

@@ -2,6 +2,7 @@
 
 mod crashes;
 mod failing_disk;
+mod processes;
 
 use std::fs;
 use std::path::PathBuf;
