@@ -1,6 +1,7 @@
-//! What revision 2 of the simulation corrects, and that revision 1 stays as it was.
+//! What each revision of the simulation corrects, and that the earlier ones stay as they were.
 
-use raft_playground::raft::{Micros, NodeId};
+use raft_playground::raft::{Event, Micros, NodeId};
+use raft_playground::sim::What;
 use serde_json::{Value, json};
 
 use crate::played::play;
@@ -67,4 +68,27 @@ fn an_outage_costs_events_in_proportion_to_its_requests() {
 fn requests_that_were_held_back_are_answered_after_the_outage() {
     let latencies = play(&long_outage(2, 2_000), 26_000).latencies();
     assert!(latencies.len() > 5_000 && latencies.iter().all(Option::is_some));
+}
+
+#[test]
+fn a_far_follower_catches_up_after_one_snapshot() {
+    let installs_and_lag = |revision: u8| {
+        let mut scenario: Value =
+            serde_json::from_str(include_str!("../scenarios/far-follower.json")).unwrap();
+        scenario["revision"] = revision.into();
+
+        let played = play(&scenario, 8_900);
+        let installs = played
+            .records()
+            .iter()
+            .filter(|record| matches!(record.what, What::Node(Event::Installed { .. })));
+        let applied = |replica: usize| played.cluster().replicas()[replica].applied().0;
+        (installs.count(), applied(0) - applied(2))
+    };
+
+    let (installs, behind) = installs_and_lag(2);
+    assert!(installs == 0 && behind > 2_000, "{installs} snapshots, {behind} behind");
+
+    let (installs, behind) = installs_and_lag(3);
+    assert!(installs == 1 && behind < 100, "{installs} snapshots, {behind} behind");
 }

@@ -10,7 +10,7 @@ export function newRun(title: string, latency_ms: [number, number]) {
     replicas: 5,
     clients: 1,
     seed: 1,
-    revision: 2,
+    revision: 3,
     network: { latency_ms, ordered: true },
     asking: { retry_ms: 300, sessions: true },
     // A beginner's first put should be one request and one log entry.
@@ -24,6 +24,11 @@ export const FREE_PLAY = JSON.stringify({
   ...newRun('Free play', [12, 22]),
   about: 'Five replicas elect a leader (§5.2). Each put reaches a majority before it is answered (§5.3).',
 });
+
+/** Whether a scenario is free play, also if it was saved with the revision before. */
+export function isFreePlay(text: string | null): boolean {
+  return text?.replace('"revision":2,', '"revision":3,') === FREE_PLAY;
+}
 
 /** All scenarios that come with the page. The list is fetched when it is first needed. */
 export const bundledScenarios = () => import('./scenario-list').then(({ scenarios }) => scenarios);

@@ -6,7 +6,7 @@ import { actionOf, FAULT_KINDS, FIRST_CHOICE, type FaultKind } from '../../src/p
 import { cutCount, read, replicaName, replicaNames } from '../../src/panels/packed';
 import { matches, presetsFor } from '../../src/panels/regions/presets';
 import { leaderRow, memberOf } from '../../src/state/roles';
-import { FREE_PLAY } from '../../src/state/scenarios';
+import { FREE_PLAY, isFreePlay } from '../../src/state/scenarios';
 import { randomBelow, seeds } from './random';
 import { realPage } from './real-page';
 
@@ -215,4 +215,13 @@ test.for(seeds(20))('after random actions and a repair, the next put succeeds (s
   await repairEverything();
   await expectPutSucceeds(5000);
   expect(frame().violation).toBeNull();
+});
+
+test('free play has revision 3, and is still recognized in a run that was saved with revision 2', () => {
+  const scenario = JSON.parse(FREE_PLAY) as { revision: number };
+  expect(scenario.revision).toBe(3);
+
+  expect(isFreePlay(FREE_PLAY)).toBe(true);
+  expect(isFreePlay(JSON.stringify({ ...scenario, revision: 2 }))).toBe(true);
+  expect(isFreePlay(JSON.stringify({ ...scenario, replicas: 3 }))).toBe(false);
 });

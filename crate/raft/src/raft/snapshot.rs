@@ -4,7 +4,7 @@
 //! sends its snapshot to a follower that needs a compacted entry.
 //!
 //! The leader sends chunks of `snapshot_chunk` bytes, one at a time. Each response says how many bytes the follower has,
-//! so chunks and responses may be lost, repeated or reordered.
+//! so chunks and responses may be lost, repeated or reordered. `catch_up` keeps the entries that the follower needs next.
 
 use std::rc::Rc;
 
@@ -82,34 +82,12 @@ impl Node {
         let snapshot = Rc::new(Snapshot { last_index, last_term, configuration, state });
 
         // The disk drops all covered entries. In memory, a leader keeps those that its followers still need.
+        self.update_backlogs(last_index);
         let discard_through = self.last_discardable_index(now, last_index);
         self.membership.prepare_compaction(&self.log, discard_through);
         self.log.compact(Rc::clone(&snapshot), discard_through);
 
         self.persist(None, Entries::default(), Some(snapshot), effects);
-    }
-
-    /// The last entry up to `last_index` that no responsive follower needs. Sending a few entries is much cheaper than
-    /// sending a snapshot, so the later ones stay in memory until the next compaction.
-    fn last_discardable_index(&self, now: Micros, last_index: LogIndex) -> LogIndex {
-        let max_in_flight = self.settings.window as u64 * self.settings.max_batch as u64;
-        let mut discardable = last_index;
-
-        for progress in &self.progress {
-            let match_index = progress.match_index_after_snapshot();
-            let is_responsive = progress.heard.after(self.min_election_timeout()) > now;
-            if !is_responsive || match_index == LogIndex::ZERO {
-                continue;
-            }
-
-            // A follower that is receiving a snapshot must not need another one right after it, or it might never
-            // catch up.
-            let is_receiving_snapshot = matches!(progress.pace, Pace::Snapshot { .. });
-            if is_receiving_snapshot || match_index.0 + max_in_flight >= last_index.0 {
-                discardable = discardable.min(match_index);
-            }
-        }
-        discardable
     }
 }
 
@@ -269,6 +247,14 @@ impl Node {
     /// Starts to send a follower our snapshot, because we have compacted an entry that it needs.
     #[cold]
     pub(super) fn send_snapshot(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+        // A follower that may be down gets only heartbeats. Its answer brings us here again.
+        if self.must_answer_before_snapshot(to) {
+            if self.progress[to.index()].due <= now {
+                self.send_heartbeat(now, to, effects);
+            }
+            return;
+        }
+
         self.switch_to_latest_snapshot(now, to);
         effects.tell(Event::SnapshotSent { to, index: self.log.snapshot_index() });
         self.send_snapshot_chunk(now, to, effects);
@@ -282,6 +268,7 @@ impl Node {
         progress.next = snapshot.last_index.next();
         progress.pace = Pace::Snapshot { snapshot: Rc::clone(snapshot), offset: 0 };
         progress.heard = now;
+        self.start_backlog(to);
     }
 
     /// Sends the chunk that a follower needs next.
@@ -311,10 +298,8 @@ impl Node {
 
     /// Resends a chunk that was not acknowledged within a heartbeat interval.
     pub(super) fn resend_snapshot_chunk(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
-        // If the follower is down and has received nothing yet, it may as well get our latest snapshot when it returns.
-        let progress = &self.progress[to.index()];
-        let is_unresponsive = progress.heard.after(self.min_election_timeout()) <= now;
-        if is_unresponsive && matches!(progress.pace, Pace::Snapshot { offset: 0, .. }) {
+        // Stay with this snapshot, even if we have a newer one. A far follower's answer may still be on its way.
+        if self.earlier_release_switches_snapshot(now, to) {
             self.switch_to_latest_snapshot(now, to);
         }
 

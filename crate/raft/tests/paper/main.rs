@@ -5,6 +5,7 @@
 //! without it.
 
 mod batches;
+mod catching_up;
 mod clients;
 mod disruption;
 mod every_rule;

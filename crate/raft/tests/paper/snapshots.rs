@@ -191,7 +191,7 @@ fn a_leader_goes_on_with_the_snapshot_that_it_began_to_send() {
     assert_eq!(part_received(&mut rig, 0, 2), [(s(2), install(2, (6, 1), 2, 4))]);
     part_received(&mut rig, 2, 4);
     let sent = rig.hears(2, received_whole(2, 6));
-    assert_eq!(sent, [(s(2), install(2, (7, 2), 0, 2))], "entry 7 is gone meanwhile");
+    assert_eq!(sent, [(s(2), append(2, (6, 1), &[2], 7))], "entry 7 was kept for it");
 }
 
 #[test]
@@ -219,17 +219,13 @@ fn a_follower_that_has_forgotten_its_chunks_gets_them_again() {
 }
 
 #[test]
-fn a_follower_that_is_long_silent_is_sent_the_newest_snapshot() {
-    let mut rig = compacted_leader();
-    rig.idles(Micros::from_millis(200));
-    rig.hears(2, conflict(2, 6, (0, 0)));
+fn a_far_follower_gets_the_same_first_chunk_until_its_answer_arrives() {
+    let mut rig = leader_that_sends_its_snapshot();
     rig.compacts(7);
-    assert!(rig.waits(BEAT).contains(&(s(2), install(2, (6, 1), 0, 2))), "its answer may be on its way");
-    assert!(rig.waits(BEAT).contains(&(s(2), install(2, (6, 1), 0, 2))));
-    assert!(rig.waits(BEAT).contains(&(s(2), install(2, (7, 2), 0, 2))), "as long as an election timeout");
-    assert_eq!(rig.progress(2), (0, 8));
-    assert_eq!(part_received(&mut rig, 0, 2), [], "it is too late");
-    assert_eq!(rig.hears(2, received(2, 7, 0, 2)), [(s(2), install(2, (7, 2), 2, 4))]);
+    for _ in 0..10 {
+        assert!(rig.waits(BEAT).contains(&(s(2), install(2, (6, 1), 0, 2))));
+    }
+    assert_eq!(part_received(&mut rig, 0, 2), [(s(2), install(2, (6, 1), 2, 4))]);
 }
 
 #[test]

@@ -49,6 +49,8 @@ pub enum Revision {
     V1,
     /// The repair of a temporary fault ends no lasting one, and clients hold back requests that keep being redirected.
     V2,
+    /// A follower that is far away or far behind catches up after one snapshot.
+    V3,
 }
 
 /// An action of any kind, and its time.
@@ -108,10 +110,12 @@ impl ExtendedScenario {
         }
         object.set(&mut scenario.defences, "defences_off", defences)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
-        if let Some(item) = object.get("revision")
-            && item.whole(1, 2)? == 2
-        {
-            scenario.revision = Revision::V2;
+        if let Some(item) = object.get("revision") {
+            scenario.revision = match item.whole(1, 3)? {
+                1 => Revision::V1,
+                2 => Revision::V2,
+                _ => Revision::V3,
+            };
         }
         scenario.layout = layout::read(&mut object, scenario.base.cast(), &mut scenario.base.warnings)?;
         if let Some(item) = object.get("first_leader") {
@@ -209,8 +213,10 @@ impl ExtendedScenario {
         if self.start_with_sessions {
             keys.push(("start_with_sessions", "true".into()));
         }
-        if self.revision == Revision::V2 {
-            keys.push(("revision", "2".into()));
+        match self.revision {
+            Revision::V1 => {}
+            Revision::V2 => keys.push(("revision", "2".into())),
+            Revision::V3 => keys.push(("revision", "3".into())),
         }
         if !self.layout.is_empty() {
             keys.extend(layout::write(&self.layout));

@@ -72,6 +72,8 @@ pub struct Replica {
     own_timeout: Option<(Micros, Micros)>,
     /// The last entry on its disk that it knew to be committed when it crashed.
     commit_at_crash: (LogIndex, Option<Term>),
+    /// Whether its nodes send snapshots as they did before revision 3.
+    replays_earlier_release: bool,
 }
 
 /// What a replica needs during an event but does not own.
@@ -131,6 +133,7 @@ impl Replica {
             down_since: None,
             own_timeout: None,
             commit_at_crash: (LogIndex::ZERO, None),
+            replays_earlier_release: false,
         };
         replica.start(blueprint, now);
         replica
@@ -155,7 +158,18 @@ impl Replica {
         if let Some(invitation) = self.invitation {
             node = node.joining(invitation);
         }
+        if self.replays_earlier_release {
+            node.replay_earlier_release();
+        }
         self.node = Some(node);
+    }
+
+    /// Must be called before the first event, and lasts through restarts.
+    pub(super) const fn replay_earlier_release(&mut self) {
+        self.replays_earlier_release = true;
+        if let Some(node) = &mut self.node {
+            node.replay_earlier_release();
+        }
     }
 
     /// Crashes during the write in progress, if there is one: its first records stay on the disk, and the next one is

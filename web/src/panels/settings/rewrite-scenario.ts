@@ -1,7 +1,7 @@
 /** Rewrites a scenario for a restart with another cluster. */
 import { layoutKeys } from '../../engine/layout';
 import type { Settings } from '../../engine/protocol';
-import { FREE_PLAY } from '../../state/scenarios';
+import { isFreePlay } from '../../state/scenarios';
 import { noteVariation } from '../../state/story';
 import { clientNames, replicaNames } from '../packed';
 import { NO_LAYOUT, withMembers } from '../regions/layout-edits';
@@ -36,7 +36,7 @@ export function scenarioWith(cluster: Cluster, text: string | null, now: Setting
   const workload = given && 'course' in given ? given : now.workload;
 
   // Free play's own requests end once the reader takes over.
-  const actions = text === FREE_PLAY ? undefined : base?.['actions'];
+  const actions = isFreePlay(text) ? undefined : base?.['actions'];
 
   const sections = { raft, network, disk, asking, workload, ...layoutFor(cluster, now) };
   return variation({ ...base, title, about, ...cluster, voters, ...sections, actions });

@@ -1,0 +1,118 @@
+//! Lets a follower catch up after one snapshot, although the leader keeps compacting its log (§7).
+//!
+//! New entries arrive while a snapshot is being sent, and again while those entries are. A leader that discarded them
+//! would have to send snapshot after snapshot. So it keeps them in memory, as that follower's [`Backlog`].
+//!
+//! A follower whose link is slower than the load never catches up. Its backlog ends at [`MAX_BACKLOG_BYTES`].
+
+use super::log::Log;
+use super::node::Node;
+use super::types::{LogIndex, Micros, NodeId};
+
+/// The most that a backlog may hold. All backlogs end at the same entry and share their memory, so this is also the
+/// limit for all of them together.
+const MAX_BACKLOG_BYTES: u64 = 64 << 20;
+
+/// What an entry counts besides its command, so that empty commands reach the limit too.
+const BYTES_PER_ENTRY: u64 = 64;
+
+/// A follower seems down after this many silent heartbeat intervals. A far one times out too, but answers in between.
+const MAX_SILENCES: u8 = 8;
+
+/// The entries that a leader's latest snapshot covers, but that a follower needs after an earlier one.
+#[derive(Clone, Debug)]
+pub(super) struct Backlog {
+    follower: NodeId,
+    /// The entry before the first one.
+    after: LogIndex,
+    /// Their size. Adding it up anew at each compaction would take quadratic time.
+    bytes: u64,
+}
+
+impl Node {
+    /// Whether to hold a snapshot back until this follower answers. We keep no backlog for a follower that may be down,
+    /// so a snapshot could be out of date by the time it returns.
+    pub(super) fn must_answer_before_snapshot(&self, follower: NodeId) -> bool {
+        self.progress[follower.index()].silences > 0 && !self.replays_earlier_release
+    }
+
+    /// A heartbeat names index 0 once we have compacted the follower's last entry. The answer then says 0, but is not late.
+    #[cold]
+    pub(super) fn answers_heartbeat_without_entry(&self, follower: NodeId, index: LogIndex) -> bool {
+        let is_compacted = self.progress[follower.index()].matched < self.log.base();
+        index == LogIndex::ZERO && is_compacted && !self.replays_earlier_release
+    }
+
+    /// Starts to keep the entries after our latest snapshot for a follower.
+    pub(super) fn start_backlog(&mut self, follower: NodeId) {
+        if self.replays_earlier_release {
+            return;
+        }
+
+        self.backlogs.retain(|backlog| backlog.follower != follower);
+        self.backlogs.push(Backlog { follower, after: self.log.snapshot_index(), bytes: 0 });
+    }
+
+    /// Prepares the backlogs for a new snapshot that ends at `last_index`.
+    pub(super) fn update_backlogs(&mut self, last_index: LogIndex) {
+        for Backlog { follower, after, bytes } in std::mem::take(&mut self.backlogs) {
+            let progress = &self.progress[follower.index()];
+            let stored = progress.match_index_after_snapshot().min(last_index);
+
+            // The follower was removed, or has rejoined with an empty log.
+            if !self.configuration.members().contains(follower) || stored < after {
+                continue;
+            }
+
+            // Silence ends a backlog only after the follower has caught up. Until then, it may be busy with the snapshot.
+            if self.is_within_window(stored, last_index) && self.seems_down(follower) {
+                continue;
+            }
+
+            let added = size_of_entries(&self.log, self.log.snapshot_index(), last_index);
+            let bytes = bytes + added - size_of_entries(&self.log, after, stored);
+            if bytes <= MAX_BACKLOG_BYTES {
+                self.backlogs.push(Backlog { follower, after: stored, bytes });
+            }
+        }
+    }
+
+    /// Never true during a snapshot, because unanswered chunks do not count as silences.
+    fn seems_down(&self, follower: NodeId) -> bool {
+        // With `resend`, the first timeouts are shorter than a heartbeat interval.
+        let earlier = self.progress[follower.index()].silences.checked_sub(MAX_SILENCES);
+        earlier.is_some_and(|timeouts| self.backoff(timeouts, Micros::ZERO) == self.settings.heartbeat)
+    }
+
+    /// The last entry up to `last_index` that we keep for no follower.
+    pub(super) fn last_discardable_index(&self, now: Micros, last_index: LogIndex) -> LogIndex {
+        let mut discardable = self.backlogs.iter().map(|backlog| backlog.after).min().unwrap_or(last_index);
+
+        // Sending a few entries is much cheaper than sending a snapshot, so they stay until the next compaction.
+        for progress in &self.progress {
+            let match_index = progress.match_index_after_snapshot();
+            let is_responsive = progress.heard.after(self.min_election_timeout()) > now;
+            if !is_responsive || match_index == LogIndex::ZERO {
+                continue;
+            }
+
+            if self.is_within_window(match_index, last_index) || self.earlier_release_keeps_entries(progress)
+            {
+                discardable = discardable.min(match_index);
+            }
+        }
+        discardable
+    }
+
+    /// Whether all entries after `match_index`, up to `last_index`, can be in flight at once.
+    const fn is_within_window(&self, match_index: LogIndex, last_index: LogIndex) -> bool {
+        let max_in_flight = self.settings.window as u64 * self.settings.max_batch as u64;
+        match_index.0 + max_in_flight >= last_index.0
+    }
+}
+
+/// What the entries after `after`, up to `last`, count toward the limit.
+fn size_of_entries(log: &Log, after: LogIndex, last: LogIndex) -> u64 {
+    let entries = log.from(after.next()).take((last.0 - after.0) as usize);
+    entries.map(|entry| entry.payload.len() as u64 + BYTES_PER_ENTRY).sum()
+}
