@@ -13,11 +13,17 @@ const SURVIVORS: &str = ".cargo/mutants-survivors.txt";
 const MIN_PERCENT: usize = 95;
 
 /// Rounds of tests, the quickest first. Each round tries only the mutants that the one before missed. `--cargo-arg`
-/// also limits what is built, which takes most of the time.
+/// also limits what is built, which takes most of the time. The first two rounds are the Raft crate's own tests.
 const TESTS: [&[&str]; 3] = [
-    &[TOP_CRATE, "--cargo-arg=--test=golden", "--cargo-arg=--test=paper"],
+    &["--cargo-arg=--test=paper"],
     &["--cargo-arg=--lib"],
-    &[TOP_CRATE, "--cargo-arg=--package=playground-sim", "--cargo-arg=--lib", "--cargo-arg=--test=cluster"],
+    &[
+        TOP_CRATE,
+        "--cargo-arg=--package=playground-sim",
+        "--cargo-arg=--lib",
+        "--cargo-arg=--test=golden",
+        "--cargo-arg=--test=cluster",
+    ],
 ];
 
 /// By itself, `cargo mutants` tests only the crate that it breaks.
