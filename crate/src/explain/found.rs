@@ -16,7 +16,7 @@ pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<R
     let write = |index: LogIndex| match &log.entry(index)?.payload {
         Payload::Command(command) => {
             let Command { op, mark } = Command::decode(command).ok()?;
-            let writes = op.key() == Some(key) && !matches!(op, Op::Get { .. });
+            let writes = op.key() == Some(key) && op.is_write();
             writes.then_some(Write { index, op, in_session: mark.is_some() })
         }
         Payload::Internal(_) => None,
@@ -55,7 +55,10 @@ fn last_to_take_effect(
         let done = |what| matches!(what, What::InSession { effect: Effect::Done(..), index } if index == write.index);
         !write.in_session || case.last(|record| done(record.what)).is_some()
     };
-    let depends = |write: &Write| matches!(write.op, Op::CompareAndSet { .. });
+    let depends = |write: &Write| match write.op {
+        Op::CompareAndSet { .. } => true,
+        Op::Put { .. } | Op::Delete { .. } | Op::Get { .. } | Op::OpenSession { .. } => false,
+    };
     // Collect back to the last write that does not depend on an earlier one.
     let mut newest = Vec::new();
     for write in writes.filter(is_done) {
@@ -74,7 +77,7 @@ fn last_to_take_effect(
             Op::Put { value, .. } => value.clone(),
             Op::CompareAndSet { expect, value, .. } if expect.as_str() == found => value.clone(),
             Op::Delete { .. } => Text::from(""),
-            _ => return last,
+            Op::CompareAndSet { .. } | Op::Get { .. } | Op::OpenSession { .. } => return last,
         };
         Some((write, made))
     })

@@ -216,7 +216,9 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
         (Reply::Fail, Op::CompareAndSet { key, expect, .. }) => Reason::of(format!(
             "{by} applied it in log order, and {key} was not \"{expect}\" there."
         )),
-        (Reply::Fail, _) => Reason::of(format!("{by} did not apply it.")),
+        (Reply::Fail, Op::Get { .. } | Op::Put { .. } | Op::Delete { .. } | Op::OpenSession { .. }) => {
+            Reason::of(format!("{by} did not apply it."))
+        }
         (Reply::SessionExpired, _) => Reason::of(format!(
             "Its session is not among the {} that are kept open, so nobody knows whether it was applied before.",
             case.cluster.blueprint().sessions_kept

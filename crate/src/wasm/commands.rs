@@ -52,7 +52,9 @@ impl CommandView {
         let (kind, value) = match op {
             Op::Put { value, .. } => (CommandKind::Put, Some(value.to_string())),
             Op::Get { .. } => (CommandKind::Get, None),
-            _ => (CommandKind::Other, None),
+            Op::Delete { .. } | Op::CompareAndSet { .. } | Op::OpenSession { .. } => {
+                (CommandKind::Other, None)
+            }
         };
 
         let session = mark.map(|mark| mark.session.0 as f64);

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Action, Op, ReadWay } from '../engine/protocol';
+import type { Operation } from '../engine/wire';
 import { act, can, frame, playback, shownName } from '../state/run';
 import { adopt } from '../adopt';
 import { LatestAnswers } from './answers';
@@ -24,12 +25,14 @@ import { showBottomPanel } from './view';
 adopt(css);
 
 /** Students' programs know only the first two. */
-const OPS: [form.OpName, string][] = [
-  ['put', 'put'],
-  ['get', 'get'],
-  ['delete', 'delete'],
-  ['compare_and_set', 'compare & set'],
-];
+const OP_LABELS: Record<form.OpName, string> = {
+  put: 'put',
+  get: 'get',
+  delete: 'delete',
+  compare_and_set: 'compare & set',
+};
+
+const OPS = Object.entries(OP_LABELS) as [form.OpName, string][];
 
 const READS: [ReadWay | '', string][] = [
   ['', 'default'],
@@ -67,7 +70,8 @@ export function ClientPanel() {
 /** The core numbers the commands of MIT's lab. */
 const NEXT_COMMAND: Op = { op: 'put', key: 'command', value: '' };
 
-function operation(): Op {
+/** What the form asks for. `Operation` says which fields each operation needs. */
+function operation(): Op & Operation<'op'> {
   const key = form.key.value;
   const value = form.value.value;
   switch (form.op.value) {
@@ -99,7 +103,8 @@ function RequestForm({ onSent }: { onSent?: () => void }) {
   const refused = useSignal<string | null>(null);
   const clients = clientNames(clientCount.value);
   const replicas = replicaNames(replicaCount.value);
-  const op = form.op.value;
+  const request = operation();
+  const { op } = request;
   const asked = form.asked.value;
 
   // A layout effect, so that the very next keystroke lands in the field.
@@ -145,8 +150,8 @@ function RequestForm({ onSent }: { onSent?: () => void }) {
           />
           <div class="pair">
             <Text label="Key" of={form.key} field={keyField} />
-            {op === 'compare_and_set' ? <Text label="Expect" of={form.expect} /> : null}
-            {op === 'put' || op === 'compare_and_set' ? <Text label="Value" of={form.value} /> : null}
+            {'expect' in request ? <Text label="Expect" of={form.expect} /> : null}
+            {'value' in request ? <Text label="Value" of={form.value} /> : null}
             {op === 'get' && can('tune') ? (
               <Select
                 label="Read"

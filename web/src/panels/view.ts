@@ -2,6 +2,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import type { Origin } from '../engine/playback/origins';
+import type { Op } from '../engine/protocol';
 import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/storage';
 import { regionEditor } from '../state/region-editor';
 import { question, selected } from '../state/selection';
@@ -197,7 +198,7 @@ export const togglePanel = (panel: View): void =>
 
 // The client form's fields that the toolbar, inspector and shortcuts set. The form loads later.
 
-export type OpName = 'put' | 'get' | 'delete' | 'compare_and_set';
+export type OpName = Op['op'];
 
 export const client = signal('C1');
 export const to = signal('leader');

@@ -1,4 +1,6 @@
 //! The operations that clients can request, and their encoding in log entries.
+//!
+//! `crate/CONTRIBUTING.md` has a recipe for adding one in your own copy.
 
 use std::fmt;
 use std::rc::Rc;
@@ -39,6 +41,58 @@ pub enum Op {
         /// The number of the client that opens it.
         client: u8,
     },
+}
+
+/// Derives all that files and messages need from one list of names.
+macro_rules! names {
+    ($($name:literal => $variant:ident { $($field:ident),+ },)+) => {
+        #[doc(hidden)]
+        impl Op {
+            /// The operations that a scenario can request. Clients open their sessions by themselves.
+            pub const NAMES: &[&str] = &[$($name),+];
+
+            /// The operation's name in files and messages.
+            pub const fn name(&self) -> &'static str {
+                match self {
+                    $(Self::$variant { .. } => $name,)+
+                    Self::OpenSession { .. } => "open_session",
+                }
+            }
+
+            /// Its texts, each with the name of its field.
+            pub fn texts(&self) -> Vec<(&'static str, &Text)> {
+                match self {
+                    $(Self::$variant { $($field),+ } => vec![$((stringify!($field), $field)),+],)+
+                    Self::OpenSession { .. } => Vec::new(),
+                }
+            }
+
+            /// The operation with one of the [`Op::NAMES`]. `read` gives the text for each field.
+            pub fn from_name<E>(
+                name: &str,
+                mut read: impl FnMut(&'static str) -> Result<Text, E>,
+            ) -> Result<Option<Self>, E> {
+                Ok(match name {
+                    $($name => Some(Self::$variant { $($field: read(stringify!($field))?),+ }),)+
+                    _ => None,
+                })
+            }
+        }
+
+        /// The names as a TypeScript type. This is a macro because `concat!` takes no constants.
+        #[doc(hidden)]
+        #[macro_export]
+        macro_rules! op_names_type {
+            () => { concat!($("| '", $name, "' "),+) };
+        }
+    };
+}
+
+names! {
+    "get" => Get { key },
+    "put" => Put { key, value },
+    "delete" => Delete { key },
+    "compare_and_set" => CompareAndSet { key, expect, value },
 }
 
 /// The bytes are not a valid command. No correct replica writes such an entry.
@@ -121,6 +175,24 @@ impl Op {
             | Self::Delete { key }
             | Self::CompareAndSet { key, .. } => Some(key),
             Self::OpenSession { .. } => None,
+        }
+    }
+
+    /// Whether the store itself can answer "fail". For other operations, that answer means that they were not executed.
+    #[doc(hidden)]
+    pub const fn can_fail(&self) -> bool {
+        match self {
+            Self::CompareAndSet { .. } => true,
+            Self::Get { .. } | Self::Put { .. } | Self::Delete { .. } | Self::OpenSession { .. } => false,
+        }
+    }
+
+    /// Whether the operation can change the value of its key.
+    #[doc(hidden)]
+    pub const fn is_write(&self) -> bool {
+        match self {
+            Self::Put { .. } | Self::Delete { .. } | Self::CompareAndSet { .. } => true,
+            Self::Get { .. } | Self::OpenSession { .. } => false,
         }
     }
 }
@@ -235,6 +307,30 @@ mod tests {
                 prop_assert_eq!(&*op.encode(), bytes.as_slice());
             }
         }
+    }
+
+    /// Each text is the name of its field.
+    fn example(name: &str) -> Op {
+        Op::from_name(name, |field| Ok::<_, ()>(field.into())).unwrap().unwrap()
+    }
+
+    #[test]
+    fn every_named_operation_keeps_its_name_and_texts_in_the_log() {
+        for &name in Op::NAMES {
+            let op = example(name);
+            assert_eq!(Op::decode(&op.encode()).as_ref(), Ok(&op), "`Op::decode_at` must read {name}");
+            assert_eq!(op.name(), name);
+            assert!(op.texts().iter().all(|(field, text)| *field == text.as_str()), "{name}");
+        }
+    }
+
+    #[test]
+    fn a_compare_and_set_is_a_write_that_can_fail() {
+        let ops = ["get", "put", "compare_and_set"].map(example);
+        assert_eq!(
+            ops.map(|op| (op.is_write(), op.can_fail())),
+            [(false, false), (true, false), (true, true)]
+        );
     }
 
     #[test]

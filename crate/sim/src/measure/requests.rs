@@ -44,12 +44,12 @@ impl RequestStatus {
     /// The status of a request in the clients' history.
     #[must_use]
     pub fn of(exchange: &Exchange) -> Self {
-        match (&exchange.answer, &*exchange.op) {
-            (None, _) => Self::Unanswered,
+        match &exchange.answer {
+            None => Self::Unanswered,
+            Some((at, _, Reply::Ok(_) | Reply::Opened(_))) => Self::Succeeded(*at),
             // A compare-and-set that finds another value was executed too.
-            (Some((at, _, Reply::Ok(_) | Reply::Opened(_))), _)
-            | (Some((at, _, Reply::Fail)), Op::CompareAndSet { .. }) => Self::Succeeded(*at),
-            (Some(_), _) => Self::Failed,
+            Some((at, _, Reply::Fail)) if exchange.op.can_fail() => Self::Succeeded(*at),
+            Some(_) => Self::Failed,
         }
     }
 }

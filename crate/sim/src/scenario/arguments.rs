@@ -326,19 +326,9 @@ pub(crate) struct Asked(pub Op, pub Option<ReadWay>);
 impl Value for Asked {
     fn write(&self, key: &str, record: &mut Record) {
         let Self(op, way) = self;
-        let (name, expect, value) = match op {
-            Op::Get { .. } => ("get", None, None),
-            Op::Put { value, .. } => ("put", None, Some(value)),
-            Op::Delete { .. } => ("delete", None, None),
-            Op::CompareAndSet { expect, value, .. } => ("compare_and_set", Some(expect), Some(value)),
-            // Clients open sessions by themselves, so no script has this.
-            Op::OpenSession { .. } => ("open_session", None, None),
-        };
-        record.text(key, name);
-        for (name, text) in [("key", op.key()), ("expect", expect), ("value", value)] {
-            if let Some(text) = text {
-                record.text(name, text);
-            }
+        record.text(key, op.name());
+        for (field, text) in op.texts() {
+            record.text(field, text);
         }
         if let Some(way) = way {
             record.text("read", way.name());

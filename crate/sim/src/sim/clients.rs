@@ -430,7 +430,7 @@ impl Clients {
         // A failed compare-and-set was executed, so it is final. Anything else that fails was not executed.
         let can_retry = match reply {
             Reply::Ok(_) | Reply::Opened(_) | Reply::SessionExpired => false,
-            Reply::Fail => !matches!(*exchange.op, Op::CompareAndSet { .. }),
+            Reply::Fail => !exchange.op.can_fail(),
             Reply::Redirect => true,
         };
         if !can_retry || !exchange.asks_again() {

@@ -65,10 +65,14 @@ impl MissedView {
 
 /// The value that an operation gives to `key`, if it writes that key.
 fn written<'a>(exchange: &'a Exchange, key: &Text) -> Option<&'a str> {
+    if exchange.op.key() != Some(key) {
+        return None;
+    }
+
     match &*exchange.op {
-        Op::Put { key: own, value } | Op::CompareAndSet { key: own, value, .. } if own == key => Some(value),
-        Op::Delete { key: own } if own == key => Some(""),
-        _ => None,
+        Op::Put { value, .. } | Op::CompareAndSet { value, .. } => Some(value),
+        Op::Delete { .. } => Some(""),
+        Op::Get { .. } | Op::OpenSession { .. } => None,
     }
 }
 

@@ -52,8 +52,9 @@ fn read_payload(object: &mut Object<'_>, book: &AddressBook) -> Result<Payload, 
         Some("configuration") => Payload::Internal(Some(read_configuration(object, book)?.into())),
         Some("unknown") => Payload::Command(read_bytes(object.need("data")?)?.into()),
         _ => {
-            let allowed = "get, put, delete, compare_and_set, open_session, no_op, configuration or unknown";
-            let op = read_op(what, object)?.ok_or_else(|| what.refused(allowed))?;
+            let allowed =
+                || format!("{}, open_session, no_op, configuration or unknown", Op::NAMES.join(", "));
+            let op = read_op(what, object)?.ok_or_else(|| what.refused(&allowed()))?;
             Payload::Command(Command::encode(&op, read_mark(&op, object)?))
         }
     })
@@ -62,16 +63,15 @@ fn read_payload(object: &mut Object<'_>, book: &AddressBook) -> Result<Payload, 
 /// Writes an operation and its arguments. `name` is the key for its kind: `op` in an entry, `type` in a
 /// request.
 pub fn write_op(fields: Fields, name: &str, op: &Op) -> Fields {
-    match op {
-        Op::Get { key } => fields.text(name, "get").text("key", key),
-        Op::Delete { key } => fields.text(name, "delete").text("key", key),
-        Op::Put { key, value } => fields.text(name, "put").text("key", key).text("value", value),
-        Op::CompareAndSet { key, expect, value } => {
-            let fields = fields.text(name, "compare_and_set").text("key", key);
-            fields.text("expect", expect).text("value", value)
-        }
-        Op::OpenSession { client } => fields.text(name, "open_session").number("client", u64::from(*client)),
+    let mut fields = fields.text(name, op.name());
+    for (field, text) in op.texts() {
+        fields = fields.text(field, text);
     }
+
+    if let Op::OpenSession { client } = op {
+        fields = fields.number("client", u64::from(*client));
+    }
+    fields
 }
 
 fn write_command(fields: Fields, Command { op, mark }: &Command) -> Fields {

@@ -57,8 +57,8 @@ pub fn read(
         // The number is only for display. A session is identified by the index of its entry.
         Op::OpenSession { client: client.0 as u8 }
     } else {
-        let allowed = "get, put, delete, compare_and_set or open_session from a client";
-        scenario::op(what, object)?.ok_or_else(|| what.refused(allowed))?
+        let allowed = || format!("{} or open_session from a client", Op::NAMES.join(", "));
+        scenario::op(what, object)?.ok_or_else(|| what.refused(&allowed()))?
     };
     let mark = read_mark(&op, object)?;
     let way = if let Op::Get { .. } = op { object.read("read", scenario::reads)? } else { None };
