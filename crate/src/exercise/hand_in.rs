@@ -198,6 +198,7 @@ pub(super) fn completed(exercise: &Exercise, done: &Json, name: &'static str) ->
     if !sheet.asks.is_empty() {
         let answers = sheet::answers::read(sheet, root)?;
         work.push(("asked".into(), sheet::answers::asked(sheet)));
+        work.extend(sheet::answers::versions(sheet).map(|versions| ("versions".into(), versions)));
         work.push(("answers".into(), sheet::answers::write(sheet, &answers)));
     }
     Ok(Json::Object(work))

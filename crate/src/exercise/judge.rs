@@ -210,7 +210,12 @@ impl Judgement {
 
         let trace = envelope.trace.as_deref().unwrap_or_default();
         let goal = sheet.goal_item(&self.parts, self.score, trace, matches!(version, Version::OtherGoal));
-        let items = sheet.grade(&exercise.id, course, &answers, &changed, goal)?;
+        let mut items = sheet.grade(&exercise.id, course, &answers, &changed, goal)?;
+        for item in &mut items {
+            if let Some(version) = answers::answered_version(&item.id, json) {
+                item.add_to_digests(version);
+            }
+        }
 
         if let Some(item) = items.iter().find(|item| item.changed) {
             let reason = format!("“{}” is new or has changed", item.says);

@@ -82,7 +82,11 @@ function workIn(handIn: string): string {
     // The teacher may have added or moved her questions since.
     const given = file.asked === undefined ? null : file.answers?.filter(({ answer }) => answer !== '');
     const answers = given?.map((one) => JSON.stringify(one)).sort() ?? file.answers;
-    return JSON.stringify([answers, ...WORK_KEYS.map((key) => file[key])]);
+    const work = [answers, ...WORK_KEYS.map((key) => file[key])];
+
+    // The same answers to a question's new version are other work. Without versions, stored marks keep their digest.
+    const versions = Object.entries(file['versions'] ?? {}).map((entry) => JSON.stringify(entry));
+    return JSON.stringify([...work, ...versions.sort()]);
   } catch {
     // The grader reports the damage.
     return handIn;

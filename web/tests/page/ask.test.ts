@@ -232,6 +232,51 @@ test('two tasks without a run stay apart, and an edit from the assignment keeps 
   await expect.poll(() => teach.locator('.grades-table tbody td').first().innerText()).toBe('1');
 });
 
+test('new words with a new key: the teacher is asked, the old answer waits, and the student answers again', async ({
+  visit,
+}) => {
+  const teacher = await visit({ at: '#teach.write' });
+  const teach = await dialogOf(teacher.page);
+  await press(teach, /^No run/);
+
+  const editor = editorOf(teacher);
+  await editor.getByLabel('Title').fill('Votes');
+  const number = await addsQuestion(editor, 'Number', 'How many votes win among three?');
+  await number.getByLabel('Right answer').fill('2');
+
+  const cy = await visit({ at: await shares(teacher) });
+  const card = await opensTask(cy, /^Votes/);
+  const answer = card.getByRole('group', { name: /How many votes/ }).getByRole('textbox');
+  await answer.fill('2');
+  await card.getByLabel('Name or ID').fill('Cy');
+  const savesZip = async () => readFile(await saved(cy.page, () => press(card, 'Save submission')));
+  const first = await savesZip();
+
+  await press(teach, 'Edit Votes');
+  await number.getByRole('textbox').first().fill('How many votes win among five?');
+  await number.getByLabel('Right answer').fill('3');
+  await press(editor, /^Update in/);
+  await editor.getByText('Do earlier answers to question 1 still count?').waitFor();
+  await press(editor, 'No, it is a new question');
+  await press(editor, 'Share the assignment');
+  const link = await copiedFragment(teacher, teach, 'Copy link');
+
+  await teach.getByRole('radio', { name: 'Submissions' }).check();
+  const picker = teach.getByLabel('Choose files…', { exact: true }).last();
+  const total = () => teach.locator('.grades-table tbody td').first().innerText();
+  await picker.setInputFiles([{ name: 'first.zip', mimeType: 'application/zip', buffer: first }]);
+  await teach.getByText('Answered before your edit (1)').waitFor();
+  await expect.poll(total).toBe('–');
+
+  await cy.page.evaluate((fragment) => (location.hash = fragment), link);
+  await opensTask(cy, /^Votes/);
+  await cy.seesNotice(/Answer question 1 again/);
+  await expect.poll(() => answer.inputValue()).toBe('');
+  await answer.fill('3');
+  await picker.setInputFiles([{ name: 'second.zip', mimeType: 'application/zip', buffer: await savesZip() }]);
+  await expect.poll(total).toBe('1');
+});
+
 test('Undo brings back the run that “Ask about a run” replaced', async ({ visit }) => {
   const teacher = await visit();
   await teacher.standsAt(900, { title: 'My run', replicas: 3, seed: 7 });

@@ -2,9 +2,10 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
+import { withVersions } from '../../src/teach/ask/changed-questions';
 import { rewordingWarning, withEarlierOptionIds } from '../../src/teach/ask/option-edits';
 import { newTask, type Choice, type Task } from '../../src/teach/ask/task';
-import { fileOf } from '../../src/teach/ask/task-file';
+import { fileOf, keysOfTask } from '../../src/teach/ask/task-file';
 import { assignmentFile, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { StudentBrowser } from './student-browser';
 
@@ -78,6 +79,16 @@ test.each([
   expect(student.stored()).toMatchObject({ why: 'Second try', score: 1 });
 });
 
+test('only the question with a new version is asked again', async () => {
+  const student = await newStudent();
+  student.answers({ who: 's2', when: '7' }, { score: 1, at: 1 });
+
+  await student.opens(
+    sealed({ asks: STRAGGLER.asks.map((ask) => (ask.number ? { ...ask, version: 'b' } : ask)) }),
+  );
+  expect(student.stored()).toEqual({ who: 's2', when: '', why: '', score: 1 });
+});
+
 test('new keys keep the student’s record, and with it an unfinished run', async () => {
   const student = await newStudent();
   const { draftKey } = await import('../../src/lessons/answers/task');
@@ -116,4 +127,35 @@ test('a tick keeps its meaning when the teacher retypes the options in another o
 test('the teacher is told what a reworded option does to earlier ticks', () => {
   const reworded = withEarlierOptionIds(taskWith('Yes', 'Later'), SHARED);
   expect(rewordingWarning(SHARED, textOf(reworded))).toContain('“No” now counts as “Later”');
+});
+
+const optionsOf = (...texts: string[]) => (taskWith(...texts).items[0] as Choice).options;
+
+test.each<[string, Partial<Choice>, { asks: boolean; isNew: boolean }]>([
+  ['the key', { right: ['row-1'] }, { asks: false, isNew: false }],
+  ['the words and the reason', { says: 'Must it?', reason: 'See §5.' }, { asks: false, isNew: false }],
+  ['the words and the key', { says: 'Must it?', right: ['row-1'] }, { asks: true, isNew: true }],
+  [
+    'an option and the key',
+    { options: optionsOf('Yes', 'Later'), right: ['row-1'] },
+    { asks: true, isNew: true },
+  ],
+  [
+    'the order and the key',
+    { options: optionsOf('Yes', 'No').toReversed(), right: ['row-1'] },
+    { asks: false, isNew: false },
+  ],
+  [
+    'everything',
+    { says: 'When?', options: optionsOf('A', 'B', 'C'), right: ['row-2'] },
+    { asks: false, isNew: true },
+  ],
+])('after a change to %s, the editor knows whether to ask about earlier answers', (_, change, expected) => {
+  const before = taskWith('Yes', 'No');
+  const edited = { ...before, items: [{ ...(before.items[0] as Choice), ...change }] };
+  const shared = { text: SHARED, keys: keysOfTask(before) };
+
+  const { undecided } = withVersions(edited, shared, new Map());
+  const { task } = withVersions(edited, shared, new Map([['can', false]]));
+  expect({ asks: undecided.length > 0, isNew: textOf(task).includes('"version"') }).toEqual(expected);
 });

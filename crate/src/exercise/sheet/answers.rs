@@ -48,7 +48,22 @@ pub(in crate::exercise) fn asked(sheet: &Sheet) -> Json {
     Json::List(sheet.asks.iter().map(version).map(Json::Text).collect())
 }
 
-/// Whether this submission's student had the question, with the same kind, options and unit.
+/// A submission's `versions`, by the question's id. `None` if no question has a version.
+pub(in crate::exercise) fn versions(sheet: &Sheet) -> Option<Json> {
+    let entry = |ask: &Ask| Some((ask.id.clone(), Json::Text(ask.version.clone()?)));
+    let entries: Vec<_> = sheet.asks.iter().filter_map(entry).collect();
+    (!entries.is_empty()).then_some(Json::Object(entries))
+}
+
+/// The version of a question that this submission answers.
+pub(in crate::exercise) fn answered_version<'a>(id: &str, submission: &'a Json) -> Option<&'a str> {
+    match submission.get("versions")?.get(id)? {
+        Json::Text(version) => Some(version),
+        _ => None,
+    }
+}
+
+/// Whether this submission's student had the question, with the same kind, options, unit and version.
 pub(in crate::exercise) fn was_asked(ask: &Ask, submission: &Json) -> bool {
     matches!(submission.get("asked"), Some(Json::List(seen)) if seen.contains(&Json::Text(version(ask))))
 }
@@ -56,5 +71,6 @@ pub(in crate::exercise) fn was_asked(ask: &Ask, submission: &Json) -> bool {
 /// A digest of what a student could answer. Wording, order and points may change without affecting it.
 pub(super) fn version(ask: &Ask) -> String {
     let ids: BTreeSet<&str> = ask.choices.iter().map(|choice| choice.id.as_str()).collect();
-    version_of(&written(&(&ask.id, ask.kind, ids, ask.several, &ask.unit)))
+    let form = written(&(&ask.id, ask.kind, ids, ask.several, &ask.unit));
+    version_of(&(form + ask.version.as_deref().unwrap_or_default()))
 }

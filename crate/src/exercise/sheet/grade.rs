@@ -62,6 +62,16 @@ pub enum GradedKind {
     Written,
 }
 
+impl GradedItem {
+    /// The same words are another answer in another version of the question, so the two must not share a mark.
+    pub(in crate::exercise) fn add_to_digests(&mut self, version: &str) {
+        self.answer_digest = version_of(&format!("{} {version}", self.answer_digest));
+        if let Some(digest) = &mut self.digest {
+            digest.clone_from(&self.answer_digest);
+        }
+    }
+}
+
 impl Sheet {
     /// The keys that a student's page may use: none, unless the exercise is open for practice.
     pub fn practice_keys(&self, exercise: &str, course: Course<'_>) -> Option<AnswerKeys> {

@@ -46,6 +46,9 @@ pub(super) struct Ask {
     /// Whether students may tick several choices.
     pub several: bool,
     pub unit: String,
+    /// Set once the teacher has decided that answers to the question's earlier words do not count.
+    #[serde(skip)]
+    pub version: Option<String>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -113,6 +116,7 @@ impl Sheet {
 impl Ask {
     fn read(item: Item<'_>) -> Result<Self, BadInput> {
         let mut object = item.object()?;
+        let version = object.read("version", id)?;
         let id = id(object.need("id")?)?;
         let says = words(object.need("says")?, 1_000)?;
         let points = Points::read(object.need("points")?)?;
@@ -138,7 +142,7 @@ impl Ask {
             return Err(item.complaint("each choice needs a unique id".into()));
         }
 
-        Ok(Self { id, says, points, kind, choices, several, unit })
+        Ok(Self { id, says, points, kind, choices, several, unit, version })
     }
 
     fn offers(&self, id: &str) -> bool {

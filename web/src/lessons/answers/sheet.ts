@@ -40,10 +40,17 @@ export function withGiven(file: string, given: Given): string {
   return JSON.stringify({ ...objectIn(file), answers });
 }
 
-/** A file's `asked` has a digest for each question, which changes with its kind, its options or its unit. */
+/** A file's `asked` has a digest for each question, which changes with its kind, its options, its unit or its version. */
 function versionsIn(file: string): unknown[] {
   const { asked } = objectIn(file);
   return Array.isArray(asked) ? asked : [];
+}
+
+/** The IDs of the questions that the teacher has replaced with a new version since this file was written. */
+export function replacedQuestions({ exercise }: Answerable, file: string | undefined): string[] {
+  const { asks = [] } = objectIn(exercise) as { asks?: { id: string; version?: string }[] };
+  const answered = new Map(Object.entries(objectIn(file)['versions'] ?? {}));
+  return asks.filter(({ id, version }) => version !== answered.get(id)).map(({ id }) => id);
 }
 
 /** Gives each question its latest answer, which may be in another version of the task than the best run is. */

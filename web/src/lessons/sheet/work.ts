@@ -10,7 +10,13 @@ import { markStart } from '../../state/timeline';
 import { earlierAnswers } from '../answers/edited';
 import { draftIn } from '../answers/exercise-draft';
 import { judgeAnswer, scored } from '../answers/score';
-import { storeRunIfBetter, withLatestGiven } from '../answers/sheet';
+import {
+  questionIdsOf,
+  questionNumber,
+  replacedQuestions,
+  storeRunIfBetter,
+  withLatestGiven,
+} from '../answers/sheet';
 import { answerOf, outdatedAnswerOf, storeIfBetter, type Answer } from '../answers/store';
 import type { Answerable } from '../answers/task';
 import { exercise, notifyAboutExercise, type CurrentExercise } from '../state/current';
@@ -80,13 +86,22 @@ export async function carryOver(task: Answerable): Promise<void> {
   const earlier = answerOf(task) === null ? draftIn(outdated?.text) : null;
   if (earlier === null) return;
 
-  const { answers = [], actions = [], until_ms = 0 } = earlier;
+  const { answers: given = [], actions = [], until_ms = 0 } = earlier;
+  const replaced = replacedQuestions(task, outdated?.text);
+  const answers = given.filter(({ question }) => !replaced.includes(question));
   const kept =
     (await answerFor(task, { answers, actions, until_ms })) ?? (await answerFor(task, { answers }));
   if (kept && answerOf(task) === null) {
     storeIfBetter(task, withLatestGiven({ ...kept, at: outdated?.at }, earlierAnswers(task)));
-    notifyAboutExercise('Your teacher has changed this task. Check that your earlier answers still fit.');
+    notifyAboutExercise(`Your teacher has changed this task. ${adviceAfterEdit(task, replaced)}`);
   }
+}
+
+function adviceAfterEdit(task: Answerable, replaced: readonly string[]): string {
+  if (replaced.length === 0) return 'Check that your earlier answers still fit.';
+
+  const numbers = replaced.map((id) => questionNumber(task, questionIdsOf(task).indexOf(id)));
+  return `Answer ${numbers.length === 1 ? 'question' : 'questions'} ${numbers.join(', ')} again.`;
 }
 
 /** Returns a function that stops it. */

@@ -1,19 +1,20 @@
 /** A submission names the options that it ticks by ID, so retyping an option could change what a student has answered. */
 import { newOption, type Choice, type Task } from './task';
+import type { Ask } from './task-file';
 
 type Options = Choice['options'];
 
-/** The options of each question in a valid exercise. */
-function optionsIn(exercise: string): Map<string, Options> {
-  const { asks = [] } = JSON.parse(exercise) as { asks?: { id: string; choices?: Options }[] };
-  return new Map(asks.map(({ id, choices = [] }) => [id, choices]));
+/** The questions of a valid exercise, by their IDs. */
+function asksIn(exercise: string): Map<string, Ask> {
+  const { asks = [] } = JSON.parse(exercise) as { asks?: Ask[] };
+  return new Map(asks.map((ask) => [ask.id, ask]));
 }
 
 /** Gives a text that has moved to another row the ID that it had in the earlier exercise. */
 export function withEarlierOptionIds(task: Task, exercise: string): Task {
-  const earlier = optionsIn(exercise);
+  const earlier = asksIn(exercise);
   const items = task.items.map((item) =>
-    item.kind === 'choice' ? withIdsOf(item, earlier.get(item.id) ?? []) : item,
+    item.kind === 'choice' ? withIdsOf(item, earlier.get(item.id)?.choices ?? []) : item,
   );
   return { ...task, items };
 }
@@ -31,12 +32,15 @@ function withIdsOf(choice: Choice, earlier: Options): Choice {
 
 /** Only the teacher knows whether a new text corrects a typo or is another answer. */
 export function rewordingWarning(shared: string, edited: string): string | null {
-  const earlier = optionsIn(shared);
+  const earlier = asksIn(shared);
   const sentences = [];
 
-  for (const [question, options] of optionsIn(edited)) {
-    for (const { id, says } of options) {
-      const before = earlier.get(question)?.find((one) => one.id === id);
+  for (const [question, { choices = [], version }] of asksIn(edited)) {
+    // Ticks for another version do not count by themselves.
+    if (earlier.get(question)?.version !== version) continue;
+
+    for (const { id, says } of choices) {
+      const before = earlier.get(question)?.choices?.find((one) => one.id === id);
       if (before && before.says.trim() !== says.trim())
         sentences.push(`A student’s tick for “${before.says}” now counts as “${says}”.`);
     }

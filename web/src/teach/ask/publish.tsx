@@ -1,6 +1,6 @@
 /** The foot of the editor: whether the task is ready, and the ways to give it to students. */
-import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { signal, useSignal } from '@preact/signals';
+import { useEffect, useId, useRef } from 'preact/hooks';
 import { randomId } from '../../share/assignment-id';
 import { nameOf, ownTexts } from '../../share/course';
 import { poll } from '../../state/poll';
@@ -12,10 +12,12 @@ import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { StorageWarning } from '../../ui/storage-warning';
 import { own, title as assignmentTitle } from '../course-form';
+import { keysOf } from '../keys';
 import { Feedback } from '../parts';
 import { addOwn, type FeedbackMessage } from '../set-up';
 import { sharedVersion } from '../shared-version';
 import { copyExercise, noteShared } from '../write/draft';
+import { withVersions, type Decisions } from './changed-questions';
 import { closeEditor, deleteDraft, openDraft, storageKeyOf, storeDraft, task } from './drafts';
 import { fieldErrors } from './inputs';
 import { rewordingWarning, withEarlierOptionIds } from './option-edits';
@@ -56,13 +58,24 @@ function showAssignment(): void {
   openDialog.value = 'teach';
 }
 
-async function add(): Promise<FeedbackMessage | null> {
+/** An update that waits for the teacher's decision about one question. A further edit cancels it. */
+const pending = signal<{ about: Task; question: string; decisions: Decisions } | null>(null);
+
+async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | null> {
   const typed = task.peek();
   const shared = ownTexts(sharedVersion.peek() ?? { exercises: [] }).find(
     (text) => nameOf(text)?.id === typed.id,
   );
   const earlier = shared ?? own.peek().find(({ id }) => id === typed.id)?.text;
-  const added = earlier ? withEarlierOptionIds(typed, earlier) : typed;
+  let added = earlier ? withEarlierOptionIds(typed, earlier) : typed;
+
+  if (shared) {
+    const versioned = withVersions(added, { text: shared, keys: await keysOf(shared) }, decisions);
+    const [question] = versioned.undecided;
+    pending.value = question === undefined ? null : { about: typed, question, decisions };
+    if (question !== undefined) return null;
+    added = versioned.task;
+  }
 
   const text = await provedText(added);
   if (text === null) return null;
@@ -109,6 +122,7 @@ async function savePracticeFile(): Promise<FeedbackMessage | null> {
 
 export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   const checked = useChecked();
+  const addButton = useRef<HTMLButtonElement>(null);
   const feedback = useSignal<{ about: Task; message: FeedbackMessage | null } | null>(null);
   const proof = checked && 'proof' in checked ? checked.proof : null;
 
@@ -125,10 +139,20 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   const isRenamed = inAssignment !== undefined && inAssignment.title !== titleOf(task.value);
   const assignment = assignmentTitle.value.trim() || 'the assignment';
   const message = feedback.value?.about === task.value ? feedback.value.message : null;
+  const asked = pending.value?.about === task.value ? pending.value : null;
 
   return (
     <footer class="ask-foot">
       <StorageWarning file="exercise" save={pressing(savePracticeFile)} />
+      {asked && (
+        <EarlierAnswers
+          number={task.value.items.findIndex(({ id }) => id === asked.question) + 1}
+          decide={(stillCount) => {
+            addButton.current?.focus();
+            pressing(() => add(new Map(asked.decisions).set(asked.question, stillCount)))();
+          }}
+        />
+      )}
       <div class="ask-ready" data-ready={proof !== null} role="status">
         {proof && <Ready proof={proof} />}
         {checked && 'problem' in checked && (
@@ -138,7 +162,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
         )}
       </div>
       <div class="ask-buttons">
-        <button class="primary" disabled={!proof} onClick={pressing(add)}>
+        <button ref={addButton} class="primary" disabled={!proof} onClick={pressing(add)}>
           <span>
             {isRenamed
               ? `Replace “${inAssignment.title}”`
@@ -168,6 +192,25 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
       </div>
       <Feedback of={message ?? { text: '', good: true }} />
     </footer>
+  );
+}
+
+function EarlierAnswers({ number, decide }: { number: number; decide(stillCount: boolean): void }) {
+  const id = useId();
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => box.current?.focus(), [number]);
+
+  return (
+    <div ref={box} class="ask-earlier" role="group" aria-labelledby={id} tabIndex={-1}>
+      <p id={id}>
+        <b>Do earlier answers to question {number} still count?</b> Since you shared it, you have changed its
+        words or logs, and its right answer.
+      </p>
+      <button onClick={() => decide(false)}>No, it is a new question</button>
+      <small>They wait for your mark. The new link asks students again.</small>
+      <button onClick={() => decide(true)}>Yes, I only corrected it</button>
+      <small>They are graded against the new answer.</small>
+    </div>
   );
 }
 

@@ -19,7 +19,7 @@ import {
   type Task,
 } from './task';
 
-interface Ask {
+export interface Ask {
   id: string;
   says: string;
   points: number;
@@ -28,6 +28,7 @@ interface Ask {
   number?: true;
   unit?: string;
   written?: true;
+  version?: string;
 }
 
 /** What the editor needs beyond the file and the keys. It is sealed with them. */
@@ -56,15 +57,16 @@ export function fileOf(task: Task) {
 }
 
 function askOf(question: Question): Ask {
-  const { id, says, points } = question;
+  const { id, says, points, version } = question;
+  const asked = { id, says, points, ...(version && { version }) };
 
   switch (question.kind) {
     case 'choice':
-      return { id, says, points, choices: question.options, ...(question.several && { several: true }) };
+      return { ...asked, choices: question.options, ...(question.several && { several: true }) };
     case 'number':
-      return { id, says, points, number: true, ...(question.unit.trim() && { unit: question.unit.trim() }) };
+      return { ...asked, number: true, ...(question.unit.trim() && { unit: question.unit.trim() }) };
     case 'written':
-      return { id, says, points, written: true };
+      return { ...asked, written: true };
   }
 }
 
@@ -157,7 +159,12 @@ export function taskIn(text: string, keys: AnswerKeys): Task | null {
 }
 
 function questionOf(ask: Ask, key: AnswerKey | undefined): Question {
-  const asked = { id: ask.id, says: ask.says, points: ask.points };
+  const asked = {
+    id: ask.id,
+    says: ask.says,
+    points: ask.points,
+    ...(ask.version && { version: ask.version }),
+  };
 
   if (ask.choices) {
     return {

@@ -37,6 +37,8 @@ interface Asked {
   points: number;
   /** Why the answer is right. */
   reason?: string;
+  /** Only answers to this version count by themselves. See `changed-questions.ts`. */
+  version?: string | undefined;
 }
 
 export interface Choice extends Asked {

@@ -60,6 +60,7 @@ function Group({ group, students }: { group: AnswerGroup; students: number }) {
         <small>
           {names.slice(0, MAX_NAMED).join(', ')}
           {more}
+          {group.isEarlier ? ' · before your edit' : ''}
         </small>
       </span>
       <span class="class-count">{plural(names.length, 'student')}</span>

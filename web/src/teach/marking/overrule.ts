@@ -56,6 +56,8 @@ export interface AnswerGroup {
   item: Item;
   /** The students for whom this answer counts. */
   names: string[];
+  /** Whether they all answered before an edit that changed the question. */
+  isEarlier: boolean;
   ids: AnswerId[];
 }
 
@@ -107,6 +109,7 @@ function groupsOf(answered: readonly { name: string; cell: Cell }[], question: s
     ([digest, same]) => ({
       item: same[0]!.item,
       names: students.get(digest)?.map(({ name }) => name) ?? [],
+      isEarlier: same.every(({ item }) => item.changed),
       ids: same.map(({ row, item }) => classAnswerId(row, item)),
     }),
   );
