@@ -121,7 +121,7 @@ function syllabusOf(results: readonly Result[], titles: ReadonlyMap<string, stri
 
 /** A result for each task that a student did not submit, but got points for. */
 export function missingResults(results: readonly Result[], marks: Marks, grades?: GradeOutput): Result[] {
-  if (![...marks.values()].some(({ digest }) => digest === '')) return [];
+  if (![...marks.values()].some(({ kind }) => kind === 'missing')) return [];
 
   const assignment = assignmentOf(results);
   const syllabus = { ...syllabusOf(results, new Map()), roster: grades?.gradebook?.roster, marks };

@@ -11,12 +11,12 @@ import {
 import {
   countUnusedMarks,
   latestMarks,
-  MARKS_FILE,
-  readMarksFile,
   withMarks,
   type Mark,
   type Marks,
 } from '../../src/grading/class/marks';
+import { marksForClass } from '../../src/grading/class/mark-owners';
+import { MARKS_FILE, readMarksFile } from '../../src/grading/class/marks-file';
 import { uploadersOf } from '../../src/grading/class/uploaders';
 import type { Result } from '../../src/grading/results';
 import { kindOf } from '../../src/share/format';
@@ -40,8 +40,10 @@ export async function readMarks(files: readonly string[] = []): Promise<Marks> {
 /** `keepsAnswers`: whether all answers from before an edit count as they are. */
 export function applyMarks(results: readonly Result[], marks: Marks, keepsAnswers = false): Result[] {
   const uploaders = marks.size > 0 ? uploadersOf(results) : [];
-  const marked = results.map((result, nth) => {
-    const { uploaders: _, ...one } = withMarks({ ...result, uploaders: uploaders[nth] ?? [] }, marks);
+  const files = results.map((result, nth) => ({ ...result, uploaders: uploaders[nth] ?? [] }));
+  const ofClass = marksForClass(files, marks);
+  const marked = files.map((file) => {
+    const { uploaders: _, ...one } = withMarks(file, ofClass);
     return keepsAnswers ? withAnswersKept(one) : one;
   });
 

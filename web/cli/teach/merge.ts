@@ -1,6 +1,7 @@
 import { decoded } from '../../src/engine/decoded';
 import type { Item } from '../../src/grading/class/items';
-import { isShare, latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks';
+import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks';
+import { isShare } from '../../src/grading/class/marks-file';
 import { isMissing } from '../../src/grading/class/sheet';
 import type { Result, ShardNumber, TaskOverride } from '../../src/grading/results';
 import { isValidPoints } from '../../src/share/course';
@@ -133,7 +134,7 @@ function checkComplete(numbers: readonly ShardNumber[], isLost: boolean): void {
 
 /** Results of earlier releases don't identify their answers, so the teacher's decisions would be skipped. */
 function checkMarkable(results: readonly Result[], marks: Marks): void {
-  const tasks = new Set([...marks.values()].flatMap(({ scope, task }) => (scope ? task : [])));
+  const tasks = new Set([...marks.values()].flatMap(({ kind, task }) => (kind === 'written' ? [] : task)));
   const earlier = results.find(({ exercise, digest }) => digest === undefined && tasks.has(exercise));
   if (earlier) {
     throw new Failure(

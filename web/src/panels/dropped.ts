@@ -1,6 +1,13 @@
 /** Lists dropped or picked files and folders, and reads only as much of each file as needed. */
 import type { NoText } from '../engine/decoded';
-import { isSystemFile, isJsonOrZip, isMetadataFile, MAX_READ_BYTES, textIn } from '../share/hand-in-files';
+import {
+  isSystemFile,
+  isJsonOrZip,
+  isMetadataFile,
+  isRecordFile,
+  MAX_READ_BYTES,
+  textIn,
+} from '../share/hand-in-files';
 
 const MAX_DEPTH = 8;
 
@@ -9,7 +16,7 @@ export const MAX_FILES = 5_000;
 /** A submission has a file for each task, so a class has many more. */
 export const MAX_HAND_INS = 50_000;
 
-const isOfExport = (name: string): boolean => isJsonOrZip(name) || isMetadataFile(name);
+const isOfExport = (name: string): boolean => isJsonOrZip(name) || isMetadataFile(name) || isRecordFile(name);
 
 export interface Dropped {
   /** The path, including folders. */
@@ -64,7 +71,7 @@ export async function filesOfDrop(
 /** A picked folder arrives as a flat list of its files. */
 export function filesOfInput({ files }: HTMLInputElement): Found {
   const all = [...(files ?? [])].map((file) => ({ name: file.webkitRelativePath || file.name, file }));
-  const handedIn = all.filter(({ name }) => isMetadataFile(name) || !isSystemFile(name));
+  const handedIn = all.filter(({ name }) => isOfExport(name) || !isSystemFile(name));
   const lookedAt = handedIn.filter(({ name, file }) => name === file.name || isOfExport(name));
   const wanted = new Set(lookedAt);
   lookedAt.sort((one, other) => (one.name < other.name ? -1 : 1));

@@ -30,6 +30,10 @@ export const RECORD_FILE = '.raft-playground-record';
 
 export const isRecordFile = (path: string): boolean => path.split('/').at(-1) === RECORD_FILE;
 
+/** The folder or zip that holds a file, with its final slash. Empty for a file that came by itself. */
+export const parentOf = (path: string): string =>
+  path.slice(0, Math.max(path.lastIndexOf('/'), path.lastIndexOf('\\')) + 1);
+
 /** The list of uploaders in a Gradescope export. */
 export const isMetadataFile = (name: string): boolean => /(^|\/)submission_metadata\.yml$/.test(name);
 

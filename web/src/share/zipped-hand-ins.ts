@@ -3,10 +3,20 @@
  * `name_user_attachment_file.json`, and leaves a student's own zip packed. Gradescope has a folder for each submission.
  */
 import { isZipName, tooLarge } from '../engine/decoded';
-import { BadZip, Budget, entriesOf, unpack, unpackMany, type Bytes, type Unpacked } from '../engine/zip';
+import {
+  BadZip,
+  Budget,
+  entriesOf,
+  unpack,
+  unpackMany,
+  type Bytes,
+  type Unpacked,
+  type Entry,
+} from '../engine/zip';
 import {
   isJsonFile,
   isMetadataFile,
+  isRecordFile,
   isSystemFile,
   MAX_METADATA_BYTES,
   MAX_READ_BYTES,
@@ -23,6 +33,8 @@ export interface Zipped {
   files: Unpacked<Bytes>[];
   /** Gradescope's lists of uploaders. */
   metadata: Unpacked[];
+  /** The files with the answers' dates. They are still packed, because only the page reads them. */
+  records?: Entry[];
   /** The paths of the other files. */
   skipped: string[];
 }
@@ -42,14 +54,14 @@ export async function handInsOfZip(
   onOpened?: () => Promise<void> | void,
   depth = 1,
 ): Promise<Zipped> {
-  const all = (await entriesOf(await loaded(zip))).filter(
-    ({ path }) => isMetadataFile(path) || !isSystemFile(path),
-  );
+  const listed = await entriesOf(await loaded(zip));
+  const all = listed.filter(({ path }) => isMetadataFile(path) || !isSystemFile(path));
   // Skip the teacher's autograder, which often sits beside the hand-ins.
   if (all.some(({ path }) => path === 'run_autograder')) return { files: [], metadata: [], skipped: [name] };
   // Whoever uploaded an empty zip must still be listed.
   if (all.length === 0 && depth > 1) return { files: [], metadata: [], skipped: [name] };
-  const entries = all.map((entry) => ({ ...entry, path: `${name}/${entry.path}` }));
+  const withZipName = (entry: Entry): Entry => ({ ...entry, path: `${name}/${entry.path}` });
+  const entries = all.map(withZipName);
   const handIns = entries.filter(({ path, isLink }) => !isLink && isJsonFile(path));
   const zips = entries.filter(({ path }) => depth < MAX_DEPTH && isZipName(path));
   const lists = entries.filter(({ path }) => isMetadataFile(path));
@@ -57,10 +69,16 @@ export async function handInsOfZip(
   const found = {
     files: await unpackMany(handIns, budget, MAX_READ_BYTES),
     metadata: await unpack(lists, budget, MAX_METADATA_BYTES + 1),
+    records: listed.filter(({ path }) => isRecordFile(path)).map(withZipName),
     skipped: entries.filter((entry) => !used.has(entry)).map(({ path }) => path),
   };
   for (const entry of zips) {
-    const { files, metadata, skipped } = await orAsOneResult(entry.path, async () => {
+    const {
+      files,
+      metadata,
+      records = [],
+      skipped,
+    } = await orAsOneResult(entry.path, async () => {
       if (entry.size > MAX_INNER_ZIP_BYTES) throw new BadZip(`it ${tooLarge(MAX_INNER_ZIP_BYTES)}`);
       const [{ content }] = (await unpackMany([entry], budget)) as [Unpacked<Bytes>];
       if (content instanceof BadZip) throw content;
@@ -68,6 +86,7 @@ export async function handInsOfZip(
     });
     found.files.push(...files);
     found.metadata.push(...metadata);
+    found.records.push(...records);
     found.skipped.push(...skipped);
     await onOpened?.();
   }

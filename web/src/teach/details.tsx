@@ -4,6 +4,7 @@ import { Icon } from '../ui/icons';
 import { onDemand } from '../ui/on-demand';
 import { answerIn, type Answer } from './answer';
 import { rows, textOfHandIn } from './hand-ins';
+import { hasText } from '../grading/class/items';
 import type { Row } from '../grading/class/sheet';
 import { debuggerPart } from '../panels/programs';
 import { kindOfSet } from '../share/generated-set';
@@ -51,7 +52,7 @@ export function Details({ row }: { row: Row }) {
         <ul aria-label="Answers in this file">
           {row.items.map((item, nth) => (
             <ItemRow key={item.id} item={item} nth={nth}>
-              {item.digest ? <q>{item.answer}</q> : null}
+              {hasText(item) ? <q>{item.answer}</q> : null}
             </ItemRow>
           ))}
         </ul>

@@ -2,6 +2,7 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { CoreWorker } from '../engine/core-client';
 import { readMetadata, submissionAt, type SubmittersByFolder } from '../grading/class/gradescope-metadata';
+import { marksForClass } from '../grading/class/mark-owners';
 import { withMarks, type Mark } from '../grading/class/marks';
 import { rowsOf, skippedFile, type Row } from '../grading/class/sheet';
 import { type Result } from '../grading/results';
@@ -16,12 +17,13 @@ import { courseFilesIn, type DroppedCourse } from './course-files';
 import { countsLatest, forgetAccepted, showsAnswers } from './grading-choices';
 import { judgeAll } from './judges';
 import { linkedExercises } from './linked-exercises';
-import { marks, storeFromFile } from './marking/store';
+import { oldMarksAmong } from './marking/old-marks';
+import { confirmed, confirmMarks, marks, storeFromFile } from './marking/store';
 import { assignmentsAmong } from './named-assignments';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
 import { awaitingSalt, isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { bundled, dependsOnSalt, tasksSetUp } from './set-up';
-import { withZipsOpened } from './zipped';
+import { withZipsOpened, type DatedFile } from './zipped';
 import { assignmentNamedIn, identityOf, type AssignmentName } from '../share/assignment-id';
 import { knownIdentity, openAssignment } from './assignments';
 
@@ -35,9 +37,19 @@ const PROGRESS_STEP = 20;
 export const results = signal<readonly Result[]>([]);
 export const skippedFiles = signal<readonly Result[]>([]);
 const unmarkedRows = computed(() => rowsOf(results.value));
-export const rows = computed<readonly Row[]>(() =>
-  unmarkedRows.value.map((row) => withMarks(row, marks.value)),
-);
+
+/** The stored marks, without those that are probably from another year. */
+export const currentMarks = computed(() => {
+  const startedAt = ({ file }: Result) => handIns.get(file)?.startedAt;
+  const old = new Set(oldMarksAmong([...marks.value.values()], results.value, startedAt));
+  return new Map([...marks.value].filter(([key, mark]) => !old.has(mark) || confirmed.value.has(key)));
+});
+
+export const rows = computed<readonly Row[]>(() => {
+  const ofClass = marksForClass(unmarkedRows.value, currentMarks.value);
+  return unmarkedRows.value.map((row) => withMarks(row, ofClass));
+});
+
 export const progress = signal<{ done: number; all: number } | null>(null);
 /** What the page is doing with dropped files before it grades them. */
 export const preparing = signal<string | null>(null);
@@ -125,7 +137,7 @@ export const allUseAnotherSalt = computed(() => {
 });
 
 /** Keyed by the name shown in the table. */
-let handIns = new Map<string, Dropped>();
+let handIns = new Map<string, DatedFile>();
 let cancelling = new AbortController();
 
 let submitters: SubmittersByFolder = new Map();
@@ -207,6 +219,7 @@ async function takeFiles(found: Found): Promise<void> {
     if (given.marks.length === 0) return;
 
     marksRead.value = given.marks;
+    confirmMarks(given.marks);
     storeFromFile(given.marks);
   });
 
@@ -248,7 +261,7 @@ function addError(about: string): void {
 }
 
 /** Keeps different files with the same name apart. The same file dropped twice counts once. */
-async function takeHandIn(handIn: Dropped): Promise<void> {
+async function takeHandIn(handIn: DatedFile): Promise<void> {
   const { name } = handIn;
   for (let nth = 1; ; nth++) {
     const shown = nth === 1 ? name : `${name} (${nth})`;
@@ -376,6 +389,7 @@ export function clear(): void {
     skippedFiles.value = [];
     notJudged.value = 0;
     marksRead.value = [];
+    confirmed.value = new Set();
     progress.value = null;
     course.value = null;
     own.value = new Map();

@@ -7,6 +7,7 @@ import { Switch } from '../ui/fields';
 import { count } from '../ui/format';
 import { countsLatest, isAccepted, setAccepted } from './grading-choices';
 import { KeepAllButton } from './marking/class-answers';
+import { OfferedMarks, offeredMarks } from './marking/offered-marks';
 import { classQuestions } from './marking/overrule';
 import { hasMarking, MarkingRemarks } from './marking/status';
 import { chooseRow, chosenRows, roster } from './roster-state';
@@ -33,11 +34,15 @@ const HEADINGS: [Remark['kind'], string][] = [
 export function Remarks() {
   const { students } = sheet.value;
   const hasAny =
-    hasMarking() || chosenRows.value.size > 0 || students.some(({ remarks }) => remarks.length > 0);
+    hasMarking() ||
+    offeredMarks.value.length > 0 ||
+    chosenRows.value.size > 0 ||
+    students.some(({ remarks }) => remarks.length > 0);
   if (!isComplete.value || !hasAny) return null;
   return (
     <section class="grades-remarks" aria-label="Check before you publish" tabIndex={0}>
       <MarkingRemarks />
+      <OfferedMarks />
       {HEADINGS.map(([kind, heading]) => (
         <RemarksOfKind key={kind} {...{ kind, heading }} />
       ))}

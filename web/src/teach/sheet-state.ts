@@ -11,6 +11,7 @@ import { counts, title } from './course-form';
 import { countsLatest, forgetAccepted, isAccepted } from './grading-choices';
 import {
   course,
+  currentMarks,
   gradedIdentity,
   isOutdated,
   judgedWith,
@@ -24,7 +25,6 @@ import {
   salt,
   skippedFiles,
 } from './hand-ins';
-import { marks } from './marking/store';
 import { chosenColumn, chosenRows, roster, rosterSource } from './roster-state';
 import { bundled, tasksSetUp } from './set-up';
 
@@ -91,7 +91,7 @@ export const sheet = computed(() => {
     chosenRows: chosenRows.value,
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
-    marks: marks.value,
+    marks: currentMarks.value,
     acceptsOtherVersion: isAccepted,
   });
 });

@@ -1,16 +1,24 @@
 /** Opens the zip files among what is dropped on "Hand-ins". */
 import { isZipName } from '../engine/decoded';
-import { BadZip, Budget } from '../engine/zip';
+import { BadZip, Budget, unpackMany, type Bytes, type Unpacked } from '../engine/zip';
 import type { MetadataFile } from '../grading/class/gradescope-metadata';
-import type { Dropped, Found } from '../panels/dropped';
-import { isMetadataFile } from '../share/hand-in-files';
+import { firstDateIn } from '../lessons/answers/record-file';
+import { beginningOf, type Dropped, type Found } from '../panels/dropped';
+import { isMetadataFile, isRecordFile, MAX_READ_BYTES, parentOf } from '../share/hand-in-files';
 import { handInsOfZip, orAsOneResult } from '../share/zipped-hand-ins';
+
+export interface DatedFile extends Dropped {
+  /** The date of the first answer in the file's submission, by the student's clock. */
+  startedAt?: number | undefined;
+}
 
 export async function withZipsOpened(
   found: Found,
   onOpened: () => Promise<void>,
-): Promise<Found & { metadata: MetadataFile[] }> {
+): Promise<Omit<Found, 'files'> & { files: DatedFile[]; metadata: MetadataFile[] }> {
   const budget = new Budget();
+  // Dates must not use up the room for answers.
+  const budgetForRecords = new Budget();
   const files: Dropped[] = [];
   const metadata: MetadataFile[] = [];
   const skipped = [...found.skipped];
@@ -28,11 +36,26 @@ export async function withZipsOpened(
     await onOpened();
     metadata.push(...zipped.metadata);
     skipped.push(...zipped.skipped);
-    for (const { path, content } of zipped.files) {
-      if (content instanceof BadZip) files.push({ name: path, file: null, wrong: content });
-      else if ('size' in content) files.push({ name: path, file: new File([content], path) });
-      else files.push({ name: path, file: null, bytes: content });
-    }
+    const records = await unpackMany(zipped.records ?? [], budgetForRecords, MAX_READ_BYTES).catch(() => []);
+    for (const unpacked of [...zipped.files, ...records]) files.push(asDropped(unpacked));
   }
-  return { ...found, files, metadata, skipped };
+  return { ...found, files: await withDates(files), metadata, skipped };
+}
+
+function asDropped({ path, content }: Unpacked<Bytes>): Dropped {
+  if (content instanceof BadZip) return { name: path, file: null, wrong: content };
+  if ('size' in content) return { name: path, file: new File([content], path) };
+  return { name: path, file: null, bytes: content };
+}
+
+/** Takes out each record, and gives its date to the files beside it. */
+async function withDates(files: readonly Dropped[]): Promise<DatedFile[]> {
+  const dates = new Map<string, number | undefined>();
+  for (const record of files.filter(({ name }) => isRecordFile(name))) {
+    const text = await beginningOf(record);
+    if (typeof text === 'string') dates.set(parentOf(record.name), firstDateIn(text));
+  }
+
+  const others = files.filter(({ name }) => !isRecordFile(name));
+  return others.map((file) => ({ ...file, startedAt: dates.get(parentOf(file.name)) }));
 }

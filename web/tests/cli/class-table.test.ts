@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
-import { marksFileOf } from '../../src/grading/class/marks';
+import { marksFileOf } from '../../src/grading/class/marks-file';
 import { missingFiles, sheetAsCsv } from '../../src/grading/class/sheet';
 import { courseFileOf } from '../../src/share/course-link';
 import * as form from '../../src/teach/course-form';

@@ -1,14 +1,8 @@
 /** Marks for written answers, from the real grader's results to the sheet. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
-import {
-  answerId,
-  latestMarks,
-  marksFileOf,
-  readMarksFile,
-  withMarks,
-  type Mark,
-} from '../../src/grading/class/marks';
+import { answerId, latestMarks, withMarks, type Mark } from '../../src/grading/class/marks';
+import { marksFileOf, readMarksFile } from '../../src/grading/class/marks-file';
 import { rowsOf, sheetAsCsv, sheetOf } from '../../src/grading/class/sheet';
 import { asCsv, type Result } from '../../src/grading/results';
 import { RIGHT, SALT, sealed, STRAGGLER, submission } from '../straggler';
@@ -82,10 +76,24 @@ test('the sheet names an answer that is not a number, and keeps it as text', () 
 
 test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (seed %i)', (seed) => {
   const below = randomBelow(seed);
-  const marks = [{ ...markFor(graded(), 0.25), comment: '“Größe” <b> 盐' }];
+  const marks: Mark[] = [{ ...markFor(graded(), 0.25), comment: '“Größe” <b> 盐' }];
   expect(marksFileOf(marks)).toContain('"raft_playground_marks":1');
 
-  marks.push({ ...marks[0]!, scope: 'student', uploader: 'Canvas 101 ana', kept: '1f' });
+  const given = { assignment: 'a', task: 't', share: 1, comment: '', at: 2 };
+  marks.push(
+    {
+      ...given,
+      kind: 'item',
+      name: 'Ana',
+      question: 'q',
+      digest: '0a',
+      uploader: 'Canvas 101 ana',
+      kept: '1f',
+    },
+    { ...given, kind: 'task', name: 'Ana', digest: '0b', uploader: 'Canvas 101 ana', namesake: true },
+    { ...given, kind: 'missing', name: 'Ana' },
+    { ...given, kind: 'accepted', question: 'q', digest: '0a' },
+  );
   expect(marksFileOf(marks)).toContain('"raft_playground_marks":2');
 
   const text = marksFileOf(marks);
@@ -112,6 +120,6 @@ test('two tabs keep each other’s marks, and an older file replaces none', asyn
   other.setMark(ben, 0.5, '');
   one.storeFromFile([ana, ben]);
 
-  const stored = [...(await openTab()).marks.value.values()];
+  const stored = [...(await openTab()).marks.value.values()].filter((mark) => mark.kind === 'written');
   expect(Object.fromEntries(stored.map(({ name, share }) => [name, share]))).toEqual({ Ana: 1, Ben: 0.5 });
 });

@@ -22,6 +22,9 @@ interface Scored {
 
 export const isWritten = ({ kind }: { kind: string }): boolean => kind === 'written';
 
+/** Whether the student wrote a text, which only the teacher's mark can score. An empty one needs no mark. */
+export const hasText = (item: Item): item is Item & { digest: string } => item.digest !== undefined;
+
 /** Whether the answer is compared with a key, so that a student could guess it. */
 export function hasKey({ kind }: Item): boolean {
   switch (kind) {
@@ -38,8 +41,8 @@ export function hasKey({ kind }: Item): boolean {
 export const isAnswered = ({ kind, answer }: Item): boolean => kind === 'goal' || answer !== '';
 
 /** Whether the teacher has yet to keep or mark an answer from before her edit. */
-export const awaitsKeeping = ({ changed, share, digest }: Item): boolean =>
-  changed === true && share === undefined && digest === undefined;
+export const awaitsKeeping = (item: Item): boolean =>
+  item.changed === true && item.share === undefined && !hasText(item);
 
 /** An override beats an accepted answer, which beats the key. Not for a written text, which only has its mark. */
 export function withDecidedShare(item: Item): Item {

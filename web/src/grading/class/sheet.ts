@@ -15,7 +15,8 @@ import {
 import { decisionRemarks, lapseRemarks, overridesIn, type Overrides } from './decisions';
 import { submissionAt, type SubmittersByFolder } from './gradescope-metadata';
 import { indexBy } from './index-by';
-import { countUnmarked, decisionOn, hasKey, isAnswered, pointsOfItems, type Item } from './items';
+import { countUnmarked, decisionOn, hasKey, hasText, isAnswered, pointsOfItems, type Item } from './items';
+import { marksForClass } from './mark-owners';
 import { assignmentOf, keyOfAnswer, taskId, withMarks, type Marks } from './marks';
 import type { ChosenRows } from './matching';
 import {
@@ -168,8 +169,9 @@ export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
     identified.flatMap(({ files }) => files),
     syllabus,
   );
-  const overrides = overridesIn(syllabus.marks);
-  const students = identified.map((student) => graded(student, columns, syllabus, overrides));
+  const marks = marksForClass(all, syllabus.marks ?? new Map());
+  const overrides = overridesIn(marks);
+  const students = identified.map((student) => graded(student, columns, { ...syllabus, marks }, overrides));
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
   const most = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
@@ -350,7 +352,7 @@ const canBeReplaced = (files: readonly Row[], syllabus: Syllabus): boolean =>
 const hasUnansweredQuestion = ({ items = [] }: Row): boolean =>
   items.some(({ answer, share }) => answer === '' && share !== 1);
 
-const isUnmarkedText = ({ digest, share }: Item): boolean => digest !== undefined && share === undefined;
+const isUnmarkedText = (item: Item): boolean => hasText(item) && item.share === undefined;
 
 /** A person may see the right number in "about 150". */
 function numberRemarks(tasks: readonly Answered[]): Remark[] {

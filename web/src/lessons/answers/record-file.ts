@@ -26,3 +26,10 @@ export function extrasIn(recordFile: string, id: string): TaskExtras {
     outdatedScore: typeof outdatedScore === 'number' ? outdatedScore : undefined,
   };
 }
+
+/** The date of the earliest answer. Undefined if no answer has one. */
+export function firstDateIn(recordFile: string): number | undefined {
+  const tasks = Object.values(objectIn(recordFile)['tasks'] ?? {}) as (Record<string, unknown> | null)[];
+  const dates = tasks.flatMap((task) => [dateIn(task?.['at']), ...(datesIn(task?.['dates']) ?? [])]);
+  return dates.filter((date) => typeof date === 'number').sort((one, other) => one - other)[0];
+}

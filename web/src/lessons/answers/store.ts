@@ -13,7 +13,7 @@ export interface Answer {
   score: number;
   /** Set if the page noticed this solution by itself. */
   unchecked?: true;
-  /** When it was given, in ms since 1970 by the student's clock. No grade depends on it. */
+  /** When it was given, in ms since 1970 by the student's clock. No verdict depends on it. */
   at?: number | undefined;
   /** The same for each puzzle of a set. */
   dates?: (number | null)[] | undefined;

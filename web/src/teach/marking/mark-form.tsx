@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { shownPoints } from '../../grading/class/items';
-import { MAX_COMMENT_LENGTH } from '../../grading/class/marks';
+import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber } from '../../ui/format';
 import { Icon } from '../../ui/icons';

@@ -2,10 +2,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import type { AnswerKeys } from '../../engine/exercise-protocol';
 import { pointsEarned, wasJudged } from '../../grading/class/counting';
+import { dateOfMark } from '../../grading/class/decisions';
 import {
   awaitsKeeping,
   decisionOn,
   hasKey,
+  hasText,
   outcomeOf,
   scalingNote,
   withDecidedShare,
@@ -55,7 +57,7 @@ export function Marking({ cell, column, close }: MarkingProps) {
               key={item.id}
               item={item}
               nth={nth}
-              actions={item.digest === undefined && <ItemActions {...{ cell, item, nth }} />}
+              actions={!hasText(item) && <ItemActions {...{ cell, item, nth }} />}
             >
               {item.kind === 'goal' && actions > 0 ? (
                 <button class="go" onClick={() => void watch()}>
@@ -70,7 +72,7 @@ export function Marking({ cell, column, close }: MarkingProps) {
       {scaling ? <p class="quiet-text">{scaling}</p> : null}
       {open ? (
         <MarkForm
-          key={`${open.key} ${open.id.digest}`}
+          key={`${open.key} ${open.item.answer_digest}`}
           answer={open}
           heading={`${items.findIndex(({ id }) => id === open.item.id) + 1}. ${withoutTables(open.item.says)}`}
           notes={keys?.asks.find(({ id }) => id === open.item.id)?.notes}
@@ -121,6 +123,7 @@ export function TaskPoints({ cell: { result, files }, column }: Omit<MarkingProp
         {isGraded ? `${pointsEarned(result, column.points)} of ${column.points}` : 'no points yet'}
       </b>
       {override ? <span class="your-decision">Set by you</span> : null}
+      {override ? <span class="quiet-text">{dateOfMark(override)}</span> : null}
       {override?.comment ? <q>{override.comment}</q> : null}
       <Override
         name="the whole task"

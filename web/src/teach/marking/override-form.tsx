@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useId, useLayoutEffect, useRef } from 'preact/hooks';
 import { shownPoints } from '../../grading/class/items';
-import { MAX_COMMENT_LENGTH } from '../../grading/class/marks';
+import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
 import { shareIn } from './mark-form';
 
 interface OverrideProps {

@@ -1,9 +1,18 @@
 /** How the teacher overrules the grader: for one student, or for everybody who gave one answer. */
 import { computed } from '@preact/signals';
 import { indexBy } from '../../grading/class/index-by';
-import { awaitsKeeping, hasKey, type Item } from '../../grading/class/items';
-import { answerId, classAnswerId, taskId, type AnswerId } from '../../grading/class/marks';
+import { awaitsKeeping, hasKey, hasText, type Item } from '../../grading/class/items';
+import { accountsOf, keyOfStudent } from '../../grading/class/mark-owners';
+import {
+  answerId,
+  classAnswerId,
+  isOverride,
+  taskId,
+  type AnswerId,
+  type Decision,
+} from '../../grading/class/marks';
 import type { Cell, Column, Row } from '../../grading/class/sheet';
+import { rows } from '../hand-ins';
 import { sheet } from '../sheet-state';
 import { setMarks } from './store';
 
@@ -19,10 +28,20 @@ const answersTo = ({ files }: Cell, question: string): Given[] =>
 
 const keptNow = ({ changed_to }: Item) => (changed_to === undefined ? {} : { kept: changed_to });
 
+/** The teacher may clear the table and drop a namesake's single file, so a mark remembers that there are two. */
+function setOverrides(given: readonly Decision[]): void {
+  const byStudent = indexBy(rows.peek().map(taskId), (id) => [keyOfStudent(id)]);
+  const noted = given.filter(isOverride).map((mark): Decision => {
+    const hasNamesake = accountsOf(byStudent.get(keyOfStudent(mark))).length > 1;
+    return hasNamesake ? { ...mark, namesake: true } : mark;
+  });
+  setMarks(noted);
+}
+
 /** Covers each of the student's answers so far. Otherwise a worse one would count instead. Null removes the points. */
 export function overrideItem(cell: Cell, question: string, share: number | null, comment: string): void {
-  const graded = answersTo(cell, question).filter(({ item }) => item.digest === undefined);
-  setMarks(
+  const graded = answersTo(cell, question).filter(({ item }) => !hasText(item));
+  setOverrides(
     graded.map(({ row, item }) => ({
       ...answerId(row, item),
       share,
@@ -33,15 +52,15 @@ export function overrideItem(cell: Cell, question: string, share: number | null,
 }
 
 export function overrideTask(files: readonly Row[], share: number | null, comment: string): void {
-  setMarks(files.map((row) => ({ ...taskId(row), share, comment })));
+  setOverrides(files.map((row) => ({ ...taskId(row), share, comment })));
 }
 
 /** Lets the answers from before an edit count as they are, or takes that back. */
 export function setKept(cells: readonly Cell[], question: string, keeps: boolean): void {
   const changed = cells
     .flatMap((cell) => answersTo(cell, question))
-    .filter(({ item }) => item.changed && item.digest === undefined);
-  setMarks(
+    .filter(({ item }) => item.changed && !hasText(item));
+  setOverrides(
     changed.map(({ row, item }) => ({
       ...answerId(row, item),
       share: item.override ?? null,

@@ -1,7 +1,7 @@
 /** The class's written answers in the order of marking, and what is open beside the table. */
 import { batch, computed, signal } from '@preact/signals';
 import { indexBy } from '../../grading/class/index-by';
-import type { Item } from '../../grading/class/items';
+import { hasText, type Item } from '../../grading/class/items';
 import { answerId, keyOfAnswer, type AnswerId } from '../../grading/class/marks';
 import type { Cell } from '../../grading/class/sheet';
 import { sheet } from '../sheet-state';
@@ -28,7 +28,7 @@ export const openedAnswer = signal<string | null>(null);
 export function writtenAnswersIn({ files }: Cell): WrittenAnswer[] {
   const answers = new Map<string, WrittenAnswer>();
   for (const row of files) {
-    for (const item of row.items?.filter(({ digest }) => digest !== undefined) ?? []) {
+    for (const item of row.items?.filter(hasText) ?? []) {
       const id = answerId(row, item);
       answers.set(keyOfAnswer(id), { key: `${item.id} ${row.file}`, id, file: row.file, item });
     }

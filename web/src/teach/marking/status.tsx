@@ -1,21 +1,22 @@
 /** Above the class table: how far the marking is, and whether a file has the marks. */
 import { computed } from '@preact/signals';
-import { assignmentOf, marksFileOf } from '../../grading/class/marks';
+import { assignmentOf } from '../../grading/class/marks';
+import { marksFileOf } from '../../grading/class/marks-file';
 import { isStorageRefusing } from '../../state/saved-work';
 import { download, fileName } from '../../ui/download';
 import { AskFirst } from '../../ui/fields';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { rows } from '../hand-ins';
+import { currentMarks, rows } from '../hand-ins';
 import { assignmentTitle, sheet } from '../sheet-state';
 import { isUnmarked, nextUnmarked, queue, showAnswer } from './queue';
-import { deleteMarksForQuestions, marks as allMarks, storeFromFile } from './store';
+import { deleteMarksForQuestions, storeFromFile } from './store';
 
 /** Every mark for the table's tasks, also for students whose files are not on the page. */
 const classMarks = computed(() => {
   const assignments = new Set(rows.value.map(assignmentOf));
   const tasks = new Set(sheet.value.columns.map(({ id }) => id));
-  return [...allMarks.value.values()].filter(
+  return [...currentMarks.value.values()].filter(
     ({ assignment, task }) => assignments.has(assignment) && tasks.has(task),
   );
 });

@@ -1,17 +1,23 @@
 /** The marks in this browser. Each question has its own record, so that storing a mark stays quick in a large class. */
-import { batch, computed } from '@preact/signals';
+import { batch, computed, signal } from '@preact/signals';
 import { indexBy } from '../../grading/class/index-by';
-import { keyOfAnswer, latestMarks, markAt, type AnswerId, type Mark } from '../../grading/class/marks';
+import {
+  isOverride,
+  keyOfAnswer,
+  latestMarks,
+  questionOf,
+  type AnswerId,
+  type Decision,
+  type Mark,
+} from '../../grading/class/marks';
+import { fieldsOfMark, markAt } from '../../grading/class/marks-file';
 import { markDownloaded, objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
 
 const PREFIX = 'raft-playground.marks ';
 
-export interface StoredMark extends Mark {
-  isInFile: boolean;
-}
+export type StoredMark = Mark & { isInFile: boolean };
 
-const recordKey = ({ assignment, task, question }: AnswerId): string =>
-  `${PREFIX}${assignment} ${task} ${question}`;
+const recordKey = (id: AnswerId): string => `${PREFIX}${id.assignment} ${id.task} ${questionOf(id)}`;
 
 const parsed = new Map<string, { text: string | null; marks: Map<string, StoredMark> }>();
 
@@ -45,7 +51,8 @@ function store(added: readonly StoredMark[]): void {
   batch(() => {
     for (const [key, some] of indexBy(added, (mark) => [recordKey(mark)])) {
       const all = latestMarks([...readRecord(key).values(), ...some]);
-      writeWork(key, JSON.stringify({ marks: [...all.values()] }));
+      const list = Array.from(all.values(), (mark) => ({ ...fieldsOfMark(mark), isInFile: mark.isInFile }));
+      writeWork(key, JSON.stringify({ marks: list }));
     }
   });
 }
@@ -53,15 +60,30 @@ function store(added: readonly StoredMark[]): void {
 export const setMark = (answer: AnswerId, share: number | null, comment: string): void =>
   setMarks([{ ...answer, share, comment }]);
 
-export function setMarks(given: readonly Omit<Mark, 'at'>[]): void {
+export function setMarks(given: readonly Decision[]): void {
   const now = Date.now();
-  store(
-    given.map((mark) => {
-      // The earlier mark may come from a computer whose clock is ahead.
-      const earlier = readRecord(recordKey(mark)).get(keyOfAnswer(mark));
-      return { ...mark, at: Math.max(now, (earlier?.at ?? 0) + 1), isInFile: false };
-    }),
-  );
+  const records = [...new Set(given.map(recordKey))].flatMap((key) => [...readRecord(key).values()]);
+  const byAnswer = indexBy(records, (mark) => [keyFromAnySource(mark)]);
+
+  const dated = given.map((mark) => {
+    // An earlier mark may come from a computer whose clock is ahead.
+    const earlier = byAnswer.get(keyFromAnySource(mark)) ?? [];
+    return { ...mark, at: Math.max(now, ...earlier.map(({ at }) => at + 1)), isInFile: false };
+  });
+  batch(() => {
+    confirmMarks(dated);
+    store(dated);
+  });
+}
+
+const keyFromAnySource = (id: AnswerId): string =>
+  keyOfAnswer(isOverride(id) ? { ...id, uploader: undefined } : id);
+
+/** The keys of the marks that the teacher has given or dropped for the present table. Their age does not matter. */
+export const confirmed = signal<ReadonlySet<string>>(new Set());
+
+export function confirmMarks(some: readonly Mark[]): void {
+  confirmed.value = new Set([...confirmed.peek(), ...some.map(keyOfAnswer)]);
 }
 
 /** Adds the marks of a file that was opened or saved. Later marks in this browser stay. */
@@ -80,9 +102,12 @@ export function deleteMarksForQuestions(answers: readonly AnswerId[]): void {
 
 /** The latest mark for another text that this student gave to this question. */
 export function earlierMark(answer: AnswerId): Mark | undefined {
+  if (answer.kind !== 'written') return undefined;
+
   const key = keyOfAnswer(answer);
   const { digest } = answer;
   return [...readRecord(recordKey(answer)).values()]
+    .filter((mark) => mark.kind === 'written')
     .filter(
       (mark) => mark.share !== null && mark.digest !== digest && keyOfAnswer({ ...mark, digest }) === key,
     )
