@@ -29,6 +29,7 @@ const HEADINGS: [Remark['kind'], string][] = [
   ['late', 'Marked as late'],
   ['no submission', 'No submission, left blank'],
   ['your decision', 'Your decisions'],
+  ['set aside', 'Set aside'],
 ];
 
 export function Remarks() {
@@ -58,7 +59,7 @@ function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: strin
   if (students.length === 0) return null;
   return (
     <>
-      <h3 class={kind === 'your decision' ? 'settled' : undefined}>
+      <h3 class={kind === 'your decision' || kind === 'set aside' ? 'settled' : undefined}>
         {heading} ({count(students.length)})
       </h3>
       <ul>
@@ -82,8 +83,7 @@ function VersionChoice({ students }: { students: readonly Student[] }) {
   const areAccepted = isAccepted(files);
   return (
     <li class="quiet-text">
-      To grade this work in full, drop its assignment’s file here by itself. If you mixed several assignments,
-      press Clear and drop one at a time.{' '}
+      To grade this work in full, drop its assignment’s file here by itself.{' '}
       {students.length > 1 ? (
         <button class="go" onClick={() => setAccepted(files, !areAccepted)}>
           {areAccepted ? 'Undo all' : `Accept all ${count(students.length)} totals`}

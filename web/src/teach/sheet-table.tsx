@@ -103,8 +103,10 @@ interface StudentRowProps {
 function StudentRow({ student, columns, stop }: StudentRowProps) {
   const { name, id, cells, total, missing, remarks } = student;
   const complete = isComplete.value;
-  // The cell itself says that it is not marked.
-  const kinds = new Set(remarks.map(({ kind }) => kind).filter((kind) => kind !== 'not marked'));
+  // The cell itself says that it is not marked. Beside a total, “set aside” would seem to be about the student.
+  const kinds = new Set(
+    remarks.map(({ kind }) => kind).filter((kind) => kind !== 'not marked' && kind !== 'set aside'),
+  );
   return (
     <tr class={cells.some((cell) => cell && isOpen(cell.files)) ? 'grades-current' : undefined}>
       <th scope="row" title={id}>

@@ -4,7 +4,7 @@ import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import { readRoster, type Roster } from '../../src/grading/class/roster';
 import { rowsOf, sheetOf } from '../../src/grading/class/sheet';
-import { BLANK } from '../../src/grading/results';
+import { BLANK, unjudged, type Result } from '../../src/grading/results';
 import { identityOf, type AssignmentName } from '../../src/share/assignment-id';
 import { courseFileOf } from '../../src/share/course-link';
 import { PUZZLES, StudentBrowser } from './student-browser';
@@ -91,4 +91,46 @@ test.each<[string, AssignmentName | undefined, number | null, string[]]>([
   const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
   const [student] = sheetOf(rowsOf([{ ...result, verdict: 'solved' }]), syllabus).students;
   expect([student!.total, student!.remarks.map(({ kind }) => kind)]).toEqual([total, kinds]);
+});
+
+const answer = (file: string, exercise: string, more: Partial<Result> = {}): Result => ({
+  ...BLANK,
+  file,
+  exercise,
+  tag: 'Dana Fox',
+  verdict: 'solved',
+  score: 1,
+  reason: '',
+  made_for: GRADED,
+  ...more,
+});
+
+const NEXT_WEEK = { made_for: { identity: 'seven', title: 'Week 7', tasks: ['b', 'c'] } };
+
+test.each<[string, Result[], number | null, string[]]>([
+  ['has other tasks', [answer('7.zip/c.json', 'c', NEXT_WEEK)], 1, ['set aside']],
+  ['shares a task', [answer('7.zip/b.json', 'b', NEXT_WEEK)], 1, ['set aside']],
+  [
+    'is partly damaged',
+    [answer('7.zip/c.json', 'c', NEXT_WEEK), unjudged('7.zip/b.json', 'cut')],
+    1,
+    ['set aside'],
+  ],
+  ['fills a gap in this submission', [answer('6.zip/b.json', 'b', NEXT_WEEK)], null, ['other assignment']],
+])('work for next week that %s', (_, others, total, kinds) => {
+  const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
+  const { students, columns, strays } = sheetOf(rowsOf([answer('6.zip/a.json', 'a'), ...others]), syllabus);
+
+  expect(students).toMatchObject([{ total, remarks: kinds.map((kind) => ({ kind })) }]);
+  expect([columns.length, strays.length]).toEqual([2, 0]);
+});
+
+test.each<[Result, number | null]>([
+  [answer('right.json', 'a'), 1],
+  [answer('half.json', 'a', { verdict: 'unsolved', score: 0.5 }), null],
+  [answer('another-task.json', 'b'), null],
+])('a file with a wrong seed blanks a total only if it might raise it (%#)', (other, total) => {
+  const stray = answer('stray.json', 'a', { verdict: 'wrong-seed', score: 0 });
+  const titles = new Map(GRADED.tasks.map((id) => [id, id]));
+  expect(sheetOf(rowsOf([stray, other]), { set: null, titles }).students).toMatchObject([{ total }]);
 });

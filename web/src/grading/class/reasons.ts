@@ -24,6 +24,9 @@ function unjudgedFiles({ files, result, isAssigned }: Answered): Result[] {
   return files.map(withoutOverride).filter((file) => !hasScore(file));
 }
 
+export const isForOtherAssignment = ({ made_for }: Result, graded: readonly AssignmentName[]): boolean =>
+  made_for !== undefined && !graded.some((one) => isSameAssignment(one, made_for));
+
 /** Null if no file names an assignment other than those that are being graded. */
 export function otherAssignmentReason(
   files: readonly Result[],
@@ -31,8 +34,7 @@ export function otherAssignmentReason(
 ): string | null {
   if (graded.length === 0) return unknownSaltReason(files);
 
-  const isOther = ({ made_for }: Result): boolean =>
-    made_for !== undefined && !graded.some((one) => isSameAssignment(one, made_for));
+  const isOther = (file: Result): boolean => isForOtherAssignment(file, graded);
   const other = files.find(isOther)?.made_for;
   if (other === undefined) return null;
 
@@ -42,7 +44,11 @@ export function otherAssignmentReason(
 
 /** Only an assignment's file can confirm the salt. Without it, a wrong seed is no evidence against the student. */
 function unknownSaltReason(files: readonly Result[]): string | null {
-  const name = files.find(({ verdict, made_for }) => verdict === 'wrong-seed' && made_for)?.made_for;
+  // Another file for the same task proves the salt. `unjudgedFiles` then decides whether the stray one matters.
+  const proved = new Set(files.filter(hasScore).map(({ exercise }) => exercise));
+  const doubtful = files.filter(({ verdict, exercise }) => verdict === 'wrong-seed' && !proved.has(exercise));
+
+  const name = doubtful.find(({ made_for }) => made_for)?.made_for;
   return name ? `Grading this submission needs the file and the salt of “${name.title}”.` : null;
 }
 

@@ -32,6 +32,7 @@ import {
   type Answered,
 } from './reasons';
 import type { Roster } from './roster';
+import { withOthersSetAside } from './set-aside';
 import { identify, submitterKeysOf, type Identified, type Remark } from './students';
 import { isReceipt } from './upload-names';
 import type { AssignmentName } from '../../share/assignment-id';
@@ -160,11 +161,12 @@ function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Ro
 }
 
 export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
-  const identified = identify(
+  const withAllFiles = identify(
     [...all, ...otherUploads(all, syllabus.skipped)],
     syllabus.roster,
     syllabus.chosenRows,
   );
+  const identified = withAllFiles.map((student) => withOthersSetAside(student, syllabus.assignments));
   const columns = columnsOf(
     identified.flatMap(({ files }) => files),
     syllabus,
@@ -175,7 +177,7 @@ export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
   const most = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
-  const owned = new Set(students.flatMap(({ files }) => files));
+  const owned = new Set(withAllFiles.flatMap(({ files }) => files));
   return { columns, students, most, strays: all.filter((row) => !owned.has(row)) };
 }
 

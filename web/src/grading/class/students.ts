@@ -24,6 +24,7 @@ export interface Remark {
     | 'unclear match'
     | 'other name'
     | 'other assignment'
+    | 'set aside'
     | 'other version'
     | 'edited'
     | 'changed question'
