@@ -1,15 +1,18 @@
 /**
  * Finds hand-ins that do much the same: the same actions in the same order, whatever their times. Long ones also
- * match if replicas are renamed, or if one action differs or is missing; short ones would match by chance too often.
+ * match if replicas are renamed, or if one action differs or is missing. Many students find the same short solution, so
+ * short ones match only if they were made under the same name, as a friend's file is.
  */
+import { keyOfName } from './class/names';
 
 interface Deeds {
   exercise: string;
+  tag: string;
   /** The actions in words, separated by commas; empty if there are none. */
   sequence: string;
 }
 
-/** From this many actions on, near matches count, too. */
+/** From this many actions on, a match is unlikely to be chance. */
 const LONG = 6;
 /** From this many on, a differing action is not searched for: that takes quadratic time. */
 const TOO_LONG = 100;
@@ -33,12 +36,13 @@ export function firstAlike(all: readonly Deeds[]): number[] {
 }
 
 /** Two hand-ins are alike if they have one of these in common. */
-function traits({ exercise, sequence }: Deeds): string[] {
+function traits({ exercise, tag, sequence }: Deeds): string[] {
   if (sequence === '') return [];
   const deeds = sequence.split(', ');
-  const variants = [sequence];
-  if (deeds.length >= LONG) variants.push(renamed(deeds));
-  if (deeds.length >= LONG && deeds.length < TOO_LONG) {
+  if (deeds.length < LONG) return [`${exercise}\n${sequence}\n${keyOfName(tag)}`];
+
+  const variants = [sequence, renamed(deeds)];
+  if (deeds.length < TOO_LONG) {
     variants.push(...deeds.map((_, left) => renamed(deeds.filter((_, nth) => nth !== left))));
   }
   return variants.map((variant) => `${exercise}\n${variant}`);

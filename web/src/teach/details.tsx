@@ -95,7 +95,7 @@ function Alike({ to }: { to: Row }) {
       <AlikeMark group={to.group} />{' '}
       {to.kind === 'puzzles'
         ? `These ${kindOfSet(to.exercise).noun}s belong to the same student as those in ${names.join(', ')}${more}. Check who uploaded each file.`
-        : `Nearly the same actions as ${names.join(', ')}${more}. In a short exercise, this can happen by chance.`}
+        : `Nearly the same actions as ${names.join(', ')}${more}. This can happen by chance.`}
     </p>
   );
 }

@@ -105,8 +105,8 @@ describe('verify', () => {
     const [head, ada, bob] = (await readFile(table, 'utf8')).split('\r\n');
     expect(head).toBe('\ufefffile,tag,exercise,verdict,score,actions,rank,alike,sequence,reason');
     expect(ada).toContain(
-      // Like bob's, and like the one in a folder of its own.
-      ',ada,two-leaders,solved,1,4,,2,"partition S1 S2 | S3 S4 S5, time_out S3, request S1, heal",',
+      // Like the one with her name in a folder of its own.
+      ',ada,two-leaders,solved,1,4,,1,"partition S1 S2 | S3 S4 S5, time_out S3, request S1, heal",',
     );
     expect(bob).toContain(`"'=bob, `);
   });

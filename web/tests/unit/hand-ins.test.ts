@@ -15,28 +15,33 @@ const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...more,
 });
 
+const sixTimes = (action: string): string => Array<string>(6).fill(action).join(', ');
+
 describe('similar hand-ins', () => {
   test('share a number, whatever lies between them', () => {
-    const rows = rowsOf([
-      result('a', { sequence: 'crash S1' }),
-      result('b', { sequence: 'crash S2' }),
-      result('c', { sequence: 'crash S1' }),
-      result('d', { sequence: 'crash S3' }),
-      result('e', { sequence: 'crash S2' }),
-    ]);
+    const actions = ['crash S1', 'restart S1', 'crash S1', 'heal', 'restart S1'];
+    const rows = rowsOf(actions.map((action, nth) => result(`s${nth}`, { sequence: sixTimes(action) })));
     expect(rows.map(({ group }) => group)).toEqual([1, 2, 1, 0, 2]);
     expect(rows.map(({ alike }) => alike)).toEqual([1, 1, 1, 0, 1]);
   });
 
   test('exclude the same student twice, other exercises, and hand-ins without actions', () => {
     const rows = rowsOf([
-      result('a', { sequence: 'crash S1', tag: 'ada' }),
-      result('b', { sequence: 'crash S1', tag: 'ada' }),
-      result('c', { sequence: 'crash S1', exercise: 'figure-8' }),
+      result('a', { sequence: sixTimes('crash S1'), tag: 'ada' }),
+      result('b', { sequence: sixTimes('crash S1'), tag: 'ada' }),
+      result('c', { sequence: sixTimes('crash S1'), exercise: 'figure-8' }),
       result('d', { sequence: '' }),
       result('e', { sequence: '' }),
     ]);
     expect(rows.map(({ group }) => group)).toEqual([0, 0, 0, 0, 0]);
+  });
+
+  test('exclude two students who find the same short solution', () => {
+    const sequence = 'crash S3, crash S4, crash S5, request S1, restart S4';
+    expect(rowsOf([result('a', { sequence }), result('b', { sequence })])).toMatchObject([
+      { alike: 0 },
+      { alike: 0 },
+    ]);
   });
 
   test('include an unchanged copy of another student’s file', () => {
