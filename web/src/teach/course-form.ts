@@ -21,6 +21,8 @@ export interface CourseForm {
   lessons: readonly string[];
   /** Ids of bundled exercises, and of sets of puzzles. */
   exercises: readonly string[];
+  /** Set if students get `exercises` in this order. Otherwise the bundled ones come first, in the catalog's order. */
+  isOrdered?: true | undefined;
   /** Changed budgets of bundled exercises. */
   budgets: Readonly<Record<string, Budget>>;
   own: readonly OwnExercise[];
@@ -42,6 +44,7 @@ export const title = signal(initial.title);
 export const due = signal(initial.due);
 export const lessons = signal(initial.lessons);
 export const exercises = signal(initial.exercises);
+export const isOrdered = signal(initial.isOrdered);
 export const budgets = signal(initial.budgets);
 export const own = signal(initial.own);
 export const steps = signal(initial.steps);
@@ -55,6 +58,7 @@ export const formNow = (): CourseForm => ({
   due: due.value,
   lessons: lessons.value,
   exercises: exercises.value,
+  isOrdered: isOrdered.value,
   budgets: budgets.value,
   own: own.value,
   steps: steps.value,
@@ -74,6 +78,7 @@ export function fillIn(form: CourseForm): void {
     due.value = form.due;
     lessons.value = form.lessons;
     exercises.value = form.exercises;
+    isOrdered.value = form.isOrdered;
     budgets.value = form.budgets;
     own.value = form.own;
     steps.value = form.steps;
@@ -133,6 +138,7 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
     due: text(read['due']),
     lessons: ids(read['lessons']),
     exercises: ids(read['exercises']),
+    ...(read['isOrdered'] === true && { isOrdered: true }),
     budgets: Object.fromEntries(Object.entries(read['budgets'] ?? {}).filter(isBudget)),
     own: list(read['own']).flatMap((one) => ownOf(text((one as Partial<OwnExercise> | null)?.text))),
     steps: list(read['steps']).flatMap(stepOf),

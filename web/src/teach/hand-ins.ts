@@ -21,6 +21,7 @@ import { oldMarksAmong } from './marking/old-marks';
 import { confirmed, confirmMarks, marks, storeFromFile } from './marking/store';
 import { assignmentsAmong } from './named-assignments';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
+import { isSaltFile, saltInFile } from './salt-files';
 import { awaitingSalt, isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { bundled, dependsOnSalt, tasksSetUp } from './set-up';
 import { withZipsOpened, type DatedFile } from './zipped';
@@ -150,18 +151,32 @@ if (typeof addEventListener === 'function') {
 }
 
 export async function take(found: Found): Promise<void> {
-  const rosters = rostersAmong(found.files);
+  const saltFiles = found.files.filter(isSaltFile);
+  const rosters = rostersAmong(found.files).filter((file) => !saltFiles.includes(file));
   wrong.value = await takeRoster(rosters);
-  const files = found.files.filter((file) => !rosters.includes(file));
+  const files = found.files.filter((file) => !rosters.includes(file) && !saltFiles.includes(file));
   // A roster changes no verdict.
-  if (rosters.length > 0 && files.length === 0) return;
+  if (rosters.length > 0 && rosters.length === found.files.length) return;
   preparing.value = 'Reading the files…';
   try {
     await takeFiles({ ...found, files });
+    // This comes last, or a student's salt could make the page trust a student's assignment file.
+    await takeSalt(saltFiles);
   } finally {
     preparing.value = null;
   }
   await judge();
+}
+
+async function takeSalt(files: readonly Dropped[]): Promise<void> {
+  if (files.length > 1) {
+    addError(`${files.length} files could be the salt. Drop the right one by itself.`);
+    return;
+  }
+
+  const file = files[0]?.file;
+  const text = file && (await saltInFile(file));
+  if (text) typeSalt(text);
 }
 
 async function takeFiles(found: Found): Promise<void> {

@@ -42,8 +42,8 @@ export function Feedback({ of: { text, good, link, remedy, warning } }: { of: Fe
 
 const JSON_OR_ZIP = '.json,.zip,application/json,application/zip';
 
-/** Submissions, gradebooks, and Gradescope's list of submitters. */
-export const GRADING_FILES = '.json,.zip,.csv,.tsv,.xls,.yml';
+/** Submissions, gradebooks, salts, and Gradescope's list of submitters. */
+export const GRADING_FILES = '.json,.zip,.csv,.tsv,.xls,.yml,.txt';
 
 interface PickProps {
   label: string;

@@ -1,5 +1,7 @@
 /** Salts as files, in the format of `--salt-file`. */
 import { textOf } from '../engine/decoded';
+import { uploadersOf } from '../grading/class/uploaders';
+import type { Dropped } from '../panels/dropped';
 import { MAX_SALT_LENGTH } from '../share/salt-spellings';
 import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
@@ -14,6 +16,12 @@ const MAX_BYTES = 10_000;
 const inFiles = new Set<string>();
 
 const nameFor = (title: string): string => `${fileName(title, 'course')}.salt.txt`;
+
+/** A browser numbers a second download. A file in a folder, or with an uploader in its name, is a student's. */
+export function isSaltFile({ name }: Dropped): boolean {
+  if (name.includes('/') || !/salt[ (\d)-]*\.txt$/i.test(name)) return false;
+  return uploadersOf([{ file: name, tag: '' }]).flat().length === 0;
+}
 
 /** Returns the file's name. */
 export function saveSaltFile(title: string, salt: string): string {

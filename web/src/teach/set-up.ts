@@ -33,6 +33,7 @@ import {
   due,
   exercises,
   formNow,
+  isOrdered,
   lessons,
   markFormDownloaded,
   own,
@@ -197,6 +198,7 @@ export function formOf(course: Course, all: readonly BundledExercise[]): CourseF
     points,
     counts: course.counts,
     ...form,
+    ...(inUsualOrder(form.exercises, all).join() !== form.exercises.join() && { isOrdered: true }),
     added: unknownCourseFields(course),
   };
 }
@@ -316,14 +318,24 @@ function saltRequest(exercise: string): FeedbackMessage {
   };
 }
 
+function inUsualOrder(ids: readonly string[], all: readonly BundledExercise[]): string[] {
+  const bundledIds = all.map(({ id }) => id).filter((id) => ids.includes(id));
+  return [...bundledIds, ...ids.filter((id) => !bundledIds.includes(id))];
+}
+
 /** The exercises and steps in the form, with their points. `all` are the bundled exercises. */
 export function tasksSetUp(
   all: readonly BundledExercise[],
   custom: readonly OwnExercise[] = own.value,
 ): Pick<Course, 'exercises' | 'steps' | 'points'> {
-  const bundled = all.filter(({ id }) => exercises.value.includes(id));
-  const puzzles = exercises.value.filter((id) => generatedSetOf(id) !== null).map((id) => ({ id }));
-  const set = [...bundled.map(inCourse), ...puzzles, ...custom.map(({ text }) => ({ text }))];
+  const ids = isOrdered.value ? exercises.value : inUsualOrder(exercises.value, all);
+  const chosen = ids.flatMap((id) => {
+    const bundled = all.find((one) => one.id === id);
+    if (bundled) return [inCourse(bundled)];
+    return generatedSetOf(id) ? [{ id }] : [];
+  });
+
+  const set = [...chosen, ...custom.map(({ text }) => ({ text }))];
   const tasks = {
     exercises: set.map((exercise) => ({ ...added.value?.[idOfExercise(exercise)], ...exercise })),
     ...(steps.value.length === 0 ? {} : { steps: stepsInOrder() }),

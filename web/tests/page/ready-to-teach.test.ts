@@ -3,16 +3,19 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect } from 'vitest';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework';
+import { marksFileOf } from '../../src/grading/class/marks-file';
 import type { Course } from '../../src/share/course';
 import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
+import { RECORD_FILE } from '../../src/share/hand-in-files';
 import { call } from '../command-line';
 import { answersTo } from '../homework';
 import { dialogOf, picksTasks, saved } from '../parts/teach';
 import releasedBrowser from '../stored/browser-of-teacher-1.1.json';
 import { realCore } from '../unit/real-core';
+import { zipOf } from '../zips';
 import { test } from './page';
 
-const [, SECOND, THIRD] = PART_HOMEWORKS as [Course, Course, Course];
+const [FIRST, SECOND, THIRD] = PART_HOMEWORKS as [Course, Course, Course];
 
 const CARDS = [
   ...PART_HOMEWORKS.map((homework, nth) => ({ card: `Part ${nth + 1}`, homework })),
@@ -29,7 +32,7 @@ const totals = (page: Page) => () => page.locator('.grades-table tbody th + td')
 
 const BLANK = expect.not.stringMatching(/\d/) as string;
 
-async function drop(page: Page, ...submissions: Record<string, string>[]): Promise<void> {
+async function drop(page: Page, ...submissions: Record<string, string | Uint8Array>[]): Promise<void> {
   const files = submissions
     .flatMap((one) => Object.entries(one))
     .map(([name, text]) => ({ name, mimeType: 'application/json', buffer: Buffer.from(text) }));
@@ -95,6 +98,54 @@ test('of several homeworks in one drop, the most frequent is graded, and the oth
 
   await press(page, 'Grade that assignment instead');
   await expect.poll(totals(page)).toEqual(['50', BLANK, BLANK]);
+});
+
+test('next week’s submission is set aside, and each homework has its total', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  await drop(page, { 'second.zip': zipOf(answersTo(SECOND)) });
+  await expect.poll(totals(page)).toEqual(['50']);
+
+  await drop(page, { 'third.zip': zipOf(answersTo(THIRD)) });
+  await page.getByText(/The submission for “Raft homework 3.*” is set aside/).waitFor();
+  await expect.poll(totals(page)).toEqual(['50']);
+  await press(page, 'Grade that assignment instead');
+  await expect.poll(totals(page)).toEqual(['30']);
+});
+
+test('old points for a missing task are only offered, unless they come from a file', async ({ open }) => {
+  const at = Date.UTC(2020, 2, 1);
+  const mark = { assignment: THIRD.identity!, task: 'stale-read', name: 'Ann', share: 1, comment: 'Ill', at };
+  const marks = { 'a.marks.json': marksFileOf([{ kind: 'missing', ...mark }]) };
+  const { 'stale-read.json': _, ...answers } = answersTo(THIRD);
+  const answeredAfter = (...days: number[]) => {
+    const tasks = { 'applied-twice': { dates: days.map((day) => at + day * 86_400_000) } };
+    return { 'ann.zip': zipOf({ ...answers, [RECORD_FILE]: JSON.stringify({ tasks }) }) };
+  };
+
+  const page = await open({ at: '#teach' });
+  await drop(page, marks);
+  await page.getByText('Read 1 mark from your file').waitFor();
+  for (const days of [[365], [], [120, 365]]) {
+    await drop(page, answeredAfter(...days));
+    await page.getByText(/You gave 10 of 10 for “A stale read” on March 1, 2020/).waitFor();
+    await expect.poll(totals(page)).toEqual(['30']);
+    await press(page, 'Clear');
+  }
+
+  await drop(page, answeredAfter(121, 365));
+  await page.getByText(/On March 1, 2020, long before this submission/).waitFor();
+  await expect.poll(totals(page)).toEqual(['20']);
+  await press(page, 'Give these points again');
+  await expect.poll(totals(page)).toEqual(['30']);
+});
+
+test('the lecture’s box lists its own tasks, and a private copy keeps its order', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const box = page.getByRole('region', { name: 'The whole lecture' });
+  await expect.poll(() => box.innerText()).toMatch(/A different homework.*Can it occur\?.*A stale read/s);
+
+  const { exercises } = await copyOf(page, 'Part 1');
+  expect(exercises.slice(1)).toEqual(FIRST.exercises.slice(1));
 });
 
 test('another browser asks for a private copy’s file and salt, and gives no zero meanwhile', async ({

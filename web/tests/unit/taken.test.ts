@@ -299,3 +299,13 @@ test('feedback can tell each student’s own right answer to a prediction and a 
   const rules = await ownAnswersOf(hunted!, read('../13-find-the-bug/exercise.json'));
   expect(rules).toEqual([expect.stringMatching(/^Your Raft lacked this rule: \w+ .*\w\.$/)]);
 });
+
+test('the salt’s file fills in the salt, unless a student uploaded it', async () => {
+  for (const name of ['week-5.salt.txt', 'week-5.salt (1).txt']) {
+    await take({ [name]: `salt of ${name}\n` });
+    expect([handIns.salt.value, verdicts()]).toEqual([`salt of ${name}`, []]);
+  }
+
+  await take({ 'ada_12_345_week-5.salt.txt': 'hers' });
+  expect(handIns.salt.value).not.toBe('hers');
+});

@@ -88,11 +88,18 @@ function WholeLecture() {
       </div>
       <div class="ready-row">
         <small>
-          All three parts · <a href={LECTURE_NOTES_LINK}>notes</a> · Homework: about{' '}
-          {sizeOf(LECTURE_HOMEWORK)}
+          All three parts · <a href={LECTURE_NOTES_LINK}>notes</a>
         </small>
         <PrivateCopyButton homework={LECTURE_HOMEWORK} />
       </div>
+      <p class="ready-tasks">
+        <small>
+          <b>A different homework from the three below</b>, about {sizeOf(LECTURE_HOMEWORK)}:{' '}
+          {tasksOf(LECTURE_HOMEWORK)
+            .map(({ title }) => title)
+            .join(' · ')}
+        </small>
+      </p>
       <LinkToCopyByHand homework={LECTURE_HOMEWORK} />
     </section>
   );
