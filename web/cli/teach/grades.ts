@@ -28,7 +28,7 @@ import { flag, input, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
 import { needsAcceptance } from '../../src/grading/class/students';
-import { createFeedbackFolder, writeFeedback, type Answers } from './feedback';
+import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
 
 export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),
@@ -44,8 +44,8 @@ export const gradeOptions = {
 export interface GradeOutput {
   file: string;
   feedback: string | undefined;
-  /** The right answers and reasons that the feedback shows. */
-  answers?: Answers;
+  /** For the feedback. */
+  graded?: Graded;
   countsLatest: boolean;
   acceptsOtherVersions: boolean;
   skipped?: Syllabus['skipped'];
@@ -169,21 +169,30 @@ export async function writeGrades(
   titles: ReadonlyMap<string, string>,
 ): Promise<void> {
   const { feedback, gradebook, skipped, marks, countsLatest, acceptsOtherVersions } = wanted;
-  if (!assignmentOf(results))
+  const assignment = assignmentOf(results);
+  if (!assignment)
     warn('The assignment is unknown, so every submitted task counts. Pass it to verify with --exercise');
 
-  const sheet = sheetOf(rowsOf(results), {
-    ...syllabusOf(results, titles),
+  const rows = rowsOf(results);
+  const choices = {
     roster: gradebook?.roster,
     skipped,
     marks,
     countsLatest,
     acceptsOtherVersion: () => acceptsOtherVersions,
-  });
+  };
+  const sheet = sheetOf(rows, { ...syllabusOf(results, titles), ...choices });
   warnOfRemarks(sheet, wanted);
 
   await writeSheet(sheet, wanted);
-  if (feedback !== undefined) await writeFeedback(feedback, sheet, wanted.answers);
+  if (feedback === undefined) return;
+
+  // A project's tests have only their names.
+  if (assignment?.tests !== undefined) return writeFeedback(feedback, sheet, '');
+
+  const allTitles = new Map([...(await titlesForStudents(sheet, wanted.graded?.own)), ...titles]);
+  const titled = sheetOf(rows, { ...syllabusOf(results, allTitles), ...choices });
+  await writeFeedback(feedback, titled, assignment?.title ?? '', wanted.graded);
 }
 
 async function writeSheet(sheet: Sheet, { file, gradebook }: GradeOutput): Promise<void> {

@@ -74,10 +74,7 @@ function withAnswersKept(result: Result): Result {
 }
 
 /** Each line of a student's text is quoted, so that it cannot pass for a line of the report. */
-export function itemLines(
-  items: readonly Item[],
-  { showsMarks = true, linesBelow = (_item: Item): string[] => [] } = {},
-): string[] {
+export function itemLines(items: readonly Item[], { showsMarks = true } = {}): string[] {
   return items.flatMap((item, nth) => {
     const outcome = isWritten(item) && !showsMarks ? 'marked by hand' : outcomeOf(item);
     const lines = [`${nth + 1}. ${item.says.replace(/\s+/g, ' ')} (${outcome})`];
@@ -88,7 +85,6 @@ export function itemLines(
     const note = noteForStudent(item);
     if (note) lines.push(`   ${note}`);
     if (item.comment) lines.push(`   Comment: ${item.comment}`);
-    lines.push(...linesBelow(item).map((line) => `   ${line}`));
 
     return lines.map((line) => plain(line.replaceAll('\t', '  ')));
   });

@@ -8,7 +8,7 @@ import { command, type Command } from '../command';
 import { newerNodeAdvice, NODE_TOO_OLD } from '../node-version';
 import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
-import { answersIn } from './feedback';
+import { checkAnswerKeys } from './feedback';
 import { gradeOutputOf } from './grades';
 import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
 import { homeworkOf, suggestHomework } from './homework';
@@ -25,7 +25,7 @@ const OPTIONS = {
   homework: value('PART', 'a ready homework: 1, 2, 3 or lecture'),
   shard: value('I/N', 'split the submissions into N shards, and grade only shard I'),
   ...resultOptions,
-  'with-answers': flag('add the right answers and reasons for your own tasks to --feedback'),
+  'with-answers': flag('add the right answers and reasons to --feedback'),
 };
 
 export type VerifyValues = Values<typeof OPTIONS>;
@@ -71,7 +71,10 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
   const salt = await saltOf(values);
   const course = await exercises(values.exercise ?? [], salt, homeworkOf(values.homework, salt));
   const grades = await gradeOutputOf(values, course.assignment);
-  if (grades && values['with-answers']) grades.answers = answersIn(course.own, course.salts);
+  const showsAnswers = values['with-answers'] === true;
+  if (showsAnswers) checkAnswerKeys(course.own, course.salts);
+  if (grades?.feedback !== undefined) grades.graded = { ...course, showsAnswers, texts: new Map() };
+
   const marks = await readMarks(values.marks);
   const found = await filesIn(positionals);
   const { submitters, warnings } = await readMetadata(found.metadata);
@@ -79,7 +82,11 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
   if (found.skipped.length > 0) warn(skippedNote(found));
   const named = new Set([...(values.exercise ?? []), ...(values.marks ?? [])].map((file) => resolve(file)));
   const handedIn = found.files.filter((file) => !named.has(resolve(file)));
-  const results = await judged({ ...found, files: shardOf(handedIn, values.shard) }, course);
+  const results = await judged(
+    { ...found, files: shardOf(handedIn, values.shard) },
+    course,
+    grades?.graded?.texts,
+  );
   // Finding no hand-ins must not count as "all solved". A shard of a few files may be empty, though.
   if (results.length === 0 && values.shard === undefined) {
     throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
@@ -121,7 +128,12 @@ export interface Known {
   own: readonly string[];
 }
 
-async function judged({ files, unzipped }: Found, course: Known): Promise<Result[]> {
+/** Adds each file's text to `texts`, if that is given. */
+async function judged(
+  { files, unzipped }: Found,
+  course: Known,
+  texts?: Map<string, string>,
+): Promise<Result[]> {
   const results: Result[] = [];
   const progress = new Progress();
   for (let first = 0; first < files.length; first += BATCH) {
@@ -129,6 +141,8 @@ async function judged({ files, unzipped }: Found, course: Known): Promise<Result
     const read = await Promise.all(
       some.map(async (file) => ({ file, text: await textOf(file, unzipped.get(file)) })),
     );
+    for (const { file, text } of read) if (typeof text === 'string') texts?.set(file, text);
+
     for await (const result of resultsOf(handInsAmong(read), course)) {
       results.push(result);
       progress.show(`${results.length} of ${files.length}`);

@@ -7,10 +7,11 @@ import { colours } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { Select } from '../ui/select';
 import { draw, drawn } from './board';
-import { highestTerm, logOf, longestLog, withNewReplica } from './edits';
+import { captionOf, highestTerm } from '../share/puzzle-words';
+import { logOf, longestLog, withNewReplica } from './edits';
 import { withoutEntry, withoutReplica, withReplica, withTerm } from './edits';
 import { indexesOf, LogsPicture, placeOver } from './logs-figure';
-import { captionOf, cellWords, drawPuzzle, statusOf, type Mark } from './picture';
+import { cellWords, drawPuzzle, statusOf, type Mark } from './picture';
 import type { Puzzle, PuzzleLimits, PuzzleMark } from './types';
 
 /** May be outside the logs, since they change. Read it through `cursorIn`. */

@@ -6,9 +6,6 @@ export const logOf = ({ replicas }: Puzzle, replica: number): number[] => replic
 export const longestLog = ({ replicas }: Puzzle): number =>
   Math.max(0, ...replicas.map(({ log }) => log?.length ?? 0));
 
-export const highestTerm = ({ replicas, leader }: Puzzle): number =>
-  Math.max(leader?.term ?? 0, ...replicas.flatMap(({ log }) => log ?? []));
-
 export function withReplica(puzzle: Puzzle, replica: number, change: Partial<PuzzleReplica>): Puzzle {
   return { ...puzzle, replicas: puzzle.replicas.with(replica, { ...puzzle.replicas[replica]!, ...change }) };
 }

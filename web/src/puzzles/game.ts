@@ -1,7 +1,7 @@
 /** A game of "Repair these logs". The page keeps the moves, and the core judges them. */
 import { signal } from '@preact/signals';
 import { notify, notifyError } from '../state/notices';
-import { highestTerm } from './edits';
+import { highestTerm } from '../share/puzzle-words';
 import { playMoves, Searcher } from './solver';
 import type { Puzzle, PuzzleGame, PuzzleLimits, PuzzleMove } from './types';
 

@@ -4,7 +4,8 @@ import { adopt } from '../adopt';
 import { cellBox } from './log-rows';
 import { Shapes } from '../stage/draw/svg';
 import css from './common.css?inline';
-import { captionOf, cellWords, drawPuzzle, statusOf, type PuzzleLook } from './picture';
+import { captionOf } from '../share/puzzle-words';
+import { cellWords, drawPuzzle, statusOf, type PuzzleLook } from './picture';
 import type { PuzzleMark } from './types';
 
 adopt(css);

@@ -1,7 +1,8 @@
 /** Turns a puzzle into rows of tiles, and into words for those who cannot see it. */
 import { drawLogs, type LogMark, type LogRow } from './log-rows';
 import type { Drawing, Shape } from '../stage/draw/shapes';
-import { highestTerm, longestLog } from './edits';
+import { lastTermOf } from '../share/puzzle-words';
+import { longestLog } from './edits';
 import { drawGameLogs } from './game-picture';
 import type { Puzzle, PuzzleGame, PuzzleMark } from './types';
 
@@ -90,25 +91,6 @@ export function statusOf({ replicas, leader }: Puzzle, replica: number): string 
   if (leader?.replica === replica) parts.push(`leader of term ${leader.term}`);
   if (replicas[replica]!.down) parts.push('down');
   return parts.join(', ');
-}
-
-const LIST = new Intl.ListFormat('en-GB');
-
-/** "S1, S2 and S4", as the core writes it. */
-export const namesOf = ({ replicas }: Puzzle, which: readonly number[]): string =>
-  LIST.format(which.map((replica) => replicas[replica]!.name));
-
-const lastTermOf = (puzzle: Puzzle): string => `No term after ${highestTerm(puzzle)} exists.`;
-
-/** Says what the crown and the crossed-out names mean. */
-export function captionOf(puzzle: Puzzle): string {
-  const { leader, replicas } = puzzle;
-  const down = [...replicas.keys()].filter((replica) => replicas[replica]!.down);
-  const sentences = [];
-  if (leader) sentences.push(`${replicas[leader.replica]!.name} is the leader of term ${leader.term}.`);
-  if (down.length > 0) sentences.push(`${namesOf(puzzle, down)} ${down.length === 1 ? 'is' : 'are'} down.`);
-  if (puzzle.no_later_term) sentences.push(lastTermOf(puzzle));
-  return sentences.join(' ');
 }
 
 const MARK_WORDS: Record<Mark['kind'], string> = {

@@ -1,5 +1,11 @@
 /** A task that asks every student the same question. A course holds its text, which `exercise/question.rs` checks. */
-import type { PuzzleQuestion, WhatIfGame, WhatIfResponse, WhatIfTask } from '../engine/pkg/raft_playground';
+import type {
+  PuzzleQuestion,
+  WhatIfGame,
+  WhatIfResponse,
+  WhatIfTask,
+  WhatIfVerdict,
+} from '../engine/pkg/raft_playground';
 import type { TaskName } from './course';
 
 const FORMAT = 1;
@@ -19,6 +25,13 @@ export function questionIn(text: string): SingleQuestion | null {
 /** Any other text gives an empty task, which the core refuses. */
 export const whatIfTaskIn = (text = '{}'): WhatIfTask =>
   (JSON.parse(text) as { task?: WhatIfTask }).task ?? {};
+
+export const VERDICT_LABELS: Record<WhatIfVerdict, string> = {
+  unsafe: 'Loses data',
+  stalls: 'Gets stuck with everyone up',
+  fragile: 'Gets stuck only with a minority down',
+  'nothing found': 'Nothing breaks',
+};
 
 /** The answer in a file that the core has written or graded. */
 export const whatIfResponseIn = (handIn = '{}'): WhatIfResponse =>

@@ -2,7 +2,7 @@
 import { useEffect, useState } from 'preact/hooks';
 import { Icon } from '../ui/icons';
 import { onDemand } from '../ui/on-demand';
-import { answerIn, type Answer } from './answer';
+import { answerIn, type Answer } from '../grading/answer';
 import { rows, textOfHandIn } from './hand-ins';
 import { hasText } from '../grading/class/items';
 import type { Row } from '../grading/class/sheet';

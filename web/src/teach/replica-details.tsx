@@ -3,8 +3,9 @@ import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ReplicaReview } from '../engine/pkg/raft_playground';
 import type { Row } from '../grading/class/sheet';
+import { reviewBlocks } from '../grading/feedback/cases';
+import { Blocks } from './feedback/blocks';
 import { reviewsOf } from './graded-puzzles';
-import { CaseReview } from './replica-review';
 
 /** Only for a submission that was graded, so that its answers are known to be valid. */
 export function ReplicaDetails({ row }: { row: Row }) {
@@ -15,7 +16,7 @@ export function ReplicaDetails({ row }: { row: Row }) {
       {shown.value?.map((review, nth) => (
         <details key={nth} class="graded-puzzle">
           <summary>Case {nth + 1}, with the student’s answer and Raft’s</summary>
-          <CaseReview review={review} showsAnswer />
+          <Blocks of={reviewBlocks(review, true)} />
         </details>
       ))}
     </>

@@ -11,7 +11,8 @@ import { TaskText } from '../lessons/sheet/task-text';
 import { PuzzleQuestionView } from '../puzzles/question';
 import { fetched } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
-import { CaseText } from './replica-review';
+import { caseBlocks } from '../grading/feedback/cases';
+import { Blocks } from './feedback/blocks';
 
 const WhatIfKey = onDemand(() => import('./what-if-details').then((m) => m.WhatIfKey));
 
@@ -92,7 +93,7 @@ function CasePreview({ id }: { id: string }) {
         The student plays one replica, and handles one message by tapping its terms, entries and indexes. For
         example:
       </p>
-      <CaseText of={cases[0]} />
+      <Blocks of={caseBlocks(cases[0])} />
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The verdicts, as someone predicts them. */
 import type { WhatIfVerdict } from '../engine/pkg/raft_playground';
+import { VERDICT_LABELS } from '../share/single-question';
 import type { IconName } from '../ui/icons';
 
 interface Choice {
@@ -14,28 +15,28 @@ interface Choice {
 export const CHOICES: readonly Choice[] = [
   {
     verdict: 'unsafe',
-    label: 'Loses data',
+    label: VERDICT_LABELS.unsafe,
     meaning: 'Two different commands can be applied at the same index.',
     tone: 'bad',
     icon: 'warn',
   },
   {
     verdict: 'stalls',
-    label: 'Gets stuck with everyone up',
+    label: VERDICT_LABELS.stalls,
     meaning: 'No data is lost, but a replica stops applying commands.',
     tone: 'warn',
     icon: 'pause',
   },
   {
     verdict: 'fragile',
-    label: 'Gets stuck only with a minority down',
+    label: VERDICT_LABELS.fragile,
     meaning: 'No data is lost, but a majority is no longer enough.',
     tone: 'warn',
     icon: 'wait',
   },
   {
     verdict: 'nothing found',
-    label: 'Nothing breaks',
+    label: VERDICT_LABELS['nothing found'],
     meaning: 'It keeps its data and keeps committing, though it may be slower.',
     tone: 'plain',
     icon: 'play',

@@ -69,14 +69,16 @@ test('the feedback has answers and reasons only on request, also for a missing t
   };
 
   const plain = await feedback();
-  expect(plain).toMatch(/Met: S1 comes back.*Other: 0 of 1\s+nothing was submitted/s);
+  expect(plain).toMatch(/Met: S1 comes back.*Other: 0 of 1\s+Your submission has no answer/s);
   expect(plain).not.toMatch(/Right answer|S1 is behind|Voters compare|restart S1/);
 
   const explained = await feedback('--with-answers');
   expect(explained).toMatch(
     /Right answer: S2, S3\s+Why: S1 is behind.*restart S1.*Model answer: Voters.*Other:/s,
   );
-  expect(explained).toMatch(/nothing was submitted\s+1\. Who can win\?\s+Right answer: S2, S3/);
+  expect(explained).toMatch(
+    /no answer to this task\.\s+S1 is down\.\s+1\. Who can win\?\s+Right answer: S2, S3/,
+  );
 });
 
 test('a mark that fits no question is reported', async () => {

@@ -57,11 +57,13 @@ test('the feedback shows the missed cases, and Raft’s answers only if the teac
   expect(withheld.match(/<article>/g)).toHaveLength(4 - right);
   expect(withheld).toContain(wrong.answer);
   expect(withheld).not.toMatch(/Raft’s answer|The rule/);
-  expect(withheld).not.toContain(wrong.text);
+  expect(withheld).not.toContain(wrong.reasons[0]!.text);
 
   await dialog.getByRole('switch', { name: 'With answers and reasons' }).click();
   const released = await feedback();
   expect(released).toContain(`<b>Raft’s answer:</b> ${wrong.raft}.`);
-  expect(released).toContain(wrong.text);
-  expect(released.match(/<b>The rule:<\/b> \S/g)).toHaveLength(4 - right);
+  expect(released).toContain(wrong.reasons[0]!.text);
+  expect(released.split('<article>').filter((part) => /<b>The rule:<\/b> \S/.test(part))).toHaveLength(
+    4 - right,
+  );
 });

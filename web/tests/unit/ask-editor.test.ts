@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Done, ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import type { Puzzle } from '../../src/puzzles/types';
-import { splitAtLogs, splitAtTables } from '../../src/lessons/sheet/blocks';
+import { splitAtLogs, splitAtTables } from '../../src/share/text-blocks';
 import { courseFragment, withoutKeys } from '../../src/share/course-link';
 import { MAX_LINK_LENGTH } from '../../src/share/link';
 import { leaderRow } from '../../src/state/roles';

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { readRoster, type Roster } from '../../src/grading/class/roster';
 import { unjudged, type Result } from '../../src/grading/results';
 import { codeHandInFile } from '../../src/share/shared-program';
-import { answerIn } from '../../src/teach/answer';
+import { answerIn } from '../../src/grading/answer';
 import { rowsOf, sheetAsCsv, sheetOf, type Syllabus } from '../../src/grading/class/sheet';
 import { randomBelow, seeds } from './random';
 

@@ -7,7 +7,6 @@ import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFileOf } from '../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../src/panels/dropped';
 import * as courseForm from '../../src/teach/course-form';
-import { ownAnswersOf } from '../../src/teach/feedback/answers';
 import * as handIns from '../../src/teach/hand-ins';
 import * as salts from '../../src/teach/salts';
 import { zipOf } from '../zips';
@@ -277,27 +276,6 @@ describe('skipped parts of a folder are reported', () => {
     expect(found.files.map(({ name }) => name)).toEqual(['class/a.json', 'class/b.JSON']);
     expect(found.skipped).toHaveLength(1);
   });
-});
-
-test('feedback can tell each student’s own right answer to a prediction and a bug hunt', async () => {
-  const whom = { tag: 'ada', key: askExercise({ ask: 'key', salt: 'between us' }) };
-  await take({
-    'predicted.json': askExercise({ ask: 'hand_in', exercise: 'who-wins', ...whom, draw: '1', answers: [] }),
-    'hunted.json': askExercise({
-      ask: 'hand_in',
-      exercise: 'find-the-bug',
-      ...whom,
-      actions: [],
-      until_ms: 0,
-    }),
-  });
-  const [predicted, hunted] = handIns.rows.value;
-
-  const answers = await ownAnswersOf(predicted!, read('../01-who-wins/exercise.json'));
-  expect(answers[0]).toMatch(/^Who leads at 4000 ms\? The answer is S[23]\.$/);
-
-  const rules = await ownAnswersOf(hunted!, read('../13-find-the-bug/exercise.json'));
-  expect(rules).toEqual([expect.stringMatching(/^Your Raft lacked this rule: \w+ .*\w\.$/)]);
 });
 
 test('the salt’s file fills in the salt, unless a student uploaded it', async () => {

@@ -121,7 +121,7 @@ impl<'a> Comparison<'a> {
         (ignores_message && (follows_raft || keeps_term)) || (stops_early && follows_raft)
     }
 
-    fn reason(&self, part: ReplicaPart) -> Reason {
+    pub fn reason(&self, part: ReplicaPart) -> Reason {
         let (own, theirs) = (self.before.term, self.case.rpc.arriving_term());
         let (is_success, index) = (self.case.rpc.is_accepted(), self.raft.match_index);
 

@@ -4,12 +4,13 @@ use serde::Serialize;
 
 use crate::model::state::WhatIfRole as Role;
 use crate::replay::words::{commands, list, name};
+use crate::rules::Rules;
 use crate::scenario::BadInput;
 
 use super::answer::{Outcome, ReplicaAnswer};
 use super::case::{Case, Kind, ReplicaCase};
 use super::fact::role_name;
-use super::judge::ReplicaVerdict;
+use super::judge::{Comparison, ReplicaVerdict};
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -21,7 +22,14 @@ pub struct ReplicaReview {
     pub answer: Option<String>,
     pub is_right: bool,
     pub raft: String,
-    /// As in a verdict: the line of the rules page, and how it applies.
+    /// The verdict's reason, and then one for each other wrong part. Parts that share a reason have it once.
+    pub reasons: Vec<ReplicaReason>,
+}
+
+/// A line of the rules page, and how it applies.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+pub struct ReplicaReason {
     pub line: &'static str,
     pub text: String,
 }
@@ -29,12 +37,25 @@ pub struct ReplicaReview {
 impl Case {
     pub fn review(&self, answer: Option<&ReplicaAnswer>) -> Result<ReplicaReview, BadInput> {
         let in_words = |answer: &ReplicaAnswer| self.outcome_of(answer).map(|outcome| self.actions(&outcome));
-        let ReplicaVerdict { is_right, raft, line, text, .. } = match answer {
+        let ReplicaVerdict { is_right, wrong, raft, line, text, .. } = match answer {
             Some(answer) => self.judge(answer)?,
             None => ReplicaVerdict { is_right: false, ..self.solution() },
         };
+
+        let mut reasons = vec![ReplicaReason { line, text }];
+        if let Some(answer) = answer {
+            let comparison = Comparison::new(&Rules::raft(), self, self.outcome_of(answer)?);
+            for part in wrong {
+                let (line, fact) = comparison.reason(part);
+                let text = fact.text(self.rpc.receiver());
+                if reasons.iter().all(|reason| reason.text != text) {
+                    reasons.push(ReplicaReason { line, text });
+                }
+            }
+        }
+
         let answer = answer.map(in_words).transpose()?;
-        Ok(ReplicaReview { case: self.view(), answer, is_right, raft: in_words(&raft)?, line, text })
+        Ok(ReplicaReview { case: self.view(), answer, is_right, raft: in_words(&raft)?, reasons })
     }
 
     /// An answer in words, to follow "You".

@@ -1,7 +1,7 @@
 /** A question's text. Only its tables are Markdown, so that `*` and `<` in a formula stay as they were typed. */
 import { adopt } from '../../adopt';
 import { Prose } from '../card/prose';
-import { splitAtTables } from './blocks';
+import { splitAtTables } from '../../share/text-blocks';
 import css from './tables.css?inline';
 
 adopt(css);

@@ -2,7 +2,7 @@
 import { adopt } from '../../adopt';
 import { onDemand } from '../../ui/on-demand';
 import { Prose } from '../card/prose';
-import { splitAtLogs } from './blocks';
+import { splitAtLogs } from '../../share/text-blocks';
 import css from './tables.css?inline';
 
 adopt(css);

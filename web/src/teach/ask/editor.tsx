@@ -2,7 +2,7 @@
 import { useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
-import { splitAtLogs, splitAtTables } from '../../lessons/sheet/blocks';
+import { splitAtLogs, splitAtTables } from '../../share/text-blocks';
 import { TextWithTables } from '../../lessons/sheet/tables';
 import { TaskText } from '../../lessons/sheet/task-text';
 import { randomId } from '../../share/assignment-id';

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { awaitsKeeping, decisionOn, isWritten, outcomeOf, type Item } from '../../grading/class/items';
 import { Icon } from '../../ui/icons';
-import { withoutTables } from '../../lessons/sheet/blocks';
+import { withoutTables } from '../../share/text-blocks';
 
 interface ItemRowProps {
   item: Item;

@@ -22,7 +22,7 @@ import { ItemRow } from './item-row';
 import { MarkForm } from './mark-form';
 import { Override } from './override-form';
 import { overrideItem, overrideTask, setKept } from './overrule';
-import { withoutTables } from '../../lessons/sheet/blocks';
+import { withoutTables } from '../../share/text-blocks';
 import { openedAnswer, showAnswer, view, writtenAnswersIn, type WrittenAnswer } from './queue';
 
 interface MarkingProps {

@@ -1,20 +1,18 @@
 /** A question's text as a heading. A table, and whatever follows it, goes below. */
-import type { ComponentChildren } from 'preact';
-import { splitAtTables } from '../../lessons/sheet/blocks';
+import { splitAtTables } from '../../share/text-blocks';
 import { TextWithTables } from '../../lessons/sheet/tables';
 
 interface HeadingProps {
   number: number;
   says: string;
-  children?: ComponentChildren;
 }
 
-export function QuestionHeading({ number, says, children }: HeadingProps) {
+export function QuestionHeading({ number, says }: HeadingProps) {
   const [first = '', ...rest] = splitAtTables(says);
   return (
     <>
       <h3>
-        {number}. {first.trim()} {children}
+        {number}. {first.trim()}
       </h3>
       {rest.length > 0 ? <TextWithTables text={rest.join('\n\n')} /> : null}
     </>

@@ -1,0 +1,86 @@
+/** The feedback on an exercise, bundled or the teacher's own: its text, the student's answer, and the right ones. */
+import type { OpenExercise } from '../../engine/exercise-protocol';
+import { ruleSentence } from '../../engine/rule-sentences';
+import { splitAtLogs } from '../../share/text-blocks';
+import { answerIn } from '../answer';
+import { explanationsIn, GOAL_ID, type Explanations } from '../explanations';
+import type { Result } from '../results';
+import { code, labeledList, markdown, numbered, type Block } from './blocks';
+import { answersAlone } from './questions';
+import { logsBlocks } from './sets';
+import { answerOf, inquire, type Core, type Sources } from './sources';
+
+/** `exercise` is its text or its ID. Throws if the salt does not open the answer keys. */
+export async function exerciseFeedback(exercise: string, opened: OpenExercise, sources: Sources) {
+  const explanations = await explanationsOf(exercise, opened, sources);
+  const hints = opened.hints.map((hint, nth) => `${nth + 1}. ${hint}`).join('\n');
+
+  async function answerBlocks(result: Result | undefined): Promise<Block[]> {
+    const blocks: Block[] = [];
+    if (result && !result.items) {
+      const handIn = await sources.textOfFile(result.file);
+      const { lines } = answerIn(handIn, JSON.stringify({ ...opened.predict, ...opened.sheet }));
+      blocks.push(...labeledList('Your answer', code(lines.map(([label, value]) => `${label}: ${value}`))));
+      if (sources.showsAnswers)
+        blocks.push(...labeledList('Right answers', numbered(await ownAnswersOf(result, handIn, sources))));
+    }
+
+    if (!result?.items) blocks.push(...answersAlone(explanations));
+    if (result?.verdict !== 'solved') blocks.push(...labeledList('How to solve it', markdown(hints)));
+    return blocks;
+  }
+
+  return { text: await textBlocks(opened.text, sources.core), explanations, answerBlocks };
+}
+
+async function textBlocks(text: string, core: Core): Promise<Block[]> {
+  const blocks: Block[] = [];
+  for (const [nth, part] of splitAtLogs(text).entries()) {
+    if (nth % 2 === 0) {
+      blocks.push(...markdown(part));
+    } else {
+      const read = await core.call('readPuzzle', [part]);
+      blocks.push(...('answer' in read ? logsBlocks(read.answer) : code(part.split('\n'))));
+    }
+  }
+  return blocks;
+}
+
+async function explanationsOf(
+  exercise: string,
+  { title, sheet }: OpenExercise,
+  sources: Sources,
+): Promise<Explanations> {
+  if (!sources.showsAnswers || !sheet) return new Map();
+
+  const keys = answerOf(await inquire(sources.core, { ask: 'unseal', exercise, salts: [...sources.salts] }));
+  if (keys === null) throw new Error(`the answers to “${title}” need its salt`);
+
+  const explanations = explanationsIn(keys, sheet);
+  const goal = explanations.get(GOAL_ID);
+  if (goal?.steps) goal.link = await sources.practiceLink?.(exercise, title, keys);
+  return explanations;
+}
+
+/** In a prediction and a bug hunt, each student has another right answer. Empty for other kinds. */
+async function ownAnswersOf(
+  { kind, tag, exercise: id, parts }: Result,
+  hand_in: string,
+  sources: Sources,
+): Promise<string[]> {
+  if ((kind !== 'predict' && kind !== 'bug') || parts.length === 0) return [];
+
+  const key = sources.keyFor(id);
+  const text = sources.textOfTask(id);
+  if (kind === 'predict') {
+    // With the key instead of the salt, the grader reveals the answers, as it does on the student's page.
+    const judged = answerOf(
+      await inquire(sources.core, { ask: 'judge', hand_in, key, own: text ? [text] : [] }),
+    );
+    return judged.parts.flatMap(({ says, measured }) => (measured ? `${says} ${measured}` : []));
+  }
+
+  const opened = answerOf(await inquire(sources.core, { ask: 'open', exercise: text ?? id, key, tag }));
+  const { rules_off = [] } = JSON.parse(opened.scenario) as { rules_off?: string[] };
+  return rules_off.map((rule) => `Your Raft lacked this rule: ${ruleSentence({ rule })}.`);
+}
