@@ -1,15 +1,21 @@
-/** After any edits, drops and marks, the page's class table equals what `verify` gives for the same files. */
+/** After any edits, drops and marks, the page's class table equals what `verify` gives for the same files, and what a separate model gives. */
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import Papa from 'papaparse';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import { marksFileOf } from '../../src/grading/class/marks-file';
 import { missingFiles, sheetAsCsv } from '../../src/grading/class/sheet';
 import { courseFileOf } from '../../src/share/course-link';
+import { logsBlock } from '../../src/share/text-blocks';
+import { withVersions } from '../../src/teach/ask/changed-questions';
+import { newTask, type Task } from '../../src/teach/ask/task';
+import { fileOf, keysOfTask } from '../../src/teach/ask/task-file';
 import * as form from '../../src/teach/course-form';
 import * as handIns from '../../src/teach/hand-ins';
+import { keysOf } from '../../src/teach/keys';
 import * as overrule from '../../src/teach/marking/overrule';
 import { queue } from '../../src/teach/marking/queue';
 import * as store from '../../src/teach/marking/store';
@@ -20,6 +26,7 @@ import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { randomBelow, seeds } from '../unit/random';
 import { realCore } from '../unit/real-core';
+import { Homework, type Sender } from './class-model';
 
 vi.mock('../../src/engine/core-client', () => ({
   CoreWorker: class {
@@ -49,14 +56,18 @@ afterAll(async () => {
 
 let attachment = 9000;
 
-beforeEach(async () => {
+async function clearTable(): Promise<void> {
   handIns.clear();
+  await rm(at('class'), { recursive: true, force: true });
+  await mkdir(at('class'));
+}
+
+beforeEach(async () => {
+  await clearTable();
+  store.deleteMarksForQuestions([...store.marks.value.values()]);
   form.fillIn(form.parseForm({ ...form.NEW_FORM, identity: `homework-${attachment}`, title: 'Homework' }));
   salt.value = SALT;
   await edit();
-
-  await rm(at('class'), { recursive: true, force: true });
-  await mkdir(at('class'));
 });
 
 async function edit({ when = 7, points = 1, hasNewOption = false } = {}): Promise<void> {
@@ -82,8 +93,14 @@ async function upload(
   const made_for = { identity: form.identity.value, title: 'Homework', tasks: ['straggler'] };
   const file = submission(given, { tag, run, exercise: form.own.value[0]!.text });
   const text = JSON.stringify({ ...(JSON.parse(file) as object), made_for });
+  await deliver({ name: tag, account }, text);
+}
 
-  const name = `${tag.toLowerCase()}_${account}_${++attachment}_answer.json`;
+/** Without an account, the file comes by itself. */
+async function deliver({ name: tag, account }: Sender, text: string): Promise<void> {
+  attachment += 1;
+  const name =
+    account === '' ? `mail${attachment}.json` : `${tag.toLowerCase()}_${account}_${attachment}_answer.json`;
   await writeFile(at(`class/${name}`), text);
   await drop(name, text);
 }
@@ -203,6 +220,27 @@ test('an override does not reach a namesake with the same answer', async () => {
 
   expect(totals()).toEqual([1, 0]);
   expect(remarksOf(1, 'lapsed')).toEqual([]);
+});
+
+test('the later override counts, whether the answer comes in an export or by itself', async () => {
+  const dropsOnly = async (...accounts: string[]): Promise<void> => {
+    await clearTable();
+    for (const account of accounts) await upload('Ana', { when: '8' }, {}, account);
+  };
+
+  await dropsOnly('101');
+  overrule.overrideItem(cellOf(0), 'when', 0.25, '');
+  await dropsOnly('');
+  expect([totals(), remarksOf(0, 'lapsed')]).toEqual([[0.25], []]);
+
+  overrule.overrideItem(cellOf(0), 'when', 1, 'After the appeal');
+  await dropsOnly('101');
+  expect(totals()).toEqual([1]);
+  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+
+  await dropsOnly('101', '201');
+  expect(totals()).toEqual([0.25, 0]);
+  expect(remarksOf(1, 'lapsed')).toEqual([expect.stringContaining('two uploaders have this name')]);
 });
 
 test('a task without an answer can have points too', async () => {
@@ -330,4 +368,194 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
     expect(sheetAsCsv(sheet.value), `round ${round}`).toBe(await verified());
   }
   expect(await merged()).toBe(sheetAsCsv(sheet.value));
+});
+
+const SENDERS: Sender[] = [
+  { name: 'Ana', account: '101' },
+  { name: 'Ana', account: '201' },
+  { name: 'Ana', account: '' },
+  { name: 'Ben', account: '102' },
+  { name: 'Ben', account: '' },
+];
+
+interface Draft {
+  logs: string;
+  questions: { says: string; key: number }[];
+}
+
+const FIRST_DRAFT: Draft = {
+  logs: 'S1: 1',
+  questions: [
+    { says: 'How many?', key: 1 },
+    { says: 'Which term?', key: 2 },
+  ],
+};
+
+const inModel = ({ logs, questions }: Draft) =>
+  questions.map(({ says, key }) => ({ words: `${logs} ${says}`, key }));
+
+const inEditor = (id: string, { logs, questions }: Draft): Task => ({
+  ...newTask(),
+  id,
+  title: id,
+  text: logsBlock(logs),
+  noRun: true,
+  items: questions.map(({ says, key }, nth) => ({
+    kind: 'number',
+    id: `q${nth}`,
+    says,
+    points: 1,
+    value: key,
+    tolerance: 0,
+    unit: '',
+  })),
+});
+
+const textOf = (task: Task): string =>
+  askExercise({ ask: 'seal', exercise: JSON.stringify(fileOf(task)), keys: keysOfTask(task), salt: '' });
+
+function newWeek(identity: string, task: string) {
+  const text = textOf(inEditor(task, FIRST_DRAFT));
+  const model = new Homework(inModel(FIRST_DRAFT).map((question) => ({ ...question, meaning: 'first' })));
+  return { identity, task, model, draft: FIRST_DRAFT, edited: text, shared: text };
+}
+
+type Week = ReturnType<typeof newWeek>;
+
+async function openWeek({ identity, edited }: Week): Promise<void> {
+  form.fillIn(form.parseForm({ ...form.NEW_FORM, identity, title: identity }));
+  await addOwn('task', edited);
+}
+
+/** By the name and the account. */
+function totalsIn(csv: string): Record<string, number | null> {
+  const { data } = Papa.parse<{ Student: string; Total: string; ID?: string }>(csv.trim(), { header: true });
+  return Object.fromEntries(
+    data.map(({ Student, Total, ID = '' }) => [
+      `${Student.split(' ')[0]} ${ID}`,
+      Total === '' ? null : Number(Total),
+    ]),
+  );
+}
+
+const SEQUENCES = Number(process.env['SEQUENCES'] ?? 20);
+
+test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (seed %i)', async (seed) => {
+  const below = randomBelow(seed);
+  const oneOf = <One>(all: readonly One[]): One => all[below(all.length)]!;
+
+  // A duplicated assignment has the same task.
+  const weeks = [newWeek('week-1', 'votes'), newWeek('week-2', oneOf(['votes', 'terms']))];
+  let graded = weeks[0]!;
+  const files: {
+    week: Week;
+    name: string;
+    text: string;
+    answers: { question: number; meaning: string; value: number }[];
+  }[] = [];
+
+  async function send({ week, name, text, answers }: (typeof files)[number]): Promise<void> {
+    const sender = oneOf(SENDERS.filter((one) => one.name === name));
+    week.model.answers.push(...answers.map((answer) => ({ ...sender, ...answer })));
+    await deliver(sender, text);
+  }
+
+  function answer(week: Week): Promise<void> {
+    const { name } = oneOf(SENDERS);
+    const answers = week.model.shared.map(({ meaning }, question) => ({
+      question,
+      meaning,
+      value: 1 + below(2),
+    }));
+    const given = Object.fromEntries(answers.map(({ question, value }) => [`q${question}`, String(value)]));
+    const file = JSON.parse(submission(given, { tag: name, exercise: week.shared, run: {} })) as object;
+    const made_for = { identity: week.identity, title: week.identity, tasks: [week.task] };
+
+    files.push({ week, name, answers, text: JSON.stringify({ ...file, made_for }) });
+    return send(files.at(-1)!);
+  }
+
+  async function editTask(): Promise<void> {
+    const { logs, questions } = graded.draft;
+    graded.draft = {
+      logs: oneOf([logs, `S1: 1 ${1 + below(3)}`]),
+      questions: questions.map(({ says }) => ({
+        says: oneOf([says, says, `Index ${below(3)}?`]),
+        key: 1 + below(2),
+      })),
+    };
+    const stillCount = below(3) === 0;
+    const task = inEditor(graded.task, graded.draft);
+    const shared = { text: graded.shared, keys: await keysOf(graded.shared) };
+
+    const { undecided } = withVersions(task, shared, new Map());
+    expect(undecided).toHaveLength(graded.model.edit(inModel(graded.draft), stillCount));
+    graded.edited = textOf(withVersions(task, shared, new Map(undecided.map((id) => [id, stillCount]))).task);
+    await addOwn('task', graded.edited);
+
+    if (below(3) === 0) return;
+    graded.shared = graded.edited;
+    graded.model.shared = graded.model.edited;
+  }
+
+  function mark(): void {
+    const { model } = graded;
+    if (model.answers.length === 0) return;
+
+    const { question, ...sender } = oneOf(model.answers);
+    const cell = cellOf(
+      sheet.value.students.findIndex(({ name, id }) => name.startsWith(sender.name) && id === sender.account),
+    );
+    const decision = oneOf([0, 0.25, 0.5, 1, null, 'keep', 'keep', 'accept'] as const);
+
+    if (decision === 'keep') {
+      model.keep(sender, question);
+      overrule.setKept([cell], `q${question}`, true);
+    } else if (decision === 'accept') {
+      const { answer_digest } = cell.files.at(-1)!.items![question]!;
+      const group = groupsOf(`q${question}`).find(({ item }) => item.answer_digest === answer_digest);
+      if (!group) return;
+
+      model.acceptLatest(sender, question);
+      overrule.setAnswerAccepted(group, true);
+    } else {
+      model.override(sender, question, decision);
+      overrule.overrideItem(cell, `q${question}`, decision, '');
+    }
+  }
+
+  async function clearAndSendAgain(): Promise<void> {
+    await clearTable();
+    for (const { model } of weeks) model.answers = [];
+    await send(oneOf(files));
+  }
+
+  function switchWeek(): Promise<void> {
+    graded = oneOf(weeks);
+    return openWeek(graded);
+  }
+
+  function expected(): Record<string, number | null> {
+    const senders = weeks.flatMap(({ model }) => model.answers);
+    return Object.fromEntries(
+      senders.map((one) => [`${one.name} ${one.account}`, graded.model.totalOf(one)]),
+    );
+  }
+
+  const uploads = [
+    () => answer(graded),
+    () => answer(oneOf(weeks)),
+    () => send(oneOf(files)),
+    clearAndSendAgain,
+  ];
+  const steps: (() => unknown)[] = [...uploads, editTask, editTask, mark, mark, mark, switchWeek];
+
+  await openWeek(graded);
+  await answer(graded);
+  for (let round = 0; round < 20; round++) {
+    await oneOf(steps)();
+    await showTable();
+    expect(totalsIn(sheetAsCsv(sheet.value)), `round ${round}`).toEqual(expected());
+  }
+  expect(totalsIn(await verified())).toEqual(expected());
 });

@@ -23,10 +23,10 @@ function classFiles() {
   const whom = { tag: 'Ana', key: askExercise({ ask: 'key', salt: SALT }) };
   const own = sealed({ text: `These are the logs.\n${logsBlock('S1: 1 1 2\nS2: 1 1 2\nS3: 1')}` });
   const whatIf = textOfQuestion({
-    id: 'twice',
-    title: 'Twice',
+    id: 'change',
+    title: 'A change',
     kind: 'what-if',
-    task: { question: 'vote-twice' },
+    task: { question: 'no-log-check' },
   });
   const ids = [CASES, PUZZLES, 'who-wins', 'find-the-bug', 'split-vote'];
   const exercises = [...ids.map((id) => ({ id })), { text: own }, { text: whatIf }];
@@ -75,7 +75,7 @@ test('both have the same words, and the right answers only on request', async ({
 
   async function feedback(...options: string[]): Promise<string> {
     const assignment = ['--exercise', join(folder, 'course.json'), '--salt', SALT];
-    await call([
+    const { status, stderr } = await call([
       'verify',
       join(folder, 'ana.zip'),
       ...assignment,
@@ -85,6 +85,7 @@ test('both have the same words, and the right answers only on request', async ({
       folder,
       ...options,
     ]);
+    expect(status, stderr).toBe(1);
     const text = await readFile(join(folder, 'ana.feedback.txt'), 'utf8');
 
     const pages = await saved(page, () => page.getByRole('button', { name: 'Feedback per student' }).click());

@@ -72,9 +72,9 @@ describe('similar hand-ins', () => {
 
 describe('the table is sorted', () => {
   const rows = rowsOf([
-    result('s10', { actions: 2, sequence: 'a' }),
-    result('s9', { actions: 10, sequence: 'b' }),
-    result('S2', { actions: 10, sequence: 'a', verdict: 'unsolved' }),
+    result('s10', { actions: 2, sequence: sixTimes('a') }),
+    result('s9', { actions: 10, sequence: sixTimes('b') }),
+    result('S2', { actions: 10, sequence: sixTimes('a'), verdict: 'unsolved' }),
   ]);
   const files = (by: Parameters<typeof sortedBy>[1], down = false) =>
     sortedBy(rows, by, down).map(({ file }) => file);
