@@ -5,8 +5,8 @@ use std::collections::BTreeMap;
 use crate::raft::{Event, Message, Node, NodeId, NodeSet, Role, Rule, Term};
 use crate::sim::{Address, Body, Kind, MessageSummary, Record, What};
 
-use super::Reason;
 use super::case::{Case, names, needed, tally};
+use super::{Law, Reason};
 
 /// One election or pre-vote. It tells its own messages from those of the candidate's earlier attempts.
 #[derive(Clone, Copy)]
@@ -65,24 +65,44 @@ pub(super) fn stands(node: &Node) -> bool {
     matches!(node.role(), Role::Candidate | Role::PreCandidate)
 }
 
-/// Detects a split vote: the latest term has several candidates, and the votes already cast leave none of
-/// them a majority. Returns one of them.
-pub(super) fn split<'a>(case: Case<'_>, standing: &[&'a Node]) -> Option<&'a Node> {
-    let first = standing.first().filter(|node| node.role() == Role::Candidate)?;
-    let rivals =
-        || standing.iter().filter(|node| node.role() == Role::Candidate && node.term() == first.term());
-    let given = |id: NodeId, other: &Node| {
-        case.node(id).is_some_and(|voter| {
-            voter.term() > other.term()
-                || voter.term() == other.term() && voter.voted_for().is_some_and(|vote| vote != other.id())
-        })
-    };
-    let lost = |node: &&&Node| {
-        let voters = node.configuration().all_voters();
-        let left = voters.iter().filter(|&id| !given(id, node)).collect();
-        !node.configuration().is_quorum(left, case.nobody(), case.rules())
-    };
-    (rivals().count() > 1 && rivals().all(|node| lost(&node))).then_some(*first)
+/// Detects a split vote: the latest term has several candidates, and none of them can still get a majority.
+pub(super) fn split(case: Case<'_>) -> Option<Term> {
+    let term = case.nodes().filter(|node| stands(node)).map(Node::term).max()?;
+    let rivals = || case.nodes().filter(|node| node.role() == Role::Candidate && node.term() == term);
+
+    let is_split = rivals().count() > 1 && !rivals().any(|node| may_still_win(case, node));
+    (is_split && Law::OneVotePerTerm.holds(case.cluster) && Law::MajorityNeeded.holds(case.cluster))
+        .then_some(term)
+}
+
+#[inline(never)]
+fn may_still_win(case: Case<'_>, candidate: &Node) -> bool {
+    let (id, term) = (candidate.id(), candidate.term());
+    let reached = case.reached_from(id);
+
+    // A minority loses for lack of voters, however they vote. So only a majority writes off those out of reach.
+    let has_majority = case.suffice(candidate, reached);
+    let mut votes = candidate.votes();
+    for voter in candidate.configuration().all_voters().iter() {
+        let has_voted_otherwise = case.node(voter).is_some_and(|node| {
+            node.term() > term || node.term() == term && node.voted_for().is_some_and(|vote| vote != id)
+        });
+        let is_written_off = has_majority && !reached.contains(voter) && !case.is_paused(voter);
+        if !has_voted_otherwise && !is_written_off {
+            votes.insert(voter);
+        }
+    }
+
+    // A vote that is on its way counts, whatever has become of its voter.
+    for envelope in case.cluster.post().in_flight().filter(|envelope| envelope.to == id.into()) {
+        if let Body::Raft(Message::Vote { term: of, granted: true, .. }) = envelope.body
+            && let Address::Replica(voter) = envelope.from
+            && of == term
+        {
+            votes.insert(voter);
+        }
+    }
+    case.suffice(candidate, votes)
 }
 
 /// The votes that a candidate or pre-candidate has and lacks.

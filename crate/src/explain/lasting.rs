@@ -1,54 +1,107 @@
 //! Troubles that do not end by themselves, each with its remedy.
 
-use crate::raft::{Event, Node, NodeId, ReadWay, Role, Rule};
+use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role, Rule};
 use crate::sim::What;
 
 use super::case::Case;
 use super::{Reason, unserved};
 
+/// Why a replica that the voters hear gets no heartbeats.
+#[derive(Clone, Copy)]
+pub(crate) enum Cause {
+    /// The links from all other voters are cut.
+    HearsNobody,
+    /// A leader sends nothing to a replica that it has removed, not even the news of that.
+    Removed,
+    /// The link from this replica, which leads or led last, is cut.
+    CutFrom(NodeId),
+}
+
+/// A replica has deposed a leader, and the cause is still there.
+pub(super) struct Disruption {
+    pub cause: Cause,
+    /// The records of the cause, and of the last leader that stepped down.
+    began: usize,
+    last: usize,
+}
+
+/// Whether this replica forces elections. Every frame asks, so the state rules out most cases before the trace is read.
+pub(super) fn disruption(case: Case<'_>, id: NodeId) -> Option<Disruption> {
+    case.node(id).filter(|node| node.can_campaign() && node.role() != Role::Leader)?;
+    let configuration = case.cluster.newest_configuration();
+    let others = configuration.all_voters().without(NodeSet::only(id));
+    let is_removed = !configuration.members().contains(id);
+    let has_cause = is_removed || others.iter().any(|voter| case.is_cut(voter, id));
+    if !has_cause || case.is_paused(id) || protects_leaders(case) {
+        return None;
+    }
+
+    let listeners = case.reach(id).heard_by.within(others);
+    // Its term must be able to reach a voter that it does not hear. That rules out a whole partition.
+    let exposed: NodeSet = others
+        .iter()
+        .filter(|&voter| case.is_up(voter) && (is_removed || case.is_cut(voter, id)))
+        .filter(|&voter| !case.reached_from(voter).within(listeners).is_empty())
+        .collect();
+    if exposed.is_empty() || !case.can_elect() {
+        return None;
+    }
+    disruption_in_trace(case, id, exposed)
+}
+
+// Not inlined, so that it stays out of the page's first load.
+#[inline(never)]
+fn disruption_in_trace(case: Case<'_>, id: NodeId, exposed: NodeSet) -> Option<Disruption> {
+    let configuration = case.cluster.newest_configuration();
+    let others = || configuration.all_voters().iter().filter(|&voter| voter != id && case.is_up(voter));
+    let cut_from = |voter| case.cut_before(case.trace.len(), voter, id);
+
+    let (cause, began) = if !configuration.members().contains(id) {
+        (Cause::Removed, removal(case, id)?)
+    } else if others().all(|voter| case.is_cut(voter, id)) {
+        (Cause::HearsNobody, others().filter_map(cut_from).max()?)
+    } else {
+        // It ends as soon as a replica leads that this one hears.
+        let last_winner = || {
+            case.subject(case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })))?)
+        };
+        let leader = case.cluster.newest_leader().map(Node::id).or_else(last_winner);
+        let leader = leader.filter(|&leader| exposed.contains(leader))?;
+        (Cause::CutFrom(leader), cut_from(leader)?)
+    };
+    Some(Disruption { cause, began, last: deposed_leaders(case, id, began).next_back()? })
+}
+
 /// Why this replica keeps forcing elections, if it does.
 pub(super) fn disrupts(case: Case<'_>, id: NodeId) -> Option<Reason> {
-    let node = case.node(id).filter(|node| node.can_campaign() && node.role() != Role::Leader)?;
-    let voters = case.cluster.newest_configuration().all_voters();
-    let reach = case.reach(id);
-    let is_heard = reach.heard_by.within(voters).iter().any(|voter| voter != id);
-    if !is_heard || case.is_paused(id) || protects_leaders(case) {
-        return None;
-    }
+    let Disruption { cause, began, last } = disruption(case, id)?;
+    let times = match deposed_leaders(case, id, began).count() {
+        1 => "once".to_owned(),
+        count => format!("{count} times"),
+    };
 
-    if !case.cluster.newest_configuration().members().contains(id) {
-        return removed(case, node);
-    }
-
-    let others = || voters.iter().filter(|&voter| voter != id && case.is_up(voter));
-    if !others().all(|voter| case.is_cut(voter, id)) {
-        return None;
-    }
-    let cut = others().filter_map(|voter| case.cut_before(case.trace.len(), voter, id)).max()?;
-    let (times, last) = deposed_leaders(case, id, cut)?;
-    let text = format!(
-        "{id} can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader {times}. To end this, heal those links, stop {id} or turn on PreVote (dissertation §9.6)."
-    );
-    Some(Reason::of(text).since(case.moment(cut)).since(case.moment(last)))
+    let text = match cause {
+        Cause::HearsNobody => format!(
+            "{id} can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader {times}. To end this, heal those links, stop {id} or turn on PreVote (dissertation §9.6)."
+        ),
+        Cause::CutFrom(leader) => format!(
+            "The link from {leader} to {id} is cut. While {leader} leads, {id} gets no heartbeats and starts elections: it has deposed a leader {times}. To end this, heal that link, stop {id} or turn on PreVote (dissertation §9.6)."
+        ),
+        // A pre-vote alone would not help, because the removed replica's log may be up to date.
+        Cause::Removed => {
+            let unknown = if case.node(id)?.is_outside() { "that this is committed" } else { "it" };
+            format!(
+                "{id} was removed from the cluster, but does not know {unknown}. It gets no heartbeats, so it keeps starting elections, and has deposed a leader {times}. To end this, stop {id}, or let replicas ignore candidates while they hear a leader (dissertation §4.2.3). Here, the PreVote switch also turns that on."
+            )
+        }
+    };
+    Some(Reason::of(text).since(case.moment(began)).since(case.moment(last)))
 }
 
 /// Whether replicas that hear from a leader reject other candidates.
 pub(super) fn protects_leaders(case: Case<'_>) -> bool {
     let settings = &case.cluster.blueprint().settings;
     settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease
-}
-
-/// A leader sends nothing to a replica that it has removed, not even the news of that.
-fn removed(case: Case<'_>, node: &Node) -> Option<Reason> {
-    let id = node.id();
-    let removal = removal(case, id)?;
-    let (times, last) = deposed_leaders(case, id, removal)?;
-
-    let unknown = if node.is_outside() { "that this is committed" } else { "it" };
-    let text = format!(
-        "{id} was removed from the cluster, but does not know {unknown}. It gets no heartbeats, so it keeps starting elections, and has deposed a leader {times}. To end this, stop {id} or turn on PreVote (dissertation §4.2.3)."
-    );
-    Some(Reason::of(text).since(case.moment(removal)).since(case.moment(last)))
 }
 
 /// The record that committed a replica's removal, unless the replica has been added again.
@@ -65,21 +118,17 @@ fn removal(case: Case<'_>, id: NodeId) -> Option<usize> {
     earliest
 }
 
-/// How often a term that this replica started has deposed a leader since record `start`, and the last such record.
-fn deposed_leaders(case: Case<'_>, id: NodeId, start: usize) -> Option<(String, usize)> {
-    let mut count = 0;
-    let mut last = None;
-    for (number, record) in case.trace.rare(case.since(start)) {
-        if matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
-            && case.origin_of_term(number).and_then(|origin| case.subject(origin)) == Some(id)
-        {
-            count += 1;
-            last = Some(number);
-        }
-    }
-
-    let times = if count == 1 { "once".to_owned() } else { format!("{count} times") };
-    Some((times, last?))
+/// The records since `start` in which a term that this replica started has deposed a leader.
+fn deposed_leaders(case: Case<'_>, id: NodeId, start: usize) -> impl DoubleEndedIterator<Item = usize> {
+    case.trace
+        .rare(case.since(start))
+        .filter(|(_, record)| {
+            matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
+        })
+        .map(|(number, _)| number)
+        .filter(move |&number| {
+            case.origin_of_term(number).and_then(|origin| case.subject(origin)) == Some(id)
+        })
 }
 
 /// Why this member does not catch up, if waiting will not help.
@@ -116,15 +165,19 @@ pub(super) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
     Some(Reason::of(text).since(case.moment(cut)))
 }
 
-fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
+/// The entry that a follower has lost after acknowledging it, if the leader will not make up for that.
+#[inline(never)]
+pub(super) fn never_resent(case: Case<'_>, id: NodeId) -> Option<LogIndex> {
     let leader = case.cluster.newest_leader()?;
-    let matched = case.cluster.lost_match(leader, id)?;
-    let loss = case.last(|record| case.is_incident(record, id, |incident| incident.what.loses_entries()))?;
 
     // A leader that has compacted those entries sends its snapshot instead.
-    if matched < leader.log().base() {
-        return None;
-    }
+    case.cluster.lost_match(leader, id).filter(|&matched| matched >= leader.log().base())
+}
+
+fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
+    let leader = case.cluster.newest_leader()?;
+    let matched = never_resent(case, id)?;
+    let loss = case.last(|record| case.is_incident(record, id, |incident| incident.what.loses_entries()))?;
 
     let text = format!(
         "{id} is not catching up: it lost entry {matched} after acknowledging it, so {} does not send it again. To end this, remove {id} and add it again, or transfer leadership.",

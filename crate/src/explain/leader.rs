@@ -243,7 +243,7 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
         ));
     }
     let stands = |node: &Node| node.can_campaign() && !case.is_paused(node.id());
-    if !case.nodes().any(|node| stands(node) && case.suffice(node, case.reached_from(node.id()))) {
+    if !case.can_elect() {
         let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
         let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
         return Some(format!(
@@ -258,8 +258,8 @@ fn verdict_for_none(case: Case<'_>) -> String {
         return verdict;
     }
     let standing: Vec<&Node> = candidacy::standing(case).collect();
-    if let Some(split) = candidacy::split(case, &standing) {
-        return format!("There is no leader: the votes of term {} are split.", split.term());
+    if let Some(term) = candidacy::split(case) {
+        return format!("There is no leader: the votes of term {term} are split.");
     }
     if let Some(first) = standing.first() {
         let (id, votes) = (first.id(), tally(first.configuration(), first.votes()));
@@ -331,8 +331,10 @@ fn cut_off(case: Case<'_>) -> Vec<Reason> {
 fn cut_off_from_all(case: Case<'_>, side: NodeSet) -> Option<Reason> {
     let last = side.iter().filter_map(|id| last_cut(case, case.node(id)?)).max_by_key(|moment| moment.event);
     let verb = if side.len() == 1 { "does" } else { "do" };
+    let has_cuts = case.cluster.blueprint().roster.replicas.links().any(|(from, to)| case.is_cut(from, to));
+    let links = if has_cuts { "cut links" } else { "links that lose every message" };
     (!side.is_empty()).then(|| {
-        Reason::of(format!("Because of cut links, {} {verb} not reach a majority.", names(side)))
+        Reason::of(format!("Because of {links}, {} {verb} not reach a majority.", names(side)))
             .by(Rule::MajorityOfVoters)
             .since(last)
     })

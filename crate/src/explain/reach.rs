@@ -24,11 +24,30 @@ impl Reach {
 
 impl Case<'_> {
     pub(super) fn reach(self, id: NodeId) -> Reach {
-        let up = || self.nodes().map(Node::id).filter(|&other| other == id || !self.is_paused(other));
-        Reach {
-            heard_by: up().filter(|&other| other == id || !self.is_cut(id, other)).collect(),
-            hears: up().filter(|&other| other == id || !self.is_cut(other, id)).collect(),
+        let mut reach = Reach { heard_by: NodeSet::default(), hears: NodeSet::default() };
+        for other in self.nodes().map(Node::id).filter(|&other| other == id || !self.is_paused(other)) {
+            if self.is_open(id, other) {
+                reach.heard_by.insert(other);
+            }
+            if self.is_open(other, id) {
+                reach.hears.insert(other);
+            }
         }
+        reach
+    }
+
+    /// A link that loses every message is as good as cut.
+    fn is_open(self, from: NodeId, to: NodeId) -> bool {
+        from == to || !self.is_cut(from, to) && self.cluster.post().network.loss_on((from, to)) < 1.0
+    }
+
+    /// Whether some replica may start an election, and reaches enough voters to win it.
+    pub(super) fn can_elect(self) -> bool {
+        self.nodes().any(|node| {
+            node.can_campaign()
+                && !self.is_paused(node.id())
+                && self.suffice(node, self.reached_from(node.id()))
+        })
     }
 
     /// The replicas with open links in both directions.
@@ -68,7 +87,8 @@ impl Case<'_> {
 
     /// If one-way cuts keep a replica from winning an election: that reason.
     pub(super) fn cannot_win(self, node: &Node) -> Option<Reason> {
-        if self.suffice(node, self.reached_from(node.id())) {
+        // The votes that arrived before the cut still count.
+        if self.suffice(node, self.reached_from(node.id()).with(node.votes())) {
             return None;
         }
         let cut = self.cut_one_way(node, "requests")?;

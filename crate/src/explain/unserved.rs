@@ -58,7 +58,7 @@ impl<'a> Diagnosis<'a> {
         let has_outage =
             current_outage(self.case.cluster).is_some_and(|outage| outage.length() > self.lasting);
         if !self.running().any(|node| self.reaches_majority(node)) {
-            return self.no_majority().filter(|_| has_outage);
+            return self.no_majority().or_else(|| self.heavy_loss()).filter(|_| has_outage);
         }
 
         if let Some(leader) = self.working_leader() {

@@ -5,6 +5,7 @@ mod changes;
 pub(super) mod mechanisms;
 mod quorums;
 mod repairs;
+pub(super) mod situation;
 pub(super) mod tiles;
 mod values;
 

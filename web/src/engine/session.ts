@@ -330,6 +330,7 @@ export class Session {
       flights,
       names: namesOf(core, flights),
       mechanisms: mechanismsOf(core),
+      situation: core.situation(),
       dropped: queue.takeDropped(),
       cuts: core.cuts(),
       ...(settings.layout && { layout: settings.layout }),

@@ -71,6 +71,6 @@ test('run notes a removed replica that keeps forcing elections, and still exits 
     { at_ms: 300, do: 'remove', replica: 'S3' },
   ];
   const { status, stdout } = await call(['run', '-'], JSON.stringify({ end_ms: 2000, actions }));
-  expect(stdout).toMatch(/^note +S3 was removed from the cluster.* stop S3 or turn on PreVote/m);
+  expect(stdout).toMatch(/^note +S3 was removed from the cluster.* stop S3, or let replicas ignore/m);
   expect(status).toBe(0);
 });

@@ -100,6 +100,13 @@ impl Exchange {
         self.is_held_back
     }
 
+    /// Whether the client has retried it because no answer came.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn has_timed_out(&self) -> bool {
+        self.timeouts > 0
+    }
+
     /// Where its time went. Only complete once it has its final answer.
     #[doc(hidden)]
     #[must_use]

@@ -82,6 +82,13 @@ impl Network {
         self.route(from, to).is_separated
     }
 
+    /// The chance that a link loses a message that is sent now.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn loss_on(&self, (from, to): Link) -> f64 {
+        self.route(from.into(), to.into()).loss.unwrap_or(self.settings.loss)
+    }
+
     /// Whether messages from one end to the other are cut off. A client is only ever cut off with a region.
     #[must_use]
     #[inline]

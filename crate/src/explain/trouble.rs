@@ -1,0 +1,61 @@
+//! What keeps a cluster from working, as data. The sentence below the stage words the same findings as "Why?".
+//!
+//! Every frame asks, so a healthy cluster must cost neither a search of the trace nor any text.
+
+use crate::raft::{NodeId, NodeSet, Term};
+use crate::sim::{Cluster, Trace};
+
+use super::case::Case;
+pub(crate) use super::lasting::Cause;
+use super::timing::Timing;
+use super::{Law, candidacy, lasting};
+
+#[derive(Default)]
+pub(crate) struct Trouble {
+    /// For each replica, the running ones whose links to it work both ways.
+    pub reach: Vec<NodeSet>,
+    /// The replicas that reach a majority of their own configuration.
+    pub with_majority: NodeSet,
+    pub can_elect: bool,
+    /// Every candidate gives up before its votes can arrive.
+    pub are_votes_too_slow: bool,
+    pub split_term: Option<Term>,
+    pub disruption: Option<(NodeId, Cause)>,
+    /// The followers that have lost entries which the leader does not send again.
+    pub stuck: NodeSet,
+}
+
+impl Trouble {
+    pub(crate) fn of(cluster: &Cluster, trace: &Trace) -> Self {
+        let case = Case { cluster, trace, committed: &|_| None };
+        let mut trouble = Self { can_elect: case.can_elect(), ..Self::default() };
+
+        for id in cluster.blueprint().roster.replicas.iter() {
+            let reached = case.reached_from(id);
+            trouble.reach.push(reached);
+            if case.node(id).is_some_and(|node| case.suffice(node, reached)) {
+                trouble.with_majority.insert(id);
+            }
+            if !cluster.incidents().is_empty() && lasting::never_resent(case, id).is_some() {
+                trouble.stuck.insert(id);
+            }
+            if trouble.disruption.is_none() {
+                trouble.disruption = lasting::disruption(case, id).map(|found| (id, found.cause));
+            }
+        }
+
+        if trouble.can_elect && cluster.newest_leader().is_none() {
+            trouble.split_term = candidacy::split(case);
+            trouble.are_votes_too_slow = !Law::RandomTimers.holds(cluster) && are_votes_too_slow(case);
+        }
+        trouble
+    }
+}
+
+// Not inlined, so that it stays out of the page's first load.
+#[inline(never)]
+fn are_votes_too_slow(case: Case<'_>) -> bool {
+    let all = case.cluster.blueprint().roster.replicas;
+    let replicas = all.iter().filter(|&id| case.is_up(id) && !case.is_paused(id)).collect();
+    Timing { cluster: case.cluster, replicas }.hopeless_elections().is_some()
+}
