@@ -1,7 +1,7 @@
 /** The story of the first visit. Each beat follows from the state of the cluster, whichever replicas the visitor crashes. */
 import { REPLICA, ROLE, type Frame, type Stamped } from '../engine/protocol';
 import { read, replicaCount, replicaName } from '../panels/packed';
-import { lostQuorum, clusterStatus } from '../panels/cluster-status';
+import { lostQuorum } from '../panels/cluster-status';
 import { leaderRow } from '../state/roles';
 
 export const CHAPTERS = 4;
@@ -64,7 +64,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
     return {
       chapter: 2,
       lead: `${name} is the leader.`,
-      rest: 'Its no-op entry changes no data. Give the cluster something to store.',
+      rest: 'Give the cluster something to store.',
       speed,
       next: 'put',
     };
@@ -91,7 +91,7 @@ function crashes(now: Frame, up: number[], leader: number): Beat {
   if (lostQuorum(now.replicas)) {
     return {
       chapter: 4,
-      lead: clusterStatus(now.replicas),
+      lead: `${up.length} of 5 ${up.length === 1 ? 'is' : 'are'} up; 3 are needed.`,
       rest: 'Raft stops rather than risk your data.',
       speed,
       next: 'finish',

@@ -3,13 +3,11 @@ import { effect } from '@preact/signals';
 import { FLIGHT, flightOf, type EventView, type Frame } from '../engine/protocol';
 import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
 import { announce, announcesSteps } from '../panels/announcer';
-import { clusterStatus } from '../panels/cluster-status';
 import { addressName } from '../stage/geometry';
 import { spokenName } from '../stage/message-names';
-import { isSummary } from '../stage/guide';
-import { CAPTION, isGuiding, line, ownSummary } from '../stage/narration';
+import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/narration';
 import { textOf } from '../stage/sentence';
-import type { Step } from '../stage/steps/step';
+import { isSummary, type Step } from '../stage/steps/step';
 import { inquire } from '../state/find';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';
 import { ms } from '../ui/format';
@@ -55,7 +53,7 @@ async function speak(move: Move): Promise<void> {
 
 const timeOf = ({ now }: Frame): string => wallClock(now) ?? `${ms(now)} ms`;
 
-const whereNow = (now: Frame): string => `Now at ${timeOf(now)}. ${clusterStatus(now.replicas)}`;
+const whereNow = (now: Frame): string => `Now at ${timeOf(now)}. ${clusterStatus(now)}`;
 
 async function whatHappened({ by, before, after }: Move): Promise<string> {
   const count = Math.min(after.events - before.events, MAX_EVENTS);

@@ -58,6 +58,7 @@ export function StageArea({ bar, children }: StageAreaProps) {
 function WhatRaftIs() {
   return (
     <p class="what-raft-is">
+      <b>Raft Playground. </b>
       Raft keeps several servers in agreement on the same data, even when some of them crash.{' '}
       <a href="raft.html">Read “Raft from scratch”</a>
     </p>

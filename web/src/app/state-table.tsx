@@ -5,7 +5,7 @@ import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { REPLICA, type EntryView, type Frame } from '../engine/protocol';
 import { Announcer } from '../panels/announcer';
-import { clusterStatus } from '../panels/cluster-status';
+import { clusterStatus } from '../stage/narration';
 import { read, replicaCount, replicaName, replicaNames } from '../panels/packed';
 import { cardSentences } from '../stage/cards';
 import { standing } from '../stage/entry-tip';
@@ -37,7 +37,7 @@ export function StateDialog() {
     <Dialog title="State as a table" help="page">
       <div class="state-tables">
         <div class="state-moment">
-          <p>{`At ${wallClock(now.now) ?? `${ms(now.now)} ms`}. ${clusterStatus(now.replicas)}`}</p>
+          <p>{`At ${wallClock(now.now) ?? `${ms(now.now)} ms`}. ${clusterStatus(now)}`}</p>
           <button onClick={() => void stepBack()}>Step back</button>
           <button onClick={() => void step()}>Step</button>
         </div>

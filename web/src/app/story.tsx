@@ -18,6 +18,7 @@ import { isFocusFree } from '../ui/focus';
 import { prefersStill } from '../state/motion';
 import { useVisibleLine, WatchAgain, Words } from '../stage/caption';
 import { isReplaying, line, ownSummary } from '../stage/narration';
+import { isSummary } from '../stage/steps/step';
 
 adopt(css);
 
@@ -75,10 +76,7 @@ async function finish(then?: () => unknown): Promise<void> {
   for (let row = 0; row < replicaCount(now); row++) {
     if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
   }
-
-  // Learn and the workbench take the stage's place, where a notice about this cluster would only puzzle.
-  if (then) then();
-  else notifyAboutRun('The crashed replicas have restarted. They will elect a leader and catch up.');
+  then?.();
 }
 
 export function Story() {
@@ -88,7 +86,10 @@ export function Story() {
 
   const { chapter, lead, rest } = beat.value;
   // An action in the past would start another branch.
-  const next = isReplaying.value ? undefined : beat.value.next;
+  let next = isReplaying.value ? undefined : beat.value.next;
+  // The first button comes with the sentence that asks for it.
+  if (next === 'put' && playing.value && !isSummary(line.value)) next = undefined;
+
   const step = ownSummary.value ? line.value : { id: 'beat', at: 0, what: lead, why: rest };
   return (
     <section class="story" aria-label="Introduction">

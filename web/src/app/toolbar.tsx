@@ -11,10 +11,11 @@ import { editRegions } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
 import { embedded } from '../state/storage';
 import { cutCount } from '../panels/packed';
-import { ask, room } from '../panels/view';
+import { ask, isGuided, room } from '../panels/view';
 import { tool } from '../stage/tool';
 import { changedFrame, clients } from '../state/paced-frame';
-import { lostQuorum, clusterStatus } from '../panels/cluster-status';
+import { clusterStatus, explainsState, visibleLines } from '../stage/narration';
+import { captions } from '../state/tour';
 import { act, can, playback, settings, notifyAboutMoment } from '../state/run';
 import { question } from '../state/selection';
 import { forbids } from '../state/offers';
@@ -150,12 +151,21 @@ function QuickRequests({ refusal }: { refusal: string | undefined }) {
   );
 }
 
+/** Who leads, and "Why?", where the sentence below the stage does not have them. */
 function Standing() {
-  const text = useComputed(() => changedFrame.value && clusterStatus(changedFrame.value.replicas));
-  const lost = useComputed(() => changedFrame.value && lostQuorum(changedFrame.value.replicas) !== null);
+  const text = useComputed(() => {
+    const now = changedFrame.value;
+    if (!now) return null;
+
+    // A notice hides the sentence only briefly, which is no reason to move the toolbar.
+    const isCovered = visibleLines.value === 0 && (isGuided.value || now.violation !== null);
+    return !explainsState.value || isCovered || captions.value.length > 0 ? clusterStatus(now) : null;
+  }).value;
+  if (text === null) return null;
+
   return (
     <button
-      class={`quiet standing ${lost.value ? 'lacks-quorum' : ''}`}
+      class="quiet standing"
       onClick={() => (question.value = { about: 'leader' })}
     >
       {text} <b>Why?</b>

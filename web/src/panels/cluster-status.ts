@@ -1,6 +1,6 @@
 /** The cluster's status: its leader, and whether a majority is up. */
 import { MEMBERSHIP, REPLICA, type Frame } from '../engine/protocol';
-import { isDeposed, isLeader, leaderRow, majority } from '../state/roles';
+import { isLeader, majority } from '../state/roles';
 import { rulesOff } from '../state/rules-off';
 import { replicaCount } from './packed';
 
@@ -32,21 +32,4 @@ export function lostQuorum(replicas: Float64Array, off = rulesOff.value): Quorum
     if (voters > 0 && up < needed) return { voters, up, needed };
   }
   return null;
-}
-
-const are = (count: number): string => (count === 1 ? 'is' : 'are');
-
-export function clusterStatus(replicas: Float64Array): string {
-  const lost = lostQuorum(replicas);
-  if (lost)
-    return `${lost.up} of ${lost.voters} ${are(lost.up)} up; ${lost.needed} ${are(lost.needed)} needed.`;
-  const leader = leaderRow(replicas);
-  if (leader < 0) return 'No leader.';
-  if (isDeposed(replicas, leader)) return `No leader. S${leader + 1} thinks it still leads.`;
-  const leads = `S${leader + 1} leads term ${replicas[leader * REPLICA.STRIDE + REPLICA.TERM]!}.`;
-  for (let row = 0; row < replicas.length / REPLICA.STRIDE; row++) {
-    if (isDeposed(replicas, row)) return `${leads} S${row + 1} thinks it still leads.`;
-    if (row !== leader && isLeader(replicas, row)) return `${leads} So does S${row + 1}.`;
-  }
-  return leads;
 }

@@ -19,16 +19,24 @@ const script = computed(() => {
   return scenario.actions ?? [];
 });
 
-/** The smallest number that no earlier action has put, so that each put is visible in the stores. */
-const unusedValue = computed(() => {
+function earlierActions(): Action[] {
   const now = frame.value?.now ?? 0;
   const own = actions.value.filter(({ at }) => at <= now);
   const scriptEnd = own.find(({ endsScript }) => endsScript)?.at ?? now;
-  const earlier = [
+  return [
     ...script.value.filter(({ at_ms }) => at_ms * 1000 <= scriptEnd),
     ...own.map(({ action }) => action),
   ];
-  const used = new Set(earlier.map((action) => ('value' in action ? action.value : null)));
+}
+
+const lastWrittenKey = computed(() => {
+  const requests = earlierActions().filter((action) => action.do === 'request');
+  return requests.findLast(({ op }) => op !== 'get')?.key ?? DEFAULTS.key;
+});
+
+/** The smallest number that no earlier action has put, so that each put is visible in the stores. */
+const unusedValue = computed(() => {
+  const used = new Set(earlierActions().map((action) => ('value' in action ? action.value : null)));
 
   let value = 1;
   while (used.has(String(value))) value += 1;
@@ -45,7 +53,7 @@ export const nextPut = computed(
 );
 
 export const nextGet = computed(
-  () => requestsOfTask.value.find((request) => request.op === 'get') ?? { ...DEFAULTS, op: 'get' as const },
+  () => requestsOfTask.value.find((request) => request.op === 'get') ?? { ...DEFAULTS, op: 'get' as const, key: lastWrittenKey.value },
 );
 
 export async function sendRequest(request: Request): Promise<void> {

@@ -9,16 +9,12 @@ import { rulesOff } from '../state/rules-off';
 import { can, hidesRules, pause, playing, wallClock } from '../state/run';
 import { question, selected } from '../state/selection';
 import { ms } from '../ui/format';
-import { isSummary } from './guide';
 import { stageChoice } from './layers';
 import { canWatchAgain, CAPTION, hidesAnswers, isReplaying, line, visibleLines } from './narration';
 import { returnFromReplay, watchAgain } from './narration';
 import { hueOf } from './palette';
 import { reasonOf, textOf, type Sentence } from './sentence';
-import type { Step } from './steps/step';
-
-/** A sentence with more characters gets a smaller font. */
-const LONG_TEXT = 100;
+import { isSummary, type Step } from './steps/step';
 
 const hasSelected = signal(false);
 selected.subscribe((pick) => (hasSelected.value = hasSelected.peek() || pick !== null));
@@ -58,7 +54,6 @@ export function Caption() {
       class="scene-caption"
       data-plays={playing.value}
       data-kind={sentence?.event?.kind}
-      data-long={sentence !== undefined && textOf(sentence).length > LONG_TEXT}
     >
       {sentence && <Words key={textOf(sentence)} {...sentence} />}
       {sentence && <WhyButton {...sentence} />}
@@ -95,8 +90,8 @@ export function Words(sentence: Step) {
   );
 }
 
-function WhyButton({ question: asked }: Sentence) {
-  if (!asked || hidesAnswers.value || !can('explain')) return null;
+function WhyButton({ question: asked = { about: 'leader' } }: Sentence) {
+  if (hidesAnswers.value || !can('explain')) return null;
 
   const ask = (): void => {
     // The answer is about this moment.

@@ -10,14 +10,17 @@ import { rulesOff } from '../state/rules-off';
 import { actions, changes, frame, hidesRules, play, playback, playing, runsSeen } from '../state/run';
 import { settings, showFrame, transport } from '../state/run';
 import { captionAt, captions, nextStop } from '../state/tour';
-import { fieldOf, type FactOptions } from './draw/facts';
-import { Guide, isSummary, type Arrival } from './guide';
+import { fieldOf, namerOf, type FactOptions } from './draw/facts';
+import { Guide, type Arrival } from './guide';
 import { stageChoice } from './layers';
-import { loadSummary, summaryOf, type Sentence } from './sentence';
+import { workingLeader } from './reach';
+import type { Sentence } from './sentence';
 import { fullSeats, logOptions, told, type Told } from './shown-facts';
-import { copySteps } from './steps/requests';
-import { messagesOf, type Step } from './steps/step';
-import { eventSteps, stepsAt } from './steps/steps';
+import { copySteps, NO_OP } from './steps/replication';
+import { isSummary, messagesOf, type Step } from './steps/step';
+import { eventSteps, isAction, stepsAt } from './steps/steps';
+import { lastingTrouble, loadSummary, summaryOf, troubleUnderLoad, whoLeads } from './summary';
+import type { Span } from './told-stories';
 
 /** The sentence on screen. */
 export const line = signal<Step | undefined>(undefined);
@@ -45,6 +48,19 @@ const hidesClaims = computed(
 export const hidesAnswers = computed(
   () => hidesRules.value || awaitsPrediction.value || lessonHides.value !== null,
 );
+
+/** Whether the sentence sums up the cluster between steps. In a lesson, the lesson's own text does. */
+const hasSummary = computed(() => !playback.value && !awaitsPrediction.value && !stageChoice.value.layers);
+
+/** Whether the sentence says what the trouble is, and offers "Why?". */
+export const explainsState = computed(() => hasSummary.value && !hidesAnswers.value);
+
+/** The first sentence of the summary. While a question is open, it says only what the picture shows. */
+export function clusterStatus(now: Frame): string {
+  const name = namerOf(logOptions.peek());
+  const { situation: _situation, ...observed } = now;
+  return whoLeads(hidesAnswers.value ? observed : now, name);
+}
 
 const requestRate = computed(() => settings.value?.workload.rate ?? 0);
 
@@ -88,25 +104,45 @@ function raftSteps(now: Frame, options: FactOptions, before: Frame | undefined):
     return now.caption?.at === actions.peek().at(-1)?.at ? eventSteps(now, options) : [];
   if (!isPaused && isOpening(now)) return [];
 
-  const steps = stepsAt(now, options, before);
+  const all = stepsAt(now, options, before);
+  const steps = isPaused ? all : worthPlaying(all, now, options);
   // The reader has seen nothing of the opening election but its win, so it does not count as told.
   return before && isOpening(before) ? steps.map((step) => ({ ...step, story: undefined })) : steps;
+}
+
+function worthPlaying(all: Step[], now: Frame, options: FactOptions): Step[] {
+  // A no-op would interrupt the request that has waited for the election, and its seats would seem to be that request's.
+  const steps = all.filter(({ story }) => story?.kind !== NO_OP);
+
+  const isLasting = explainsState.peek() && captions.peek().length === 0 && lastingTrouble(now, namerOf(options));
+  if (!isLasting) return steps;
+
+  // Each of the endless elections would interrupt the sentence that explains them all.
+  const isReadersOwn = ({ event, question }: Step) => (event && isAction(now)) || question?.about === 'request';
+  return steps.map((step) => (isReadersOwn(step) ? step : { ...step, isQuiet: true }));
+}
+
+/** Whether a leader is ready, but the newest request is lost or waits elsewhere. */
+function awaitsRetry(now: Frame): boolean {
+  const request = now.situation?.request;
+  const leader = workingLeader(now);
+  if (!request?.willRetry || request.isCutOff || request.isDone || leader < 0) return false;
+  return request.to !== leader || !request.isHeld;
 }
 
 function summary(now: Frame): Sentence | undefined {
   const own = ownSummary.peek();
   if (own) return own(now);
 
-  // A lesson's own text describes the state.
-  const options = logOptions.peek();
-  if (playback.peek() || awaitsPrediction.peek() || options.choice?.layers) return undefined;
+  if (!hasSummary.peek() || !now.situation) return undefined;
+  if (hidesAnswers.peek()) return { what: untracked(() => clusterStatus(now)) };
 
+  const options = logOptions.peek();
   const rate = requestRate.peek();
-  if (rate > 0) {
-    const what = `Clients send ${Number(rate.toPrecision(3))} ${rate === 1 ? 'request' : 'requests'} a second.`;
-    return { what, why: loadSummary(now, options) };
-  }
-  return playing.peek() && isOpening(now) ? undefined : withoutSecrets(summaryOf(now, options));
+  if (rate === 0) return withoutSecrets(summaryOf(now, options));
+
+  const what = `Clients send ${Number(rate.toPrecision(3))} ${rate === 1 ? 'request' : 'requests'} a second.`;
+  return withoutSecrets(troubleUnderLoad(now, namerOf(options)) ?? { what, why: loadSummary(now, options) });
 }
 
 function withoutSecrets<S extends Sentence>(sentence: S): S {
@@ -145,12 +181,13 @@ const guide = new Guide({
     return isGuiding.peek() ? 'guided' : 'fixed';
   },
   speed: () => transport.speedOverride.peek() ?? transport.speed.peek(),
+  awaitsRetry,
   prefersStill,
   nextStop: () => Math.min(untracked(nextStop), replay.peek()?.to ?? Infinity),
   show: showFrame,
 });
 
-const lastStory = signal<Guide['lastStory']>(undefined);
+const lastStory = signal<Span | undefined>(undefined);
 
 /** Lessons and tours have this button in their cards. */
 export const canWatchAgain = computed(() => {
@@ -171,6 +208,12 @@ function toldAt(now: Frame | null): Told | undefined {
   return { messages, entry: steps[0]?.entry, repaired: steps[0]?.repaired };
 }
 
+/** Whether the story on screen only waits for a timer. */
+function isUnfinished(now: Frame | null): boolean {
+  if (!now?.situation?.canElect || !playing.peek()) return false;
+  return workingLeader(now) < 0 || awaitsRetry(now) || now.situation.disruption !== undefined;
+}
+
 function publish(): void {
   batch(() => {
     // While the run is paused, the guide makes the same sentence anew for each frame.
@@ -181,13 +224,13 @@ function publish(): void {
     const about = toldAt(frame.peek());
     if (JSON.stringify(about) !== JSON.stringify(told.peek())) told.value = about;
     fullSeats.value = guide.seats;
-    lastStory.value = guide.lastStory;
+    lastStory.value = isUnfinished(frame.peek()) ? undefined : guide.stories.last;
   });
 }
 
 /** Plays the last story again, and then returns. Going back in time loses nothing, so the run stays as it is. */
 export async function watchAgain(): Promise<void> {
-  const story = guide.lastStory;
+  const story = guide.stories.last;
   if (!story) return;
 
   guide.isReplaying = true;
@@ -212,6 +255,9 @@ export async function returnFromReplay(): Promise<void> {
 
 transport.guide = {
   pace(real) {
+    // The opening election takes less than a second, and does not wait for the summary to be read.
+    if (!ownSummary.peek() && isSummary(guide.current) && isOpening(frame.peek()!)) guide.release();
+
     const pace = guide.pace(real);
     publish();
 

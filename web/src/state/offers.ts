@@ -11,6 +11,7 @@ import { signal } from '@preact/signals';
 export interface Offer {
   text: string;
   does: Action | Question;
+  isDangerous?: boolean;
   /** Why it is not possible now. */
   not?: string | undefined;
 }
@@ -60,7 +61,7 @@ export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer,
   return {
     power: down
       ? { text: 'Restart', does: { do: 'restart', replica } }
-      : { text: 'Crash', does: { do: 'crash', replica } },
+      : { text: 'Crash', does: { do: 'crash', replica }, isDangerous: true },
     network:
       cut.length > 0 && cut.length === links.length
         ? { text: 'Reconnect', does: heal }
@@ -103,7 +104,7 @@ export const messageOffers = (message: number): Offer[] => [
   { text: 'Deliver now', does: { do: 'deliver', message } },
   { text: 'Delay +10 ms', does: { do: 'delay', message, by_ms: 10 } },
   { text: 'Duplicate', does: { do: 'duplicate', message } },
-  { text: 'Drop', does: { do: 'drop', message } },
+  { text: 'Drop', does: { do: 'drop', message }, isDangerous: true },
 ];
 
 /** Changes settings of the running simulation. Returns an error message if they are refused. */

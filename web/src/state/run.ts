@@ -6,7 +6,7 @@ import { guard, secrets } from './limits';
 import { prefersStill } from './motion';
 import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remedy } from './notices';
 import { fetched } from './parts';
-import { FIRST_SCENARIO, isFreePlay } from './scenarios';
+import { isDemonstration } from './scenarios';
 import { question, selected, watched } from './selection';
 import { Transport } from './transport';
 import { storyOf } from './variations';
@@ -176,9 +176,8 @@ export async function act(action: Action): Promise<BadInput | null> {
   if (transport.isGuided.peek()) dismissNews();
 
   // Free play sends a few requests by itself, but only until the user takes over.
-  const text = scenarioText.peek();
-  const playsItself = isFreePlay(text) || text === FIRST_SCENARIO;
-  const endsScript = playsItself || beganAsStory() || (frame.peek()?.now ?? 0) < lessonScriptEnd.peek();
+  const isFreePlay = isDemonstration(scenarioText.peek());
+  const endsScript = isFreePlay || beganAsStory() || (frame.peek()?.now ?? 0) < lessonScriptEnd.peek();
   const reply = ask({ type: 'act', action, ...(endsScript && { endsScript }) });
   lastAction = reply;
 

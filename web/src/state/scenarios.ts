@@ -30,5 +30,17 @@ export function isFreePlay(text: string | null): boolean {
   return text?.replace('"revision":2,', '"revision":3,') === FREE_PLAY;
 }
 
+/** Whether a scenario's script only demonstrates Play. It still does after the reader has changed the cluster. */
+export function isDemonstration(text: string | null): boolean {
+  if (text === null) return false;
+  return text === FIRST_SCENARIO || titledScript(text) === titledScript(FREE_PLAY);
+}
+
+function titledScript(text: string): string {
+  // The core has accepted the text. `trim` removes a byte order mark.
+  const { title, actions } = JSON.parse(text.trim()) as Record<string, unknown>;
+  return JSON.stringify([title, actions]);
+}
+
 /** All scenarios that come with the page. The list is fetched when it is first needed. */
 export const bundledScenarios = () => import('./scenario-list').then(({ scenarios }) => scenarios);

@@ -56,7 +56,7 @@ export function Offers({ of, clicked }: { of: Offer[]; clicked?: () => void }) {
       {of.filter(isOffered).map((offer, nth) => (
         <button
           key={nth}
-          class={/^(Crash|Drop)$/.test(offer.text) ? 'danger' : ''}
+          class={offer.isDangerous ? 'danger' : ''}
           aria-disabled={whyNot(offer) !== undefined}
           title={whyNot(offer)}
           onClick={({ detail }) => {

@@ -1,11 +1,12 @@
 /** The steps of an election (§5.2), and the end of a leadership. */
 
-import { KIND, REPLICA, ROLE } from '../../engine/protocol';
+import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow } from '../../state/roles';
 import { factsOf, fieldOf, namerOf, reasonText } from '../draw/facts';
 import { replicaName } from '../geometry';
 import { hasLayer } from '../layers';
-import { eventSentence, reachesMajority, type Sentence } from '../sentence';
+import { canSucceed, hasRow, lacksMajority, tooFew } from '../reach';
+import { eventSentence, type Sentence } from '../sentence';
 import { filledBy, LONG_AGO, neededText, TIME_TO_READ, travelOf } from './step';
 import type { Message, Moment, Step, Story } from './step';
 
@@ -26,12 +27,19 @@ function electionStory({ frame, options }: Moment, row: number): Story {
   return { kind: 'election', id: `election ${term}`, brief };
 }
 
+/** A minority's elections never end, and a candidate has lost once its term has a leader. */
+function isHopeful(frame: Frame, row: number): boolean {
+  const leader = leaderRow(frame.replicas);
+  const isCandidate = fieldOf(frame, row, REPLICA.ROLE) === ROLE.CANDIDATE;
+  const isBeaten = isCandidate && leader >= 0 && fieldOf(frame, leader, REPLICA.TERM) >= fieldOf(frame, row, REPLICA.TERM);
+  return canSucceed(frame, row) && !isBeaten;
+}
+
 export function candidateSteps(moment: Moment): Step[] {
   const { frame, before, messages, options } = moment;
   const { tallies, denials } = factsOf(frame, options);
   const all = tallies.map(({ candidate }) => candidate);
-  // The elections of a minority never end.
-  const hopeful = all.filter((row) => reachesMajority(frame, row, options));
+  const hopeful = all.filter((row) => isHopeful(frame, row));
   const termOf = (row: number): number => fieldOf(frame, row, REPLICA.TERM);
   const newestTerm = Math.max(...hopeful.map(termOf));
 
@@ -56,11 +64,14 @@ export function candidateSteps(moment: Moment): Step[] {
       return [{ ...common, id: story.id, what, why: 'This pre-vote does not change its term.' }];
     }
 
+    if (term === frame.situation?.splitTerm) return [];
+
     const needed = neededText(frame, row, options);
     const rivals = hopeful.filter((other) => fieldOf(frame, other, REPLICA.ROLE) === ROLE.CANDIDATE);
     if (hopeful.includes(row) && rivals.filter((other) => termOf(other) === term).length > 1) {
       const what = `Several candidates ask for votes in term ${term}.`;
-      return [{ ...common, id: `contest ${term}`, what, claim: `The winner needs ${needed}.` }];
+      const claim = `The winner needs ${needed}. ${electionLaw(frame)}`.trim();
+      return [{ ...common, id: `contest ${term}`, what, claim, isOvertaken: false }];
     }
 
     const hasTimedOut = before && fieldOf(before, row, REPLICA.TIMER_DUE) === frame.now;
@@ -73,8 +84,31 @@ export function candidateSteps(moment: Moment): Step[] {
       why: `It becomes a candidate for term ${term}.`,
     };
     const what = `${name} asks for votes in term ${term}.`;
-    return [timeout, { ...common, id: `asks ${row} ${term}`, what, claim: `It needs ${needed} to lead.` }];
+    // A lesson may ask whether it wins.
+    const isInVain = lacksMajority(frame, row) && !options.choice?.layers;
+    const claim = isInVain ? `But it reaches ${tooFew(frame, row)}.` : `It needs ${needed} to lead.`;
+    return [timeout, { ...common, id: `asks ${row} ${term}`, what, claim }];
   });
+}
+
+const electionLaw = ({ situation }: Frame): string => (situation?.electionLaw ? `${situation.electionLaw}.` : '');
+
+export function splitSteps({ frame, before, options }: Moment): Step[] {
+  const term = frame.situation?.splitTerm;
+  if (term === undefined || !hasLayer(options.choice ?? {}, 'votes')) return [];
+
+  const id = `split ${term}`;
+  const isNew = before && before.situation?.splitTerm !== term;
+  return [
+    {
+      id,
+      at: isNew ? frame.now : LONG_AGO,
+      what: `The votes are split, so nobody wins term ${term}.`,
+      claim: electionLaw(frame),
+      isDecisive: true,
+      story: { kind: 'split', id },
+    },
+  ];
 }
 
 export function refusalSteps({ frame, messages, options }: Moment): Step[] {
@@ -104,7 +138,8 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
       at: isCaption ? caption.at : (reply?.sent ?? LONG_AGO),
       question: { about: 'vote', voter: replicaName(voter), candidate: replicaName(candidate) },
       isDecisive: true,
-      isQuiet: !reachesMajority(frame, candidate, options),
+      // The contest's sentence has already said that each replica has one vote.
+      isQuiet: reason === 'voted' || !isHopeful(frame, candidate),
       story: { kind: `refusal ${reason}`, id },
     };
   });
@@ -120,12 +155,13 @@ export function winSteps(moment: Moment): Step[] {
 
   const { caption } = frame;
   const term = fieldOf(frame, leader, REPLICA.TERM);
+  const wonWith = frame.situation?.wonWith;
   const isAboutLeader = caption?.kind === 'election' && caption.subject === replicaName(leader);
-  const event = isAboutLeader && caption.rule === 'MajorityOfVoters' ? caption : undefined;
+  const event = isAboutLeader && wonWith !== undefined ? caption : undefined;
 
   const voters = [...frame.cuts.keys()].filter((row) => {
     // A vote may have been lost on its way. Only the event names those that were counted.
-    if (event) return event.text.split(/\W+/).includes(replicaName(row));
+    if (event) return hasRow(wonWith, row);
 
     const hasVoted =
       fieldOf(frame, row, REPLICA.VOTED_FOR) === leader && fieldOf(frame, row, REPLICA.TERM) === term;

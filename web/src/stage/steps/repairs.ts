@@ -4,8 +4,9 @@ import type { Repair } from '../../engine/mechanisms';
 import { KIND, REPLICA } from '../../engine/protocol';
 import { entriesText, factsOf, fieldOf, namerOf } from '../draw/facts';
 import { replicaName } from '../geometry';
-import { reaches } from '../sentence';
-import { LONG_AGO, TIME_TO_READ, travelOf, type Moment, type Step } from './step';
+import { hasLayer } from '../layers';
+import { reaches, workingLeader } from '../reach';
+import { LONG_AGO, TIME_TO_READ, travelOf, type Message, type Moment, type Step } from './step';
 
 export const repairSteps = (moment: Moment): Step[] =>
   factsOf(moment.frame, moment.options).repairs.flatMap((repair) => stepsOfRepair(repair, moment));
@@ -19,6 +20,12 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
   const isOnLink = (from: number, to: number): boolean => from === repair.leader && to === repair.follower;
   const exchange = messages.filter(({ from, to }) => isOnLink(from, to) || isOnLink(to, from));
   const travel = travelOf(reaches(frame, repair.leader, repair.follower) ? exchange : []);
+
+  /** A step is about one message, although heartbeats may travel on the same link. */
+  const newest = (isWanted: (message: Message) => boolean): Pick<Step, 'messages'> => ({
+    messages: exchange.filter(isWanted).map((one) => one.id).sort((a, b) => b - a).slice(0, 1),
+  });
+  const reply = newest(({ kind }) => kind === KIND.APPEND_ANSWER);
 
   const id = `repair ${repair.follower} ${term} ${began}`;
   const brief = { what: `${leader} repairs the logs that differ from its own.`, question };
@@ -34,7 +41,7 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
           ? `${leader} expects it to have entry ${index}, but it does not.`
           : `its entry ${index} has term ${followerTerm}, but ${leader}’s has term ${leaderTerm}.`;
       const what = `${follower} rejects ${leader}’s AppendEntries:`;
-      return [{ ...common, ...travel, id: `${id} rejected`, what, why, at, isDecisive: true }];
+      return [{ ...common, ...travel, ...reply, id: `${id} rejected`, what, why, at, isDecisive: true }];
     }
     case 'retry': {
       // A lesson may still ask for nextIndex.
@@ -42,7 +49,8 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
         options.choice?.layers && !options.choice.nextIndex ? 'an earlier entry' : `entry ${index + 1}`;
       const what = `${leader} backs up, and sends ${follower} its log from ${start} on.`;
       const claim = 'It looks for the last entry on which both logs agree.';
-      return [{ ...common, ...travel, crossing: TIME_TO_READ, id: `${id} retry ${index}`, what, claim }];
+      const request = newest(({ kind }) => kind === KIND.APPEND);
+      return [{ ...common, ...travel, ...request, crossing: TIME_TO_READ, id: `${id} retry ${index}`, what, claim }];
     }
     case 'accepted': {
       if (!removed) {
@@ -52,9 +60,39 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
       const what = `${follower} replaces its ${entriesText(removed)} with ${leader}’s.`;
       const claim = `The logs disagreed at index ${removed[0]}, and the leader’s log wins.`;
       const story = { kind: 'replacement', id, brief };
-      return [{ ...common, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
+      return [{ ...common, ...reply, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
     }
   }
+}
+
+/** Entries that were committed without a follower, on their way to it. If its log has to be repaired, that is told. */
+export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
+  if (!hasLayer(options.choice ?? {}, 'repair')) return [];
+
+  const name = namerOf(options);
+  const { repairs } = factsOf(frame, options);
+  const leader = workingLeader(frame);
+  return messages.flatMap((message) => {
+    const { kind, from, to, index } = message;
+    if (kind !== KIND.APPEND || from !== leader || !reaches(frame, from, to)) return [];
+
+    const term = fieldOf(frame, from, REPLICA.TERM);
+    const wasCommitted = index <= (frame.cargo?.[message.id]?.commit ?? 0);
+    const fits = index === fieldOf(frame, to, REPLICA.LAST) + 1 && fieldOf(frame, to, REPLICA.TERM) <= term;
+    const isRepaired = repairs.some(({ follower, step }) => follower === to && step !== 'accepted');
+    if (!wasCommitted || !fits || isRepaired) return [];
+
+    const id = `catch up ${to} ${term} ${index}`;
+    return {
+      ...travelOf([message]),
+      crossing: TIME_TO_READ,
+      id,
+      what: `${name(to)} catches up.`,
+      why: `${name(from)} sends it the entries that it missed.`,
+      question: { about: 'replica', replica: replicaName(to) },
+      story: { kind: 'catch up', id },
+    };
+  });
 }
 
 export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
@@ -68,8 +106,8 @@ export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
         ...travelOf([message]),
         crossing: TIME_TO_READ,
         id,
-        what: `${name(from)} sends its snapshot to ${name(to)}.`,
-        why: 'Its log no longer has the entries that it would send instead.',
+        what: `${name(to)} catches up.`,
+        why: `${name(from)} sends it a snapshot, because its own log no longer has the missing entries.`,
         question: { about: 'replica', replica: replicaName(to) },
         story: { kind: 'snapshot', id },
       };

@@ -19,7 +19,7 @@ export interface Step extends Sentence, Partial<Told> {
   /** What follows from it has happened already. It may stay on screen, but it is too late to begin telling it. */
   isOvertaken?: boolean;
   /** The frame does not show it begin. So this takes its place, unless it has gone on without a break since then. */
-  later?: Pick<Step, 'id' | 'what' | 'rest' | 'at' | 'goesOn'> | undefined;
+  later?: Pick<Step, 'id' | 'what' | 'rest' | 'at' | 'goesOn' | 'isQuiet'> | undefined;
   /** It is shown with its time, and so stays true. */
   isDated?: boolean;
   /** It is not over yet, so its sentence stays even after it has been read. */
@@ -30,6 +30,10 @@ export interface Step extends Sentence, Partial<Told> {
   seats?: FullSeats;
   story?: Story | undefined;
 }
+
+export const SUMMARY = 'summary';
+
+export const isSummary = (step: Step | undefined): boolean => step?.id === SUMMARY;
 
 /** The steps of one put, one election or one repair. */
 export interface Story {
@@ -53,7 +57,6 @@ export interface Message {
   index: number;
   sent: number;
   arrives: number;
-  label: string | undefined;
 }
 
 /** What steps are read from. */
@@ -65,7 +68,7 @@ export interface Moment {
   options: FactOptions;
 }
 
-export function messagesOf({ flights, names }: Frame): Message[] {
+export function messagesOf({ flights }: Frame): Message[] {
   return Array.from({ length: flights.length / FLIGHT.STRIDE }, (_, nth) => {
     const read = (field: number): number => flights[nth * FLIGHT.STRIDE + field]!;
     return {
@@ -77,7 +80,6 @@ export function messagesOf({ flights, names }: Frame): Message[] {
       index: read(FLIGHT.INDEX),
       sent: read(FLIGHT.SENT),
       arrives: read(FLIGHT.ARRIVES),
-      label: names?.[nth],
     };
   });
 }

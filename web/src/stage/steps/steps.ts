@@ -2,18 +2,19 @@
 
 import { FLIGHT, type EventKind, type Frame } from '../../engine/protocol';
 import { leaderRow } from '../../state/roles';
-import type { FactOptions } from '../draw/facts';
+import { namerOf, type FactOptions } from '../draw/facts';
 import { replicaName } from '../geometry';
 import { eventSentence } from '../sentence';
-import { candidateSteps, refusalSteps, stepDownSteps, winSteps } from './elections';
-import { repairSteps, snapshotSteps } from './repairs';
-import { commitSteps, copySteps, requestSteps } from './requests';
+import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
+import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
+import { commitSteps, copySteps } from './replication';
+import { requestSteps } from './requests';
 import { messagesOf, type Step } from './step';
 
 /** Of two steps at the same time, the one from the earlier source is told first. */
 const SOURCES = [
-  ...[stepDownSteps, winSteps, commitSteps, refusalSteps, repairSteps],
-  ...[candidateSteps, snapshotSteps, requestSteps, copySteps],
+  ...[stepDownSteps, winSteps, splitSteps, commitSteps, refusalSteps, repairSteps],
+  ...[candidateSteps, snapshotSteps, catchUpSteps, requestSteps, copySteps],
 ];
 
 /** With more messages in flight, nobody can follow one story. */
@@ -25,6 +26,9 @@ export function stepsAt(frame: Frame, options: FactOptions, before?: Frame): Ste
   const moment = { frame, before, options, messages: messagesOf(frame) };
   const steps = SOURCES.flatMap((source) => source(moment));
   const events = eventSteps(frame, options).map((event) => {
+    const restart = asRestart(event, frame, options);
+    if (restart) return restart;
+
     const isCovered = steps.some(({ at, isDecisive }) => isDecisive && at === event.at);
     if (isCovered) return { ...event, isQuiet: true };
 
@@ -39,7 +43,7 @@ export function stepsAt(frame: Frame, options: FactOptions, before?: Frame): Ste
 /** What is done to the cluster, as opposed to what it does. */
 const ACTIONS: readonly EventKind[] = ['fault', 'network', 'setting'];
 
-const isAction = ({ caption }: Frame): boolean => ACTIONS.some((kind) => kind === caption?.kind);
+export const isAction = ({ caption }: Frame): boolean => ACTIONS.some((kind) => kind === caption?.kind);
 
 /** The latest event that the core finds worth a sentence. */
 export function eventSteps(frame: Frame, options: FactOptions): Step[] {
@@ -56,4 +60,14 @@ export function eventSteps(frame: Frame, options: FactOptions): Step[] {
   // A replica may repeat itself, but a person who repeats an action wants to read about it again.
   const id = `event ${isAction(frame) ? caption.number : caption.text}`;
   return [{ ...eventSentence(caption), id, at: caption.at, isQuiet: !isTold }];
+}
+
+/** Explains why a restarted replica's store is empty. Time holds on it, or catching up would pass untold. */
+function asRestart(event: Step, { situation }: Frame, options: FactOptions): Step | undefined {
+  const restart = situation?.restart;
+  if (!restart || options.choice?.layers) return undefined;
+
+  const what = `${namerOf(options)(restart.replica)} restarts as a follower.`;
+  const claim = restart.hasKeptLog ? 'It has kept its log, but must learn again what is committed.' : undefined;
+  return { ...event, what, why: '', claim, isDecisive: true };
 }

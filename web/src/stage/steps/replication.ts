@@ -1,0 +1,175 @@
+/** The steps of the entry that a leader replicates (§5.3). */
+
+import { KIND, REPLICA, type EntryKind, type Frame } from '../../engine/protocol';
+import { isLeader, leaderRow } from '../../state/roles';
+import { fieldOf, namerOf } from '../draw/facts';
+import { commandOf } from '../entries';
+import { replicaName } from '../geometry';
+import { hasLayer } from '../layers';
+import { canSucceed, lacksMajority, reaches } from '../reach';
+import { fitted, type Sentence } from '../sentence';
+import { isOneOfSeveral, requestStory } from './requests';
+import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
+import type { Moment, Step, Story } from './step';
+
+/** The kind of story that a new leader's first entry has. */
+export const NO_OP = 'no-op';
+
+/** An entry as its tile, if the frame has it. */
+function entryOf({ trays }: Frame, row: number, index: number): NonNullable<Sentence['tile']> | undefined {
+  const [term, text] = trays?.logs[row]?.entries[index - trays.first] ?? [];
+  if (!term || !text) return undefined;
+  return { term, command: fitted(commandOf(text)) };
+}
+
+/** The words before an entry's tile. They name the entry if there is no tile. */
+function entryWords(kind: EntryKind | undefined, tile: Sentence['tile'], index: number): string {
+  if (!tile) return `entry ${index}`;
+  return kind === 'configuration' ? 'the membership change ' : '';
+}
+
+/** The story that a leader's entry belongs to: that of the waiting request, or else its own. */
+function entryStory(moment: Moment, kind: EntryKind | undefined, id: string): Story | undefined {
+  // Each configuration is another stage of a membership change, and never a repeat.
+  if (kind === 'configuration') return { kind: id, id };
+
+  const request = moment.frame.answers.at(-1);
+  return request?.outcome === '' ? requestStory(moment, request) : { kind: 'entry', id };
+}
+
+/** The newest leader's last entry, on its way to the followers. */
+export function copySteps(moment: Moment): Step[] {
+  const { frame, before, messages, options } = moment;
+  const leader = leaderRow(frame.replicas);
+  if (leader < 0 || options.choice?.logs === false) return [];
+
+  const name = namerOf(options)(leader);
+  const [index, term] = [fieldOf(frame, leader, REPLICA.LAST), fieldOf(frame, leader, REPLICA.TERM)];
+  const tile = entryOf(frame, leader, index);
+  const entryKind = frame.situation?.lastEntry;
+  const isCounted = frame.mechanisms?.commits?.some(
+    (one) => one.leader === leader && one.state === 'counting',
+  );
+
+  const copies = messages.filter(({ kind, from, to, note, index: first }) => {
+    if (kind === KIND.APPEND) return from === leader && first + note > index && reaches(frame, from, to);
+    return kind === KIND.APPEND_ANSWER && to === leader && note > 0 && first >= index;
+  });
+  const id = `copy ${term} ${index}`;
+  const question = { about: 'entry', replica: replicaName(leader), index } as const;
+  const common = { id, question, entry: { row: leader, index }, ...travelOf(isCounted ? copies : []) };
+
+  if (entryKind === 'no-op' && tile?.term === term) {
+    const why = 'This entry changes no data.';
+    const claim = 'Committing it also commits all entries before it.';
+    const story = { kind: NO_OP, id };
+    // Without a majority, the copies may leave long after the election, so the sentence names no time.
+    return [{ ...common, what: `${name}’s first entry as leader is a `, tile, rest: '.', why, claim, story }];
+  }
+  if (!isCounted) return [];
+
+  const words = entryWords(entryKind, tile, index);
+  const isNew = before !== undefined && fieldOf(before, leader, REPLICA.LAST) < index;
+  const appends = {
+    ...common,
+    what: `${name} appends ${words}`,
+    tile,
+    rest: frame.cuts.length > 1 ? ', and copies it to its followers.' : '.',
+    story: entryStory(moment, entryKind, id),
+  };
+  // The entry may have waited long for a majority, and then only its copies are news.
+  const later = { ...travelOf(copies), id: `${id} later`, what: `${name} copies ${words}`, rest: ' to its followers.' };
+
+  if (!canSucceed(frame, leader)) {
+    // A lesson may ask whether this entry is committed.
+    const claim = lacksMajority(frame, leader) && !options.choice?.layers ? 'But too few of them can answer.' : undefined;
+    const isQuiet = frame.situation?.request?.hasRetried === true;
+    const stuck = { ...appends, id: `${id} stuck`, claim, isQuiet };
+    if (isNew) return [{ ...stuck, at: frame.now }];
+    return [{ ...stuck, later: copies.length > 0 ? { ...later, isQuiet: true } : undefined }];
+  }
+
+  const claim = `It commits the entry once ${neededText(frame, leader, options)} have confirmed it.`;
+  const { request, mostLoss = 0, stuck = 0 } = frame.situation ?? {};
+  // If the entry takes long because the followers do not get it, the summary says why.
+  const isHindered = request?.isOverdue === true && (mostLoss > 0 || stuck !== 0);
+  return [
+    {
+      ...appends,
+      // While the disks write, no message travels.
+      at: frame.now,
+      goesOn: true,
+      later: isNew ? undefined : later,
+      claim: hasLayer(options.choice ?? {}, 'commit') ? claim : undefined,
+      isQuiet: isHindered || (frame.answers.at(-1)?.outcome === '' && isOneOfSeveral(frame)),
+    },
+  ];
+}
+
+/**
+ * With a constant latency all replies arrive at once, and it would seem that the leader waits for all. It handles
+ * them in the order of their IDs, so this leaves out those that came after the majority.
+ */
+function withoutLate(confirmed: number[], leader: number, moment: Moment): number[] {
+  const { frame, before } = moment;
+  if (!before) return confirmed;
+
+  const index = fieldOf(frame, leader, REPLICA.COMMIT);
+  const replies = messagesOf(before)
+    .filter(({ kind, to, arrives }) => kind === KIND.APPEND_ANSWER && to === leader && arrives === frame.now)
+    .filter((reply) => reply.index >= index && before.progress[2 * reply.from + 1]! < index)
+    .sort((a, b) => a.id - b.id);
+
+  let rows = confirmed;
+  for (const late of [...new Set(replies.map(({ from }) => from))].toReversed()) {
+    const others = rows.filter((row) => row !== late);
+    if (!filledBy(others, leader, moment)) break;
+    rows = others;
+  }
+  return rows;
+}
+
+/** The entry that the newest leader has committed last. */
+export function commitSteps(moment: Moment): Step[] {
+  const { frame, before, messages, options } = moment;
+  const leader = leaderRow(frame.replicas);
+  if (leader < 0 || !hasLayer(options.choice ?? {}, 'commit')) return [];
+
+  const [index, term] = [fieldOf(frame, leader, REPLICA.COMMIT), fieldOf(frame, leader, REPLICA.TERM)];
+  const confirmed = [...frame.cuts.keys()].filter(
+    (row) => (row === leader ? fieldOf(frame, row, REPLICA.DURABLE) : frame.progress[2 * row + 1]!) >= index,
+  );
+  const filled = index > 0 ? filledBy(withoutLate(confirmed, leader, moment), leader, moment) : undefined;
+  if (!filled) return [];
+
+  const tile = entryOf(frame, leader, index);
+  const { committedEntry: entryKind, commitAnswered = LONG_AGO } = frame.situation ?? {};
+  const isNew =
+    before && isLeader(before.replicas, leader) && fieldOf(before, leader, REPLICA.COMMIT) < index;
+
+  const hasMoreToCome =
+    index < fieldOf(frame, leader, REPLICA.LAST) || messages.some(({ kind }) => kind === KIND.CLIENT_REQUEST);
+
+  const id = `copy ${term} ${index}`;
+  const copying = entryStory(moment, entryKind, id);
+  // Counted apart, since the reader may have seen puts that never came this far.
+  const story = copying && { ...copying, kind: `committed ${copying.kind}` };
+  return [
+    {
+      id: `commit ${term} ${index}`,
+      // After a jump through time, only the answer to a put tells when its entry was committed.
+      at: isNew ? frame.now : commitAnswered,
+      what: `${filled.who} confirmed ${entryWords(entryKind, tile, index)}`,
+      tile,
+      rest: `, so ${namerOf(options)(leader)} commits it.`,
+      claim: filled.claim,
+      question: { about: 'entry', replica: replicaName(leader), index },
+      entry: { row: leader, index },
+      seats: { ...filled.seats, index },
+      isDecisive: true,
+      // Of several puts in a row, only the last one is held.
+      isQuiet: hasMoreToCome && isOneOfSeveral(frame) && entryKind !== 'configuration',
+      story: entryKind === 'no-op' ? { kind: NO_OP, id } : story,
+    },
+  ];
+}
