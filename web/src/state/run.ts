@@ -6,7 +6,7 @@ import { guard, secrets } from './limits';
 import { prefersStill } from './motion';
 import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remedy } from './notices';
 import { fetched } from './parts';
-import { isDemonstration } from './scenarios';
+import { FIRST_SCENARIO, isDemonstration } from './scenarios';
 import { question, selected, watched } from './selection';
 import { Transport } from './transport';
 import { storyOf } from './variations';

@@ -29,6 +29,8 @@ const put = (value: number, to = 'leader'): Action => ({
   value: `${value}`,
 });
 
+const LONG_PUT = { op: 'put', key: 'a_rather_long_greeting', value: 'hello to everybody in the room' } as const;
+
 const says = (words: RegExp) => (picture: Picture) => words.test(picture.text);
 const textsOf = (pictures: Picture[]): string[] => sentencesOf(pictures).map(({ text }) => text);
 const isAnswered = ({ frame }: Picture): boolean => frame.answers.at(-1)?.outcome === 'ok';
@@ -54,7 +56,8 @@ describe.each(seeds(4))('a random visit with seed %i', (seed) => {
 
     for (let left = 14; left > 0 && page.run.playing.value; left--) {
       await page.watch(below(9000));
-      await page.run.act(randomAction(page.look().frame, below));
+      const action = randomAction(page.look().frame, below);
+      await page.run.act(action.do === 'request' && left % 2 === 0 ? { ...action, ...LONG_PUT } : action);
       actedAt.add(page.look().time);
     }
 
@@ -62,7 +65,10 @@ describe.each(seeds(4))('a random visit with seed %i', (seed) => {
     expect(textsOf(untrue), 'sentences that are not true of their frame').toEqual([]);
 
     const sentences = sentencesOf(page.pictures);
-    const short = sentences.slice(0, -1).filter(({ pictures }) => {
+    expect(page.pictures.filter(({ text }) => text === '').length, 'blank lines').toBe(0);
+
+    // The opening election does not wait for the first summary.
+    const short = sentences.slice(1, -1).filter(({ pictures }) => {
       return pictures.length * TICK < 1500 - TICK && !pictures.some(({ time }) => actedAt.has(time));
     });
     expect(
@@ -110,7 +116,7 @@ test('the first put takes at most 8 s, and the third at most 3 s', async () => {
   ]);
   expect(puts[0]!.length * TICK).toBeLessThanOrEqual(8000);
 
-  expect(textsOf(puts[2]!)).toEqual(['S3 handles C1’s put x=3. It answers once 3 of 5 have stored it.']);
+  expect(textsOf(puts[2]!.slice(0, -1))).toEqual(['S3 handles C1’s put x=3. It answers once 3 of 5 have stored it.']);
   expect(puts[2]!.length * TICK).toBeLessThanOrEqual(3000);
   expect(puts[2]!.at(-1)!.seats, 'the seats linger').toHaveLength(3);
 });
@@ -133,7 +139,7 @@ test('the opening election runs as fast as without a guide, and only its win is 
   const page = await guidedPage(PLAY);
   const opening = await page.watch(LONG, says(/voted for/));
 
-  expect(textsOf(opening)).toEqual(['Three of five voted for S3, so it leads term 1. A majority is enough.']);
+  expect(textsOf(opening)).toEqual(['There is no leader. A replica whose timer runs out asks for votes.', 'Three of five voted for S3, so it leads term 1. A majority is enough.']);
   expect(opening.length * TICK).toBeLessThan((4 * page.look().frame.now) / 1000 + 500);
 });
 
@@ -163,12 +169,12 @@ test('several puts in a row are told together', async () => {
 });
 
 test.for<[string, Action[]]>([
-  ['S3 is down. Four of five are enough.', [{ do: 'crash', replica: 'S3' }]],
+  ['S1 leads term 2. S3 is down, but four of five are enough.', [{ do: 'crash', replica: 'S3' }]],
   [
-    'S1, S2 and S3 are down. Two of five are not enough.',
+    'No leader can be elected. No three replicas can reach each other.',
     ['S1', 'S2', 'S3'].map((replica) => ({ do: 'crash', replica })),
   ],
-  ['The network is partitioned. Four of five are enough.', [{ do: 'isolate', replica: 'S1' }]],
+  ['S3 leads term 1. S1 cannot hear S3, but four of five are enough.', [{ do: 'isolate', replica: 'S1' }]],
 ])('once its fault has settled, "%s" does not change', async ([sentence, faults]) => {
   const page = await settled();
   for (const fault of faults) await page.run.act(fault);
@@ -376,9 +382,10 @@ test('a pause does not bring back a step that the summary has replaced', async (
 });
 
 test('the votes of a win leave with its sentence', async () => {
-  const { pictures } = await settled();
+  const { pictures, watch } = await settled();
+  await watch(2000);
   const copying = pictures.filter(
-    (picture) => says(/no-op/)(picture) && picture.frame.mechanisms?.commits?.[0]?.state === 'counting',
+    (picture) => !says(/voted for/)(picture) && picture.frame.mechanisms?.commits?.length,
   );
 
   expect(copying.length).toBeGreaterThan(0);

@@ -1,8 +1,8 @@
 /** Reads a sentence as a person would, and compares it with the frame beside it. */
-import { FLIGHT, KIND, REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
+import { FLIGHT, KIND, NOTE, REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
 import { fieldOf } from '../../src/stage/draw/facts';
 import { offsetsIn } from '../../src/stage/frame-flights';
-import { isLeader } from '../../src/state/roles';
+import { isDeposed, isLeader } from '../../src/state/roles';
 import type { Picture } from './guided-page';
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five'];
@@ -25,7 +25,30 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     read(name, REPLICA.ROLE) === ROLE.CANDIDATE && read(name, REPLICA.TERM) === Number(term);
   const request = frame.answers.at(-1);
 
+  // Worked out from the picture, apart from the core's facts that the sentences rest on.
+  const isFrozen = (name: string): boolean => read(name, REPLICA.NOTE) === NOTE.PAUSED;
+  const running = names.filter((name) => read(name, REPLICA.UP) && !isFrozen(name));
+  const isCut = (from: string, to: string): boolean => ((frame.cuts[row(from)]! >> row(to)) & 1) === 1;
+  const votersOf = (name: string): string[] => names.filter((one) => (frame.mechanisms!.voters![2 * row(name)]! >> row(one)) & 1);
+  const reached = (name: string): number =>
+    votersOf(name).filter((one) => one === name || (running.includes(one) && !isCut(name, one) && !isCut(one, name))).length;
+  const isJoint = (name: string): boolean => frame.mechanisms!.voters![2 * row(name) + 1] !== 0;
+  const mayLackMajority = (name: string): boolean => isJoint(name) || 2 * reached(name) <= votersOf(name).length;
+  const isReplaced = (name: string): boolean => leads(name) && isDeposed(frame.replicas, row(name));
+
   return [
+    [/^C1 got no answer, .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
+    [/C1’s .* (?:waits|has no answer yet)/, () => request?.outcome === ''],
+    [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
+    [/^(S\d) .* too few of them can answer/, mayLackMajority],
+    [/(S\d) .*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
+    [/^No leader can be elected/, () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one))],
+    [/^Every replica is down/, () => names.every((name) => !read(name, REPLICA.UP))],
+    [/^(S\d) keeps forcing/, (name) => running.includes(name) && !leads(name)],
+    [/(S\d) cannot hear (S\d)/, (name, leader) => isCut(leader, name)],
+    [/(S\d) steps down when it learns of term (\d+)/, (name, term) => leads(name) && read(name, REPLICA.TERM) < Number(term)],
+    [/^The votes are split, so nobody wins term (\d+)/, (term) => names.filter((name) => runsFor(name, term)).length > 1],
+    [/^(S\d) catches up.*the entries that it missed/, (name) => flies(KIND.APPEND, FLIGHT.TO, name)],
     [/^The client C1 sends .* to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
     [/(S\d) is the leader\./, leads],
     [/^(S\d) is not the leader/, (name) => !leads(name) && flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
@@ -33,7 +56,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^C1 has its answer/, () => request?.outcome === 'ok'],
     [
       /^(S\d) handles C1’s (.*?)\./,
-      (name, op) => leads(name) && request?.op === op && request.outcome === '',
+      (name, op) => leads(name) && request?.op.startsWith(op.replace('…', '')) && request.outcome === '',
     ],
     [/^Several requests/, () => frame.answers.length > 1],
     [
@@ -79,10 +102,10 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) replaces its/, (name) => repairOf(name)?.removed],
     [/^(S\d) appends the entries/, (name) => repairOf(name)?.appended],
     [/^(S\d) repairs/, (name) => leads(name) && frame.mechanisms?.repairs?.length],
-    [/^(S\d) sends its snapshot/, (name) => flies(KIND.INSTALL_SNAPSHOT, FLIGHT.FROM, name)],
+    [/(S\d) sends it a snapshot/, (name) => flies(KIND.INSTALL_SNAPSHOT, FLIGHT.FROM, name)],
     [/^(S\d) leads term (\d+)/, (name, term) => leads(name) && read(name, REPLICA.TERM) === Number(term)],
-    [/(S\d) (?:still leads|thinks it still leads|reaches no majority)/, leads],
-    [/There is no leader/, () => !names.some(leads)],
+    [/(S\d) thinks it still leads/, isReplaced],
+    [/There is no leader/, () => names.filter(leads).every(isReplaced)],
     [
       /((?:S\d(?:, | and )?)+) (?:is|are) down/,
       (all) => all.match(/S\d/g)!.every((one) => !read(one, REPLICA.UP)),
@@ -91,10 +114,10 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       /(\d) replicas are down/,
       (down) => names.filter((one) => !read(one, REPLICA.UP)).length >= Number(down),
     ],
-    [/(S\d) (?:is|are) paused/, (name) => read(name, REPLICA.UP)],
-    [/partitioned|Not every link/, () => frame.cuts.some((bits) => bits !== 0)],
+    [/(S\d) (?:leads, but is|is|are) frozen/, isFrozen],
+    [/partitioned|[Nn]ot every link/, () => frame.cuts.some((bits) => bits !== 0)],
     [
-      /(\w+) of (\w+) (?:is|are) (not )?enough/,
+      /(\w+) of (\w+) (?:voters )?(?:is|are) (not )?enough/,
       (has, of, not) => {
         const up = names.filter((name) => read(name, REPLICA.UP)).length;
         return count(has) <= up && 2 * count(has) > count(of) === !not;

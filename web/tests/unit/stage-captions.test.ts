@@ -3,7 +3,8 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { clusterStatus } from '../../src/panels/cluster-status';
+import { replicaName } from '../../src/stage/geometry';
+import { whoLeads } from '../../src/stage/summary';
 import { cardContents, type Room } from '../../src/stage/draw/card-contents';
 import { isDeposed } from '../../src/state/roles';
 import { realCore } from './real-core';
@@ -78,8 +79,8 @@ describe('an isolated leader whose successor crashes', () => {
       { at_ms: 600, do: 'time_out', replica: 'S1' },
     ]);
     expect([110, 190, 240].map((ms) => isDeposed(at(ms).replicas, 0))).toEqual([false, true, true]);
-    expect(clusterStatus(at(240).replicas)).toBe('No leader. S1 thinks it still leads.');
-    expect(clusterStatus(at(700).replicas)).toBe('S1 leads term 4.');
+    expect(whoLeads(at(240), replicaName)).toBe('There is no leader, but S1 thinks it still leads.');
+    expect(whoLeads(at(700), replicaName)).toBe('S1 leads term 4.');
   });
 
   test('a count says that it is for one side', () => {

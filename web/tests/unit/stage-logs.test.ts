@@ -11,7 +11,7 @@ import { centerOf } from '../../src/stage/label-layout';
 import { markScene } from '../../src/stage/scene-marks';
 import { restingShapes } from '../../src/stage/scene/resting';
 import { tileBox } from '../../src/stage/scene/trays';
-import { loadSummary } from '../../src/stage/sentence';
+import { loadSummary } from '../../src/stage/summary';
 import { layOutScene } from '../../src/stage/scene/layout';
 import { realCore } from './real-core';
 import { frameOf } from './replies';

@@ -1,0 +1,187 @@
+/** What guided pace says when things go wrong, in virtual real time. */
+import { expect, test, vi } from 'vitest';
+import { beatOf } from '../../src/app/beats';
+import type { Action } from '../../src/engine/protocol';
+import { leaderRow } from '../../src/state/roles';
+import { FREE_PLAY, newRun } from '../../src/state/scenarios';
+import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
+import { randomBelow, seeds } from './random';
+
+// There is no document to style here.
+vi.mock('../../src/adopt', () => ({ adopt: vi.fn() }));
+
+const PLAY = newRun('Play', [12, 22]);
+
+/** In ms of real time: longer than any story. */
+const LONG = 40_000;
+
+const PUT = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' } as const;
+
+const each = (fault: 'crash' | 'restart' | 'time_out', ...replicas: string[]): Action[] =>
+  replicas.map((replica) => ({ do: fault, replica }));
+
+const says = (words: RegExp) => (picture: Picture) => words.test(picture.text);
+const textsOf = (pictures: Picture[]): string[] => sentencesOf(pictures).map(({ text }) => text);
+const isAnswered = ({ frame }: Picture): boolean => frame.answers.at(-1)?.outcome === 'ok';
+
+/** A page on which the reader has waited for the first leader, and has then done this. With `PLAY`, S3 leads. */
+async function after(actions: Action[], scenario: object = PLAY): Promise<GuidedPage> {
+  const page = await guidedPage(scenario);
+  await page.watch(LONG, says(/^S\d leads term/));
+  await page.watch(1000);
+  for (const action of actions) await page.run.act(action);
+  return page;
+}
+
+test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed %i)', async (seed) => {
+  const below = randomBelow(seed);
+  const replicas = [3, 5, 9][below(3)]!;
+  const page = await after([], { ...PLAY, seed, replicas, raft: { pre_vote: below(2) === 0 } });
+
+  // A majority fails, with or without the leader.
+  const first = leaderRow(page.look().frame.replicas) + Math.min(below(3), 1);
+  for (let nth = 0; nth <= replicas / 2; nth++) {
+    const fault = (['crash', 'isolate', 'pause'] as const)[below(3)]!;
+    await page.run.act({ do: fault, replica: `S${((first + nth) % replicas) + 1}` });
+  }
+  await page.run.act(PUT);
+
+  const texts = textsOf(await page.watch(2 * LONG));
+  const stuck = texts.at(-1)!;
+  expect(stuck).toMatch(/C1’s put x=1 waits, because/);
+
+  const interruptions = texts.slice(texts.indexOf(stuck)).filter((text) => text !== stuck);
+  expect(interruptions.filter((text) => !text.includes('again'))).toEqual([]);
+  expect(interruptions.length).toBeLessThanOrEqual(1);
+  expect(page.pictures.filter(({ text }) => text === '').length, 'blank lines').toBe(0);
+});
+
+test('a put without a majority is explained, and a pause keeps the explanation', async () => {
+  const page = await after([...each('crash', 'S1', 'S2', 'S4'), PUT]);
+  const stuck = 'S3 leads, but has no majority. C1’s put x=1 waits, because only two of five can confirm it.';
+
+  expect(textsOf(await page.watch(LONG))).toEqual([
+    'The client C1 sends put x=1 to S3. S3 is the leader. But it reaches only two of five.',
+    'S3 appends x=1, and copies it to its followers. But too few of them can answer.',
+    stuck,
+    'C1 got no answer, so it sends put x=1 again, to S3. It takes effect only once, even if a log holds it twice.',
+    stuck,
+  ]);
+
+  page.run.pause();
+  expect(page.look().text).toBe(stuck);
+});
+
+test.for<[string, object, RegExp]>([
+  ['with sessions', PLAY, /again, to S\d\. It takes effect only once/],
+  ['without', { ...PLAY, asking: { retry_ms: 300 }, start_with_sessions: undefined }, /again, to S\d\.$/],
+])('a put whose leader crashes while its copies travel is retried, %s', async ([, scenario, words]) => {
+  const page = await after([PUT], scenario);
+  await page.watch(LONG, says(/appends x=1/));
+  await page.run.act({ do: 'crash', replica: 'S3' });
+
+  expect(textsOf(await page.watch(LONG, isAnswered))).toContainEqual(expect.stringMatching(words));
+});
+
+test('a request that reached no log is retried, and not told as new', async () => {
+  const page = await after([PUT, ...each('crash', 'S3')]);
+  const texts = textsOf(await page.watch(LONG, isAnswered));
+
+  expect(texts).toContainEqual(expect.stringMatching(/^C1 got no answer.* No log has it yet/));
+  expect(texts.join()).not.toMatch(/is the leader/);
+});
+
+test('a put after its leader has crashed takes at most 20 s', async () => {
+  const page = await after([...each('crash', 'S3'), PUT]);
+  expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
+});
+
+test('the introduction’s put takes at most 8 s, and no other entry’s seats interrupt it', async () => {
+  const page = await guidedPage(newRun('Your first cluster', [22, 26]));
+  page.narration.ownSummary.value = (frame) => ({ what: beatOf(frame).rest });
+  page.run.frame.subscribe((frame) => (page.run.transport.speedOverride.value = beatOf(frame!).speed));
+  await page.watch(LONG, says(/something to store/));
+
+  await page.run.act({ ...PUT, key: 'color', value: 'red' });
+  const pictures = await page.watch(LONG, isAnswered);
+  expect(pictures.length * TICK).toBeLessThanOrEqual(8000);
+  expect(pictures.find(({ seats }) => seats)?.text).toMatch(/confirmed color=red/);
+});
+
+test.for<[RegExp, Action[]]>([
+  [/^S\d leads term 2, but S3 thinks it still leads\. C1’s put x=1 waits at S3, which has no majority/, [{ do: 'isolate', replica: 'S3' }, { ...PUT, to: 'S3' }]],
+  [/^The votes are split, so nobody wins term 2\. Random timers/, [...each('crash', 'S3'), ...each('time_out', 'S1', 'S2', 'S4', 'S5')]],
+  [/^S3 leads, but is frozen\. The others can elect/, [{ do: 'pause', replica: 'S3' }]],
+  [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
+  [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
+])('the line says %s', async ([words, actions]) => {
+  const page = await after(actions);
+  expect(textsOf(await page.watch(LONG, says(words)))).toContainEqual(expect.stringMatching(words));
+});
+
+test.for<[string, Action[]]>([
+  ['Every replica is down.', each('crash', 'S1', 'S2', 'S3', 'S4', 'S5')],
+  ['The network loses every message.', [{ do: 'tune', network: { loss: 1 } }]],
+  ['Every candidate gives up', [{ do: 'tune', network: { latency_ms: [200, 210] } }, ...each('crash', 'S3')]],
+  ['S5 keeps forcing new elections. It was removed', [{ do: 'remove', replica: 'S5' }]],
+  ['S5 keeps forcing new elections. It can send', [{ do: 'cut', links: ['S1', 'S2', 'S3', 'S4'].map((from) => [from, 'S5']) }]],
+])('no election interrupts "%s"', async ([words, actions]) => {
+  const page = await after(actions);
+  await page.watch(LONG, ({ text }) => text.includes(words));
+
+  expect(textsOf(await page.watch(LONG))).toEqual([expect.stringContaining(words)]);
+});
+
+test('a restart and catching up each get a step', async () => {
+  const page = await after([...each('crash', 'S1'), PUT]);
+  await page.watch(15_000);
+  await page.run.act({ do: 'restart', replica: 'S1' });
+
+  const texts = textsOf(await page.watch(15_000));
+  expect(texts[0]).toBe('S1 restarts as a follower. It has kept its log, but must learn again what is committed.');
+  expect(texts).toContain('S1 catches up. S3 sends it the entries that it missed.');
+});
+
+test('Get reads the key that was written last, and the sentence gives the value', async () => {
+  const page = await after([{ ...PUT, key: 'color', value: 'red' }]);
+  const { nextGet } = await import('../../src/panels/quick-request');
+  await page.watch(LONG, isAnswered);
+
+  await page.run.act(nextGet.value);
+  expect(textsOf(await page.watch(15_000))).toContain('C1 has its answer: color is red.');
+});
+
+test('"Watch again" does not appear in the middle of a story', async () => {
+  const page = await after([...each('crash', 'S3'), PUT]);
+  await page.watch(LONG, (picture) => isAnswered(picture) || page.narration.canWatchAgain.value);
+  expect(isAnswered(page.look())).toBe(true);
+});
+
+test('adding a replica ends the demonstration’s script', async () => {
+  const page = await guidedPage(JSON.parse(FREE_PLAY) as object);
+  const { addSpare } = await import('../../src/panels/add-spare');
+  await page.watch(LONG, says(/voted for/));
+
+  expect(await addSpare()).toBe(true);
+  await page.run.act({ do: 'add', replica: 'S6' });
+  await page.watch(2 * LONG);
+  expect(page.look().frame.answers).toEqual([]);
+});
+
+test('a link to the commit of a long put shows the commit', async () => {
+  const page = await after([{ ...PUT, key: 'greeting', value: 'hello to everybody in the room' }]);
+  await page.watch(LONG, says(/commits it\./));
+  const { text, frame, seats } = page.look();
+
+  page.run.pause();
+  await page.run.open(JSON.stringify(PLAY), { actions: [...page.run.actions.value], to: frame.now });
+  expect(page.look()).toMatchObject({ text, seats });
+});
+
+test('while a prediction is open, the status does not tell who has a majority', async () => {
+  const page = await after([{ do: 'isolate', replica: 'S3' }]);
+  expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads, but has no majority.');
+
+  (await import('../../src/state/limits')).held.value = { seed: 1, last: Infinity };
+  expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads term 1.');
+});

@@ -1,0 +1,82 @@
+/** The summary and "Why?" agree on the leader, the majority and lasting trouble. */
+import { expect, test } from 'vitest';
+import type { Action } from '../../src/engine/protocol';
+import { Session } from '../../src/engine/session';
+import { textOf } from '../../src/stage/sentence';
+import { summaryOf } from '../../src/stage/summary';
+import { newRun } from '../../src/state/scenarios';
+import { randomBelow, seeds } from './random';
+import { randomAction } from './random-action';
+import { realCore } from './real-core';
+import { frameOf } from './replies';
+
+const load = await realCore();
+
+/** Each run begins with one of these, since random actions seldom cause them. */
+const OPENINGS: Action[] = [
+  { do: 'remove', replica: 'S3' },
+  { do: 'cut', links: [['S1', 'S3'], ['S2', 'S3']] },
+  { do: 'cut', links: [['S1', 'S3'], ['S3', 'S1']] },
+  { do: 'tune', network: { loss: 1 } },
+  { do: 'isolate', replica: 'S1' },
+];
+
+/** Pairs of a summary and the answer to "Why?" at the same moment. */
+function momentsOf(seed: number, opening: Action): [summary: string, why: string][] {
+  const below = randomBelow(seed);
+  const session = new Session(load, () => 0);
+  const actions = [{ at_ms: 10, do: 'time_out', replica: 'S1' }, { at_ms: 150, ...opening }];
+  const scenario = { ...newRun('Random', [12, 22]), seed, replicas: 3 + 2 * below(2), actions };
+  session.answer({ type: 'open', text: JSON.stringify(scenario) });
+
+  const moments: [string, string][] = [];
+  for (let ms = 200; ms < 4000; ms += 50) {
+    const frame = frameOf(session.answer({ type: 'advance', to: 1000 * ms }));
+    const reply = session.answer({ type: 'explain', question: { about: 'leader' } });
+    if (frame.violation || reply.type !== 'explained') break;
+
+    const { verdict, reasons } = reply.answer;
+    moments.push([textOf(summaryOf(frame, {})), [verdict, ...reasons.map(({ text }) => text)].join('\n')]);
+    if (ms > 1000 && below(3) === 0) session.answer({ type: 'act', action: randomAction(frame, below) });
+  }
+  return moments;
+}
+
+const DISRUPTS = /^(S\d) (?:can send|was removed).*has deposed/gm;
+
+function disagreement(summary: string, why: string): string | undefined {
+  const [verdict = ''] = why.split('\n');
+  const isPowerless = /but .* a majority/.test(verdict);
+  const isHopeless = /^No leader can be elected|every replica is down/.test(verdict);
+  const isReplaced = /replaced|still thinks/.test(verdict);
+
+  const disruptors = Array.from(why.matchAll(DISRUPTS), ([, name]) => name);
+  const named = /^(S\d) keeps forcing/.exec(summary)?.[1];
+  if (named !== disruptors[0]) return 'lasting trouble';
+  if (named) return undefined;
+
+  const cutOff = /(S\d) cannot hear S\d, so it forces/.exec(summary)?.[1];
+  if (cutOff && !why.includes(`${cutOff} gets no heartbeats`)) return 'cut link';
+  if (/gets no heartbeats and/.test(why) && /enough|alive/.test(summary)) return 'cut link';
+  if (/^Every replica|loses every message/.test(summary))
+    return isPowerless || isHopeless || /paused|frozen/.test(verdict) ? undefined : 'majority';
+
+  const leader = isReplaced ? undefined : /^(S\d) leads/.exec(verdict)?.[1];
+  if (/^(S\d) leads/.exec(summary)?.[1] !== leader) return 'leader';
+  if (summary.includes('but is frozen') || summary.startsWith('There is no leader, but')) return undefined;
+
+  const lacksMajority = /^No leader can|but has no majority|(reaches|because) (only|too few)/.test(summary);
+  return lacksMajority === (isPowerless || isHopeless) ? undefined : 'majority';
+}
+
+test.for(seeds(6))('with seed %i', (seed) => {
+  const moments = OPENINGS.flatMap((opening, nth) => momentsOf(seed + nth, opening));
+  const findings = moments.flatMap(([summary, why]) => {
+    const subject = disagreement(summary, why);
+    return subject ? [{ subject, summary, why }] : [];
+  });
+
+  expect(findings.slice(0, 2)).toEqual([]);
+  for (const words of ['keeps forcing', 'forces new', 'loses every', 'no majority', 'still leads'])
+    expect(moments.some(([summary]) => summary.includes(words)), words).toBe(true);
+});
