@@ -164,10 +164,7 @@ function Standing() {
   if (text === null) return null;
 
   return (
-    <button
-      class="quiet standing"
-      onClick={() => (question.value = { about: 'leader' })}
-    >
+    <button class="quiet standing" onClick={() => (question.value = { about: 'leader' })}>
       {text} <b>Why?</b>
     </button>
   );

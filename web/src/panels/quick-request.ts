@@ -53,7 +53,12 @@ export const nextPut = computed(
 );
 
 export const nextGet = computed(
-  () => requestsOfTask.value.find((request) => request.op === 'get') ?? { ...DEFAULTS, op: 'get' as const, key: lastWrittenKey.value },
+  () =>
+    requestsOfTask.value.find((request) => request.op === 'get') ?? {
+      ...DEFAULTS,
+      op: 'get' as const,
+      key: lastWrittenKey.value,
+    },
 );
 
 export async function sendRequest(request: Request): Promise<void> {

@@ -49,12 +49,7 @@ export function Caption() {
   const hasHint = hasRoomForHint && !hasSelected.value && !isLesson && can('act');
 
   return (
-    <p
-      ref={element}
-      class="scene-caption"
-      data-plays={playing.value}
-      data-kind={sentence?.event?.kind}
-    >
+    <p ref={element} class="scene-caption" data-plays={playing.value} data-kind={sentence?.event?.kind}>
       {sentence && <Words key={textOf(sentence)} {...sentence} />}
       {sentence && <WhyButton {...sentence} />}
       <WatchAgain class="go" />

@@ -171,7 +171,12 @@ export class Guide {
     if (!newest || this.#narrator.mode() !== 'guided') return undefined;
 
     const speed = this.#speed(newest);
-    return { speed, isHeld: this.#clock.holdsAt(speed), from: newest.frame.now, limit: this.#narrator.nextStop() };
+    return {
+      speed,
+      isHeld: this.#clock.holdsAt(speed),
+      from: newest.frame.now,
+      limit: this.#narrator.nextStop(),
+    };
   }
 
   /** Whether this frame, which the engine has just reached, must stay off the screen for now. */

@@ -19,7 +19,8 @@ export class LingeringSeats {
   update(current: Step | undefined, { frame, steps }: Choices, clock: ReadingClock): FullSeats | undefined {
     const filled = steps.filter(({ seats, at }) => seats && at === frame.now);
     const { id, seats } = filled.find((step) => step.id === current?.id) ?? filled[0] ?? {};
-    if (id && seats && id !== this.#last?.id) this.#last = { id, seats, until: clock.now + LINGER, wasTold: false };
+    if (id && seats && id !== this.#last?.id)
+      this.#last = { id, seats, until: clock.now + LINGER, wasTold: false };
 
     const last = this.#last;
     if (!last) return undefined;

@@ -114,11 +114,13 @@ function worthPlaying(all: Step[], now: Frame, options: FactOptions): Step[] {
   // A no-op would interrupt the request that has waited for the election, and its seats would seem to be that request's.
   const steps = all.filter(({ story }) => story?.kind !== NO_OP);
 
-  const isLasting = explainsState.peek() && captions.peek().length === 0 && lastingTrouble(now, namerOf(options));
+  const isLasting =
+    explainsState.peek() && captions.peek().length === 0 && lastingTrouble(now, namerOf(options));
   if (!isLasting) return steps;
 
   // Each of the endless elections would interrupt the sentence that explains them all.
-  const isReadersOwn = ({ event, question }: Step) => (event && isAction(now)) || question?.about === 'request';
+  const isReadersOwn = ({ event, question }: Step) =>
+    (event && isAction(now)) || question?.about === 'request';
   return steps.map((step) => (isReadersOwn(step) ? step : { ...step, isQuiet: true }));
 }
 
@@ -149,6 +151,13 @@ function withoutSecrets<S extends Sentence>(sentence: S): S {
   return hidesClaims.peek() ? { ...sentence, claim: undefined } : sentence;
 }
 
+/** "S3 crashes." may stay for as long as the run is paused, so it also says what that leaves of the cluster. */
+function withStatus(step: Step, now: Frame): Step {
+  const isBareAction = step.event && isAction(now) && !step.why && !step.claim;
+  if (!isBareAction || playing.peek() || !explainsState.peek()) return step;
+  return { ...step, why: whoLeads(now, namerOf(logOptions.peek())) };
+}
+
 /** A tour's caption tells the event of its own moment, which would otherwise follow it as an echo. */
 function quietIfCaptioned(step: Step): Step {
   const isCaptioned = step.event && !guard.peek() && captions.peek().some(({ at }) => at === step.at);
@@ -162,7 +171,10 @@ export const isReplaying = computed(() => replay.value !== null);
 
 const guide = new Guide({
   steps(now, before) {
-    const steps = raftSteps(now, logOptions.peek(), before).map(withoutSecrets).map(quietIfCaptioned);
+    const steps = raftSteps(now, logOptions.peek(), before)
+      .map((step) => withStatus(step, now))
+      .map(withoutSecrets)
+      .map(quietIfCaptioned);
     const caption = isGuiding.peek() ? untracked(() => captionAt(now)) : undefined;
     if (!caption) return steps;
 

@@ -10,7 +10,8 @@ import { share } from './sentence';
 /** Whether a set of replicas, as bits, has this one. */
 export const hasRow = (set: number | undefined, row: number): boolean => (((set ?? 0) >>> row) & 1) === 1;
 
-export const isFrozen = (frame: Frame, row: number): boolean => fieldOf(frame, row, REPLICA.NOTE) === NOTE.PAUSED;
+export const isFrozen = (frame: Frame, row: number): boolean =>
+  fieldOf(frame, row, REPLICA.NOTE) === NOTE.PAUSED;
 
 export const isRunning = (frame: Frame, row: number): boolean =>
   fieldOf(frame, row, REPLICA.UP) === 1 && !isFrozen(frame, row);
@@ -27,7 +28,8 @@ export const lacksMajority = ({ situation }: Frame, row: number): boolean =>
   situation !== undefined && !hasRow(situation.withMajority, row);
 
 /** Whether a replica could win an election, or commit as a leader. */
-export const canSucceed = (frame: Frame, row: number): boolean => isRunning(frame, row) && !lacksMajority(frame, row);
+export const canSucceed = (frame: Frame, row: number): boolean =>
+  isRunning(frame, row) && !lacksMajority(frame, row);
 
 /** The row of the newest leader if it can commit, or else −1. */
 export function workingLeader(frame: Frame): number {

@@ -82,7 +82,7 @@ export function mustWait(reader: Reader, choices: Choices): boolean {
   if (!same) return true;
 
   const next = nextUntold(reader, choices);
-  return next !== undefined && wouldPassUntold(next, same);
+  return next !== undefined && wouldPassUntold(next, { ...same, story: current.story });
 }
 
 function wouldPassUntold(next: Step, current: Step): boolean {

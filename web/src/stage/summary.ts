@@ -22,7 +22,12 @@ const termOf = (frame: Frame, row: number): number => fieldOf(frame, row, REPLIC
 /** The frame must have a `situation`. */
 export function summaryOf(frame: Frame, options: FactOptions): Sentence {
   const name = namerOf(options);
-  return lastingTrouble(frame, name) ?? { what: whoLeads(frame, name), claim: waitingRequest(frame, name) ?? stateText(frame, name) };
+  return (
+    lastingTrouble(frame, name) ?? {
+      what: whoLeads(frame, name),
+      claim: waitingRequest(frame, name) ?? stateText(frame, name),
+    }
+  );
 }
 
 /** A state that takes the whole line, because the elections that it causes never end. */
@@ -30,17 +35,26 @@ export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined 
   if (!frame.situation) return undefined;
   const { leastLoss, mostLoss, canElect, areVotesTooSlow, disruption } = frame.situation;
 
-  if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP))) return { what: 'Every replica is down.' };
+  if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP)))
+    return { what: 'Every replica is down.' };
   if (leastLoss === 1 && mostLoss === 1 && !canElect)
-    return { what: 'The network loses every message.', claim: 'No election can be won, and nothing can be committed.' };
+    return {
+      what: 'The network loses every message.',
+      claim: 'No election can be won, and nothing can be committed.',
+    };
   if (areVotesTooSlow)
-    return { what: 'No election can be won.', claim: 'Every candidate gives up before its votes can arrive.' };
+    return {
+      what: 'No election can be won.',
+      claim: 'Every candidate gives up before its votes can arrive.',
+    };
 
   // A single cut link stops mattering once another replica leads, so those elections are worth telling.
   if (!disruption || disruption.cutFrom !== undefined) return undefined;
   return {
     what: `${name(disruption.replica)} keeps forcing new elections.`,
-    claim: disruption.isRemoved ? 'It was removed, but does not know that.' : 'It can send messages, but it hears no leader.',
+    claim: disruption.isRemoved
+      ? 'It was removed, but does not know that.'
+      : 'It can send messages, but it hears no leader.',
   };
 }
 
@@ -61,7 +75,9 @@ export function whoLeads(frame: Frame, name: Namer): string {
     const belief = others.length > 1 ? 'think they still lead' : 'thinks it still leads';
     return `${leader} leads term ${term}, but ${subjectOf(others, name)} ${belief}.`;
   }
-  return lacksMajority(frame, row) ? `${leader} leads, but has no majority.` : `${leader} leads term ${term}.`;
+  return lacksMajority(frame, row)
+    ? `${leader} leads, but has no majority.`
+    : `${leader} leads term ${term}.`;
 }
 
 /** The row of the leader that no later one has replaced, or else −1. */
@@ -84,7 +100,7 @@ function waitingRequest(frame: Frame, name: Namer): string | undefined {
 
   if (leader >= 0 && lacksMajority(frame, leader))
     return `${subject} waits, because ${tooFew(frame, leader)} can confirm it.`;
-  if (leader < 0 && !canElect) return `${subject} waits, because ${noMajorityText(frame)}.`;
+  if (workingLeader(frame) < 0 && !canElect) return `${subject} waits, because ${noMajorityText(frame)}.`;
   if (request.isHeld && isDeposed(frame.replicas, to) && lacksMajority(frame, to))
     return `${subject} waits at ${name(to)}, which has no majority.`;
   if (workingLeader(frame) < 0) return `${subject} has no answer yet.`;
@@ -92,13 +108,17 @@ function waitingRequest(frame: Frame, name: Namer): string | undefined {
 
   // If the leader cannot get the entry to its followers, that says more than the retry does.
   const awaitsRetry = request.isOverdue && request.willRetry && mostLoss === 0 && stuck === 0;
-  return awaitsRetry ? `${subject} has no answer yet, so ${asked.client} will try again.` : undefined;
+  const retry = request.hasRetried ? 'keeps trying' : 'will try again';
+  return awaitsRetry ? `${subject} has no answer yet, so ${asked.client} ${retry}.` : undefined;
 }
 
 function noMajorityText(frame: Frame): string {
   const [voters = [], outgoing] = voterSets(frame);
   const needed = majority(voters.length);
-  const hasPlainCount = !outgoing && needed > 1 && voters.every((row) => !isRunning(frame, row) || voterSets(frame, row).join(';') === voters.join());
+  const hasPlainCount =
+    !outgoing &&
+    needed > 1 &&
+    voters.every((row) => !isRunning(frame, row) || voterSets(frame, row).join(';') === voters.join());
   if (!hasPlainCount) return 'too few voters can reach each other';
 
   return `no ${numberWord(needed)} ${voters.length < frame.cuts.length ? 'voters' : 'replicas'} can reach each other`;
@@ -119,20 +139,26 @@ function obstacleText(frame: Frame, name: Namer): string | undefined {
   if (leader < 0 && !canElect) return `${capitalized(noMajorityText(frame))}.`;
   if (disruption?.cutFrom !== undefined)
     return `${name(disruption.replica)} cannot hear ${name(disruption.cutFrom)}, so it forces new elections.`;
-  if (splitTerm !== undefined) return `The votes of term ${splitTerm} are split, so the replicas must vote again.`;
+  if (splitTerm !== undefined)
+    return `The votes of term ${splitTerm} are split, so the replicas must vote again.`;
   if (leader < 0) return undefined;
 
   // The reply to its next heartbeat tells a leader of a later term (§5.1).
   const term = termOf(frame, leader);
-  const ahead = voterSets(frame, leader).flat().find((row) => reaches(frame, leader, row) && termOf(frame, row) > term);
-  if (ahead !== undefined) return `${name(leader)} steps down when it learns of term ${termOf(frame, ahead)}.`;
+  const ahead = voterSets(frame, leader)
+    .flat()
+    .find((row) => reaches(frame, leader, row) && termOf(frame, row) > term);
+  if (ahead !== undefined)
+    return `${name(leader)} steps down when it learns of term ${termOf(frame, ahead)}.`;
 
   const old = rows.find((row) => isDeposed(frame.replicas, row));
   if (old !== undefined) return `${name(old)} steps down when it learns of term ${term}.`;
 
   const behind = rows.filter((row) => hasRow(stuck, row));
-  if (behind.length > 0) return `${subjectOf(behind, name)} lost entries that ${name(leader)} does not send again.`;
-  if (fieldOf(frame, leader, REPLICA.NOTE) === NOTE.WAITS_FOR_DISK) return 'It is waiting for its disk, and sends no heartbeats.';
+  if (behind.length > 0)
+    return `${subjectOf(behind, name)} lost entries that ${name(leader)} does not send again.`;
+  if (fieldOf(frame, leader, REPLICA.NOTE) === NOTE.WAITS_FOR_DISK)
+    return 'It is waiting for its disk, and sends no heartbeats.';
   return undefined;
 }
 
@@ -154,7 +180,9 @@ function toleratedFault(frame: Frame, name: Namer): string | undefined {
   const frozen = members.filter((row) => !down.includes(row) && isFrozen(frame, row));
   const faults = [...are(down, 'down'), ...are(frozen, 'frozen')];
 
-  const unreached = members.filter((row) => leader >= 0 && isRunning(frame, row) && isBlocked(frame.cuts, leader, row));
+  const unreached = members.filter(
+    (row) => leader >= 0 && isRunning(frame, row) && isBlocked(frame.cuts, leader, row),
+  );
   if (unreached.length > 0) faults.push(`${subjectOf(unreached, name)} cannot hear ${name(leader)}`);
   else if (frame.cuts.some((bits) => bits !== 0))
     faults.push(sidesOf(frame.cuts).length > 1 ? 'the network is partitioned' : 'not every link works');

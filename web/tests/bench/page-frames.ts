@@ -89,7 +89,7 @@ const HOLD = { settles: 300, watched: 1000 };
 /** Fails if the painter gets a picture while guided pace holds on a commit. */
 async function checkHeldFrame(bench: Bench): Promise<void> {
   const page = await openWith(bench, scenario(LOADS['idle']!));
-  await page.locator('.standing', { hasText: 'leads' }).waitFor();
+  await page.locator('.scene-caption', { hasText: 'leads' }).waitFor({ state: 'attached' });
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: 'Guided pace' });
 
   // Time holds only while the sentence is visible, and the notice about the opened file hides it.

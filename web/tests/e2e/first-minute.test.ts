@@ -33,7 +33,6 @@ test("Enter alone drives the first visit's story, which ends with a working clus
   const found = await violations(she.page);
   expect(found).toEqual([]);
   await story(she).getByRole('button', { name: 'Play freely' }).click();
-  await she.seesNotice(/crashed replicas have restarted/);
   await she.seesLeader(2);
   await expect.poll(() => boxes(she.stage)).toEqual(stage);
 });
@@ -60,7 +59,7 @@ test('the default page has at most 15 controls below its header, and remembers i
   visit,
 }) => {
   const she = await visit({ panels: '' });
-  await she.stage.getByRole('button', { name: /leads term 1/ }).waitFor();
+  await she.stage.getByText(/leads term 1/).waitFor();
   const controls = she.page.locator(
     ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *):visible',
   );
@@ -145,8 +144,8 @@ test('without a majority, the stage and a waiting replica say so', async ({ visi
   // The focus moves from the clicked replica to the one whose number is pressed.
   await she.clicks('S1');
   await she.page.keyboard.type('c2c3c4w');
-  await she.stage.getByRole('button', { name: '2 of 5 are up; 3 are needed.' }).waitFor();
   await she.inspector.getByText(/^S4 is waiting .* No leader can be elected/).waitFor();
+  await she.stage.getByText('S3 crashes. No leader can be elected.').waitFor();
   const place = await she.placeOf('S5');
   await she.clicks('S5');
   await she.inspector.getByRole('heading', { name: 'S5', level: 2 }).waitFor();

@@ -232,7 +232,7 @@ test('a wide stage has both bars in one row, until a panel opens beside it', asy
   const distance = async () => Math.abs((await middleOf(/^Load$/)) - (await middleOf(/^Tools$/)));
   await expect.poll(distance).toBeLessThan(2);
 
-  await she.toolbar.getByRole('button', { name: /Why\?$/ }).click();
+  await she.stage.getByRole('button', { name: 'Why is that?' }).click();
   await she.inspector.waitFor();
   await expect.poll(distance).toBeGreaterThan(30);
 });

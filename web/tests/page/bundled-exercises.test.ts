@@ -49,7 +49,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await does(she, 'S1', 'i');
   await does(she, 'S3', 't');
   await stepsUntil(she, leads(she, 'S3'));
-  await she.stage.getByText('S3 leads term 2. S1 thinks it still leads.').waitFor();
+  await she.stage.getByText(/voted for S3, so it leads term 2/).waitFor();
   await puts(she, 'S1', '1');
   // The old leader commits nothing even without any action, so that part is met only with the others.
   await stepsUntil(she, async () => (await met(she).count()) === 2);

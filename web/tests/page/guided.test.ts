@@ -89,7 +89,7 @@ test('the introduction teaches that a majority commits, and leaves no notice beh
   const she = await visit({ isGuided: true, panels: null });
   const story = she.page.getByRole('region', { name: 'Introduction' });
 
-  await story.getByText(/no-op entry changes no data/).waitFor();
+  await story.getByText(/something to store/).waitFor();
   await story.getByRole('button', { name: 'Put color=red' }).click();
   await story.getByText(/so S\d commits it/).waitFor();
   await story.getByText('Every log has color=red').waitFor();

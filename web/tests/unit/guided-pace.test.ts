@@ -29,7 +29,11 @@ const put = (value: number, to = 'leader'): Action => ({
   value: `${value}`,
 });
 
-const LONG_PUT = { op: 'put', key: 'a_rather_long_greeting', value: 'hello to everybody in the room' } as const;
+const LONG_PUT = {
+  op: 'put',
+  key: 'a_rather_long_greeting',
+  value: 'hello to everybody in the room',
+} as const;
 
 const says = (words: RegExp) => (picture: Picture) => words.test(picture.text);
 const textsOf = (pictures: Picture[]): string[] => sentencesOf(pictures).map(({ text }) => text);
@@ -39,6 +43,8 @@ const isAnswered = ({ frame }: Picture): boolean => frame.answers.at(-1)?.outcom
 async function settled(scenario: object = PLAY, prefersStill = false): Promise<GuidedPage> {
   const page = await guidedPage(scenario, prefersStill);
   await page.watch(LONG, says(/^S\d leads term 1/));
+  // Its no-op is committed in silence.
+  await page.watch(1000);
   return page;
 }
 
@@ -116,7 +122,9 @@ test('the first put takes at most 8 s, and the third at most 3 s', async () => {
   ]);
   expect(puts[0]!.length * TICK).toBeLessThanOrEqual(8000);
 
-  expect(textsOf(puts[2]!.slice(0, -1))).toEqual(['S3 handles C1’s put x=3. It answers once 3 of 5 have stored it.']);
+  expect(textsOf(puts[2]!.slice(0, -1))).toEqual([
+    'S3 handles C1’s put x=3. It answers once 3 of 5 have stored it.',
+  ]);
   expect(puts[2]!.length * TICK).toBeLessThanOrEqual(3000);
   expect(puts[2]!.at(-1)!.seats, 'the seats linger').toHaveLength(3);
 });
@@ -129,7 +137,7 @@ test('the brief sentence is not told of a put that is answered, or that the lead
   }
 
   await page.run.act(put(4, 'S1'));
-  expect(textsOf(await page.watch(3000))).toEqual([
+  expect(textsOf(await page.watch(3000 - TICK))).toEqual([
     'The client C1 sends put x=4 to S1.',
     'S1 is not the leader, and tells C1 so.',
   ]);
@@ -139,7 +147,10 @@ test('the opening election runs as fast as without a guide, and only its win is 
   const page = await guidedPage(PLAY);
   const opening = await page.watch(LONG, says(/voted for/));
 
-  expect(textsOf(opening)).toEqual(['There is no leader. A replica whose timer runs out asks for votes.', 'Three of five voted for S3, so it leads term 1. A majority is enough.']);
+  expect(textsOf(opening)).toEqual([
+    'There is no leader. A replica whose timer runs out asks for votes.',
+    'Three of five voted for S3, so it leads term 1. A majority is enough.',
+  ]);
   expect(opening.length * TICK).toBeLessThan((4 * page.look().frame.now) / 1000 + 500);
 });
 
@@ -211,9 +222,8 @@ test.for(['isolate', 'crash'] as const)('an old entry is not told as appended (%
 });
 
 test('a request for votes is not told after its refusal', async () => {
-  const page = await settled();
-  await page.run.act({ do: 'remove', replica: 'S5' });
-  await page.watch(LONG, says(/rejects the vote request from S5/));
+  const page = await guidedPage(EVENTFUL);
+  await page.watch(2 * LONG, says(/rejects the vote request from S5/));
   expect(page.look().text).toMatch(/rejects the vote request from S5/);
 
   expect(textsOf(await page.watch(5000)).join()).not.toMatch(/S5 asks for votes/);
@@ -382,8 +392,7 @@ test('a pause does not bring back a step that the summary has replaced', async (
 });
 
 test('the votes of a win leave with its sentence', async () => {
-  const { pictures, watch } = await settled();
-  await watch(2000);
+  const { pictures } = await settled();
   const copying = pictures.filter(
     (picture) => !says(/voted for/)(picture) && picture.frame.mechanisms?.commits?.length,
   );

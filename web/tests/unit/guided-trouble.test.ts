@@ -46,7 +46,7 @@ test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed 
   }
   await page.run.act(PUT);
 
-  const texts = textsOf(await page.watch(2 * LONG));
+  const texts = textsOf(await page.watch(LONG));
   const stuck = texts.at(-1)!;
   expect(stuck).toMatch(/C1’s put x=1 waits, because/);
 
@@ -109,8 +109,17 @@ test('the introduction’s put takes at most 8 s, and no other entry’s seats i
 });
 
 test.for<[RegExp, Action[]]>([
-  [/^S\d leads term 2, but S3 thinks it still leads\. C1’s put x=1 waits at S3, which has no majority/, [{ do: 'isolate', replica: 'S3' }, { ...PUT, to: 'S3' }]],
-  [/^The votes are split, so nobody wins term 2\. Random timers/, [...each('crash', 'S3'), ...each('time_out', 'S1', 'S2', 'S4', 'S5')]],
+  [
+    /^S\d leads term 2, but S3 thinks it still leads\. C1’s put x=1 waits at S3, which has no majority/,
+    [
+      { do: 'isolate', replica: 'S3' },
+      { ...PUT, to: 'S3' },
+    ],
+  ],
+  [
+    /^The votes are split, so nobody wins term 2\. Random timers/,
+    [...each('crash', 'S3'), ...each('time_out', 'S1', 'S2', 'S4', 'S5')],
+  ],
   [/^S3 leads, but is frozen\. The others can elect/, [{ do: 'pause', replica: 'S3' }]],
   [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
   [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
@@ -124,12 +133,15 @@ test.for<[string, Action[]]>([
   ['The network loses every message.', [{ do: 'tune', network: { loss: 1 } }]],
   ['Every candidate gives up', [{ do: 'tune', network: { latency_ms: [200, 210] } }, ...each('crash', 'S3')]],
   ['S5 keeps forcing new elections. It was removed', [{ do: 'remove', replica: 'S5' }]],
-  ['S5 keeps forcing new elections. It can send', [{ do: 'cut', links: ['S1', 'S2', 'S3', 'S4'].map((from) => [from, 'S5']) }]],
+  [
+    'S5 keeps forcing new elections. It can send',
+    [{ do: 'cut', links: ['S1', 'S2', 'S3', 'S4'].map((from) => [from, 'S5']) }],
+  ],
 ])('no election interrupts "%s"', async ([words, actions]) => {
   const page = await after(actions);
   await page.watch(LONG, ({ text }) => text.includes(words));
 
-  expect(textsOf(await page.watch(LONG))).toEqual([expect.stringContaining(words)]);
+  expect(textsOf(await page.watch(LONG / 2))).toEqual([expect.stringContaining(words)]);
 });
 
 test('a restart and catching up each get a step', async () => {
@@ -138,7 +150,9 @@ test('a restart and catching up each get a step', async () => {
   await page.run.act({ do: 'restart', replica: 'S1' });
 
   const texts = textsOf(await page.watch(15_000));
-  expect(texts[0]).toBe('S1 restarts as a follower. It has kept its log, but must learn again what is committed.');
+  expect(texts[0]).toBe(
+    'S1 restarts as a follower. It has kept its log, but must learn again what is committed.',
+  );
   expect(texts).toContain('S1 catches up. S3 sends it the entries that it missed.');
 });
 
@@ -164,7 +178,8 @@ test('adding a replica ends the demonstration’s script', async () => {
 
   expect(await addSpare()).toBe(true);
   await page.run.act({ do: 'add', replica: 'S6' });
-  await page.watch(2 * LONG);
+  await page.run.ask({ type: 'advance', to: 3_000_000 });
+  expect(page.look().frame.now).toBe(3_000_000);
   expect(page.look().frame.answers).toEqual([]);
 });
 

@@ -29,11 +29,15 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
   const isFrozen = (name: string): boolean => read(name, REPLICA.NOTE) === NOTE.PAUSED;
   const running = names.filter((name) => read(name, REPLICA.UP) && !isFrozen(name));
   const isCut = (from: string, to: string): boolean => ((frame.cuts[row(from)]! >> row(to)) & 1) === 1;
-  const votersOf = (name: string): string[] => names.filter((one) => (frame.mechanisms!.voters![2 * row(name)]! >> row(one)) & 1);
+  const votersOf = (name: string): string[] =>
+    names.filter((one) => (frame.mechanisms!.voters![2 * row(name)]! >> row(one)) & 1);
   const reached = (name: string): number =>
-    votersOf(name).filter((one) => one === name || (running.includes(one) && !isCut(name, one) && !isCut(one, name))).length;
+    votersOf(name).filter(
+      (one) => one === name || (running.includes(one) && !isCut(name, one) && !isCut(one, name)),
+    ).length;
   const isJoint = (name: string): boolean => frame.mechanisms!.voters![2 * row(name) + 1] !== 0;
-  const mayLackMajority = (name: string): boolean => isJoint(name) || 2 * reached(name) <= votersOf(name).length;
+  const mayLackMajority = (name: string): boolean =>
+    isJoint(name) || 2 * reached(name) <= votersOf(name).length;
   const isReplaced = (name: string): boolean => leads(name) && isDeposed(frame.replicas, row(name));
 
   return [
@@ -42,12 +46,21 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
     [/(S\d) .*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
-    [/^No leader can be elected/, () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one))],
+    [
+      /^No leader can be elected/,
+      () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one)),
+    ],
     [/^Every replica is down/, () => names.every((name) => !read(name, REPLICA.UP))],
     [/^(S\d) keeps forcing/, (name) => running.includes(name) && !leads(name)],
     [/(S\d) cannot hear (S\d)/, (name, leader) => isCut(leader, name)],
-    [/(S\d) steps down when it learns of term (\d+)/, (name, term) => leads(name) && read(name, REPLICA.TERM) < Number(term)],
-    [/^The votes are split, so nobody wins term (\d+)/, (term) => names.filter((name) => runsFor(name, term)).length > 1],
+    [
+      /(S\d) steps down when it learns of term (\d+)/,
+      (name, term) => leads(name) && read(name, REPLICA.TERM) < Number(term),
+    ],
+    [
+      /^The votes are split, so nobody wins term (\d+)/,
+      (term) => names.filter((name) => runsFor(name, term)).length > 1,
+    ],
     [/^(S\d) catches up.*the entries that it missed/, (name) => flies(KIND.APPEND, FLIGHT.TO, name)],
     [/^The client C1 sends .* to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
     [/(S\d) is the leader\./, leads],

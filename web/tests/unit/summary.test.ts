@@ -15,8 +15,20 @@ const load = await realCore();
 /** Each run begins with one of these, since random actions seldom cause them. */
 const OPENINGS: Action[] = [
   { do: 'remove', replica: 'S3' },
-  { do: 'cut', links: [['S1', 'S3'], ['S2', 'S3']] },
-  { do: 'cut', links: [['S1', 'S3'], ['S3', 'S1']] },
+  {
+    do: 'cut',
+    links: [
+      ['S1', 'S3'],
+      ['S2', 'S3'],
+    ],
+  },
+  {
+    do: 'cut',
+    links: [
+      ['S1', 'S3'],
+      ['S3', 'S1'],
+    ],
+  },
   { do: 'tune', network: { loss: 1 } },
   { do: 'isolate', replica: 'S1' },
 ];
@@ -25,7 +37,10 @@ const OPENINGS: Action[] = [
 function momentsOf(seed: number, opening: Action): [summary: string, why: string][] {
   const below = randomBelow(seed);
   const session = new Session(load, () => 0);
-  const actions = [{ at_ms: 10, do: 'time_out', replica: 'S1' }, { at_ms: 150, ...opening }];
+  const actions = [
+    { at_ms: 10, do: 'time_out', replica: 'S1' },
+    { at_ms: 150, ...opening },
+  ];
   const scenario = { ...newRun('Random', [12, 22]), seed, replicas: 3 + 2 * below(2), actions };
   session.answer({ type: 'open', text: JSON.stringify(scenario) });
 
@@ -78,5 +93,8 @@ test.for(seeds(6))('with seed %i', (seed) => {
 
   expect(findings.slice(0, 2)).toEqual([]);
   for (const words of ['keeps forcing', 'forces new', 'loses every', 'no majority', 'still leads'])
-    expect(moments.some(([summary]) => summary.includes(words)), words).toBe(true);
+    expect(
+      moments.some(([summary]) => summary.includes(words)),
+      words,
+    ).toBe(true);
 });

@@ -31,7 +31,8 @@ function electionStory({ frame, options }: Moment, row: number): Story {
 function isHopeful(frame: Frame, row: number): boolean {
   const leader = leaderRow(frame.replicas);
   const isCandidate = fieldOf(frame, row, REPLICA.ROLE) === ROLE.CANDIDATE;
-  const isBeaten = isCandidate && leader >= 0 && fieldOf(frame, leader, REPLICA.TERM) >= fieldOf(frame, row, REPLICA.TERM);
+  const isBeaten =
+    isCandidate && leader >= 0 && fieldOf(frame, leader, REPLICA.TERM) >= fieldOf(frame, row, REPLICA.TERM);
   return canSucceed(frame, row) && !isBeaten;
 }
 
@@ -91,7 +92,8 @@ export function candidateSteps(moment: Moment): Step[] {
   });
 }
 
-const electionLaw = ({ situation }: Frame): string => (situation?.electionLaw ? `${situation.electionLaw}.` : '');
+const electionLaw = ({ situation }: Frame): string =>
+  situation?.electionLaw ? `${situation.electionLaw}.` : '';
 
 export function splitSteps({ frame, before, options }: Moment): Step[] {
   const term = frame.situation?.splitTerm;

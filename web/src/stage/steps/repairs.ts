@@ -23,7 +23,11 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
 
   /** A step is about one message, although heartbeats may travel on the same link. */
   const newest = (isWanted: (message: Message) => boolean): Pick<Step, 'messages'> => ({
-    messages: exchange.filter(isWanted).map((one) => one.id).sort((a, b) => b - a).slice(0, 1),
+    messages: exchange
+      .filter(isWanted)
+      .map((one) => one.id)
+      .sort((a, b) => b - a)
+      .slice(0, 1),
   });
   const reply = newest(({ kind }) => kind === KIND.APPEND_ANSWER);
 
@@ -50,7 +54,9 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
       const what = `${leader} backs up, and sends ${follower} its log from ${start} on.`;
       const claim = 'It looks for the last entry on which both logs agree.';
       const request = newest(({ kind }) => kind === KIND.APPEND);
-      return [{ ...common, ...travel, ...request, crossing: TIME_TO_READ, id: `${id} retry ${index}`, what, claim }];
+      return [
+        { ...common, ...travel, ...request, crossing: TIME_TO_READ, id: `${id} retry ${index}`, what, claim },
+      ];
     }
     case 'accepted': {
       if (!removed) {

@@ -78,11 +78,17 @@ export function copySteps(moment: Moment): Step[] {
     story: entryStory(moment, entryKind, id),
   };
   // The entry may have waited long for a majority, and then only its copies are news.
-  const later = { ...travelOf(copies), id: `${id} later`, what: `${name} copies ${words}`, rest: ' to its followers.' };
+  const later = {
+    ...travelOf(copies),
+    id: `${id} later`,
+    what: `${name} copies ${words}`,
+    rest: ' to its followers.',
+  };
 
   if (!canSucceed(frame, leader)) {
     // A lesson may ask whether this entry is committed.
-    const claim = lacksMajority(frame, leader) && !options.choice?.layers ? 'But too few of them can answer.' : undefined;
+    const claim =
+      lacksMajority(frame, leader) && !options.choice?.layers ? 'But too few of them can answer.' : undefined;
     const isQuiet = frame.situation?.request?.hasRetried === true;
     const stuck = { ...appends, id: `${id} stuck`, claim, isQuiet };
     if (isNew) return [{ ...stuck, at: frame.now }];

@@ -63,7 +63,9 @@ export function requestSteps(moment: Moment): Step[] {
       return [{ ...answered, what, story: undefined }];
     }
     // The brief sentence is about a request that still waits.
-    return [{ ...answered, what: `${client} has its answer.`, story: story && { ...story, brief: undefined } }];
+    return [
+      { ...answered, what: `${client} has its answer.`, story: story && { ...story, brief: undefined } },
+    ];
   }
   if (outcome !== '') return [];
 
@@ -75,15 +77,14 @@ export function requestSteps(moment: Moment): Step[] {
     const timing = { ...travelOf([answer]), crossing: TIME_TO_READ };
     if (answer.note) {
       const what = `${name(answer.from)} sends ${client} its answer.`;
-      const showsDashes =
-        !isRead(frame) && frame.cuts.length > 1 && hasLayer(options.choice ?? {}, 'commit');
+      const showsDashes = !isRead(frame) && frame.cuts.length > 1 && hasLayer(options.choice ?? {}, 'commit');
       const claim = showsDashes ? 'A follower’s tile stays dashed until it learns of the commit.' : undefined;
       return [{ ...common, ...timing, id: `answer ${number}`, what, claim }];
     }
     if (!isLeader(frame.replicas, answer.from)) {
       const what = `${name(answer.from)} is not the leader, and tells ${client} so.`;
       // Without a leader, the client goes from replica to replica for as long as it takes.
-      const isQuiet = !story || progress.isOverdue;
+      const isQuiet = leaderRow(frame.replicas) < 0 || progress.isOverdue;
       return [{ ...common, ...timing, id: `redirect ${number}`, what, story: detour, isQuiet }];
     }
   }
@@ -103,7 +104,14 @@ export function requestSteps(moment: Moment): Step[] {
     }
 
     const what = `The client ${client} sends ${fitted(op)} to ${name(sent.to)}.`;
-    const step = { ...common, ...timing, ...receiverWords(moment, sent.to), id: `sent ${number} ${sent.to}`, what, isQuiet };
+    const step = {
+      ...common,
+      ...timing,
+      ...receiverWords(moment, sent.to),
+      id: `sent ${number} ${sent.to}`,
+      what,
+      isQuiet,
+    };
     return [goesToLeader ? step : { ...step, story: detour }];
   }
 

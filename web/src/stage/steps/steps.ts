@@ -68,6 +68,8 @@ function asRestart(event: Step, { situation }: Frame, options: FactOptions): Ste
   if (!restart || options.choice?.layers) return undefined;
 
   const what = `${namerOf(options)(restart.replica)} restarts as a follower.`;
-  const claim = restart.hasKeptLog ? 'It has kept its log, but must learn again what is committed.' : undefined;
+  const claim = restart.hasKeptLog
+    ? 'It has kept its log, but must learn again what is committed.'
+    : undefined;
   return { ...event, what, why: '', claim, isDecisive: true };
 }
