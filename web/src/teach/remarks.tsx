@@ -109,8 +109,8 @@ function KeepChoices() {
     <>
       {questions.map((question) => (
         <li key={`${question.column.id} ${question.item.id}`} class="quiet-text">
-          Question {question.number} of “{question.column.title}”: a kept answer is graded as it is, and an
-          empty one earns nothing. <KeepAllButton question={question} />
+          Question {question.number} of “{question.column.title}”: a kept answer is graded against your
+          present key, and an empty one earns nothing. <KeepAllButton question={question} />
         </li>
       ))}
     </>

@@ -76,6 +76,7 @@ function sizeOf(homework: Course): string {
 }
 
 function WholeLecture() {
+  const titles = tasksOf(LECTURE_HOMEWORK).map(({ title }) => title);
   return (
     <section class="ready-lecture" aria-label="The whole lecture">
       <div class="ready-row">
@@ -88,18 +89,12 @@ function WholeLecture() {
       </div>
       <div class="ready-row">
         <small>
-          All three parts · <a href={LECTURE_NOTES_LINK}>notes</a>
+          All three parts · <a href={LECTURE_NOTES_LINK}>notes</a> · <b>A different homework</b>, about{' '}
+          {sizeOf(LECTURE_HOMEWORK)}:
         </small>
         <PrivateCopyButton homework={LECTURE_HOMEWORK} />
+        <small class="ready-tasks">{titles.join(' · ')}</small>
       </div>
-      <p class="ready-tasks">
-        <small>
-          <b>A different homework from the three below</b>, about {sizeOf(LECTURE_HOMEWORK)}:{' '}
-          {tasksOf(LECTURE_HOMEWORK)
-            .map(({ title }) => title)
-            .join(' · ')}
-        </small>
-      </p>
       <LinkToCopyByHand homework={LECTURE_HOMEWORK} />
     </section>
   );
