@@ -27,6 +27,11 @@ pub(super) struct Disruption {
 
 /// Whether this replica forces elections. Every frame asks, so the state rules out most cases before the trace is read.
 pub(super) fn disruption(case: Case<'_>, id: NodeId) -> Option<Disruption> {
+    disruption_in_trace(case, id, would_depose(case, id)?)
+}
+
+/// The voters that this replica would depose if they led, because they send it no heartbeats but learn of its terms.
+pub(super) fn would_depose(case: Case<'_>, id: NodeId) -> Option<NodeSet> {
     case.node(id).filter(|node| node.can_campaign() && node.role() != Role::Leader)?;
     let configuration = case.cluster.newest_configuration();
     let others = configuration.all_voters().without(NodeSet::only(id));
@@ -43,10 +48,7 @@ pub(super) fn disruption(case: Case<'_>, id: NodeId) -> Option<Disruption> {
         .filter(|&voter| case.is_up(voter) && (is_removed || case.is_cut(voter, id)))
         .filter(|&voter| !case.reached_from(voter).within(listeners).is_empty())
         .collect();
-    if exposed.is_empty() || !case.can_elect() {
-        return None;
-    }
-    disruption_in_trace(case, id, exposed)
+    (!exposed.is_empty() && case.can_elect()).then_some(exposed)
 }
 
 // Not inlined, so that it stays out of the page's first load.

@@ -2,7 +2,7 @@
 //!
 //! Every frame asks, so a healthy cluster must cost neither a search of the trace nor any text.
 
-use crate::raft::{NodeId, NodeSet, Term};
+use crate::raft::{Node, NodeId, NodeSet, Term};
 use crate::sim::{Cluster, Trace};
 
 use super::case::Case;
@@ -21,6 +21,8 @@ pub(crate) struct Trouble {
     pub are_votes_too_slow: bool,
     pub split_term: Option<Term>,
     pub disruption: Option<(NodeId, Cause)>,
+    /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
+    pub challengers: NodeSet,
     /// The followers that have lost entries which the leader does not send again.
     pub stuck: NodeSet,
 }
@@ -30,6 +32,7 @@ impl Trouble {
         let case = Case { cluster, trace, committed: &|_| None };
         let mut trouble = Self { can_elect: case.can_elect(), ..Self::default() };
 
+        let leader = cluster.newest_leader().map(Node::id);
         for id in cluster.blueprint().roster.replicas.iter() {
             let reached = case.reached_from(id);
             trouble.reach.push(reached);
@@ -39,12 +42,18 @@ impl Trouble {
             if !cluster.incidents().is_empty() && lasting::never_resent(case, id).is_some() {
                 trouble.stuck.insert(id);
             }
+            if let Some(leader) = leader
+                && case.is_cut(leader, id)
+                && lasting::would_depose(case, id).is_some_and(|voters| voters.contains(leader))
+            {
+                trouble.challengers.insert(id);
+            }
             if trouble.disruption.is_none() {
                 trouble.disruption = lasting::disruption(case, id).map(|found| (id, found.cause));
             }
         }
 
-        if trouble.can_elect && cluster.newest_leader().is_none() {
+        if trouble.can_elect && leader.is_none() {
             trouble.split_term = candidacy::split(case);
             trouble.are_votes_too_slow = !Law::RandomTimers.holds(cluster) && are_votes_too_slow(case);
         }

@@ -129,7 +129,7 @@ const stateText = (frame: Frame, name: Namer): string | undefined =>
 
 /** What stops the cluster, or is about to. */
 function obstacleText(frame: Frame, name: Namer): string | undefined {
-  const { canElect, disruption, splitTerm, stuck } = frame.situation!;
+  const { canElect, challengers, disruption, splitTerm, stuck } = frame.situation!;
   const leader = currentLeader(frame);
   const rows = rowsOf(frame);
 
@@ -153,6 +153,10 @@ function obstacleText(frame: Frame, name: Namer): string | undefined {
 
   const old = rows.find((row) => isDeposed(frame.replicas, row));
   if (old !== undefined) return `${name(old)} steps down when it learns of term ${term}.`;
+
+  const challenger = rows.find((row) => hasRow(challengers, row));
+  if (challenger !== undefined)
+    return `${name(challenger)} cannot hear ${name(leader)}, so it will force a new election.`;
 
   const behind = rows.filter((row) => hasRow(stuck, row));
   if (behind.length > 0)

@@ -121,6 +121,7 @@ test.for<[RegExp, Action[]]>([
     [...each('crash', 'S3'), ...each('time_out', 'S1', 'S2', 'S4', 'S5')],
   ],
   [/^S3 leads, but is frozen\. The others can elect/, [{ do: 'pause', replica: 'S3' }]],
+  [/S1 cannot hear S3, so it will force/, [{ do: 'cut', links: [['S3', 'S1']] }]],
   [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
   [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
 ])('the line says %s', async ([words, actions]) => {

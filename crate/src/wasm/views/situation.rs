@@ -30,6 +30,8 @@ pub struct SituationView {
     are_votes_too_slow: bool,
     /// The followers that have lost entries which the leader does not send again.
     stuck: f64,
+    /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
+    challengers: f64,
     /// The share of messages that the best link loses, and the worst.
     least_loss: f64,
     most_loss: f64,
@@ -141,6 +143,7 @@ impl SituationView {
             with_majority: trouble.with_majority.0.into(),
             can_elect: trouble.can_elect,
             are_votes_too_slow: trouble.are_votes_too_slow,
+            challengers: trouble.challengers.0.into(),
             stuck: trouble.stuck.0.into(),
             split_term: trouble.split_term.map(|term| number(term.0)),
             request: RequestView::newest(cluster),
