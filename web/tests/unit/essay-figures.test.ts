@@ -164,7 +164,7 @@ test('matchIndex, commitIndex and leaderCommit are drawn with the values that th
   const matched = scenes.map(({ replicas }) =>
     replicas.flatMap(({ log }) => log!.marks!.map(({ index }) => index)).join(' '),
   );
-  expect(matched).toEqual(['1 1', '1 1', '2 1', '2 1', '3 1', '3 1', '3 1']);
+  expect(matched).toEqual(['1 1', '1 1', '2 1', '2 1', '3 1', '3 1', '3 2']);
 
   const titles = scenes.flatMap(({ flights }) => flights.flatMap(({ title }) => title ?? []));
   expect(titles).toEqual(['leaderCommit 2', 'leaderCommit 3']);

@@ -404,7 +404,7 @@ export const RAFT: Record<string, Figure> = {
         shows: { S1: 'commit 3, match S2 3', S2: 'log A1 B1 C1, commit 2' },
       },
       { id: 'back', actions: [heal(1)], ms: 109, shows: { S1: 'commit 3', S3: 'log A1, commit 1' } },
-      { id: 'limit', actions: [], ms: 15, shows: { S3: 'log A1 B1, commit 2' } },
+      { id: 'limit', actions: [], ms: 35, shows: { S1: 'match S3 2', S3: 'log A1 B1, commit 2' } },
     ],
   },
 

@@ -15,7 +15,7 @@ const BOUNCE = 8;
 
 /** `slots` has the names of the scene's replicas and clients. Of equal messages, the watched replica's is drawn in full. */
 export function flightsAt(
-  { film, messages, stops }: Take,
+  { film, messages, stops, pause }: Take,
   time: number,
   slots: string[],
   figure: Figure,
@@ -31,6 +31,9 @@ export function flightsAt(
     if (!slots.includes(message.from) || !slots.includes(message.to)) continue;
 
     const cargo = cargoOf(message, hasLogs);
+    // While the reader predicts, an outline around the entry's slot would cross the tag "nextIndex".
+    if (cargo.kind === 'entries' && message.to === figure.nextIndexOf && time === pause) delete cargo.first;
+
     if (hasLogs && message.lost === 'on-the-way') {
       // In a table, equal messages would pile up at the same point of the wall, so one stands for them all.
       const isDownward = slots.indexOf(message.from) < slots.indexOf(message.to);
