@@ -121,7 +121,7 @@ export function rejectionReasons(tasks: readonly Answered[]): string[] {
 export function filesRunNotes(results: readonly Result[]): string[] {
   const notes = new Set<string>();
   for (const { ran, untested } of results) {
-    if (untested) notes.add(`We did not test ${untested.join(' or ')}.`);
+    if (untested) notes.add(`We did not test ${untested.join(' or ')}`);
     if (ran) notes.add(`Files run: ${ran.join(', ')}`);
   }
   return [...notes];
