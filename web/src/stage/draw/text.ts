@@ -6,6 +6,8 @@ import { FONT } from './theme';
 /** The width of a letter in the monospace font, in em. Other fonts are no wider on average. */
 export const LETTER = 0.605;
 
+const MAX_WIDTHS = 1000;
+
 const widths = new Map<string, number>();
 let ruler: OffscreenCanvasRenderingContext2D | null | undefined;
 
@@ -22,14 +24,17 @@ export function forgetWidths(font = FONT): void {
 export function textWidth(text: string, { size, bold, mono }: Type): number {
   ruler ??= typeof OffscreenCanvas === 'undefined' ? null : new OffscreenCanvas(1, 1).getContext('2d');
   if (!ruler || (mono && /^[ -~]*$/.test(text))) return text.length * LETTER * size;
-  const font = `${bold ? 600 : 400} ${size}px ${mono ? 'monospace' : family}`;
-  let width = widths.get(font + text);
+
+  const key = `${size}${bold ? 'b' : ''}${mono ? 'm' : ''} ${text}`;
+  let width = widths.get(key);
   if (width === undefined) {
-    ruler.font = font;
+    ruler.font = `${bold ? 600 : 400} ${size}px ${mono ? 'monospace' : family}`;
     ruler.textRendering = 'geometricPrecision';
     width = ruler.measureText(text).width;
-    if (widths.size > 1000) widths.clear();
-    widths.set(font + text, width);
+
+    // Chromium keeps all that a canvas has measured until it shows a frame, so the ruler is replaced too.
+    if (widths.size >= MAX_WIDTHS) forgetWidths(family);
+    widths.set(key, width);
   }
   return width;
 }
