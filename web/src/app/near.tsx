@@ -3,22 +3,22 @@ import { computed, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { FLIGHT, flightOf, type Frame, type MessageView } from '../engine/protocol';
+import type { MessageView } from '../engine/protocol';
 import { Icon } from '../ui/icons';
 import { Offers } from '../panels/inspector/parts';
 import { ask, openRequestMenu, shown, togglePanel, workbench } from '../panels/view';
-import { clamp, laneBetween, type Layout, type Point } from '../stage/geometry';
-import { trayOutlines } from '../stage/label-layout';
+import { arrange, boxOfMessage } from '../stage/arrangement';
+import { clamp, type Box, type Layout, type Point } from '../stage/geometry';
+import { centerOf, trayOutlines } from '../stage/label-layout';
 import { sizesOf } from '../stage/scene/trays';
-import { placedLabels, stageLayout } from '../stage/stage-view';
+import { placedLabels, stageLayout, stageMoment } from '../stage/stage-view';
 import { openMenu, tool } from '../stage/tool';
-import { alongLane, fractionGone, slotOf } from '../stage/lane-position';
 import { embedded } from '../state/storage';
 import { messageOffers, replicaOffers } from '../state/offers';
 import { changedFrame } from '../state/paced-frame';
 import { selected, type Pick } from '../state/selection';
 import css from './near.css?inline';
-import { can, playback, shownName } from '../state/run';
+import { can, playback, playing, shownName } from '../state/run';
 
 adopt(css);
 
@@ -56,8 +56,12 @@ export function NearSelection() {
     // The label on the stage tells what our own messages hold, but not those of a program.
     const showsFields = playback.value !== null && !shown.value.includes('inspector');
     const message = showsFields && now.message?.id === pick.id ? now.message : undefined;
+    const box = boxOf(pick.id);
+    if (!box) return null;
+
+    const reach = Math.max(box.width / 2 + MESSAGE_GAP.beside, box.height / 2 + MESSAGE_GAP.above);
     return (
-      <Near name="the message" at={placeOf(pick.id, now, layout)} reach={44} size={message?.id}>
+      <Near name="the message" at={centerOf(box)} reach={reach} size={message?.id}>
         {message && <Fields message={message} />}
         <Offers of={messageOffers(pick.id)} />
         {details}
@@ -117,12 +121,14 @@ function Fields({ message: { name, from, to, fields } }: { message: MessageView 
   );
 }
 
-function placeOf(message: number, { flights, now }: Frame, layout: Layout): Point | undefined {
-  const at = flightOf(flights, message);
-  if (at < 0) return undefined;
-  const slot = (end: number) => slotOf(flights[at + end]!, layout.replicas.length);
-  const gone = fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now);
-  return alongLane(laneBetween(layout, slot(FLIGHT.FROM), slot(FLIGHT.TO)), gone);
+/** Room for a selected message's ring, and for its title. */
+const MESSAGE_GAP = { beside: 14, above: 30 };
+
+function boxOf(id: number): Box | undefined {
+  // While the run plays, buttons that followed each picture could not be pressed.
+  const moment = playing.value ? stageMoment.peek() : stageMoment.value;
+  const message = moment && arrange(moment).messages.find((one) => one.id === id);
+  return message ? boxOfMessage(message) : undefined;
 }
 
 interface NearProps {
@@ -144,7 +150,7 @@ export function Near({ name, at, reach, size, children }: NearProps) {
   useLayoutEffect(() => {
     if (box.current && at && layout)
       place(box.current, at, reach ?? sizesOf(layout).leaderRadius + 10, layout);
-  }, [at?.x, at?.y, layout, labeledLayout.value, size]);
+  }, [at?.x, at?.y, reach, layout, labeledLayout.value, size]);
   return at ? (
     <div ref={box} class="near" role="group" aria-label={`Actions for ${name}`}>
       {children}

@@ -58,8 +58,8 @@ const ORDER = ['client', 'inspector', 'events'] as const;
 
 export function Panels() {
   useSignalEffect(() => void (needsLogs.value = isGuided.value || narration.value !== null));
-  // The introduction explains none of the indexes.
-  useSignalEffect(() => (inStory.value ? showOnly({ nextIndex: false }) : undefined));
+  // The introduction explains neither the indexes nor the no-op.
+  useSignalEffect(() => (inStory.value ? showOnly({ nextIndex: false, noOps: false }) : undefined));
   useSignalEffect(
     () => void (canEditRegions.value = hasRunControls.value && !inStory.value && !presenting.value),
   );

@@ -56,7 +56,7 @@ async function shoot(span: Span, pace: Pace, scene: StageDrawing, film: Film): P
     const time = (i * 1000) / RATE;
     drops.absorb(now.dropped, now.now, time);
     const picture = scene.draw(now, nameOf(now), {
-      crossesOf: (layout) => drops.crosses(layout, time, false),
+      crossesOf: (moment) => drops.crosses(moment, time),
     });
     await film.add(await imageOf(withTypeface(picture)), picture);
     pace.at((i + 1) / moments.length);

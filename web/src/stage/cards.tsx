@@ -1,7 +1,9 @@
 /** The labels on the stage: stores, answers, votes, regions and links. `nodes.ts` draws the roles. */
 
-import { computed, useSignalEffect } from '@preact/signals';
+import { computed, effect, useSignalEffect } from '@preact/signals';
 import { canEditRegions, editRegions } from '../state/region-editor';
+import { frame, transport } from '../state/run';
+import { captionAt } from '../state/tour';
 import { isInFront, stageCards, stageLabels, type Card, type StageCard } from './draw/stage-labels';
 import { Shapes } from './draw/svg';
 import { comparisonOf } from './draw/tray-labels';
@@ -9,8 +11,8 @@ import type { Box } from './geometry';
 import { scrollbarBox } from './log-window';
 import type { Comparison } from './scene/scene';
 import { networkSentences } from './network';
-import { factFrame, logOptions } from './shown-facts';
-import { factOptions, placedLabels, shownStage, stageLayout } from './stage-view';
+import { factFrame, logOptions, told } from './shown-facts';
+import { factOptions, holdsCaption, placedLabels, shownStage, stageLayout, toldStep } from './stage-view';
 import { tool } from './tool';
 import { hasTypeface } from './typeface';
 
@@ -33,6 +35,13 @@ const labels = computed(() => {
 });
 
 export const cardSentences = computed(() => contents.value[0].map(({ sentence }) => sentence));
+
+// A component's effect would run a picture too late.
+effect(() => void (toldStep.value = told.value));
+effect(() => {
+  const held = transport.isHolding.value ? frame.value : null;
+  holdsCaption.value = held !== null && captionAt(held) !== undefined;
+});
 
 export function Cards() {
   useSignalEffect(() => void (placedLabels.value = labels.value));

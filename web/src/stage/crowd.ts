@@ -1,28 +1,32 @@
-/** Draws many messages as small signs. Each costs one copy of a small image. */
+/** Draws messages as small signs. Each costs one copy of a small image. */
 
 import { FLIGHT, isClients } from '../engine/protocol';
+import type { StagedMessage } from './arrangement';
 import type { Context } from './drop-marks';
 import { laneAt, type Layout } from './geometry';
-import { fractionGone, laneAngle, laneX, laneY, slotOf } from './lane-position';
+import { laneAngle, slotOf } from './lane-position';
 import type { PainterState, Traffic } from './picture';
 import { PixelBatch, stampOf, type Stamp } from './pixel-batch';
 import { BATCH_ABOVE, signOf, signScale } from './signs';
 import { cellX, cellY, drawSprites, type Sprites } from './sprites';
 
-/** The sign of the message whose record begins at `at`, and its position. */
-export function signAt(layout: Layout, { flights, now, entryTerms }: Traffic, at: number) {
-  const { lanes, replicas } = layout;
-  const from = slotOf(flights[at + FLIGHT.FROM]!, replicas.length);
-  const lane = laneAt(layout, from, slotOf(flights[at + FLIGHT.TO]!, replicas.length));
-  const gone = fractionGone(flights[at + FLIGHT.SENT]!, flights[at + FLIGHT.ARRIVES]!, now);
-
+/** The number of a message's sprite. */
+export function signFor(
+  { at, share }: StagedMessage,
+  { flights, entryTerms }: Traffic,
+  layout: Layout,
+): number {
   const kind = flights[at + FLIGHT.KIND]!;
-  const angle = isClients(kind) ? laneAngle(lanes, lane, gone) : 0;
-  return {
-    sign: signOf(kind, flights[at + FLIGHT.NOTE]!, angle, entryTerms?.[at / FLIGHT.STRIDE]),
-    x: laneX(lanes, lane, gone),
-    y: laneY(lanes, lane, gone),
-  };
+  const note = flights[at + FLIGHT.NOTE]!;
+  if (!isClients(kind)) return signOf(kind, note, 0, entryTerms?.[at / FLIGHT.STRIDE]);
+
+  const count = layout.replicas.length;
+  const lane = laneAt(
+    layout,
+    slotOf(flights[at + FLIGHT.FROM]!, count),
+    slotOf(flights[at + FLIGHT.TO]!, count),
+  );
+  return signOf(kind, note, laneAngle(layout.lanes, lane, share));
 }
 
 export class Crowd {
@@ -35,17 +39,16 @@ export class Crowd {
     this.#context = context;
   }
 
-  /** Leaves out the messages that are drawn `whole`. */
-  draw(state: PainterState, whole: number[]): void {
-    const { flights } = state.picture;
+  /** Very many signs replace all that is on the canvas. */
+  draw(state: PainterState, signs: StagedMessage[]): void {
     const sprites = this.#spritesFor(state);
     const { image, cell } = sprites;
-    const batch = flights.length > BATCH_ABOVE * FLIGHT.STRIDE ? this.#emptyBatch() : null;
+    const batch = signs.length > BATCH_ABOVE ? this.#emptyBatch() : null;
 
-    for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
-      if (whole.includes(flights[at + FLIGHT.ID]!)) continue;
-
-      const { sign, x, y } = signAt(state.layout, state.picture, at);
+    this.#context.resetTransform();
+    for (const message of signs) {
+      const { x, y } = message.point;
+      const sign = signFor(message, state.picture, state.layout);
       const left = Math.round(x * state.size.ratio - cell / 2);
       const top = Math.round(y * state.size.ratio - cell / 2);
       if (batch) batch.put(this.#stampFor(sign, sprites), left, top);
@@ -63,6 +66,7 @@ export class Crowd {
         );
     }
     if (batch) this.#context.putImageData(batch.image, 0, 0);
+    this.#context.scale(state.size.ratio, state.size.ratio);
   }
 
   #emptyBatch(): PixelBatch {

@@ -1,9 +1,9 @@
 /** Dropped messages. For a moment, a cross marks where each one ended, so that people notice the loss. */
 
-import { FLIGHT } from '../engine/protocol';
-import { laneBetween, type Layout, type Point } from './geometry';
+import type { Point } from './geometry';
 import { crossMark, type Shape } from './draw/shapes';
-import { alongLane, fractionGone, slotOf } from './lane-position';
+import type { StageMoment } from './picture';
+import { pointOf, positionOf } from './routes';
 import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
@@ -14,9 +14,7 @@ const LINGER = 500;
 const MAX_MARKS = 160;
 
 interface Drop {
-  from: number;
-  to: number;
-  gone: number;
+  record: Float64Array;
   shownAt: number;
 }
 
@@ -35,28 +33,18 @@ export class DropMarks {
     this.#last = now;
     for (let at = 0; at < dropped.length; at += DROPPED_FLIGHT.STRIDE) {
       if (dropped[at + DROPPED_FLIGHT.OUTCOME] === OUTCOME.DELIVERED) continue;
-      this.#drops.push({
-        from: dropped[at + FLIGHT.FROM]!,
-        to: dropped[at + FLIGHT.TO]!,
-        gone: fractionGone(
-          dropped[at + FLIGHT.SENT]!,
-          dropped[at + FLIGHT.ARRIVES]!,
-          dropped[at + DROPPED_FLIGHT.AT]!,
-        ),
-        shownAt: time,
-      });
+      this.#drops.push({ record: dropped.subarray(at, at + DROPPED_FLIGHT.STRIDE), shownAt: time });
     }
     if (this.#drops.length > MAX_MARKS) this.#drops.splice(0, this.#drops.length - MAX_MARKS);
   }
 
   /** The crosses that are still visible. */
-  crosses(layout: Layout, time: number, reducedMotion: boolean): Cross[] {
+  crosses(moment: StageMoment, time: number): Cross[] {
     this.#drops = this.#drops.filter((drop) => time - drop.shownAt < LINGER);
-    const n = layout.replicas.length;
-    return this.#drops.map(({ from, to, gone, shownAt }) => {
+    return this.#drops.map(({ record, shownAt }) => {
       const age = (time - shownAt) / LINGER;
-      const lane = laneBetween(layout, slotOf(from, n), slotOf(to, n));
-      return { ...alongLane(lane, gone), opacity: reducedMotion ? 1 : 1 - age * age };
+      const point = pointOf(positionOf(moment, 0, record, record[DROPPED_FLIGHT.AT]));
+      return { ...point, opacity: moment.picture.reducedMotion ? 1 : 1 - age * age };
     });
   }
 }

@@ -3,7 +3,7 @@
 import { FLIGHT, flightOf, isClients, KIND, MAX_NAMED, MAX_WHOLE, REPLICA } from '../engine/protocol';
 import { isLeader, leaderRow } from '../state/roles';
 import { shortened } from './draw/text';
-import { commandOf, stubIn } from './entries';
+import { commandOf, shownCommand, stubIn } from './entries';
 import type { Layout } from './geometry';
 import { fractionGone, slotOf } from './lane-position';
 import { lookOf } from './message-kinds';
@@ -69,14 +69,22 @@ export function followedIn(traffic: Traffic): number[] {
 
 /** The messages that a still picture with this layout draws whole. */
 export function flightsOn(layout: Layout, traffic: Traffic): FrameFlight[] {
-  return flightsOf(traffic, [], isCrowded(traffic, layout) ? followedIn(traffic) : null);
+  if (isCrowded(traffic, layout)) return flightsOf(traffic, [], followedIn(traffic));
+  return flightsOf(traffic, [], arrivingIn({ ...traffic, cuts: undefined }));
 }
 
-/** The leader sends these again with every heartbeat, for as long as their receiver is down. */
-function isRetryInVain({ flights, replicas }: Traffic, at: number): boolean {
-  const kind = flights[at + FLIGHT.KIND];
-  const isRepeated = kind === KIND.APPEND || kind === KIND.HEARTBEAT || kind === KIND.INSTALL_SNAPSHOT;
-  return isRepeated && replicas[flights[at + FLIGHT.TO]! * REPLICA.STRIDE + REPLICA.UP] === 0;
+/** The IDs of all messages, except those between replicas whose link is cut or whose receiver is down. */
+export function arrivingIn(traffic: Traffic): number[] {
+  const { flights, replicas } = traffic;
+  const canArrive = (at: number): boolean => {
+    if (isClients(flights[at + FLIGHT.KIND]!)) return true;
+    return (
+      replicas[flights[at + FLIGHT.TO]! * REPLICA.STRIDE + REPLICA.UP] !== 0 && !isOnCutLink(traffic, at)
+    );
+  };
+  return offsetsIn(flights)
+    .filter(canArrive)
+    .map((at) => flights[at + FLIGHT.ID]!);
 }
 
 /** A heartbeat, or a reply that tells the leader nothing new. */
@@ -115,8 +123,7 @@ export function flightsOf(
       progress,
       isBlocked: isOnCutLink(traffic, at),
       fansOut: true,
-      cargo:
-        isRetryInVain(traffic, at) && !marked.includes(id) ? { kind: 'heartbeat' } : cargoOf(traffic, at),
+      cargo: cargoOf(traffic, at, marked.includes(id)),
     });
   }
 
@@ -160,12 +167,12 @@ function titleOf(
 /** In characters. "put color=green: not the leader" fits. */
 const LONGEST_PILL = 32;
 
-function cargoOf(traffic: Traffic, at: number): Cargo {
+function cargoOf(traffic: Traffic, at: number, isMarked: boolean): Cargo {
   const { flights, names } = traffic;
   const kind = flights[at + FLIGHT.KIND]!;
   const isYes = flights[at + FLIGHT.NOTE] !== 0;
   const known = traffic.cargo?.[flights[at + FLIGHT.ID]!];
-  const { word = '' } = lookOf(kind, Number(isYes));
+  const { name, word = '' } = lookOf(kind, Number(isYes));
 
   switch (kind) {
     case KIND.APPEND:
@@ -187,7 +194,8 @@ function cargoOf(traffic: Traffic, at: number): Cargo {
     case KIND.APPEND_ANSWER:
       // A playback does not tell what a reply confirms.
       if (isYes && names?.[at / FLIGHT.STRIDE]) return { kind: 'reply', isYes, word: '' };
-      if (isRoutine(traffic, at)) return { kind: 'heartbeat-reply' };
+      if (isRoutine(traffic, at))
+        return isMarked ? { kind: 'reply', isYes, word: name } : { kind: 'heartbeat-reply' };
       return {
         kind: 'reply',
         isYes,
@@ -211,7 +219,7 @@ function endedTermWord({ flights, replicas }: Traffic, at: number): string | und
   return isLeader(replicas, receiver) && older > 0 && older < newer ? `term ${older} is over` : undefined;
 }
 
-function entriesOf({ flights, cargo, repairs }: Traffic, at: number): Cargo & { kind: 'entries' } {
+function entriesOf({ flights, cargo, repairs, noOps }: Traffic, at: number): Cargo & { kind: 'entries' } {
   const count = flights[at + FLIGHT.NOTE]!;
   const known = cargo?.[flights[at + FLIGHT.ID]!];
   if (!known) return { kind: 'entries', tiles: [], count };
@@ -219,7 +227,7 @@ function entriesOf({ flights, cargo, repairs }: Traffic, at: number): Cargo & { 
   const { index, term, commit } = known;
   const tiles = known.entries.slice(0, count).map(([own, text], nth): Tile => ({
     term: own,
-    command: commandOf(text) || undefined,
+    command: shownCommand(commandOf(text), noOps),
     state: index + nth < commit ? 'committed' : 'pending',
   }));
   const isRepaired = repairs?.some(

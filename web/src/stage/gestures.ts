@@ -15,22 +15,13 @@ import { act, pause, play, playing } from '../state/run';
 import { canEditRegions, editRegions, type RegionEditorTarget } from '../state/region-editor';
 import { embedded } from '../state/storage';
 import { fetched } from '../state/parts';
-import {
-  crownAt,
-  entryAt,
-  wholeMessageAt,
-  pointedMessage,
-  linkAt,
-  messageAt,
-  REACH,
-  regionPartAt,
-  replicaAt,
-} from './hit';
+import { crownAt, entryAt, pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
 import { hovered, samePick, selected, type Pick } from '../state/selection';
 import type { HeldCrown } from './crown';
-import { replicaName, zoomOf, type Box, type Layout, type Point } from './geometry';
+import { replicaName, zoomOf, type Layout, type Point } from './geometry';
 import type { Links } from './links';
 import { scrolledStart } from './log-window';
+import type { StageMoment } from './picture';
 import { openMenu, tool } from './tool';
 import { heldAt, type Held } from './held';
 import { linksCrossed } from './stroke';
@@ -46,8 +37,7 @@ export interface GestureTargets {
   layout(): Layout | null;
   frame(): Frame | null;
   scene(): Scene | null;
-  /** The boxes of the labels, while the messages are in their resting pose. */
-  labelsAtRest(): Box[] | undefined;
+  moment(): StageMoment | null;
   /** Shows a message as held; null releases it. */
   hold(held: Held | null): void;
 }
@@ -127,10 +117,11 @@ export class Gestures {
     );
   }
 
-  #messageAt(layout: Layout, frame: Frame, point: Point, reach: number): number {
-    const scene = this.#targets.scene();
-    const whole = scene ? wholeMessageAt(layout, scene, frame, point, this.#targets.labelsAtRest()) : -1;
-    return whole >= 0 ? whole : messageAt(layout, frame.flights, frame.now, point, reach);
+  /** The offset of its record in the frame, which may be newer than the picture; −1 if there is none. */
+  #messageAt({ flights }: Frame, point: Point, reach: number): number {
+    const moment = this.#targets.moment();
+    const id = moment && messageAt(moment, point, reach);
+    return id === null ? -1 : flightOf(flights, id);
   }
 
   #crownAt(point: Point): number {
@@ -186,10 +177,10 @@ export class Gestures {
       if (node.getAttribute('data-state') === 'leader') this.#takeCrown(nameOf(node), point);
       // Do not capture the pointer yet: a press that does not move is a click on the node.
       return;
-    } else if (this.#crownAt(point) >= 0) {
+    } else if (this.#crownAt(point) >= 0 && this.#messageAt(now, point, 0) < 0) {
       this.#takeCrown(replicaName(this.#crownAt(point)), point);
     } else {
-      const at = this.#messageAt(space, now, point, reachOf(event));
+      const at = this.#messageAt(now, point, reachOf(event));
       const id = at < 0 ? null : now.flights[at + FLIGHT.ID]!;
       this.#gesture =
         id === null
@@ -343,7 +334,7 @@ export class Gestures {
     const { root, links, layout, frame } = this.#targets;
     const [space, now] = [layout(), frame()];
     if (!space || !now || this.#gesture) return;
-    const at = tool.value === 'cut' ? -1 : this.#messageAt(space, now, point, REACH.mouse);
+    const at = tool.value === 'cut' ? -1 : this.#messageAt(now, point, REACH.mouse);
     const id = at < 0 ? null : now.flights[at + FLIGHT.ID]!;
     const old = hovered.peek();
     const entry = id === null && tool.value !== 'cut' ? this.#entryAt(point) : null;

@@ -1,16 +1,14 @@
 /** Finds what is under the pointer. Messages are on a canvas, so the document cannot tell. */
 
-import { FLIGHT, KIND, type Frame } from '../engine/protocol';
-import { flightsOn } from './frame-flights';
-import { centerOf, pointBox, touches } from './label-layout';
-import { trafficOf } from './picture';
-import { withRepairs } from './repair-motion';
-import { restingPose } from './scene/at-rest';
-import { placeFlight } from './scene/flights';
+import { FLIGHT, KIND } from '../engine/protocol';
+import { arrange, boxOfMessage, type StagedMessage } from './arrangement';
+import { pointBox, touches } from './label-layout';
+import type { StageMoment } from './picture';
+import { overlaps } from './scene/covers';
 import type { Scene } from './scene/scene';
 import { crownBox, sizesOf, tileBox } from './scene/trays';
-import { clamp, laneAt, linkCurve, replicaName, type Box, type Layout, type Point } from './geometry';
-import { distanceToLane, laneX, laneY, slotOf } from './lane-position';
+import { linkCurve, replicaName, type Layout, type Point } from './geometry';
+import { distanceToLane } from './lane-position';
 import type { LinkTest } from './network';
 import { pathBetween } from './region-geometry';
 import type { RegionEditorTarget } from '../state/region-editor';
@@ -19,56 +17,19 @@ import type { Hover, Pick } from '../state/selection';
 /** How close a pointer must come, in pixels. A finger is less precise than a mouse. */
 export const REACH = { mouse: 11, touch: 22, link: 7 };
 
-/**
- * The offset in `flights` of the nearest message within reach; −1 if there is none. Of equally
- * near ones, the one drawn last.
- */
-export function messageAt(
-  layout: Layout,
-  flights: Float64Array,
-  now: number,
-  point: Point,
-  reach: number,
-): number {
-  const n = layout.replicas.length;
-  let best = reach * reach;
-  let found = -1;
-  for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
-    const lane = laneAt(layout, slotOf(flights[at + FLIGHT.FROM]!, n), slotOf(flights[at + FLIGHT.TO]!, n));
-    const sent = flights[at + FLIGHT.SENT]!;
-    const span = flights[at + FLIGHT.ARRIVES]! - sent;
-    const gone = span > 0 ? clamp((now - sent) / span, 0, 1) : 1;
-    const dx = laneX(layout.lanes, lane, gone) - point.x;
-    const dy = laneY(layout.lanes, lane, gone) - point.y;
-    const square = dx * dx + dy * dy;
-    if (square <= best) {
-      best = square;
-      found = at;
-    }
-  }
-  return found;
-}
+/** The ID of the message under a point, or else of the nearest one within reach; null if there is none. */
+export function messageAt(moment: StageMoment, point: Point, reach: number): number | null {
+  const { messages, covers } = arrange(moment);
+  const isCovered = covers.some((cover) => overlaps(cover, pointBox(point)));
+  const isOnTop = ({ isMarked, whole }: StagedMessage) =>
+    isMarked || (whole && moment.picture.pose === 'resting');
+  const visible = isCovered ? messages.filter(isOnTop) : messages;
 
-/** The offset of the message that is drawn whole under a point; −1 if there is none. At rest, there are `labels`. */
-export function wholeMessageAt(
-  layout: Layout,
-  scene: Scene,
-  frame: Frame,
-  point: Point,
-  labels?: Box[],
-): number {
-  const traffic = trafficOf(frame);
-  const flights = flightsOn(layout, traffic);
-  const { moving, removed } = withRepairs(traffic, flights, scene, layout);
-  const pose = labels && restingPose(moving, layout, labels, removed);
-
-  let best = { at: -1, distance: Infinity };
-  for (const [nth, flight] of flights.entries()) {
-    const { box } = pose?.flights[nth]?.placed ?? placeFlight(flight, scene, layout);
-    const distance = Math.hypot(centerOf(box).x - point.x, centerOf(box).y - point.y);
-    if (touches(box, pointBox(point)) && distance < best.distance) best = { at: flight.at, distance };
-  }
-  return best.at;
+  const distanceTo = (message: StagedMessage) =>
+    Math.hypot(message.point.x - point.x, message.point.y - point.y);
+  const under = visible.filter((message) => touches(boxOfMessage(message), pointBox(point)));
+  const near = under.length > 0 ? under : visible.filter((message) => distanceTo(message) <= reach);
+  return near.sort((a, b) => distanceTo(a) - distanceTo(b))[0]?.id ?? null;
 }
 
 /** The leader whose crown is under a point; −1 if there is none. */

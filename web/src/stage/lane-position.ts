@@ -6,13 +6,6 @@ import { between, clamp, curve, type Lane, type Point, type Segment } from './ge
 export const slotOf = (address: number, replicas: number): number =>
   address >= CLIENT_BASE ? replicas + address - CLIENT_BASE : address;
 
-/** The coordinates of a point on the lane that begins at `at`, without allocating an object. */
-export const laneX = (lanes: Float64Array, at: number, share: number): number =>
-  curve(lanes[at]!, lanes[at + 2]!, lanes[at + 4]!, share);
-
-export const laneY = (lanes: Float64Array, at: number, share: number): number =>
-  curve(lanes[at + 1]!, lanes[at + 3]!, lanes[at + 5]!, share);
-
 /** The direction of travel on a lane, in radians. */
 export function laneAngle(lanes: Float64Array, at: number, share: number): number {
   const slope = (k: number) =>

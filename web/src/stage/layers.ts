@@ -11,12 +11,14 @@ export interface StageChoice {
   /** Whether the replicas have their logs; true by default. */
   logs?: boolean;
   layers?: readonly Layer[] | undefined;
-  /** Whether all followers' logs mark nextIndex, or none. By default, only the selected replica's does. */
+  /** Whether all followers' logs mark nextIndex, or none. By default, only a repair in focus does. */
   nextIndex?: boolean | undefined;
   /** Whether the followers' logs mark matchIndex. */
   matchIndex?: boolean;
   /** Whether each side of a partition says if it has a majority; true by default. */
   majorities?: boolean;
+  /** Whether a no-op has its name and a count of its copies; true by default. */
+  noOps?: boolean;
   /** The letters that a figure of the paper gives the replicas, by row. */
   letters?: readonly string[] | undefined;
 }

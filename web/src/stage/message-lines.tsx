@@ -12,7 +12,7 @@ import { pointedMessage } from './hit';
 import { hovered, samePick, selected } from '../state/selection';
 import { sentenceOf } from './message-names';
 
-/** How many messages are listed, the earliest due first. */
+/** How many messages are listed around the active one, the earliest due first. */
 const MAX_LISTED = 60;
 const PACE = 250;
 const NONE = 'No messages in flight';
@@ -94,7 +94,10 @@ export function end(): void {
 function refresh(): void {
   const now = frame.peek();
   if (!now) return;
-  const offsets = inDueOrder(now);
+  const all = inDueOrder(now, Infinity);
+  const here = all.findIndex((at) => now.flights[at + FLIGHT.ID] === active.value);
+  const start = Math.max(0, Math.min(here - MAX_LISTED / 2, all.length - MAX_LISTED));
+  const offsets = all.slice(start, start + MAX_LISTED);
   lines.value = offsets.map((at) => ({
     id: now.flights[at + FLIGHT.ID]!,
     text: sentenceOf(now, at).replace(/\b[SC]\d+\b/g, (key) => shownName(key)),

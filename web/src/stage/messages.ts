@@ -1,118 +1,127 @@
-/** Draws the messages on the stage's canvas: whole while there are few, and otherwise as a crowd of small signs. */
+/** Draws the messages on the stage's canvas, as `arrangement.ts` places them. */
 
-import { FLIGHT, MAX_NAMED } from '../engine/protocol';
+import { MAX_WHOLE } from '../engine/protocol';
+import { arrange, boxOfMessage, liftedRoomOf, type Arrangement, type StagedMessage } from './arrangement';
 import { Crowd } from './crowd';
 import { paint } from './draw/canvas';
-import { grown, type Shape } from './draw/shapes';
+import { grown, type Box, type Shape } from './draw/shapes';
 import type { Theme } from './draw/theme';
 import { crossShapes, DropMarks, type Context } from './drop-marks';
-import { flightsOf, followedIn, isCrowded, offsetsIn, type FrameFlight } from './frame-flights';
-import { signedMilliseconds } from './message-names';
+import { isCrowded } from './frame-flights';
 import type { PainterState, Picture } from './picture';
-import { bouncesOf, removedTiles } from './repair-motion';
-import { posedShapes, restingPose } from './scene/at-rest';
-import { placeFlight } from './scene/flights';
-import type { Cargo, Flight } from './scene/scene';
+import { overlaps, type Cover } from './scene/covers';
+import { messageShapes, slotShapes, titleShapes, trailShapes } from './scene/flights';
+import { boxAround } from './scene/free-places';
+import { SIGN_SIZE } from './signs';
 
 /** A crowd stays one for this long, in ms of real time, so that messages do not flicker between two looks. */
 const CALM = 2000;
 
-/** How long messages take into their resting pose and out of it, in ms of real time. */
-const SETTLING = 160;
+/** How far shadows, tilted corners and stacks reach beyond a message's box. */
+const OVERHANG = { whole: 20, sign: 8 };
 
 export class MessageLayer {
   readonly #context: Context;
   readonly #crowd: Crowd;
   readonly #drops = new DropMarks();
   #crowdedAt = -Infinity;
-  /** The entries that were last seen on each link, by their time of arrival. A rejection does not repeat them. */
-  #delivered = new Map<string, Cargo>();
-  #now = 0;
-  /** Whether the last picture was at rest, and since when, in ms of real time. */
-  #isAtRest = true;
-  #changedAt = -Infinity;
 
   constructor(context: Context) {
     this.#context = context;
     this.#crowd = new Crowd(context);
   }
 
-  take({ dropped, now, isAtRest }: Picture): void {
-    if (isAtRest !== this.#isAtRest) this.#changedAt = performance.now();
-    this.#isAtRest = isAtRest;
-
+  take({ dropped, now }: Picture): void {
     this.#drops.absorb(dropped, now, performance.now());
-    if (now < this.#now || this.#delivered.size > 200) this.#delivered.clear();
-    this.#now = now;
   }
 
-  /** The canvas must be empty and untransformed. */
-  drawCrowd(state: PainterState): void {
-    if (isCrowded(state.picture, state.layout)) this.#crowdedAt = performance.now();
-    else if (state.picture.isAtRest || performance.now() > this.#crowdedAt + CALM)
-      this.#crowdedAt = -Infinity;
+  /**
+   * Draws on an empty canvas whose unit is the CSS pixel, below and above `drawReplicas`. Returns whether to draw
+   * again even if virtual time stands still.
+   */
+  draw(state: PainterState, theme: Theme, drawReplicas: () => void): boolean {
+    const { layout } = state;
+    const arrangement = arrange(state, this.#isCrowd(state));
+    const { messages, covers } = arrangement;
 
-    if (this.#isCrowd(state.picture)) this.#crowd.draw(state, wholeIn(state.picture));
-  }
+    // To cut each of very many signs to shape would be slow, so these pass behind whole trays.
+    const signs = messages.filter(({ whole }) => !whole);
+    const isFlood = messages.length > MAX_WHOLE;
+    if (isFlood) this.#crowd.draw(state, signs);
 
-  #isCrowd({ focus }: Picture): boolean {
-    return this.#crowdedAt >= 0 || focus !== undefined;
-  }
+    const crosses = this.#drops.crosses(state, performance.now());
+    const trails = messages.flatMap(({ whole }) => (whole ? trailShapes(whole, layout) : []));
+    paint(this.#context, trails, theme);
+    if (isFlood || trails.length > 0) this.#uncover(covers, state.labels.ofClients);
 
-  /** Returns whether to draw again even if virtual time stands still. */
-  drawWhole({ picture, layout, scene, labels }: PainterState, theme: Theme): boolean {
-    const { marked, held, reducedMotion, isAtRest } = picture;
-    const flights = flightsOf(picture, marked, this.#isCrowd(picture) ? wholeIn(picture) : null);
-
-    const dragged = held && flights.find(({ id }) => id === held.id);
-    if (dragged) {
-      dragged.progress = held.place;
-      dragged.fansOut = false;
-      dragged.isPointedAt = true;
-      dragged.title = held.home ? 'deliver now' : signedMilliseconds(held.by);
+    drawReplicas();
+    for (const sign of isFlood ? [] : signs)
+      this.#behind(covers, grown(boxOfMessage(sign), OVERHANG.sign), () => this.#crowd.draw(state, [sign]));
+    for (const cross of crosses) {
+      const room = grown(boxAround(cross, SIGN_SIZE), OVERHANG.sign);
+      this.#behind(covers, room, () => paint(this.#context, crossShapes(cross), theme));
     }
 
-    const moving = { ...scene, reducedMotion, flights: [...flights, ...this.#bounces(picture, flights)] };
-    // Stepping through a repair shows the removal as a step of its own.
-    const removed = picture.focus === undefined ? removedTiles(picture, flights, scene, layout) : [];
-
-    const settled = reducedMotion ? 1 : Math.min(1, (performance.now() - this.#changedAt) / SETTLING);
-    const rest = isAtRest ? settled : 1 - settled;
-    const pose = rest > 0 ? restingPose(moving, layout, labels, removed) : undefined;
-
-    const rings = flights.flatMap((flight): Shape[] => {
-      if (!marked.includes(flight.id)) return [];
-
-      const { box } =
-        pose?.flights[moving.flights.indexOf(flight)]?.placed ?? placeFlight(flight, scene, layout);
-      return [{ kind: 'rect', ...grown(box, 6), radius: 13, stroke: 'accent', line: 2 }];
-    });
-
-    const crosses = this.#drops.crosses(layout, performance.now(), reducedMotion);
-    const shapes = posedShapes(moving, layout, removed, rest, pose);
-    paint(this.#context, [...shapes, ...rings, ...crosses.flatMap(crossShapes)], theme);
-    return crosses.length > 0 || settled < 1;
+    this.#drawWhole(arrangement, state, theme);
+    return crosses.length > 0;
   }
 
-  #bounces(picture: Picture, flights: FrameFlight[]): Flight[] {
-    const records = picture.flights;
-    for (const { at, from, to, cargo } of flights) {
-      if (cargo.kind === 'entries')
-        this.#delivered.set(`${from} ${to} ${records[at + FLIGHT.ARRIVES]}`, cargo);
+  #isCrowd({ picture, layout }: PainterState): boolean {
+    if (isCrowded(picture, layout)) this.#crowdedAt = performance.now();
+    else if (picture.pose !== 'moving') this.#crowdedAt = -Infinity;
+    return performance.now() <= this.#crowdedAt + CALM;
+  }
+
+  #drawWhole({ messages, covers, discarded }: Arrangement, state: PainterState, theme: Theme): void {
+    const { layout, picture } = state;
+    const scene = { ...state.scene, reducedMotion: picture.reducedMotion };
+    const [titles, marked]: [Shape[], Shape[]] = [[], []];
+    const slots = messages.flatMap(({ whole }) => (whole ? slotShapes(whole, scene, layout) : []));
+    paint(this.#context, slots, theme);
+
+    for (const message of messages) {
+      const { whole, isMarked } = message;
+      if (!whole) continue;
+
+      const body = messageShapes(whole.flight, whole.placed, scene, layout);
+      if (isMarked) {
+        marked.push(...body, ringAround(message), ...titleShapes(whole, layout));
+        continue;
+      }
+      // The resting pose covers a label only where the message would otherwise be lost.
+      const inFront = picture.pose === 'resting' ? [] : covers;
+      this.#behind(inFront, grown(liftedRoomOf(whole), OVERHANG.whole), () =>
+        paint(this.#context, body, theme),
+      );
+      titles.push(...titleShapes(whole, layout));
     }
-    return bouncesOf(picture, flights, ({ at, from, to }) =>
-      this.#delivered.get(`${to} ${from} ${records[at + FLIGHT.SENT]}`),
-    );
+    paint(this.#context, [...titles, ...discarded, ...marked], theme);
+  }
+
+  /** Labels lie below the canvas, and a crashed replica's entries are translucent. Circles hide what is under them. */
+  #uncover(covers: Cover[], clientCards: Box[] = []): void {
+    const boxes = covers.filter(({ radius, width }) => 2 * radius < width);
+    for (const { x, y, width, height } of [...boxes, ...clientCards])
+      this.#context.clearRect(x, y, width, height);
+  }
+
+  /** Draws within `room`, but not on any cover. */
+  #behind(covers: Cover[], room: Box, draw: () => void): void {
+    const context = this.#context;
+    context.save();
+    for (const cover of covers) {
+      if (!overlaps(cover, room)) continue;
+
+      context.beginPath();
+      context.rect(room.x, room.y, room.width, room.height);
+      context.roundRect(cover.x, cover.y, cover.width, cover.height, cover.radius);
+      context.clip('evenodd');
+    }
+    draw();
+    context.restore();
   }
 }
 
-/** The messages that are drawn whole in a crowd. */
-function wholeIn(picture: Picture): number[] {
-  const { flights, focus, marked } = picture;
-  if (focus === undefined) return [...followedIn(picture), ...marked.slice(0, MAX_NAMED)];
-
-  const own = offsetsIn(flights).filter(
-    (at) => flights[at + FLIGHT.FROM] === focus || flights[at + FLIGHT.TO] === focus,
-  );
-  return [...own.map((at) => flights[at + FLIGHT.ID]!), ...marked].slice(-MAX_NAMED);
+function ringAround(message: StagedMessage): Shape {
+  return { kind: 'rect', ...grown(boxOfMessage(message), 6), radius: 13, stroke: 'accent', line: 2 };
 }

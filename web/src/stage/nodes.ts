@@ -134,7 +134,7 @@ class ReplicaNode {
     this.#halo.setAttribute('r', String(radius + 4));
 
     const since = sinceText(look, wallClock(downSince)?.slice(0, 8));
-    this.label = roleLabel(look, this.#yours !== null, since);
+    this.label = roleLabel(look, this.#yours !== null);
     const parts = this.#isLong ? this.label.long : this.label.short;
     for (const [nth, span] of [this.#word, this.#note, this.#yours].entries())
       span?.replaceChildren(parts[nth]!);
@@ -142,11 +142,7 @@ class ReplicaNode {
     const note = trouble || 'deposed';
     const yours = this.#yours ? ' yours' : '';
     // The accessible name contains the visible text, in the same order.
-    const down = refuses
-      ? `down ${note}, refuses to start`
-      : this.#isLong
-        ? `down ${since}${yours}, crashed`
-        : `down${yours}, crashed ${since}`;
+    const down = refuses ? `down ${note}, refuses to start` : `down${yours}, crashed ${since}`;
     const status = up
       ? `${word}${trouble || deposed ? ` ${note}` : set && ` ${set}`}${yours}, term ${term < 0 ? 'unknown' : term}, up`
       : `${down}, term ${term < 0 ? 'unknown' : term}`;

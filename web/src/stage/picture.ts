@@ -11,6 +11,8 @@ export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> &
   [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
 } & {
   repairs?: Repair[] | undefined;
+  /** As in `StageChoice`. */
+  noOps?: boolean | undefined;
 };
 
 export function trafficOf({
@@ -37,20 +39,37 @@ export type Picture = Traffic & {
   /** The follower whose repair the reader steps through. Other replicas' messages are then small. */
   focus: number | undefined;
   held: Held | null;
-  /** The run is paused, or holds on a step. */
-  isAtRest: boolean;
+  /** At guided pace: the IDs of the step's messages, and the follower whose repair it tells. */
+  told: { messages: readonly number[]; repaired?: number | undefined } | undefined;
+  /** When the cuts last changed, and what they were before. */
+  lastCut: { at: number; before: Frame['cuts'] } | undefined;
+  /** A hold is `moving`. While `paused`, hidden messages step out. Beside a caption or a task, all are `resting`. */
+  pose: 'moving' | 'paused' | 'resting';
   reducedMotion: boolean;
 };
 
-export interface PainterState {
-  size: { width: number; height: number; ratio: number };
+/** A frame has only the present cuts, so each picture hands their last change on to the next. */
+export function lastCutOf({ cuts, now }: Frame, previous: Picture | undefined): Picture['lastCut'] {
+  const before = previous?.cuts;
+  if (!before || now < previous.now) return undefined;
+  return cuts.every((bits, row) => bits === before[row]) ? previous.lastCut : { at: now, before };
+}
+
+/** All that decides where the messages are. */
+export interface StageMoment {
   layout: Layout;
-  palette: Palette;
   /** Without its flights, which the picture has. */
   scene: Scene;
   picture: Picture;
-  /** The boxes of the labels, which messages at rest keep clear of. */
-  labels: Box[];
+  /** The boxes of all labels, crowns and walls, of the labels that messages pass behind, and of the clients' cards. */
+  labels: { taken: Box[]; inFront: Box[]; ofClients?: Box[] };
+}
+
+export const NO_LABELS: StageMoment['labels'] = { taken: [], inFront: [] };
+
+export interface PainterState extends StageMoment {
+  size: { width: number; height: number; ratio: number };
+  palette: Palette;
 }
 
 /** A message to the drawing thread, with the parts that have changed. */

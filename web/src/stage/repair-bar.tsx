@@ -3,7 +3,7 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { changedFrame } from '../state/paced-frame';
-import { shownName } from '../state/run';
+import { playing, shownName } from '../state/run';
 import { Select } from '../ui/select';
 import { replicaName } from './geometry';
 import { hasLayer, stageChoice } from './layers';
@@ -22,7 +22,7 @@ export function RepairButton() {
   const isOffered = useComputed(
     () => hasLayer(stageChoice.value, 'repair') && (changedFrame.value?.mechanisms?.repairs ?? []).length > 0,
   );
-  if (!isOffered.value || repairFocus.value) return null;
+  if (!isOffered.value || repairFocus.value || playing.value) return null;
   return (
     <button type="button" class="repair-start" onClick={() => void stepThroughRepair()}>
       Step through<span> the repair</span>

@@ -85,15 +85,13 @@ export function sinceText({ downSince }: ReplicaState, wallClock?: string): stri
   return `since ${wallClock ?? time}`;
 }
 
-export function roleLabel(state: ReplicaState, isYours = false, since = sinceText(state)): RoleLabel {
-  const { up, member, host, deposed, downSince } = state;
+export function roleLabel(state: ReplicaState, isYours = false): RoleLabel {
+  const { up, member, host, deposed } = state;
   const word = up ? capital(roleWord(state)) : 'Down';
   const yours = isYours ? `${word && ' · '}yours` : '';
 
   const refusesToStart = host >= NOTE.EMPTY_DISK;
-  if (!up && !refusesToStart) {
-    return { long: [word, downSince >= 0 ? ` ${since}` : '', yours], short: [word, '', yours] };
-  }
+  if (!up && !refusesToStart) return { long: [word, '', yours], short: [word, '', yours] };
 
   const set = JOINT_NOTES[member] ?? '';
   const note = NOTES[host] || (deposed ? 'deposed' : set);

@@ -1,13 +1,14 @@
 /** Marks the entries that are compared, hovered or selected, and shows a repair one part at a time. */
 
 import type { Repair } from '../engine/mechanisms';
-import { REPLICA, type Frame } from '../engine/protocol';
+import { FLIGHT, flightOf, REPLICA, type Frame } from '../engine/protocol';
 import { leaderRow } from '../state/roles';
 import type { Hover, Pick } from '../state/selection';
 import { fieldOf, type FactOptions, type RepairPart } from './draw/facts';
 import { logNotes } from './draw/log-notes';
-import { commandOf } from './entries';
+import { commandOf, shownCommand } from './entries';
 import { replicaName } from './geometry';
+import type { Picture } from './picture';
 import type { Marker, Scene, SceneLog, Tile } from './scene/scene';
 
 export function markScene(
@@ -16,8 +17,9 @@ export function markScene(
   options: FactOptions,
   selected: Pick = null,
   hovered: Hover = null,
+  told?: Picture['told'],
 ): void {
-  const { rows, checks } = logNotes(frame, options);
+  const { rows, checks } = logNotes(told ? withOnlyStep(frame, told) : frame, options);
   const leader = leaderRow(frame.replicas);
   const { violation, progress } = frame;
   const { choice = {}, focus } = options;
@@ -27,17 +29,20 @@ export function markScene(
     replica.letter = choice.letters?.[row];
     if (!log) continue;
 
+    for (const tile of log.tiles) if (tile?.command) tile.command = shownCommand(tile.command, choice.noOps);
+
     const name = replicaName(row);
     const { repair, marks: noted } = rows[row]!;
     const marks: NonNullable<SceneLog['marks']> = noted.map(({ index, kind }) => ({
       index,
       ink: inkOf(kind),
     }));
+    const replacement = told?.repaired === row ? replacedIndex(frame, row) : undefined;
+    if (replacement) marks.push({ index: replacement, ink: 'accent' });
     if (violation?.index && violation.replicas.includes(name))
       marks.push({ index: violation.index, ink: 'bad' });
 
-    const isSelected = selected?.kind === 'replica' && selected.name === name;
-    const isChosen = focus ? focus.follower === row : choice.nextIndex === true || isSelected;
+    const isChosen = focus ? focus.follower === row : choice.nextIndex === true;
     const nextIndex = repair?.nextWas ? repair.index + 1 : progress[2 * row];
     if (options.showsMarkers) {
       // Before a repair's new entries are shown, nothing can be committed among them.
@@ -78,6 +83,24 @@ export function markScene(
   if (check && checks.every(({ index, kind }) => index === check.index && kind === check.kind))
     scene.checked = { index: check.index, ink: inkOf(check.kind) };
 }
+
+/** The frame without the comparisons that its step does not speak of. */
+function withOnlyStep(frame: Frame, { messages, repaired }: NonNullable<Picture['told']>): Frame {
+  const { flights, mechanisms = {} } = frame;
+  const offsets = messages.map((id) => flightOf(flights, id)).filter((at) => at >= 0);
+  const isTold = (from: number, to: number) =>
+    offsets.some((at) => flights[at + FLIGHT.FROM] === from && flights[at + FLIGHT.TO] === to);
+
+  const denials = (mechanisms.denials ?? []).filter(({ voter, candidate }) => isTold(voter, candidate));
+  const repairs = (mechanisms.repairs ?? []).filter(({ step, leader, follower }) => {
+    if (step === 'retry') return follower === repaired || isTold(leader, follower);
+    return step === 'rejected' && follower === repaired;
+  });
+  return { ...frame, mechanisms: { ...mechanisms, denials, repairs } };
+}
+
+const replacedIndex = ({ mechanisms }: Frame, row: number): number | undefined =>
+  mechanisms?.repairs?.find(({ follower }) => follower === row)?.removed?.[0];
 
 const inkOf = (kind: string) => (kind === 'ok' || kind === 'bad' ? kind : 'accent');
 

@@ -1,6 +1,6 @@
-/** The signs of messages, for the diagram and for a stage with too many to draw them whole. */
+/** The signs of messages, for the diagram and for those that the stage does not draw whole. */
 
-import { termFill, termLine, type Ink } from './draw/shapes';
+import { termFill, termLine, type Ink, type Shape } from './draw/shapes';
 import { lookOf, type Sign } from './message-kinds';
 import { hueOf, HUES } from './palette';
 
@@ -15,15 +15,30 @@ export interface Layer {
   round?: boolean;
 }
 
+export const layerShapes = (layers: Layer[]): Shape[] =>
+  layers.map(({ d, fill, stroke, width = 0, dash }) => ({
+    kind: 'path',
+    d,
+    fill,
+    stroke,
+    line: width,
+    dash,
+  }));
+
 /** How many directions an arrowhead can point in. */
 export const ANGLES = 32;
 
-/** The scale of signs, for the radius of the circles and the number of messages. */
+/** The room that a sign takes on the stage, in pixels. */
+export const SIGN_SIZE = { width: 18, height: 18 };
+
+/** The scale of signs, for the radius of the circles and the number of messages. At 0.84, the dot has 10 pixels. */
 export function signScale(radius: number, count: number): number {
-  return Math.max(0.7, Math.min(1, radius / 32)) * (count > BATCH_ABOVE ? 0.62 : count > MANY ? 0.8 : 1);
+  if (count > BATCH_ABOVE) return 0.55;
+  if (count > MANY || radius < 20) return 0.84;
+  return radius < 32 ? 1 : 1.15;
 }
 
-/** With more messages than this, signs are smaller; beyond the second number, smaller still. */
+/** With more messages than this, signs are smaller. Beyond the second number, they merge into streams. */
 const MANY = 160;
 export const BATCH_ABOVE = 600;
 
@@ -43,8 +58,8 @@ const tiles = (entries: number, term = 0): Layer[] =>
     const offset = 3 * ((entries - 1) / 2 - nth);
     const d = `M${offset - 4} ${-offset - 6.5}h8q4 0 4 4v5q0 4-4 4h-8q-4 0-4-4v-5q0-4 4-4z`;
     const isInFront = nth === entries - 1;
-    if (isInFront && term > 0) return { d, fill: termFill(term), stroke: termLine(term), width: 1.75 };
-    return { d, fill: 'surface', stroke: 'k-beat', width: 1.75 };
+    if (isInFront && term > 0) return { d, fill: termFill(term), stroke: termLine(term), width: 2 };
+    return { d, fill: 'surface', stroke: 'k-append', width: 1.75 };
   });
 
 const answer = (good: boolean, stroke: Ink, dash?: number[]): Layer[] => [
@@ -82,7 +97,7 @@ export const SIGNS: Record<Sign, Layer[]> = {
   ],
   hexagon: solid('M0-9L7.8-4.5V4.5L0 9L-7.8 4.5V-4.5Z', 'k-append'),
   tiles: tiles(1),
-  dot: [{ d: circle(3.5), fill: 'ok' }],
+  dot: [{ d: circle(6), fill: 'ok' }],
   cross: answer(false, 'bad'),
   'vote-check': answer(true, 'k-vote'),
   'vote-cross': answer(false, 'k-vote'),

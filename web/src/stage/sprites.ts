@@ -4,7 +4,7 @@ import type { Palette } from './palette';
 import { ANGLES, shapeOf, SIGN_COUNT } from './signs';
 
 /** The side of a sprite's cell, in sign units. One sign unit is a CSS pixel at full size. */
-const CELL = 30;
+const CELL = 28;
 const COLUMNS = 16;
 
 export interface Sprites {

@@ -8,7 +8,7 @@ import { forgetWidths } from './draw/text';
 import { FONT, type Theme } from './draw/theme';
 import type { Context } from './drop-marks';
 import { MessageLayer } from './messages';
-import type { PainterState, PainterUpdate } from './picture';
+import { NO_LABELS, type PainterState, type PainterUpdate } from './picture';
 import { restingShapes } from './scene/resting';
 import { timersOf } from './timers';
 
@@ -51,7 +51,7 @@ export class StageCanvas {
     if (this.#waiting !== 0) return;
     this.#waiting = requestAnimationFrame(() => {
       this.#waiting = 0;
-      const { size, layout, palette, scene, picture, labels = [] } = this.#state;
+      const { size, layout, palette, scene, picture, labels = NO_LABELS } = this.#state;
       if (!size || !layout || !palette || !picture || scene?.replicas.length !== layout.replicas.length)
         return;
 
@@ -67,14 +67,16 @@ export class StageCanvas {
 
     context.resetTransform();
     context.clearRect(0, 0, resting.width, resting.height);
-    this.#messages.drawCrowd(state);
-    context.drawImage(resting, 0, 0);
-
     context.scale(size.ratio, size.ratio);
-    paint(context, timersOf(picture, scene, layout), theme);
 
-    // Virtual time may stand still, but crosses fade and messages come to rest in real time.
-    const isFading = this.#messages.drawWhole(state, theme);
+    const isFading = this.#messages.draw(state, theme, () => {
+      context.resetTransform();
+      context.drawImage(resting, 0, 0);
+      context.scale(size.ratio, size.ratio);
+      paint(context, timersOf(picture, scene, layout), theme);
+    });
+
+    // Virtual time may stand still, but crosses fade in real time.
     if (isFading) this.#ask();
   }
 

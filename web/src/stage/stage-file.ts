@@ -18,11 +18,12 @@ import { layOutFrame, layoutKey } from './frame-layout';
 import { sceneOf } from './frame-scene';
 import type { Layout } from './geometry';
 import { Links } from './links';
-import { movingShapes } from './moving-shapes';
+import { exportedMoment, movingShapes } from './moving-shapes';
 import { networkOf } from './network';
 import { networkMarks } from './network-marks';
 import { Nodes, svg } from './nodes';
 import type { Palette } from './palette';
+import type { StageMoment } from './picture';
 import { markScene } from './scene-marks';
 import { restingShapes } from './scene/resting';
 import { centered } from './scene/tile';
@@ -49,7 +50,7 @@ export interface StageFile {
 interface Extras {
   sentence?: string;
   /** A film has this, for the messages that were lost. Its messages take no resting pose. */
-  crossesOf?: (layout: Layout) => readonly Cross[];
+  crossesOf?: (moment: StageMoment) => readonly Cross[];
 }
 
 export class StageDrawing {
@@ -105,11 +106,9 @@ export class StageDrawing {
 
     const scene = sceneOf(frame, circleName);
     markScene(scene, frame, options);
-    const crosses = crossesOf?.(layout) ?? [];
-    const moving = [
-      ...movingShapes(frame, scene, layout, crossesOf ? undefined : taken),
-      ...crosses.flatMap(crossShapes),
-    ];
+    const moment = exportedMoment(frame, scene, layout, crossesOf ? undefined : taken);
+    const crosses = crossesOf?.(moment) ?? [];
+    const moving = [...movingShapes(moment), ...crosses.flatMap(crossShapes)];
 
     const palette = this.#palette;
     const { width } = this.#size;

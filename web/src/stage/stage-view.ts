@@ -6,7 +6,7 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { carries, FLIGHT, type Frame } from '../engine/protocol';
-import { frame, onceRunning, playback, playing, settings, shownName, transport } from '../state/run';
+import { frame, onceRunning, playback, playing, settings, shownName } from '../state/run';
 import { hovered, selected, trayWindow, type Hover } from '../state/selection';
 import type { PlacedLabels, ShownStage } from './draw/stage-labels';
 import type { FactOptions } from './draw/facts';
@@ -21,7 +21,14 @@ import type * as Marks from './network-marks';
 import { Nodes, svg } from './nodes';
 import type { Painter } from './painter';
 import { palette, watchPalette } from './palette';
-import { trafficOf, type PainterUpdate } from './picture';
+import {
+  lastCutOf,
+  NO_LABELS,
+  trafficOf,
+  type PainterUpdate,
+  type Picture,
+  type StageMoment,
+} from './picture';
 import type { Scene } from './scene/scene';
 import { layOutStage, type LayoutOptions } from './stage-layout';
 import {
@@ -51,6 +58,13 @@ export const shownStage = signal<ShownStage | null>(null);
 export const placedLabels = signal<PlacedLabels | null>(null);
 
 export const factOptions = signal<FactOptions>({});
+
+/** The guide loads later too. `cards.tsx` reports its step, and whether time holds on a caption. */
+export const toldStep = signal<Picture['told']>(undefined);
+export const holdsCaption = signal(false);
+
+/** What the painter was last given. */
+export const stageMoment = signal<StageMoment | null>(null);
 
 const hidesLogs = computed(() => stageChoice.value.logs === false || frame.value?.hasNoLogs === true);
 const hasLetters = computed(() => stageChoice.value.letters !== undefined);
@@ -111,7 +125,7 @@ export class StageView {
       layout: () => this.#layout,
       frame: shownFrame,
       scene: () => this.#scene,
-      labelsAtRest: () => (isAtRest() ? placedLabels.peek()?.taken : undefined),
+      moment: () => stageMoment.peek(),
       hold: (held) => {
         this.#held = held;
         this.#ask();
@@ -149,14 +163,15 @@ export class StageView {
       layoutOptions.subscribe(() => this.#place()),
       effect(watchTrays),
       effect(() => this.#take(frame.value)),
-      ...[playing, transport.isHolding, settings, factOptions].map((source) =>
+      ...[playing, toldStep, holdsCaption, needsLogs, settings, factOptions].map((source) =>
         source.subscribe(() => this.#ask()),
       ),
       placedLabels.subscribe((labels) => {
         if (!labels) return;
 
         this.#nodes.placeRoles(labels.roles);
-        this.#painter.send({ labels: labels.taken });
+        const { taken, inFront, ofClients } = labels;
+        this.#painter.send({ labels: { taken, inFront, ofClients } });
         this.#ask();
       }),
       effect(() => {
@@ -257,12 +272,13 @@ export class StageView {
   /** The scene, if it has changed. While nothing happens, frames share their records. */
   #changedScene(now: Frame): PainterUpdate {
     const [options, pick, hover] = [factOptions.peek(), selected.peek(), hovered.peek()];
-    const sources = [now.replicas, options, pick, hover, this.#marks];
+    const told = shownStep();
+    const sources = [now.replicas, options, told, pick, hover, this.#marks];
     if (sources.every((source, nth) => source === this.#sceneSources[nth])) return {};
     this.#sceneSources = sources;
 
     const scene = sceneOf(now, circleName);
-    this.#marks?.markScene(scene, now, options, pick, hover);
+    this.#marks?.markScene(scene, now, options, pick, hover, told);
     const text = JSON.stringify(scene);
     if (text === this.#sceneText) return {};
 
@@ -284,26 +300,35 @@ export class StageView {
 
     const pick = selected.peek();
     const chosen = pick?.kind === 'message' ? pick.id : null;
-    this.#painter.send({
-      ...changes,
-      picture: {
-        ...trafficOf(now),
-        dropped: joined(this.#dropped),
-        marked: [
-          ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])]),
-        ],
-        focus: factOptions.peek().focus?.follower,
-        held: this.#held,
-        isAtRest: isAtRest(),
-        reducedMotion: this.#still.matches,
-      },
-    });
+    const picture: Picture = {
+      ...trafficOf(now),
+      noOps: stageChoice.peek().noOps,
+      dropped: joined(this.#dropped),
+      marked: [
+        ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])]),
+      ],
+      focus: factOptions.peek().focus?.follower,
+      held: this.#held,
+      told: shownStep(),
+      lastCut: lastCutOf(now, stageMoment.peek()?.picture),
+      pose: poseNow(),
+      reducedMotion: this.#still.matches,
+    };
+    this.#painter.send({ ...changes, picture });
     this.#dropped = [];
+
+    const labels = placedLabels.peek() ?? NO_LABELS;
+    stageMoment.value = { layout: this.#layout, scene: this.#scene!, picture, labels };
   }
 }
 
-/** Whether the messages take their resting pose. */
-const isAtRest = (): boolean => !playing.peek() || transport.isHolding.peek();
+function poseNow(): Picture['pose'] {
+  if (playing.peek()) return holdsCaption.peek() ? 'resting' : 'moving';
+  return needsLogs.peek() || factOptions.peek().focus ? 'resting' : 'paused';
+}
+
+/** A caption or a task may speak of any message, and not only of the step's. */
+const shownStep = (): Picture['told'] => (poseNow() === 'resting' ? undefined : toldStep.peek());
 
 function shownFrame(): Frame | null {
   const now = frame.peek();

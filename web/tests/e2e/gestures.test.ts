@@ -24,6 +24,15 @@ test('a message can be clicked for its fields, dragged along its path and droppe
   await expect.poll(async () => (await she.inFlight()).join()).toContain('S3 to S1, due in 20.0 ms');
 });
 
+test('a finger selects a small sign, and drops it with the button beside it', async ({ visit }) => {
+  const she = await visit({ panels: '', viewport: PHONE, hasTouch: true });
+  await she.standsAt(HEARTBEATS_HALF_WAY, ORDERLY);
+  const { x, y } = await she.onTheWay('S1', 'S3', 0.5);
+  await she.page.touchscreen.tap(x, y + 14);
+  await she.page.locator('.near').getByRole('button', { name: 'Drop' }).tap();
+  await expect.poll(() => she.inFlight()).toHaveLength(3);
+});
+
 test('the wheel and the arrow keys reach early entries, and a button returns to the newest', async ({
   visit,
 }) => {

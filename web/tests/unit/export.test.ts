@@ -4,7 +4,7 @@ import { Session } from '../../src/engine/session';
 import { momentsOf, spanOf } from '../../src/export/span';
 import { svgGroup } from '../../src/stage/draw/svg';
 import { sceneOf } from '../../src/stage/frame-scene';
-import { movingShapes } from '../../src/stage/moving-shapes';
+import { exportedMoment, movingShapes } from '../../src/stage/moving-shapes';
 import { documentOf } from '../../src/panels/history/file';
 import { escaped } from '../../src/engine/xml';
 import { FIRST_SCENARIO } from '../../src/state/scenarios';
@@ -24,7 +24,10 @@ describe('the messages of a picture', () => {
   const picture = (flights: FlightLike[], more: Parameters<typeof frameOf>[0] = {}) => {
     const frame = frameOf({ now: 5000, flights, ...more });
     const layout = stageOf(800, 500, 5, frame.clients);
-    return svgGroup({ x: 0, y: 0, shapes: movingShapes(frame, sceneOf(frame, String), layout) }, theme);
+    return svgGroup(
+      { x: 0, y: 0, shapes: movingShapes(exportedMoment(frame, sceneOf(frame, String), layout)) },
+      theme,
+    );
   };
   const flight = (kind: FlightLike['kind'], note = 0): FlightLike => ({
     id: 1,

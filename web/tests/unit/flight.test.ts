@@ -8,6 +8,7 @@ import { sceneOf } from '../../src/stage/frame-scene';
 import { placeFlight, showFlights } from '../../src/stage/scene/flights';
 import { inDueOrder, neighbour } from '../../src/stage/message-lines';
 import { nameOf, sentenceOf, signedMilliseconds } from '../../src/stage/message-names';
+import { exportedMoment } from '../../src/stage/moving-shapes';
 import { shapeOf, signOf } from '../../src/stage/signs';
 import { blend, stampOf } from '../../src/stage/pixel-batch';
 import { timerLeft } from '../../src/stage/timers';
@@ -39,8 +40,8 @@ describe('hit testing', () => {
     flight(9, client(0), 1, { kind: 'CLIENT_REQUEST' }),
   ]);
   const idAt = (point: { x: number; y: number }, now: number, reach = REACH.mouse) => {
-    const at = messageAt(layout, flights, now, point, reach);
-    return at < 0 ? null : flights[at + FLIGHT.ID];
+    const frame = { ...frameOf({ now }), flights };
+    return messageAt(exportedMoment(frame, sceneOf(frame, String), layout), point, reach);
   };
 
   it('finds the message at its current position', () => {

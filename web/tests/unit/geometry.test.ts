@@ -1,15 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { CLIENT_BASE } from '../../src/engine/protocol';
-import { between, controlBoxes, laneAt, laneBetween, linkCurve, type Layout } from '../../src/stage/geometry';
 import {
-  alongLane,
-  fractionGone,
-  laneAngle,
-  laneX,
-  laneY,
-  projectOnLane,
-  slotOf,
-} from '../../src/stage/lane-position';
+  between,
+  controlBoxes,
+  curve,
+  laneAt,
+  laneBetween,
+  linkCurve,
+  type Layout,
+} from '../../src/stage/geometry';
+import { alongLane, fractionGone, laneAngle, projectOnLane, slotOf } from '../../src/stage/lane-position';
 import { delayFor } from '../../src/stage/held';
 import { pointBox } from '../../src/stage/label-layout';
 import { layOutStage } from '../../src/stage/stage-layout';
@@ -59,9 +59,12 @@ describe.each(SIZES)('the ring without logs on %s', (_, width, height) => {
   it("keeps the clients' messages on the stage", () => {
     for (const count of [1, 2, 4]) {
       const layout = plainOf(width, height, 5, count);
-      for (let at = 0; at < layout.lanes.length; at += laneAt(layout, 0, 1)) {
+      const { lanes } = layout;
+      for (let at = 0; at < lanes.length; at += laneAt(layout, 0, 1)) {
         for (let share = 0; share <= 1; share += 0.1) {
-          const [x, y] = [laneX(layout.lanes, at, share), laneY(layout.lanes, at, share)];
+          const along = (axis: number) =>
+            curve(lanes[at + axis]!, lanes[at + axis + 2]!, lanes[at + axis + 4]!, share);
+          const [x, y] = [along(0), along(1)];
           expect(Math.min(x, y, width - x, height - y)).toBeGreaterThanOrEqual(0);
         }
       }

@@ -18,8 +18,8 @@ export function labelsOf(
   options: LayoutOptions = {},
   comparison?: Comparison,
   facts: FactOptions = {},
+  layout = layOutFrame(size, frame, options),
 ) {
-  const layout = layOutFrame(size, frame, options);
   const network = networkOf(frame);
   const replicas = statesOf(frame.replicas).map((state, row) => ({
     name: replicaName(row),

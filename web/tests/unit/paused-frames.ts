@@ -10,7 +10,7 @@ import { layOutFrame } from '../../src/stage/frame-layout';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName, type StageSize } from '../../src/stage/geometry';
 import type { StageChoice } from '../../src/stage/layers';
-import { movingShapes } from '../../src/stage/moving-shapes';
+import { exportedMoment, movingShapes } from '../../src/stage/moving-shapes';
 import { markScene } from '../../src/stage/scene-marks';
 import type { LayoutOptions } from '../../src/stage/stage-layout';
 import { labelsOf } from './labeled-stage';
@@ -105,7 +105,12 @@ export class PausedRun {
     const labels = labelsOf(frame, size, options, comparisonOf(frame, { choice }), { choice });
     const scene = sceneOf(frame, replicaName);
     markScene(scene, frame, { choice });
-    return { frame, scene, labels, moving: movingShapes(frame, scene, labels.layout, labels.taken) };
+    return {
+      frame,
+      scene,
+      labels,
+      moving: movingShapes(exportedMoment(frame, scene, labels.layout, labels.taken)),
+    };
   }
 }
 

@@ -9,7 +9,7 @@ import { flightsOf, flightsOn, offsetsIn } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName } from '../../src/stage/geometry';
 import { trafficOf } from '../../src/stage/picture';
-import { bouncesOf, removedTiles } from '../../src/stage/repair-motion';
+import { discardedBy, replyOf } from '../../src/stage/discarded';
 import { centerOf, nearestReplicaIn, touches } from '../../src/stage/label-layout';
 import { flightShapes, placeFlight, showFlights } from '../../src/stage/scene/flights';
 import { layOutScene } from '../../src/stage/scene/layout';
@@ -365,7 +365,7 @@ test.each([
   }
 });
 
-test('in Figure 7, a single frame is enough for stubs to bounce and for overwritten tiles to fall', async () => {
+test('in Figure 7, a single frame is enough to show the rejected stubs and the deleted entries', async () => {
   const { session, at } = opened(await scenarios.find(({ id }) => id === 'figure-7')!.load());
   session.answer({ type: 'watch', watch: { trays: { first: 1, count: 12 } } });
   const layout = layOutScene(
@@ -373,18 +373,20 @@ test('in Figure 7, a single frame is enough for stubs to bounce and for overwrit
     { view: 'table', replicas: 7, clients: 1, columns: 12 },
   );
 
+  const discardedIn = (frame: Frame) => {
+    const repairs = frame.mechanisms!.repairs!.filter((repair) => replyOf(frame, repair) !== undefined);
+    return discardedBy(repairs, frame, sceneOf(frame, replicaName), layout);
+  };
+
   const rejected = at(1_032_000);
-  const bounces = bouncesOf(trafficOf(rejected), flightsOf(rejected));
-  expect(bounces.map(({ to }) => replicaName(to)).sort()).toEqual(['S2', 'S3', 'S6', 'S7']);
-  for (const { cargo } of bounces)
-    expect(cargo).toMatchObject({ tiles: [], previous: { index: 10, term: 6 } });
+  const stubs = discardedIn(rejected).rejected;
+  expect(stubs.map(({ to }) => replicaName(to)).sort()).toEqual(['S2', 'S3', 'S6', 'S7']);
+  for (const { cargo } of stubs) expect(cargo).toMatchObject({ tiles: [], previous: { index: 10, term: 6 } });
   expect(rejected.caption!.text).toContain(`${replicaName(comparisonOf(rejected, {})!.replica)} rejects`);
 
-  const falling = (frame: Frame) =>
-    removedTiles(trafficOf(frame), flightsOf(frame), sceneOf(frame, replicaName), layout);
   // S6's entries 6 and 7, and S7's entries 4 to 11.
-  expect(falling(at(1_052_000))).toHaveLength(10);
-  expect(falling(at(1_061_000))).toEqual([]);
+  expect(discardedIn(at(1_052_000)).removed).toHaveLength(10);
+  expect(discardedIn(at(1_061_000)).removed).toEqual([]);
 });
 
 test.each([8, 9, 12])('on a phone with a panel, %i replicas show their last entries', (replicas) => {

@@ -83,16 +83,13 @@ describe('an isolated leader whose successor crashes', () => {
     expect(whoLeads(at(700), replicaName)).toBe('S1 leads term 4.');
   });
 
-  test('a count says that it is for one side', () => {
-    expect(linesOf(opened(actions)(240), 'roomy', 'side')).toContainEqual([
-      'No majority',
-      'This side: 1 of 3 replicas up',
-    ]);
+  test('a side says only whether it has a majority', () => {
+    expect(linesOf(opened(actions)(240), 'roomy', 'side')).toContainEqual(['No majority']);
   });
 
-  test('a waiting request comes before an earlier answer', () => {
+  test('a waiting request takes the place of an earlier answer', () => {
     const frame = opened(actions)(240);
     expect(linesOf(frame, 'tight', 'client')).toEqual([['waiting: put x=1']]);
-    expect(linesOf(frame, 'roomy', 'client')).toEqual([['waiting: put x=1', 'earlier: put x=2: ok']]);
+    expect(linesOf(frame, 'roomy', 'client')).toEqual([['waiting: put x=1']]);
   });
 });

@@ -12,6 +12,7 @@ import {
   seatsOf,
   factsOf,
   fieldOf,
+  isHiddenNoOp,
   knownText,
   namerOf,
   reasonText,
@@ -59,7 +60,7 @@ export function cardContents(
   const cards = storeCards(facts, frame, isFull ? 'crowded' : room, name);
   for (let row = 0; row * REPLICA.STRIDE < frame.replicas.length; row++) {
     const noteFor = (room: Room) =>
-      fullSeatsNote(row, options) ??
+      fullSeatsNote(frame, row, options) ??
       leaderNote(facts, frame, row, room, name) ??
       electionNote(facts, frame, row, room, options);
     const full = noteFor('roomy');
@@ -76,8 +77,7 @@ export function cardContents(
   // Last, since a side's label has the most places to choose from.
   for (const { members, up, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
-    const lines = [verdict, `This side: ${share}`, ...count.slice(1)];
-    const look = { lines: room === 'roomy' ? lines : [verdict], tone };
+    const look = { lines: room === 'roomy' && source ? [verdict, source] : [verdict], tone };
     // Among regions, and in a table whose sides are mixed, no wall shows who is on a side.
     if (!hasWalls) look.lines = [verdict, up.map(name).join(', ')];
     const isCutOff = !hasWalls && members.length === 1 && tone === 'bad';
@@ -219,16 +219,18 @@ function hasLost({ candidate, counts }: Tally, { denials }: Facts, frame: FactFr
   return role === ROLE.CANDIDATE && !!count && !joint && count.of - taken.length < count.needs;
 }
 
-function fullSeatsNote(row: number, { fullSeats, focus }: FactOptions): NoteLook | undefined {
+function fullSeatsNote(frame: FactFrame, row: number, options: FactOptions): NoteLook | undefined {
+  const { fullSeats, focus } = options;
   if (fullSeats?.row !== row || focus) return undefined;
 
-  const { names, text } = fullSeats;
-  return {
-    lines: [text],
-    tone: 'ok',
-    names,
-    counts: [{ has: names.length, needs: names.length, of: names.length }],
-  };
+  const { names, text, index } = fullSeats;
+  const counts = [{ has: names.length, needs: names.length, of: names.length }];
+  if (index && isHiddenNoOp(frame, row, index, options)) return undefined;
+
+  // Beside a newer entry, the names would seem to hold that one.
+  if (index && index < fieldOf(frame, row, REPLICA.LAST))
+    return { lines: [`entry ${index} is committed`], tone: 'ok', counts, entry: index };
+  return { lines: [text], tone: 'ok', names, counts };
 }
 
 function leaderNote({ commits, leases }: Facts, frame: FactFrame, row: number, room: Room, name: Namer) {
@@ -249,9 +251,15 @@ function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): 
     if (room !== 'roomy') return { lines: [`entry ${index} is too old to count`], tone: 'warn' };
     return { lines: [`Entry ${index} is from term ${term}`, 'Copies alone cannot commit it'], tone: 'warn' };
   }
-  if (counts.length > 1)
-    return { lines: counts.map(({ needs }, nth) => `needs ${needs} ${SETS[nth]}`), counts };
-  if (room !== 'roomy') return { lines: counts.map(({ needs }) => `needs ${copies(needs)}`), counts };
+  if (counts.length > 1 || room !== 'roomy') {
+    const lines = counts.map(
+      ({ needs }, nth) => `needs ${counts.length > 1 ? `${needs} ${SETS[nth]}` : copies(needs)}`,
+    );
+    if (index === fieldOf(frame, leader, REPLICA.LAST)) return { lines, counts };
+
+    // Without its index, the count would seem to be about the newest entry.
+    return { lines: lines.map((line) => `entry ${index} ${line}`), counts, entry: index };
+  }
   return { lines: [copiesText(commit, frame), `${name(leader)} ${knownText(commit)}`] };
 }
 
@@ -282,11 +290,9 @@ function clientCard(
     phrases.push(`stale, because ${pair} was already committed`);
   }
   if (waitsFor !== undefined) {
-    // Where only one fits, an old "ok" must not hide a request that is stuck. A stale answer always shows.
+    // An old "ok" would seem to answer this request. A stale answer always shows.
     const waiting = `waiting: ${shortened(waitsFor, most)}`;
-    // Without its word, the last answer would seem to answer this request.
-    const earlier = look.lines.map((line) => `earlier: ${line}`);
-    if (!stale) look.lines = room === 'roomy' ? [waiting, ...earlier] : [waiting];
+    if (!stale) look.lines = [waiting];
     else if (room === 'roomy') look.lines.push(waiting);
     phrases.push(`waiting for ${shortened(waitsFor, 100)}`);
   }

@@ -2,6 +2,7 @@
 
 import type { Commit, Count, Denial, Mechanisms, Repair } from '../../engine/mechanisms';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
+import { NO_OP } from '../entries';
 import { replicaName } from '../geometry';
 import { hasLayer, type Layer, type StageChoice } from '../layers';
 
@@ -41,7 +42,7 @@ const USUAL_SPEED = 1 / 20;
 export const lingerAt = (speed: number): number => TIME_TO_READ * Math.max(speed, USUAL_SPEED);
 
 export type FactFrame = Pick<Frame, 'mechanisms' | 'now' | 'cuts' | 'replicas'> &
-  Partial<Pick<Frame, 'progress' | 'layout'>>;
+  Partial<Pick<Frame, 'progress' | 'layout' | 'trays'>>;
 
 /** A `REPLICA` field of a row. */
 export const fieldOf = ({ replicas }: Pick<Frame, 'replicas'>, row: number, field: number): number =>
@@ -78,8 +79,19 @@ export function factsOf(frame: FactFrame, options: FactOptions): Required<Mechan
     tallies: of('votes', all.tallies),
     denials: of('votes', all.denials).filter(stillHolds),
     repairs: of('repair', all.repairs).filter(matters),
-    commits: of('commit', all.commits),
+    commits: of('commit', all.commits).filter(
+      ({ leader, index }) => !isHiddenNoOp(frame, leader, index, options),
+    ),
   };
+}
+
+export function isHiddenNoOp(
+  { trays }: FactFrame,
+  row: number,
+  index: number,
+  { choice }: FactOptions,
+): boolean {
+  return choice?.noOps === false && trays?.logs[row]?.entries[index - trays.first]?.[1] === NO_OP;
 }
 
 /** Gives the display name of a row. */

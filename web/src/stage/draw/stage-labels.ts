@@ -14,7 +14,7 @@ import {
 import { networkOn, type Network } from '../network';
 import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../partition';
 import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../role-label';
-import { drawBriefComparison, drawComparison, drawSeatRow } from '../scene/notes';
+import { drawBriefComparison, drawComparison, drawSeatRow, drawWords, inLine } from '../scene/notes';
 import { NAME_ONLY } from '../scene/replica';
 import type { Comparison, Seats } from '../scene/scene';
 import {
@@ -68,6 +68,9 @@ export interface PlacedLabels {
   cards: Card[];
   /** The boxes of all labels, crowns and walls. */
   taken: Box[];
+  /** The boxes of the labels that messages pass behind. */
+  inFront: Box[];
+  ofClients: Box[];
   madeFor: Layout;
 }
 
@@ -148,12 +151,17 @@ export function stageLabels(
   });
 
   const boxes = places.filter((place) => place !== undefined).map(boxOf);
-  return { roles, cards, taken: [...boxes, ...obstacles], madeFor: layout };
+  // A client's card lies on its link, and would hide each request as it sets out.
+  const inFront = places.flatMap((place, nth) =>
+    place && !labels[nth]!.id.startsWith('client') ? boxOf(place) : [],
+  );
+  const ofClients = cards.filter(({ id }) => id.startsWith('client')).map(boxOf);
+  return { roles, cards, taken: [...boxes, ...obstacles], inFront, ofClients, madeFor: layout };
 }
 
-/** Whether messages pass behind a card. A client's card, and a note among regions, have no place away from the links. */
+/** Whether a card lies above the canvas. A note among regions has no place away from the links. */
 export function isInFront({ id, button }: Card, { regions }: Layout): boolean {
-  if (button !== undefined || id === 'comparison' || id.startsWith('client')) return true;
+  if (button !== undefined || id === 'comparison') return true;
   return regions.length > 0 && id.startsWith('note');
 }
 
@@ -357,7 +365,7 @@ function drawingsOf(card: CardContent, layout: Layout): Drawing[] {
   }
 
   if (card.kind === 'note' && isCramped(layout) && !card.isWrong && card.look.counts?.length === 1)
-    return [seatsCard(card.look.counts[0]!)];
+    return [seatsCard(card.look.counts[0]!, card.look.entry)];
 
   const widths = roomOf(layout) === 'roomy' ? [310, 190, 130, 90] : [124, 80, 60];
   const drawings =
@@ -372,8 +380,11 @@ function drawingsOf(card: CardContent, layout: Layout): Drawing[] {
 }
 
 /** A count without words. The role beside it says whether these are votes or copies. */
-function seatsCard(count: Seats): Drawing {
-  const seats = drawSeatRow(count, count.needs > 5 ? 11 : 14, 2);
+function seatsCard(count: Seats, entry?: number): Drawing {
+  let seats = drawSeatRow(count, count.needs > 5 ? 11 : 14, 2);
+  if (entry !== undefined)
+    seats = inLine([drawWords({ text: `#${entry}` }, { ...COMPACT, font: LEAST_FONT }), seats], 3);
+
   const size = { width: seats.width + 10, height: seats.height + 8 };
   const frame: Shape = {
     kind: 'rect',

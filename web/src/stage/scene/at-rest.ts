@@ -1,27 +1,24 @@
 /**
- * The resting pose of a paused or held frame. Runs stop on events, when messages lie on slots and circles. At rest,
+ * The resting pose of a frame with a caption. Runs stop on events, when messages lie on slots and circles. At rest,
  * each message waits at the nearest free place of its link, and rejected or deleted entries lie outside the log.
  */
 
-import { faded, grouped, grown, type Box, type Shape } from '../draw/shapes';
-import { between, type Layout, type Point } from '../geometry';
-import { centerOf, pointBox, touches } from '../label-layout';
-import { discardedBody, type Body } from './cargo';
+import { grouped, grown, type Box, type Shape } from '../draw/shapes';
+import type { Layout, Point } from '../geometry';
+import { centerOf, nearestReplicaIn, pointBox, touches } from '../label-layout';
+import { discardedBody } from './cargo';
 import {
   briefFlight,
-  flightShapes,
   isProbe,
   placeFlight,
   placeTitles,
-  showFlights,
-  shownShapes,
   stackedFlight,
   type PlacedFlight,
   type ShownFlight,
 } from './flights';
 import { fixedBoxes, isFree, stepToFree } from './free-places';
-import { removedShape, type RemovedTile } from './removed';
-import { filled, WORDS, type Flight, type Scene, type Words } from './scene';
+import type { RemovedTile } from './removed';
+import { filled, WORDS, type Flight, type Scene, type Stub, type Tile, type Words } from './scene';
 import { sizesOf, tileBox, trayBox } from './trays';
 
 export interface Pose {
@@ -35,7 +32,8 @@ export interface Pose {
 interface Discarded {
   replica: number;
   slot: Box;
-  body: Pick<Body, 'box' | 'shapes'>;
+  entry: Tile | Stub;
+  word: string;
 }
 
 /** How far a message may slide along its link, as a share of the link, and how far it may step aside, in pixels. */
@@ -59,7 +57,7 @@ const JUST_SENT = 0.25;
 const REPLY_ROOM = 40;
 const REPLY_GAP = 3;
 
-const isQuiet = ({ cargo }: Flight): boolean =>
+export const isQuiet = ({ cargo }: Flight): boolean =>
   cargo.kind === 'heartbeat' || cargo.kind === 'heartbeat-reply';
 
 const isBesideItsRow = ({ cargo, progress }: Flight, { trays }: Layout): boolean =>
@@ -73,18 +71,9 @@ export function restingPose(
   removed: readonly RemovedTile[] = [],
   words: Words = WORDS,
 ): Pose {
-  const taken = fixedBoxes(scene, layout);
-
   // What lies beside a log must stay there, so it chooses before the messages.
-  const discarded: Shape[] = [];
-  for (const one of discardedIn(scene, layout, removed, words)) {
-    const step = stepBesideLog(one, [...taken, ...labels], layout) ?? stepBesideLog(one, taken, layout);
-    if (!step) continue;
-
-    const { box, shapes } = one.body;
-    discarded.push(grouped(shapes, step));
-    taken.push({ ...box, x: box.x + step.x, y: box.y + step.y });
-  }
+  const { shapes: discarded, boxes } = placeDiscarded(scene, layout, labels, removed, words);
+  const taken = [...fixedBoxes(scene, layout), ...boxes];
 
   const flights = restingFlights(scene, layout, taken, labels, words);
   const obstacles = trailObstacles(layout, labels);
@@ -92,6 +81,39 @@ export function restingPose(
   shareArrows(flights, layout);
   placeTitles(flights, layout, [...taken, ...labels]);
   return { flights, discarded };
+}
+
+/** The rejected entries among a scene's flights, and the `removed` ones, beside their logs. */
+export function placeDiscarded(
+  scene: Scene,
+  layout: Layout,
+  labels: readonly Box[],
+  removed: readonly RemovedTile[],
+  words: Words = WORDS,
+): { shapes: Shape[]; boxes: Box[] } {
+  const fixed = fixedBoxes(scene, layout);
+  const shapes: Shape[] = [];
+  const boxes: Box[] = [];
+
+  for (const one of discardedIn(scene, layout, removed, words)) {
+    const taken = [...fixed, ...boxes];
+    const placeWith = (word: string) => {
+      const { box, shapes: body } = discardedBody(one.entry, word, sizesOf(layout), words);
+      const step =
+        stepBesideLog(one, box, [...taken, ...labels], layout) ?? stepBesideLog(one, box, taken, layout);
+      return step && { shape: grouped(body, step), box: { ...box, x: box.x + step.x, y: box.y + step.y } };
+    };
+
+    let placed = placeWith(one.word);
+    if (!placed) continue;
+
+    // Nearer to another replica, the entry would seem to be that one's.
+    if (nearestReplicaIn(layout)(centerOf(placed.box)) !== one.replica)
+      placed = placeWith(`${scene.replicas[one.replica]!.name}: ${one.word}`) ?? placed;
+    shapes.push(placed.shape);
+    boxes.push(placed.box);
+  }
+  return { shapes, boxes };
 }
 
 /** Without a free place, a message covers a label, or shrinks to a dot. It never covers a log, a name or a message. */
@@ -112,12 +134,6 @@ function restingFlights(
 
   for (const shown of travelling.sort((a, b) => turnOf(a) - turnOf(b))) {
     const { flight } = shown;
-    // A message that the reader drags stays under the pointer.
-    if (flight.isPointedAt && !flight.fansOut) {
-      shown.opacity = 1;
-      continue;
-    }
-
     const find = (form: Flight, boxes: Box[]) => onItsLink(form, boxes, scene, layout, words);
     const dot = { ...flight, isDot: true, title: undefined };
     const everything = [...taken, ...labels];
@@ -166,7 +182,6 @@ function discardedIn(
   removed: readonly RemovedTile[],
   words: Words,
 ): Discarded[] {
-  const sizes = sizesOf(layout);
   const all: Discarded[] = [];
 
   const rejected = scene.flights.filter(({ bounce }) => bounce !== undefined);
@@ -177,13 +192,13 @@ function discardedIn(
     const { cargo, to } = flight;
     if (cargo.kind !== 'entries' || (repeatsStubs && isProbe(flight))) continue;
 
-    const body = discardedBody(
-      cargo.tiles[0] ?? cargo.previous ?? { state: 'committed' },
-      words.rejected,
-      sizes,
-      words,
-    );
-    all.push({ replica: to, slot: placeFlight(flight, scene, layout, words).box, body });
+    const entry: Tile | Stub = cargo.tiles[0] ?? cargo.previous ?? { state: 'committed' };
+    all.push({
+      replica: to,
+      slot: placeFlight(flight, scene, layout, words).box,
+      entry,
+      word: words.rejected,
+    });
   }
 
   for (const { replica, index, tile, count = 1 } of removed) {
@@ -191,7 +206,7 @@ function discardedIn(
 
     const text = count > 1 ? filled(words.deletedMany, count) : words.deleted;
     const slot = tileBox(layout.replicas[replica]!, layout.trays!, index - scene.first);
-    all.push({ replica, slot, body: discardedBody({ ...tile, state: 'pending' }, text, sizes, words) });
+    all.push({ replica, slot, entry: { ...tile, state: 'pending' }, word: text });
   }
   return all;
 }
@@ -282,7 +297,8 @@ function levelWithSender(shown: ShownFlight, { replicas, timerRadius }: Layout):
 
 /** The step that takes a body to a free place near its slot. In a table, that is level with the slot's row. */
 function stepBesideLog(
-  { replica, slot, body: { box } }: Discarded,
+  { replica, slot }: Discarded,
+  box: Box,
   taken: Box[],
   layout: Layout,
 ): Point | undefined {
@@ -302,35 +318,4 @@ function stepBesideLog(
 export function shifted(placed: PlacedFlight, { x, y }: Point): PlacedFlight {
   const box = { ...placed.box, x: placed.box.x + x, y: placed.box.y + y };
   return { ...placed, x: placed.x + x, y: placed.y + y, box };
-}
-
-/** The messages and the deleted entries. `rest` goes from 0, in motion, to 1, in the resting pose. */
-export function posedShapes(
-  scene: Scene,
-  layout: Layout,
-  removed: readonly RemovedTile[],
-  rest: number,
-  pose: Pose | undefined,
-): Shape[] {
-  // With reduced motion, nothing falls or bounces.
-  const falling = scene.reducedMotion ? [] : removed.map((tile) => removedShape(tile, scene, layout, WORDS));
-  if (!pose) {
-    const flights = scene.flights.filter(({ bounce }) => !scene.reducedMotion || bounce === undefined);
-    return [...falling, ...flightShapes({ ...scene, flights }, layout)];
-  }
-
-  if (rest >= 1) return [...shownShapes(pose.flights, scene, layout), ...pose.discarded];
-
-  const moving = showFlights(scene, layout);
-  const gliding = pose.flights.map((shown, nth): ShownFlight => {
-    const start = moving.find(({ flight }) => flight === scene.flights[nth])?.placed ?? shown.placed;
-    const { x, y } = between(start, shown.placed, rest);
-    const placed = shifted(shown.placed, { x: x - shown.placed.x, y: y - shown.placed.y });
-    return { ...shown, placed, obstacles: undefined };
-  });
-  return [
-    ...faded(falling, 1 - rest),
-    ...shownShapes(gliding, scene, layout),
-    ...faded(pose.discarded, rest),
-  ];
 }

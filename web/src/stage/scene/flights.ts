@@ -1,48 +1,21 @@
-/**
- * Messages on their way. Tiles leave their slot in the sender's log, follow the link, and drop into the receiver's
- * slot. Positions depend only on a flight's progress, so going back in time shows the same picture.
- */
+/** Messages on their way. Positions depend only on a flight's progress, so going back in time shows the same picture. */
 
 import { crossMark, faded, grouped, grown, type Box, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { clamp, laneBetween, type Layout, type Point } from '../geometry';
 import { centerOf, pointBox } from '../label-layout';
-import { alongLane } from '../lane-position';
 import { pathThrough } from '../partition';
 import { bodyOf, type Body } from './cargo';
+import { eased, ON_LINK, pathOf, TO_ROW, type Path } from './path';
 import { WORDS, type Flight, type Scene, type Words } from './scene';
 import { centered, cornerOf } from './tile';
-import { sizesOf, tileBox } from './trays';
-
-/** Between these shares of their time, tiles are on the link. */
-const ON_LINK = { from: 0.3, to: 0.58 };
-
-/** Between these shares of their time, tiles in a table move to the receiver's row. */
-const TO_ROW = { early: { from: 0.05, to: 0.38 }, late: { from: ON_LINK.to, to: 0.78 } };
+import { sizesOf } from './trays';
 
 /** For the frame around tilted tiles. */
 const FRAME_ROOM = 7;
 
 /** On a narrower stage, rows of tiles to several followers would hide the cluster. */
-const NARROW = 560;
-
-function eased(value: number, from: number, to: number): number {
-  const share = clamp((value - from) / (to - from), 0, 1);
-  return share * share * (3 - 2 * share);
-}
-
-/** The slot of a flight's first tile in a replica's tray, if that is in view. */
-function slotIn(row: number, { cargo }: Flight, scene: Scene, { trays, replicas }: Layout): Box | undefined {
-  const replica = scene.replicas[row];
-  if (cargo.kind !== 'entries' || cargo.first === undefined) return undefined;
-  if (!trays || !replica?.log || replica.role === 'down') return undefined;
-  // That tray shows an earlier entry instead of these slots.
-  if (replica.log.lastTile && trays.head > 0) return undefined;
-
-  const column = trays.hasStubs ? 0 : cargo.first - scene.first;
-  if (column < 0 || column >= trays.columns) return undefined;
-  return tileBox(replicas[row]!, trays, column, replica.role === 'leader');
-}
+export const NARROW = 560;
 
 /** An AppendEntries that only asks for a consistency check. */
 export const isProbe = ({ cargo }: Flight): boolean => cargo.kind === 'entries' && cargo.count === 0;
@@ -70,19 +43,13 @@ export function briefFlight(flight: Flight): Flight {
 const isLifted = ({ cargo, staysOnLink }: Flight, { reducedMotion }: Scene): boolean =>
   cargo.kind === 'entries' && !reducedMotion && !staysOnLink;
 
-export interface PlacedFlight extends Point {
+export interface PlacedFlight extends Point, Pick<Path, 'pointAt' | 'linkAt' | 'target'> {
   body: Body;
   scale: number;
   /** 1 on the link, and 0 in a slot. */
   height: number;
-  /** The slot that it heads for. */
-  target: Box | undefined;
   /** What it covers on the stage. */
   box: Box;
-  /** Its way from the sender's circle on. */
-  pointAt: (share: number) => Point;
-  /** The same way, but ending at the receiver's circle. */
-  linkAt: (share: number) => Point;
 }
 
 export function placeFlight(
@@ -90,44 +57,17 @@ export function placeFlight(
   scene: Scene,
   layout: Layout,
   words: Words = WORDS,
+  path = pathOf(flight, scene, layout),
 ): PlacedFlight {
-  const { from, to, progress } = flight;
+  const { from, progress } = flight;
+  const { target, pointAt, linkAt } = path;
   const sizes = sizesOf(layout);
   const form = layout.width < NARROW && flight.fansOut ? stackedFlight(flight) : flight;
   const body = bodyOf(form, scene.replicas[from]?.name ?? '', sizes, words);
-  const lane = laneBetween(layout, from, to);
-  const source = flight.staysOnLink ? undefined : slotIn(from, flight, scene, layout);
-  const target = flight.isBlocked ? undefined : slotIn(to, flight, scene, layout);
 
-  const isTable = layout.trays?.view === 'table';
-  const linkAt = (share: number): Point => {
-    const { x, y } = alongLane(lane, share);
-    if (!isTable || !target) return { x, y };
-
-    const span = flight.fansOut ? TO_ROW.early : TO_ROW.late;
-    return { x, y: y + (centerOf(target).y - y) * eased(share, span.from, span.to) };
-  };
-
-  /** Moves a point toward a slot, in an arc around the tiles in between. */
-  const toward = (point: Point, slot: Box | undefined, end: Point, share: number): Point => {
-    if (!slot) return point;
-    const { x, y } = centerOf(slot);
-    // In a table, a higher arc would run along another replica's log.
-    const highest = (isTable ? 0.35 : 1.15) * slot.height;
-    const lift = Math.min(highest, Math.abs(x - end.x) / 3) * Math.sin(Math.PI * share ** 1.5);
-    const comesFromBelow = layout.trays?.view === 'ring' && end.y > y + slot.height / 2;
-    return {
-      x: point.x + (x - end.x) * share,
-      y: point.y + (y - end.y) * share + (comesFromBelow ? 0.6 * lift : -lift),
-    };
-  };
-  const landing = (share: number) => (target && !flight.staysOnLink ? eased(share, ON_LINK.to, 1) : 0);
-  const pointAt = (share: number) => toward(linkAt(share), target, linkAt(1), landing(share));
-
-  const leaving = source ? 1 - eased(progress, 0, ON_LINK.from) : 0;
-  const height = 1 - Math.max(leaving, landing(progress));
+  const height = path.heightAt(progress);
   const scale = isLifted(flight, scene) ? 1 + 0.1 * height : 1;
-  const point = toward(pointAt(progress), source, lane.a, leaving);
+  const point = path.placeAt(progress);
 
   // On the link, a row of tiles is centered.
   const { box } = body;
@@ -211,9 +151,9 @@ function aheadShapes({ flight, placed, obstacles }: ShownFlight): Shape[] {
   ];
 }
 
-function trailShapes(shown: ShownFlight, scene: Scene, layout: Layout): Shape[] {
+export function trailShapes(shown: ShownFlight, layout: Layout): Shape[] {
   const { flight, placed } = shown;
-  const { progress, cargo } = flight;
+  const { progress } = flight;
   const { body, height, target } = placed;
   if (flight.bounce !== undefined) return [];
   if (!body.wake) {
@@ -234,21 +174,21 @@ function trailShapes(shown: ShownFlight, scene: Scene, layout: Layout): Shape[] 
   const arrowOpacity = progress < ON_LINK.from ? 0.85 : 0.85 * height ** 6;
   if (progress < 0.9 && !flight.isBlocked && !shown.sharesArrow)
     shapes.push(...faded(aheadShapes(shown), arrowOpacity));
-
-  // The outline says where the entry belongs, and not whether the receiver will accept it.
-  const column = cargo.kind === 'entries' ? (cargo.first ?? 0) - scene.first : 0;
-  if (
-    target &&
-    !isProbe(flight) &&
-    !layout.trays?.hasStubs &&
-    !scene.replicas[flight.to]?.log?.tiles[column]
-  ) {
-    shapes.push({ kind: 'rect', ...grown(target, -1), radius: cornerOf(target), stroke: fill, line: 2 });
-  }
   return shapes;
 }
 
-function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout: Layout): Shape[] {
+/** The outline says where the entry belongs, and not whether the receiver will accept it. */
+export function slotShapes({ flight, placed }: ShownFlight, scene: Scene, layout: Layout): Shape[] {
+  const { cargo, to, bounce, loss } = flight;
+  const { target, body } = placed;
+  if (!target || !body.wake || cargo.kind !== 'entries' || isProbe(flight)) return [];
+  if (bounce !== undefined || loss !== undefined || layout.trays?.hasStubs) return [];
+  if (scene.replicas[to]?.log?.tiles[(cargo.first ?? 0) - scene.first]) return [];
+
+  return [{ kind: 'rect', ...grown(target, -1), radius: cornerOf(target), stroke: body.wake.fill, line: 2 }];
+}
+
+export function messageShapes(flight: Flight, placed: PlacedFlight, scene: Scene, layout: Layout): Shape[] {
   const { bounce = 0, loss } = flight;
   const { x, y, body, scale, height, box } = placed;
   const moves = isLifted(flight, scene);
@@ -387,7 +327,7 @@ function titleBox({ title = '', from, to }: Flight, message: Box, layout: Layout
   return { x, y, width, height: size + 4 };
 }
 
-function titleShapes({ flight, placed, title }: ShownFlight, layout: Layout): Shape[] {
+export function titleShapes({ flight, placed, title }: ShownFlight, layout: Layout): Shape[] {
   if (!title) return [];
 
   const { x, y } = centerOf(title);
@@ -405,7 +345,7 @@ export function shownShapes(all: ShownFlight[], scene: Scene, layout: Layout): S
   const visible = all.filter(({ opacity }) => opacity > 0);
 
   return [
-    ...all.flatMap((shown) => trailShapes(shown, scene, layout)),
+    ...all.flatMap((shown) => [...trailShapes(shown, layout), ...slotShapes(shown, scene, layout)]),
     ...visible.flatMap(({ flight, placed, opacity }) =>
       faded(messageShapes(flight, placed, scene, layout), opacity),
     ),

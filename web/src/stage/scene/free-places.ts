@@ -1,22 +1,28 @@
 /** Finds room for what moves, so that a frame at rest hides no entry, index or name. */
 
 import { grown, type Box } from '../draw/shapes';
-import { controlBoxes, type Layout, type Point } from '../geometry';
+import { controlBoxes, type Layout, type Point, type Size } from '../geometry';
 import { boxOf, outlinesOf, pointBox, touches } from '../label-layout';
 import type { Scene } from './scene';
 import { chipBox, crownBox, indexLineBox, sizesOf, trayBox } from './trays';
 
 /** The corners of the square around a circle are empty, so this share of its radius is kept free. */
-const CIRCLE_SHARE = 0.92;
+export const CIRCLE_SHARE = 0.92;
 
 /** Free places are looked for on a grid with this step. */
 const GRID = 8;
+
+export function boxAround({ x, y }: Point, { width, height }: Size): Box {
+  return { x: x - width / 2, y: y - height / 2, width, height };
+}
+
+export const clientBoxes = (layout: Layout): Box[] => outlinesOf(layout).slice(layout.replicas.length);
 
 /** The circles, logs, indexes, clients and controls. */
 export function fixedBoxes(scene: Scene, layout: Layout): Box[] {
   const { trays, replicas } = layout;
   const sizes = sizesOf(layout);
-  const boxes = [...outlinesOf(layout).slice(replicas.length), ...controlBoxes(layout)].map(boxOf);
+  const boxes = [...clientBoxes(layout), ...controlBoxes(layout)].map(boxOf);
 
   for (const [row, spot] of replicas.entries()) {
     const leads = scene.replicas[row]?.role === 'leader';

@@ -1,0 +1,50 @@
+/** Runs in a blank page: paints with the stage's own code, and reads the pixels. */
+import type { Box } from '../../src/stage/geometry';
+import { readPalette } from '../../src/stage/palette';
+import type { StageMoment } from '../../src/stage/picture';
+import { SIGN_COUNT } from '../../src/stage/signs';
+import { cellX, cellY, drawSprites } from '../../src/stage/sprites';
+import { StageCanvas } from '../../src/stage/stage-canvas';
+
+const canvas = document.createElement('canvas');
+const context = canvas.getContext('2d', { willReadFrequently: true })!;
+const stage = new StageCanvas(canvas);
+const palette = readPalette();
+
+async function pixelsOf(moment: StageMoment, boxes: Box[]): Promise<Uint32Array[]> {
+  const { width, height } = moment.layout;
+  stage.take({ ...moment, palette, size: { width, height, ratio: 1 } });
+  await new Promise(requestAnimationFrame);
+  return boxes.map(
+    (box) => new Uint32Array(context.getImageData(box.x, box.y, box.width, box.height).data.buffer),
+  );
+}
+
+/** For each box, whether it looks different without the messages. */
+export async function changes(moment: StageMoment, boxes: Box[]): Promise<boolean[]> {
+  const busy = await pixelsOf(moment, boxes);
+  const empty = await pixelsOf(
+    { ...moment, picture: { ...moment.picture, flights: new Float64Array() } },
+    boxes,
+  );
+  return busy.map((pixels, nth) => pixels.some((pixel, at) => pixel !== empty[nth]![at]));
+}
+
+/** The width of the narrowest sign, without the rim that has the stage's color. */
+export function narrowestSign(scale: number): number {
+  const sprites = drawSprites({ ...palette, inks: { ...palette.inks, bg: 'transparent' } }, scale, 1);
+  const { image, cell } = sprites;
+  const sheet = new OffscreenCanvas(image.width, image.height).getContext('2d', {
+    willReadFrequently: true,
+  })!;
+  sheet.drawImage(image, 0, 0);
+
+  const widths = Array.from({ length: SIGN_COUNT }, (_, sign) => {
+    const { data } = sheet.getImageData(cellX(sprites, sign), cellY(sprites, sign), cell, cell);
+    const columns = new Set<number>();
+    for (let pixel = 0; pixel < cell * cell; pixel++)
+      if (data[4 * pixel + 3]! > 127) columns.add(pixel % cell);
+    return columns.size;
+  });
+  return Math.min(...widths);
+}
