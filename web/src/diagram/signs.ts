@@ -1,14 +1,15 @@
 /** Draws the stage's signs of messages, a little smaller. */
-import { lookOf } from '../stage/message-kinds';
+import { lookOf, type Sign } from '../stage/message-kinds';
 import type { Palette } from '../stage/palette';
 import { SIGNS } from '../stage/signs';
 import type { Pen, Style } from './pen';
 
-const SCALE = 0.72;
+/** Every heartbeat has a reply, so a dot of the stage's size would drown the other signs. */
+export const scaleOf = (sign: Sign): number => (sign === 'dot' ? 0.42 : 0.72);
 
 /** A line has no room for a stack, so entries stand in a row. More than these are a tray with their number. */
 const MAX_SQUARES = 3;
-const SQUARE = { d: 'M-4 -4H4V4H-4Z', pitch: 7 };
+export const SQUARE = { d: 'M-4 -4H4V4H-4Z', pitch: 7 };
 const TRAY = 'M-9 -6H9V6H-9Z';
 
 /** Draws a message's sign centered on (x, y). */
@@ -20,7 +21,7 @@ export function drawSign(pen: Pen, palette: Palette, kind: number, note: number,
   }
 
   for (const { d, fill, stroke, width = 0, dash } of SIGNS[sign]) {
-    const style: Style = { width, scale: SCALE };
+    const style: Style = { width, scale: scaleOf(sign) };
     if (fill) style.fill = palette.inks[fill]!;
     if (stroke) style.stroke = palette.inks[stroke]!;
     if (dash) style.dash = dash;

@@ -320,7 +320,10 @@ test("the table's markers and the diagram's legend are complete at every size", 
     await she.page.keyboard.press('0');
     await expect
       .poll(() => seen(she.diagram.getByRole('list', { name: 'Diagram legend' })), { message })
-      .toEqual(['leader', 'candidate', 'follower', 'down', 'arrives', 'lost', 'links cut']);
+      .toEqual([
+        ...['leader', 'candidate', 'follower', 'down', 'bar color = term', 'arrives', 'lost', 'links cut'],
+        ...['heartbeat', 'entries', 'accepted', 'rejected', 'vote request', 'vote', 'client'],
+      ]);
     await she.page.keyboard.press('0');
   }
 });
