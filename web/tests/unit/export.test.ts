@@ -25,7 +25,7 @@ describe('the messages of a picture', () => {
     const frame = frameOf({ now: 5000, flights, ...more });
     const layout = stageOf(800, 500, 5, frame.clients);
     return svgGroup(
-      { x: 0, y: 0, shapes: movingShapes(exportedMoment(frame, sceneOf(frame, String), layout)) },
+      { x: 0, y: 0, shapes: movingShapes(exportedMoment(frame, sceneOf(frame, String), layout, [])) },
       theme,
     );
   };
