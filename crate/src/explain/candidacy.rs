@@ -175,6 +175,17 @@ fn refuses(case: Case<'_>, record: &Record, candidate: &Node) -> bool {
 /// Why a vote that was not refused has not arrived.
 pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize) -> Reason {
     let id = node.id();
+    let ballot = Ballot::of(node);
+    let answers = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_answer(message));
+
+    // An answer that has left arrives even if its sender has crashed since.
+    if let Some(unread) = case.unread(voter, id, answers) {
+        return unread;
+    }
+    if let Some(vote) = case.under_way(voter, id, |envelope| answers(&envelope.body)) {
+        return Reason::of(format!("{voter}'s answer would arrive at {} ms.", vote.arrives));
+    }
+
     let Some(replica) = case.cluster.replica(voter).filter(|replica| replica.node().is_some()) else {
         return case.down(voter);
     };
@@ -183,9 +194,7 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         return Reason::of(format!("{id}'s own vote counts when it is durable, at {due} ms."))
             .by(Rule::PersistBeforeReply);
     }
-    let ballot = Ballot::of(node);
-    let answers = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_answer(message));
-    if let Some(soon) = is_asked_soon(case, ballot, id, voter).or_else(|| case.unread(voter, id, answers)) {
+    if let Some(soon) = is_asked_soon(case, ballot, id, voter) {
         return soon;
     }
     if let Some(own) = case.cluster.replica(id)
@@ -194,9 +203,6 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
         let due = own.disk().deadline();
         return Reason::of(format!("{id} asks {voter} when its own vote is durable, at {due} ms."))
             .by(Rule::PersistBeforeReply);
-    }
-    if let Some(vote) = case.under_way(voter, id, |envelope| answers(&envelope.body)) {
-        return Reason::of(format!("{voter}'s answer would arrive at {} ms.", vote.arrives));
     }
     let waits = |held: (NodeId, &Message)| held.0 == id && ballot.is_answer(held.1);
     if replica.held_back().any(waits) {
@@ -227,6 +233,6 @@ pub(super) fn is_asked_soon(
     let is_request = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_request(message));
     let request = case.under_way(candidate, voter, |envelope| is_request(&envelope.body));
     request
-        .map(|request| Reason::of(format!("{voter} gets the request at {} ms.", request.arrives)))
+        .map(|request| Reason::of(format!("{voter} would get the request at {} ms.", request.arrives)))
         .or_else(|| case.unread(candidate, voter, is_request))
 }

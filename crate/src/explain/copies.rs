@@ -71,7 +71,7 @@ impl Case<'_> {
         entry_id: EntryId,
     ) -> Reason {
         let (from, to) = (leader.id(), replica.id());
-        if !entry_id.is_durable_at(replica) {
+        if !entry_id.is_durable_at(replica) && replica.held_back().any(|(receiver, _)| receiver == from) {
             let due = replica.disk().deadline();
             return Reason::of(format!(
                 "{to} has it, and answers when it is on its disk: the next write is durable at {due} ms."
@@ -116,6 +116,14 @@ impl Case<'_> {
         entry_id: EntryId,
     ) -> Reason {
         let (from, to) = (leader.id(), replica.id());
+        if let Some(term) = replica.node().map(Node::term)
+            && term > leader.term()
+            && self.rules().on(Rule::RefuseStaleTerm)
+        {
+            return Reason::of(format!("{to} is already in term {term}, so it rejects {from}'s entries."))
+                .by(Rule::RefuseStaleTerm);
+        }
+
         let carries = |body: &Body| match body {
             Body::Raft(Message::AppendEntries { term, previous_index, entries, .. })
                 if *term == leader.term() =>
@@ -143,7 +151,7 @@ impl Case<'_> {
                     |event| matches!(event, Event::SnapshotSent { to: receiver, .. } if *receiver == to),
                 );
                 Reason::of(format!(
-                    "{to} first needs {from}'s snapshot up to entry {last}, and has {offset} of its {bytes} bytes."
+                    "{to} first needs {from}'s snapshot up to entry {last}, and has confirmed {offset} of its {bytes} bytes."
                 ))
                 .since(begun.and_then(|begun| self.moment(begun)))
             }
@@ -160,10 +168,17 @@ impl Case<'_> {
                 .by(Rule::ConsistencyCheck)
                 .since(refused.and_then(|refused| self.moment(refused)))
             }
-            Pace::Replicate { in_flight } if known.next <= entry_id.index => Reason::of(format!(
-                "{from} has not sent it to {to} yet: {} messages are still unanswered, and the next one is sent {when}.",
-                in_flight.len()
-            )),
+            Pace::Replicate { in_flight } if known.next <= entry_id.index => {
+                let settings = &self.cluster.blueprint().settings;
+                let why = match in_flight.len() {
+                    count if count >= settings.window => {
+                        format!(": it has reached its limit of {} unanswered AppendEntries", settings.window)
+                    }
+                    _ if settings.thrifty => ": it sends new entries to a quorum first".into(),
+                    _ => String::new(),
+                };
+                Reason::of(format!("{from} has not sent it to {to} yet{why}. It contacts {to} again {when}."))
+            }
             Pace::Replicate { .. } => {
                 let lost = self.lost(from, to, self.since(0), |message| {
                     message.kind == Kind::Append

@@ -1,10 +1,10 @@
 //! Why did this happen?
 
-use crate::raft::{Event, Lateness, LogIndex, Micros, NodeId, Role, Rule};
+use crate::raft::{Event, Lateness, LogIndex, Micros, Node, NodeId, Role, Rule};
 use crate::sim::{Address, ClientId, Record, RequestId, What};
 
 use super::case::Case;
-use super::{Answer, Reason, entry, host, late, leader, leadership, message, request, standing, vote};
+use super::{Answer, Law, Reason, entry, host, late, leader, leadership, message, request, standing, vote};
 
 /// Where to look for the causes of an event.
 enum Cause {
@@ -75,6 +75,15 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
             None => answer.because([late::reason(case, number, (who, from), why)]),
         },
         Some(Cause::Commit(id, index)) => {
+            // The entry's present state no longer explains why it was held back.
+            if let What::Node(Event::HeldBack { .. }) = record.what
+                && ((case.committed)(index).is_some()
+                    || case.leader().map(Node::term) != case.led(id, number))
+            {
+                let law = Law::CopiesAreNotEnough.quote(case.cluster);
+                return answer.because(law.map(|law| Reason::of(law).by(Rule::CommitOnlyCurrentTerm)));
+            }
+
             let entry = entry::explain(case, Some(id), index);
             Answer::of(entry.verdict).because(learnt(case, id, number)).because(entry.reasons)
         }
@@ -94,7 +103,5 @@ fn learnt(case: Case<'_>, id: NodeId, number: usize) -> Option<Reason> {
     let (_, followed) = case.followed(id, number, Micros::ZERO)?;
     let (leader, term) = followed?;
     let text = format!("{id} took its commit index from {leader}, which it followed in term {term}.");
-    let reason = Reason::of(text).since(case.moment(number));
-    let rule = Rule::CommitToLastNewEntry;
-    Some(if case.rules().on(rule) { reason.by(rule) } else { reason })
+    Some(Reason::of(text).by(Rule::CommitToLastNewEntry).since(case.moment(number)))
 }

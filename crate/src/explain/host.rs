@@ -5,7 +5,7 @@ use crate::sim::faults::{Defence, Happened, Incident, Rate};
 use crate::sim::{Record, Replica, What};
 
 use super::case::Case;
-use super::{Answer, Question, Reason};
+use super::{Answer, Law, Question, Reason};
 
 const REPLACE: &str = "An operator must remove it from the configuration. Then it can rejoin with an empty disk, or a spare can take its place.";
 
@@ -81,7 +81,10 @@ impl<'a> Case<'a> {
         let loss =
             self.last_incident(id, |incident| incident.what.loses_entries()).filter(|_| self.is_up(id))?;
         if Some(loss) == self.last_incident(id, |incident| matches!(incident.what, Happened::Rejoined(_))) {
-            let text = format!("{id} got an empty disk at {} ms. {JOINING}", self.at(loss));
+            let mut text = format!("{id} got an empty disk at {} ms.", self.at(loss));
+            if self.rules().on(Rule::CandidateLogUpToDate) {
+                text = format!("{text} {JOINING}");
+            }
             return self.node(id)?.is_joining().then(|| Reason::of(text).since(self.moment(loss)));
         }
 
@@ -94,7 +97,7 @@ impl<'a> Case<'a> {
 
         let mut text = format!("{id} lost part or all of its disk at {} ms", self.at(loss));
         if removal.is_none() {
-            text += ", and rejoined under its old name. The others still rely on what it had acknowledged";
+            text += ", and rejoined under its old name. The others were not told of the loss";
         }
         text += ".";
         Some(Reason::of(text).since(self.moment(loss)))
@@ -118,7 +121,7 @@ pub(super) fn reasons(case: Case<'_>, question: Question) -> Vec<Reason> {
         if about.contains(id) {
             reasons.extend(case.paused(id).into_iter().chain(case.clock(replica)).chain(case.forgot(id)));
         }
-        let Some(leader) = case.cluster.newest_leader() else { continue };
+        let Some(leader) = case.leader() else { continue };
         let is_asked_about = match question {
             Question::Replica { replica } => replica == id || replica == leader.id(),
             Question::Entry { .. } | Question::Request { .. } => true,
@@ -147,7 +150,7 @@ pub(super) fn lost_entries(
         "{follower} had acknowledged the entries up to {matched}, and then lost entry {matched}. It rejects every AppendEntries that follows that entry."
     );
     let ignored = format!(
-        "{leader} never lowers {follower}'s matchIndex, because Raft assumes that a follower keeps what it has acknowledged. So {leader} does not send the lost entries again. {follower} catches up only after the next election, from a snapshot, or if you remove it and add it again."
+        "{leader} does not lower {follower}'s matchIndex for that, because Raft assumes that a follower keeps what it has acknowledged. So {leader} does not send the lost entries again. {follower} can catch up after the next election, from a snapshot, or if you remove it and add it again."
     );
     [
         Reason::of(lost).since(loss.and_then(|loss| case.moment(loss))),
@@ -173,21 +176,27 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
     let leases = case.cluster.blueprint_at(incident.at).settings.reads == ReadWay::Lease;
     let forgets = "Raft assumes that a disk keeps what was synced. A replica that has lost an entry can help to elect a leader that lacks it, even if the entry was committed.";
     let forgets_vote = "Without its term and vote, the replica can also vote twice in one term.";
+    let quote = |law: Law| Vec::from_iter(law.quote(case.cluster).map(Reason::of));
+
     let texts: &[&str] = match incident.what {
         Happened::Paused | Happened::Resumed { .. } | Happened::ClockRuns(_) | Happened::ClockJumped(_)
             if !leases =>
         {
-            &["Without leases, time decides only when things happen. Safety does not depend on it (§5.6)."]
+            return quote(Law::SafeWithoutClocks);
         }
-        Happened::Paused | Happened::Resumed { .. } if on(Defence::ClockRunsInPause) => {
-            &["The replica's clock keeps running during a pause, so a lease ends on time (ClockRunsInPause)."]
-        }
+        Happened::Paused | Happened::Resumed { .. } if on(Defence::ClockRunsInPause) => &[
+            "The replica's clock keeps running during a pause, so the pause does not extend a lease (ClockRunsInPause).",
+        ],
         Happened::Paused | Happened::Resumed { .. } => &[
-            "The replica counts time in ticks, and a paused process does not tick. So its lease outlives the pause, while the others may elect a new leader (ClockRunsInPause is off).",
+            "The replica counts time in ticks, and a paused process does not tick. So a lease can outlive the pause, while the others may elect a new leader (ClockRunsInPause is off).",
         ],
-        Happened::ClockRuns(_) => &[
-            "A lease is 10% shorter than the followers' promise not to vote. That margin covers clocks that are up to 5% fast or slow. Beyond it, a read can be stale (dissertation §6.4.1).",
-        ],
+        Happened::ClockRuns(_) => {
+            let mut reasons = quote(Law::LeaseMargin);
+            reasons.push(Reason::of(
+                "If a leader's lease outlasts its followers' promise not to vote, a read can be stale.",
+            ));
+            return reasons;
+        }
         Happened::ClockJumped(_) if on(Defence::MonotonicClock) => {
             &["Timers and leases use a monotonic clock, which never jumps (MonotonicClock)."]
         }
@@ -202,13 +211,15 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
             "It mistakes the corruption for a torn write and continues, because RefuseDamagedLog is off.",
         ],
         Happened::Wiped | Happened::Corrupted(_) | Happened::Truncated { .. } | Happened::Refused(_) => {
-            &[forgets, "So the replica stays down, which Raft tolerates like any crash.", REPLACE]
+            &[forgets, "So the replica stays down, which the others see as a crash.", REPLACE]
         }
-        Happened::BackedUp { .. } | Happened::Restored { .. } => &[
+        Happened::BackedUp { .. } => &["A backup changes nothing until it is restored."],
+        Happened::Restored { .. } => &[
             forgets,
             forgets_vote,
-            "No check can tell a restored disk from a current one. Never restore a single replica: remove it from the configuration, and then let it rejoin with an empty disk, or add a spare. A backup is for a new cluster.",
+            "Nothing on a restored disk shows that it is old. Never restore a single replica: remove it from the configuration, and then let it rejoin with an empty disk, or add a spare. A backup is for a new cluster.",
         ],
+        Happened::Rejoined(_) if !Law::LeaderCompleteness.holds(case.cluster) => &[],
         Happened::Rejoined(_) => {
             &["This is safe, because the replica is not in the committed configuration.", JOINING]
         }

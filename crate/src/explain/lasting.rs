@@ -147,7 +147,7 @@ fn stays_behind(case: Case<'_>, id: NodeId) -> Option<Reason> {
 /// A member that cannot hear the leader, and cannot force an election either. A whole partition needs no note.
 pub(super) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
     let node = case.node(id)?;
-    let leader = case.cluster.newest_leader()?;
+    let leader = case.leader()?;
     let leader_id = leader.id();
     let is_behind =
         leader.configuration().members().contains(id) && node.log().last_index() < leader.commit_index();
@@ -170,14 +170,14 @@ pub(super) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
 /// The entry that a follower has lost after acknowledging it, if the leader will not make up for that.
 #[inline(never)]
 pub(super) fn never_resent(case: Case<'_>, id: NodeId) -> Option<LogIndex> {
-    let leader = case.cluster.newest_leader()?;
+    let leader = case.leader()?;
 
     // A leader that has compacted those entries sends its snapshot instead.
     case.cluster.lost_match(leader, id).filter(|&matched| matched >= leader.log().base())
 }
 
 fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
-    let leader = case.cluster.newest_leader()?;
+    let leader = case.leader()?;
     let matched = never_resent(case, id)?;
     let loss = case.last(|record| case.is_incident(record, id, |incident| incident.what.loses_entries()))?;
 

@@ -32,17 +32,15 @@ pub(super) fn reason(case: Case<'_>, number: usize, (who, from): (NodeId, NodeId
             "{from} acknowledges entries up to {index}, but has already confirmed those up to {matched}."
         ),
         Lateness::OldRefusal { previous } => {
-            format!("{from} rejects the entries after {previous}, but {who} has sent other entries since.")
+            format!(
+                "{from} rejects the entries after {previous}, but {who} has already moved on from that point."
+            )
         }
         Lateness::OldPart { index } => {
             format!("{from} repeats its answer to a chunk of the snapshot up to entry {index}.")
         }
     };
-    let reason = Reason::of(text);
-    match (Event::TooLate { from, why }).rule() {
-        Some(rule) => reason.by(rule),
-        None => reason,
-    }
+    Reason { rule: case.describe(number).rule, ..Reason::of(text) }
 }
 
 /// Whether a later term ended a replica's last leadership. It may have crashed or stepped down before it heard of one.

@@ -3,9 +3,9 @@
 //! All other sentences state facts of one run. A law is quoted only while its rules are on and its condition holds, and
 //! `crate/tests/why/laws.rs` tests each one as a prediction.
 
-use crate::raft::{Micros, NodeId, ReadWay, Rule};
-use crate::sim::Cluster;
-use crate::sim::faults::{Defence, Happened};
+use crate::raft::{Event, Lateness, Micros, NodeId, ReadWay, Rule};
+use crate::sim::faults::{Defence, Happened, Incident};
+use crate::sim::{Cluster, Record, What};
 
 /// The rules that keep committed entries safe. The others are about progress, reads and sessions.
 const LOG_SAFETY: &[Rule] = &[
@@ -89,7 +89,11 @@ impl Law {
                     Rule::PersistBeforeReply,
                     Rule::TermDurableWithEntries,
                 ],
-                condition: disks_are_intact,
+                // Even a replica that rejoins safely has forgotten its votes.
+                condition: |cluster| {
+                    let rejoins = |incident: &Incident| matches!(incident.what, Happened::Rejoined(_));
+                    disks_are_intact(cluster) && !cluster.incidents().iter().any(rejoins)
+                },
             },
             Self::MajorityNeeded => &Row {
                 sentence: "An election and a commit each need a majority of the voters",
@@ -208,10 +212,10 @@ impl Law {
         self.holds(cluster).then(|| format!("{} ({}).", self.sentence(), self.section()))
     }
 
-    /// The law that explains a rule's decisions. [`Rule::reason`] only says what breaks without the rule.
+    /// The law that explains a rule's decisions, if it holds. [`Rule::reason`] only says what breaks without the rule.
     #[must_use]
-    pub const fn behind(rule: Rule) -> Option<Self> {
-        Some(match rule {
+    pub fn behind(rule: Rule, cluster: &Cluster) -> Option<Self> {
+        let law = match rule {
             Rule::VoteOncePerTerm => Self::OneVotePerTerm,
             Rule::MajorityOfVoters => Self::MajoritiesOverlap,
             Rule::RandomizedTimeouts => Self::RandomTimers,
@@ -225,7 +229,38 @@ impl Law {
             }
             Rule::LeaseShorterThanTimeout => Self::LeaseMargin,
             _ => return None,
-        })
+        };
+        law.holds(cluster).then_some(law)
+    }
+}
+
+/// Whether a rule is on and has an effect, so that it can be the reason for something.
+pub(super) fn is_in_force(rule: Rule, cluster: &Cluster) -> bool {
+    let is_fixed = |id: NodeId| {
+        let (shortest, longest) = cluster.election_timeout_of(id, Micros::NEVER);
+        shortest == longest
+    };
+    if rule == Rule::RandomizedTimeouts && cluster.blueprint().roster.replicas.iter().any(is_fixed) {
+        return false;
+    }
+    cluster.blueprint().rules.on(rule)
+}
+
+/// The rule that explains a record. [`Record::rule`] is wider, and stored goals depend on that.
+#[must_use]
+#[doc(hidden)]
+pub fn deciding_rule(record: &Record, cluster: &Cluster) -> Option<Rule> {
+    match record.what {
+        // These events are related to their rule, but they also happen without it.
+        What::Node(
+            Event::Installed { kept: 0, .. }
+            | Event::Resigned { .. }
+            | Event::TooLate {
+                why: Lateness::NoCandidate { .. } | Lateness::NoPreCandidate { .. } | Lateness::OldPart { .. },
+                ..
+            },
+        ) => None,
+        _ => record.rule().filter(|&rule| is_in_force(rule, cluster)),
     }
 }
 
@@ -234,7 +269,7 @@ const fn always(_: &Cluster) -> bool {
 }
 
 /// Whether no member has come back without what it had stored. Staying down and rejoining by invitation are safe.
-fn disks_are_intact(cluster: &Cluster) -> bool {
+pub(super) fn disks_are_intact(cluster: &Cluster) -> bool {
     cluster.incidents().iter().all(|incident| match incident.what {
         Happened::Wiped => cluster.defences().on(Defence::RefuseEmptyDisk),
         Happened::Rejoined(_) => true,

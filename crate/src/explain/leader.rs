@@ -1,13 +1,13 @@
 //! Why is there no leader, or why this one?
 
-use crate::raft::{Event, Micros, Node, NodeId, NodeSet, Role, Rule, Rules, Term};
-use crate::sim::What;
+use crate::raft::{Event, Message, Micros, Node, NodeId, NodeSet, Role, Rule, Rules, Term};
+use crate::sim::{Body, What};
 
 use super::case::{Case, event_of, names, needed, tally};
-use super::{Answer, Moment, Reason, candidacy, lasting, leadership};
+use super::{Answer, Law, Moment, Reason, candidacy, lasting, laws, leadership};
 
 pub(super) fn explain(case: Case<'_>) -> Answer {
-    match case.cluster.newest_leader() {
+    match case.leader() {
         Some(leader) => leads(case, leader),
         None => Answer::of(verdict_for_none(case)).because(reasons_for_none(case)),
     }
@@ -21,20 +21,52 @@ impl Case<'_> {
 
     /// Whether these replicas could elect a leader under a replica's configuration.
     pub(super) fn suffice(self, node: &Node, these: NodeSet) -> bool {
-        node.configuration().is_quorum(these, self.nobody(), self.rules())
+        node.configuration().is_quorum(these, node.extra_voters(), self.rules())
+    }
+
+    /// The votes that a candidate has, or that are on their way. They count even if the voter is gone by now.
+    pub(super) fn votes_cast(self, node: &Node) -> NodeSet {
+        if node.role() != Role::Candidate {
+            return NodeSet::default();
+        }
+
+        let id = node.id();
+        let vote = Message::Vote { term: node.term(), granted: true };
+        let is_vote = |body: &Body| matches!(body, Body::Raft(message) if *message == vote);
+
+        let mut votes = node.votes();
+        for replica in self.cluster.replicas() {
+            let voter = replica.id();
+            let is_coming = replica.held_back().any(|held| held == (id, &vote))
+                || self.under_way(voter, id, |envelope| is_vote(&envelope.body)).is_some();
+            if is_coming && !self.is_cut(voter, id) || self.arrived(voter, id, is_vote).is_some() {
+                votes.insert(voter);
+            }
+        }
+        votes
+    }
+
+    /// Whether a replica could collect enough votes while the current faults last.
+    pub(super) fn may_collect_votes(self, node: &Node) -> bool {
+        let voters = self.reached_from(node.id()).with(self.votes_cast(node));
+
+        // Without this rule, one voter's answers can count many times.
+        self.suffice(node, voters) || !self.rules().on(Rule::CountVotersOfThisTerm)
     }
 }
 
 fn leads(case: Case<'_>, leader: &Node) -> Answer {
     let (id, term) = (leader.id(), leader.term());
     let elected = case.elected(id);
-    let since = elected.map_or(Micros::ZERO, |elected| case.at(elected));
+    let since = match elected {
+        Some(elected) if case.led(id, elected + 1) == Some(term) => format!("since {} ms", case.at(elected)),
+        // With StepDownOnHigherTerm off, a leader adopts later terms.
+        _ => "without having won it".into(),
+    };
     let is_paused = case.is_paused(id);
     let powerless = without_quorum(case, leader).filter(|_| !is_paused);
     let silent = case.silence(id, case.cluster.now());
-    let replaced = elected.and_then(|elected| replaced(case, leader, elected));
     let but = match (&silent, &powerless) {
-        _ if replaced.is_some() => ", but has been replaced",
         _ if is_paused => ", but is paused",
         (Some(_), _) => ", but is waiting for its disk",
         (_, Some(_)) if case.suffice(leader, case.reach(id).heard_by) => {
@@ -43,8 +75,7 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
         (_, Some(_)) => ", but cannot reach a majority",
         _ => "",
     };
-    Answer::of(format!("{id} leads term {term}, since {since} ms{but}."))
-        .because(replaced)
+    Answer::of(format!("{id} leads term {term}, {since}{but}."))
         .because(case.paused(id))
         .because(silent.map(|number| case.describe(number)))
         .because(powerless)
@@ -55,33 +86,43 @@ fn leads(case: Case<'_>, leader: &Node) -> Answer {
         .because(other_leaders(case, leader))
 }
 
-/// A later term has had a leader, which is gone again.
-fn replaced(case: Case<'_>, leader: &Node, elected: usize) -> Option<Reason> {
-    let successor = case.first_between(
-        case.since(elected),
-        |record| matches!(record.what, What::Node(Event::BecameLeader { term, .. }) if term > leader.term()),
-    )?;
+/// The reason that a replica which acts as leader is not the leader.
+pub(super) fn replaced(case: Case<'_>, node: &Node) -> Option<Reason> {
+    if node.role() != Role::Leader || !case.is_replaced(node) {
+        return None;
+    }
+
+    let win = case.later_win(node.term(), case.trace.len())?;
     let text = format!(
-        "{} has won a later term, and {} has not heard of that.",
-        case.subject(successor)?,
-        leader.id()
+        "{} thinks it still leads term {}, but it has been replaced: {} has won a later term.",
+        node.id(),
+        node.term(),
+        case.subject(win)?
     );
-    Some(Reason::of(text).since(case.moment(successor)))
+    Some(Reason::of(text).since(case.moment(win)))
 }
 
 /// The votes that won the election in this record.
 pub(super) fn won(case: Case<'_>, elected: usize) -> Option<Reason> {
     let What::Node(Event::BecameLeader { term, votes }) = case.trace.get(elected)?.what else { return None };
-    let (configuration, _) = case.configuration_at(case.subject(elected)?, elected);
-    let is_majority =
-        case.rules() == Rules::default() || configuration.is_quorum(votes, case.nobody(), Rules::default());
-    let count = if is_majority {
-        "a majority of the voters at the time"
-    } else {
-        "too few, but a rule is switched off"
+    let winner = case.subject(elected)?;
+    let (configuration, _) = case.configuration_at(winner, elected);
+    let has_voted = |voter| {
+        let grants = event_of(voter, |event| *event == Event::VoteGranted { to: winner, term });
+        case.last_before(elected, grants).is_some()
     };
-    let text = format!("It won term {term} with votes from {}: {count}.", names(votes));
-    Some(Reason::of(text).by(Rule::MajorityOfVoters).since(case.moment(elected)))
+
+    let won = format!("It won term {term} with votes from {}", names(votes));
+    let is_majority = Law::MajorityNeeded.holds(case.cluster)
+        || configuration.is_quorum(votes, case.nobody(), Rules::default());
+    let reason = if !is_majority {
+        Reason::of(format!("{won}: too few, but a rule is switched off."))
+    } else if !votes.iter().all(has_voted) {
+        Reason::of(format!("{won}: not all were for this term, but a rule is switched off."))
+    } else {
+        Reason::of(format!("{won}: a majority of the voters at the time.")).by(Rule::MajorityOfVoters)
+    };
+    Some(reason.since(case.moment(elected)))
 }
 
 /// The leader reaches too few voters to commit anything.
@@ -93,8 +134,8 @@ pub(super) fn without_quorum(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let configuration = leader.configuration();
     let end = leader.checks_quorum_at().map_or_else(
         || match case.rules().on(Rule::StepDownOnHigherTerm) {
-            true => "without CheckQuorum it stays leader until it hears of a later term".to_owned(),
-            false => "without CheckQuorum it stays leader".to_owned(),
+            true => "without CheckQuorum it acts as leader until it hears of a later term".to_owned(),
+            false => "without CheckQuorum it keeps acting as leader".to_owned(),
         },
         |at| {
             format!(
@@ -105,7 +146,7 @@ pub(super) fn without_quorum(case: Case<'_>, leader: &Node) -> Option<Reason> {
     );
     let few = format!(
         "only {} ({}), and needs {} to commit anything; {end}.",
-        names(reached),
+        names(reached.within(configuration.all_voters())),
         tally(configuration, reached),
         needed(configuration, case.rules())
     );
@@ -153,9 +194,8 @@ fn last_cut(case: Case<'_>, node: &Node) -> Option<Moment> {
 fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {
     let (to, until) = (leader.transfer_target()?, case.earliest(leader.id(), leader.transfer_deadline()?));
     let begun = case.last_of(leader.id(), |event| matches!(event, Event::TransferStarted { .. }));
-    let text = format!(
-        "It is transferring leadership to {to}, but stays leader if the transfer is not done by {until} ms."
-    );
+    let text =
+        format!("It is transferring leadership to {to}, and gives that up if it is not done by {until} ms.");
     Some(Reason::of(text).since(begun.and_then(|begun| case.moment(begun))))
 }
 
@@ -193,7 +233,8 @@ fn other_leaders(case: Case<'_>, leader: &Node) -> Vec<Reason> {
                 return second_leader(case, id, leader.id(), term);
             }
             let end = once_it_hears(case, &format!("term {}", leader.term()));
-            Reason::of(format!("{id} still leads term {term}: it {end}.")).by(Rule::StepDownOnHigherTerm)
+            Reason::of(format!("{id} thinks it still leads term {term}: it {end}."))
+                .by(Rule::StepDownOnHigherTerm)
         })
         .collect()
 }
@@ -219,13 +260,14 @@ fn second_leader(case: Case<'_>, id: NodeId, first: NodeId, term: Term) -> Reaso
         }
     }
 
-    let blames_rule = Reason::of(format!("{also}, because a rule is switched off."));
-    match case.rules().off().collect::<Vec<_>>()[..] {
-        [] => Reason::of(format!("{also}.")),
-        [rule] => blames_rule.by(rule),
+    Reason::of(match case.rules().off().collect::<Vec<_>>()[..] {
+        // A lost disk can be to blame as well as a rule.
+        _ if !laws::disks_are_intact(case.cluster) => format!("{also}."),
+        [] => format!("{also}."),
+        [rule] => format!("{also}, because a rule is switched off ({}).", rule.name()),
         // With several rules off, we cannot tell which one is to blame.
-        _ => blames_rule,
-    }
+        _ => format!("{also}, because a rule is switched off."),
+    })
 }
 
 /// Why no election can succeed, if that is so.
@@ -236,24 +278,40 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
     if up.is_empty() {
         return Some("There is no leader: every replica is down.".into());
     }
+
+    // Each replica goes by its own configuration, which may not be the newest.
+    if case.can_elect() {
+        return None;
+    }
+
+    let quorum = if case.rules().on(Rule::MajorityOfVoters) { "a majority" } else { "a quorum" };
     if !configuration.is_quorum(up, case.nobody(), case.rules()) {
         return Some(format!(
-            "No leader can be elected: {} voters are up, and a majority is {need}.",
+            "No leader can be elected: {} voters are up, and {quorum} is {need}.",
             tally(configuration, up)
         ));
     }
+
     let stands = |node: &Node| node.can_campaign() && !case.is_paused(node.id());
-    if !case.can_elect() {
-        let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
-        let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
-        return Some(format!(
-            "No leader can be elected: no replica reaches{hears} enough voters; a majority is {need}."
-        ));
-    }
-    None
+    let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
+    let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
+    let reaches =
+        |node: &Node| configuration.is_quorum(case.reached_from(node.id()), case.nobody(), case.rules());
+    Some(if case.nodes().any(reaches) {
+        "No leader can be elected: no replica that can start an election reaches enough voters of its own configuration.".into()
+    } else {
+        format!("No leader can be elected: no replica reaches{hears} enough voters; {quorum} is {need}.")
+    })
 }
 
 fn verdict_for_none(case: Case<'_>) -> String {
+    if let Some(old) = case.cluster.newest_leader() {
+        return format!(
+            "There is no leader, although {} thinks it still leads term {}.",
+            old.id(),
+            old.term()
+        );
+    }
     if let Some(verdict) = nobody_can_lead(case) {
         return verdict;
     }
@@ -287,7 +345,7 @@ fn verdict_for_none(case: Case<'_>) -> String {
 
 /// What an election waits for.
 pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
-    let mut reasons = Vec::new();
+    let mut reasons: Vec<Reason> = case.nodes().filter_map(|node| replaced(case, node)).collect();
     let down = case.cluster.replicas().iter().map(crate::sim::Replica::id).filter(|&id| !case.is_up(id));
     reasons.extend(down.map(|id| case.down(id)));
     reasons.extend(cut_off(case));
@@ -342,13 +400,17 @@ fn cut_off_from_all(case: Case<'_>, side: NodeSet) -> Option<Reason> {
 
 /// If only some replicas could win: those whose logs a reachable majority would vote for.
 fn who_can_win(case: Case<'_>) -> Option<Reason> {
-    if !case.rules().on(Rule::CandidateLogUpToDate) {
+    if !case.rules().on(Rule::CandidateLogUpToDate) || !Law::MajorityNeeded.holds(case.cluster) {
         return None;
     }
-    let end = |id: NodeId| case.node(id).map(|node| (node.log().last_term(), node.log().last_index()));
+    let end = |node: &Node| (node.log().last_term(), node.log().last_index());
+    // A replica that has rejoined votes as if it had the entry in its invitation.
+    let required =
+        |node: &Node| node.invitation().map_or(end(node), |entry| end(node).max((entry.term, entry.index)));
     let wins = |node: &&Node| {
-        let voters = case.reached_from(node.id()).iter().filter(|&voter| end(voter) <= end(node.id()));
-        case.suffice(node, voters.collect())
+        let would_vote = |&voter: &NodeId| case.node(voter).is_some_and(|voter| required(voter) <= end(node));
+        let voters: NodeSet = case.reached_from(node.id()).iter().filter(would_vote).collect();
+        case.suffice(node, voters.with(case.votes_cast(node)))
     };
     let reaching = || {
         case.nodes().filter(|node| node.can_campaign() && case.suffice(node, case.reached_from(node.id())))
@@ -359,7 +421,7 @@ fn who_can_win(case: Case<'_>) -> Option<Reason> {
         let verb = if behind.len() == 1 { "its log is" } else { "their logs are" };
         let who = if able.is_empty() { "nobody".to_owned() } else { format!("only {}", names(able)) };
         Reason::of(format!(
-            "Of the replicas that reach a majority, {who} can win. {} would get too few votes: {verb} behind.",
+            "Of the replicas that reach a majority, {who} can win with the current logs. {} would get too few votes: {verb} behind.",
             names(behind)
         ))
         .by(Rule::CandidateLogUpToDate)

@@ -1,8 +1,8 @@
 //! Who led when, and how the previous leadership ended.
 
-use crate::raft::{Event, Micros, NodeId, Role, Term};
+use crate::raft::{Event, Micros, Node, NodeId, Role, Term};
 use crate::sim::faults::{Happened, Incident};
-use crate::sim::{Kind, MessageSummary, Outcome, Record, What};
+use crate::sim::{Kind, MessageSummary, Outcome, Record, Replica, What};
 
 use super::Reason;
 use super::case::{Case, event_of};
@@ -10,7 +10,28 @@ use super::case::{Case, event_of};
 /// Messages of a leader. Each resets the receiver's election timer.
 pub(super) const OF_A_LEADER: [Kind; 3] = [Kind::Heartbeat, Kind::Append, Kind::InstallSnapshot];
 
-impl Case<'_> {
+impl<'a> Case<'a> {
+    /// The leader. A replica that has been replaced is not the leader, even if its successor is gone again.
+    pub(super) fn leader(self) -> Option<&'a Node> {
+        self.cluster.newest_leader().filter(|leader| !self.is_replaced(leader))
+    }
+
+    pub(super) fn is_replaced(self, leader: &Node) -> bool {
+        // Usually nobody is in a later term, which saves the search.
+        let term =
+            |replica: &Replica| replica.node().map_or_else(|| replica.disk().durable().0.term, Node::term);
+        self.cluster.replicas().iter().any(|replica| term(replica) > leader.term())
+            && self.later_win(leader.term(), self.trace.len()).is_some()
+    }
+
+    /// The last record before `end` in which a replica won a later term than this one.
+    pub(super) fn later_win(self, term: Term, end: usize) -> Option<usize> {
+        self.last_before(
+            end,
+            |record| matches!(record.what, What::Node(Event::BecameLeader { term: won, .. }) if won > term),
+        )
+    }
+
     /// The record of a replica's last election.
     pub(super) fn elected(self, id: NodeId) -> Option<usize> {
         self.last_of(id, |event| matches!(event, Event::BecameLeader { .. }))
@@ -171,7 +192,7 @@ impl<'a> Leadership<'a> {
             }
             (_, false) => {
                 format!(
-                    "Earlier, {who} was the leader, and kept leading after this election: {}",
+                    "Earlier, {who} was the leader, and still acted as one after this election: {}",
                     description.text
                 )
             }

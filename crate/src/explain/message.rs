@@ -80,9 +80,7 @@ pub(super) fn ended(case: Case<'_>, number: usize) -> Option<Answer> {
     };
     let at = case.moment(number);
     let reason = match (how, to) {
-        (Outcome::Lost, _) => {
-            Some(Reason::of("The network loses some messages between replicas. The seed decides which."))
-        }
+        (Outcome::Lost, _) => Some(Reason::of("The network loses some messages. The seed decides which.")),
         (Outcome::Cut, _) => Some(match ends {
             Some(ends) => met_a_cut(case, ends, number),
             None => Reason::of(

@@ -71,7 +71,7 @@ fn describe(case: Case<'_>, failover: &Failover) -> Reason {
 fn after_election(case: Case<'_>, outage: &Outage, failover: &Failover) -> Option<Reason> {
     let elected = failover.until.filter(|&elected| outage.is_over && elected < outage.until)?;
     let retries = match case.cluster.clients().retry() {
-        Micros::ZERO => "Clients never retry a request that gets no answer.".to_owned(),
+        Micros::ZERO => "Clients' retries are switched off.".to_owned(),
         retry => format!(
             "Without an answer, a client tries another replica after {}, and then waits twice as long.",
             ms(retry)

@@ -41,13 +41,10 @@ impl Case<'_> {
         from == to || !self.is_cut(from, to) && self.cluster.post().network.loss_on((from, to)) < 1.0
     }
 
-    /// Whether some replica may start an election, and reaches enough voters to win it.
+    /// Whether some replica may start an election, and can collect enough votes to win it.
     pub(super) fn can_elect(self) -> bool {
-        self.nodes().any(|node| {
-            node.can_campaign()
-                && !self.is_paused(node.id())
-                && self.suffice(node, self.reached_from(node.id()))
-        })
+        self.nodes()
+            .any(|node| node.can_campaign() && !self.is_paused(node.id()) && self.may_collect_votes(node))
     }
 
     /// The replicas with open links in both directions.
@@ -87,8 +84,7 @@ impl Case<'_> {
 
     /// If one-way cuts keep a replica from winning an election: that reason.
     pub(super) fn cannot_win(self, node: &Node) -> Option<Reason> {
-        // The votes that arrived before the cut still count.
-        if self.suffice(node, self.reached_from(node.id()).with(node.votes())) {
+        if self.may_collect_votes(node) {
             return None;
         }
         let cut = self.cut_one_way(node, "requests")?;

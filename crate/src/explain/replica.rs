@@ -5,7 +5,7 @@ use crate::sim::{Replica, What};
 
 use super::case::{Case, configuration_of, names};
 use super::entry::of_earlier_term_only;
-use super::leader::{nobody_can_lead, without_quorum};
+use super::leader::{nobody_can_lead, replaced, without_quorum};
 use super::leadership::ends_leadership;
 use super::{Answer, Reason, candidacy, host};
 
@@ -50,7 +50,8 @@ fn held_up(case: Case<'_>, replica: &Replica) -> Answer {
         1 => " It has one unread message.".to_owned(),
         count => format!(" It has {count} unread messages."),
     };
-    let text = format!("Until then it cannot send or receive, and its timers are paused.{unread}");
+    let text =
+        format!("Until then it cannot send or receive, and a timer that runs out has to wait.{unread}");
     let since = case.silence(id, case.cluster.now()).and_then(|number| case.moment(number));
     Answer::of(format!("{id} is waiting for its disk until {due} ms."))
         .because([Reason::of(text).since(since)])
@@ -61,22 +62,26 @@ fn follows(case: Case<'_>, node: &Node) -> Answer {
     let timer = node.timer().map(|timer| case.earliest(id, timer.due));
     // A follower is not told when its leader is gone.
     let leads = |leader| match leader_of(case, node) {
-        Some(_) => format!("{leader}, which leads term {term},"),
-        None => format!("{leader}, which it believes leads term {term},"),
+        Some(node) if !case.is_replaced(node) => format!("{leader}, which leads term {term},"),
+        _ => format!("{leader}, which it believes leads term {term},"),
     };
     let answer = match (node.leader(), timer) {
         (Some(leader), Some(due)) => {
             Answer::of(format!("{id} is waiting for {} until {due} ms.", leads(leader)))
         }
         (Some(leader), None) => {
-            Answer::of(format!("{id} is waiting for {} and never starts an election.", leads(leader)))
+            Answer::of(format!("{id} is waiting for {} and has no election timer.", leads(leader)))
         }
         (None, Some(due)) => {
             Answer::of(format!("{id} is waiting for a leader of term {term} until {due} ms."))
         }
-        (None, None) => Answer::of(format!("{id} is waiting to be added: it is not a member.")),
+        (None, None) if node.is_outside() && !case.cluster.newest_configuration().members().contains(id) => {
+            Answer::of(format!("{id} is waiting to be added: it is not a member."))
+        }
+        (None, None) => Answer::of(format!("{id} is waiting to hear from a leader.")),
     };
     answer
+        .because(leader_of(case, node).and_then(|leader| replaced(case, leader)))
         .because(next_message(case, node))
         .because(timer.map(|due| timer_reason(case, node, due)))
         .because((timer.is_none() && !node.is_joining()).then(|| {
@@ -86,7 +91,7 @@ fn follows(case: Case<'_>, node: &Node) -> Answer {
         .because(incoming(node))
 }
 
-/// The leader that a node follows, if it still leads that term.
+/// The leader that a node follows, if it still acts as leader of that term.
 fn leader_of<'a>(case: Case<'a>, node: &Node) -> Option<&'a Node> {
     let leader = case.node(node.leader()?)?;
     (leader.role() == Role::Leader && leader.term() == node.term()).then_some(leader)
@@ -185,11 +190,11 @@ fn leads(case: Case<'_>, replica: &Replica, node: &Node) -> Answer {
             )
         }
         (None, true) if last == node.commit_index().next() => {
-            format!("{id} is waiting until a quorum holds entry {last}.")
+            format!("{id} is waiting to hear that a quorum holds entry {last}.")
         }
         (None, true) => {
             let first = node.commit_index().next();
-            format!("{id} is waiting until a quorum holds entries {first} to {last}.")
+            format!("{id} is waiting to hear that a quorum holds entries {first} to {last}.")
         }
         (None, false) => {
             let due = node.timer().map_or(Micros::NEVER, |timer| timer.due);
@@ -204,6 +209,7 @@ fn leads(case: Case<'_>, replica: &Replica, node: &Node) -> Answer {
         }
     };
     Answer::of(verdict)
+        .because(replaced(case, node))
         .because(transfer(case, node))
         .because(old)
         .because(waits)
@@ -218,14 +224,14 @@ fn transfer(case: Case<'_>, node: &Node) -> Option<Reason> {
     let begun = case.last_of(node.id(), |event| matches!(event, Event::TransferStarted { .. }));
     let what = if known < last {
         format!(
-            "{to} holds entries up to {known} of {last}, and will be told to start an election once it has them all"
+            "{to} has confirmed entries up to {known} of {last}, and is told to start an election once it confirms them all"
         )
     } else {
         format!("{to} has all entries, and is told to start an election")
     };
     Some(
         Reason::of(format!(
-            "{what}; {} resumes as leader at {until} ms if {to} has not taken over.",
+            "{what}; {} gives up the transfer at {until} ms if {to} has not taken over.",
             node.id()
         ))
         .since(begun.and_then(|begun| case.moment(begun))),
@@ -255,11 +261,11 @@ fn is_behind(other: NodeId, known: &Progress, when: &str) -> Reason {
         (Pace::Probe { .. }, _) => format!("has yet to confirm that its log matches before entry {next}"),
         (Pace::Snapshot { snapshot, offset }, _) => {
             let (bytes, last) = (snapshot.state.len(), snapshot.last_index);
-            format!("has {offset} of {bytes} bytes of the snapshot up to entry {last}")
+            format!("has confirmed {offset} of {bytes} bytes of the snapshot up to entry {last}")
         }
         (_, 0) => format!("still needs the entries from {next} on"),
-        (_, 1) => "has an AppendEntries to answer".to_owned(),
-        (_, count) => format!("has {count} AppendEntries to answer"),
+        (_, 1) => "has one unconfirmed AppendEntries".to_owned(),
+        (_, count) => format!("has {count} unconfirmed AppendEntries"),
     };
     Reason::of(format!("{other}, whose matchIndex is {matched}, {what}; its next message is sent {when}."))
 }
@@ -300,11 +306,10 @@ fn disk(replica: &Replica) -> Option<Reason> {
     let what = if held.is_empty() {
         String::new()
     } else {
-        format!(" Answers to {} are sent only then.", names(held))
+        format!(" Its messages to {} wait for the disk.", names(held))
     };
     let writes = if count == 1 { "A write is".to_owned() } else { format!("{count} writes are") };
-    Some(
-        Reason::of(format!("{writes} on the way to its disk, and the next is durable at {due} ms.{what}"))
-            .by(Rule::PersistBeforeReply),
-    )
+    let reason =
+        Reason::of(format!("{writes} on the way to its disk, and the next is durable at {due} ms.{what}"));
+    Some(if held.is_empty() { reason } else { reason.by(Rule::PersistBeforeReply) })
 }

@@ -5,8 +5,7 @@ use crate::raft::{Event, Micros, Node, NodeId, Payload, Role, Rule};
 use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Reply, RequestId, Wait, What};
 
 use super::case::{Case, event_of};
-use super::found::found;
-use super::{Answer, Reason, entry, leader, replica};
+use super::{Answer, Reason, entry, leader, replica, served};
 
 /// Max attempts described for one operation.
 const MAX_STEPS: usize = 12;
@@ -143,9 +142,7 @@ fn redirected(
 
     let text = match known.and_then(|known| case.what(known)) {
         Some(What::Node(Event::LearntLeader { leader, term })) => {
-            format!(
-                "{by} redirected {client} to {leader}, which it followed in term {term}: only a leader handles requests."
-            )
+            format!("{by} redirected {client} to {leader}, which it followed in term {term}.")
         }
         _ if redirect.leader == Some(by) => {
             format!("{by} redirected {client} because too many requests were waiting.")
@@ -192,7 +189,7 @@ fn gave_way(
     };
     let (number, index, term) = (asked..answered).find_map(entry)?;
     let text = format!(
-        "{by} was the leader, and wrote it to its log as entry {index} of term {term}, but a different entry was committed there."
+        "{by} acted as leader, and wrote it to its log as entry {index} of term {term}, but a different entry was committed there."
     );
     Some(Reason::of(text).since(case.moment(number)))
 }
@@ -209,24 +206,18 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
         record.at == at && matches!(record.what, What::Answered { id: answered, how, .. } if answered == id && how != Answered::Again)
     });
     let moment = last.and_then(|last| case.moment(last));
-    let reason = match (reply, &**op) {
-        (Reply::Redirect, _) => {
-            return answer.because(last.into_iter().flat_map(|last| step(case, exchange, last)));
+    match reply {
+        Reply::Redirect => answer.because(last.into_iter().flat_map(|last| step(case, exchange, last))),
+        Reply::SessionExpired => {
+            let text = format!(
+                "Its session was no longer open, so {by} could not tell whether it was applied before."
+            );
+            answer.because([Reason::of(text).by(Rule::ApplyOnce).since(moment)])
         }
-        (Reply::Fail, Op::CompareAndSet { key, expect, .. }) => Reason::of(format!(
-            "{by} applied it in log order, and {key} was not \"{expect}\" there."
-        )),
-        (Reply::Fail, Op::Get { .. } | Op::Put { .. } | Op::Delete { .. } | Op::OpenSession { .. }) => {
-            Reason::of(format!("{by} did not apply it."))
+        Reply::Ok(_) | Reply::Opened(_) | Reply::Fail => {
+            answer.because(served::reasons(case, exchange, (by, reply), moment))
         }
-        (Reply::SessionExpired, _) => Reason::of(format!(
-            "Its session is not among the {} that are kept open, so nobody knows whether it was applied before.",
-            case.cluster.blueprint().sessions_kept
-        ))
-        .by(Rule::ApplyOnce),
-        (Reply::Ok(_) | Reply::Opened(_), _) => Reason::of(format!("{by} was the leader, and applied it.")),
-    };
-    answer.because([reason.since(moment)]).because(found(case, exchange, by))
+    }
 }
 
 fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answer {
@@ -265,7 +256,7 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
     }
     match case.cluster.replica(to).and_then(|replica| replica.waits_for(id)) {
         Some(wait) => waits(case, &what, to, wait),
-        None => Answer::of(format!("{what} will not be answered by {to}."))
+        None => Answer::of(format!("{to} will not answer the last request for {what}."))
             .because(last.and_then(|last| lost(case, exchange, to, last))),
     }
     .because([asks_again(case, exchange, id)])
@@ -303,8 +294,16 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let Answer { verdict, reasons } = entry::explain(case, Some(at), index);
             answer.because([Reason::of(verdict)]).because(reasons)
         }
-        Wait::Read(_) => {
-            Answer::of(format!("{what} is waiting at {at} until {at} confirms that it is still the leader."))
+        Wait::Read(read) => {
+            let is_deferred =
+                node.is_some_and(|node| node.pending_reads().any(|pending| pending == (read, None)));
+            let until = if is_deferred {
+                "commits an entry of its own term"
+            } else {
+                "confirms that it is still the leader"
+            };
+            Answer::of(format!("{what} is waiting at {at} until {at} {until}."))
+                .because(node.and_then(|node| leader::replaced(case, node)))
                 .because(node.and_then(replica::reads))
                 .because(node.and_then(|node| leader::without_quorum(case, node)))
         }
@@ -343,11 +342,11 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
 
 /// Why a replica has not heard from the current leader.
 fn unheard(case: Case<'_>, at: NodeId) -> Option<Reason> {
-    let leader = case.cluster.newest_leader().map(Node::id).filter(|&leader| leader != at)?;
+    let leader = case.leader().map(Node::id).filter(|&leader| leader != at)?;
     Some(if case.is_cut(leader, at) {
         case.cut(leader, at)
     } else {
-        Reason::of(format!("{at} has not heard from {leader}, the leader."))
+        Reason::of(format!("{at} does not follow {leader}, the leader."))
     })
 }
 

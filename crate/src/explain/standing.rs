@@ -5,7 +5,7 @@ use crate::sim::{Address, Handled, Outcome, Record, What};
 
 use super::case::{Case, configuration_name, event_of};
 use super::leadership::{OF_A_LEADER, ends_leadership};
-use super::{Answer, Reason};
+use super::{Answer, Law, Reason};
 
 pub(super) fn explain(case: Case<'_>, id: NodeId) -> Answer {
     let begins =
@@ -38,7 +38,10 @@ pub(super) fn started(case: Case<'_>, id: NodeId, number: usize) -> Answer {
     let why = match cause {
         Cause::TimeoutNow { by } => format!("{by} told it to"),
         Cause::Hand => "its election timer was forced to expire".into(),
-        Cause::PreVotes { .. } => "a majority would vote for it".into(),
+        Cause::PreVotes { .. } if Law::MajorityNeeded.holds(case.cluster) => {
+            "a majority would vote for it".into()
+        }
+        Cause::PreVotes { .. } => "it had counted enough pre-votes".into(),
         Cause::Timer { since } => {
             let lasted = Micros(at.0.saturating_sub(since.0));
             match newest_leadership(case, by) {
@@ -95,7 +98,7 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
             let started = case.transfer_start(by, leader, id);
             vec![
                 Reason::of(format!(
-                    "{leader} transferred leadership to {id}: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10)."
+                    "{leader} transferred leadership to {id}: its TimeoutNow made {id} start an election without waiting for its timer (dissertation §3.10)."
                 ))
                 .since(started.into_iter().chain([by]).filter_map(|number| case.moment(number))),
             ]
@@ -104,7 +107,7 @@ fn reasons(case: Case<'_>, id: NodeId, cause: &Cause, by: usize) -> Vec<Reason> 
         Cause::PreVotes { asked } => {
             let before = started(case, id, asked);
             let had_asked = Reason::of(format!(
-                "With PreVote a replica first asks whether it would win (dissertation §9.6). {}",
+                "With PreVote, {id} first asked whether it would win (dissertation §9.6). {}",
                 before.verdict
             ));
             std::iter::once(had_asked.since(case.moment(asked))).chain(before.reasons).collect()
@@ -132,8 +135,7 @@ fn timer(case: Case<'_>, id: NodeId, since: Micros, end: usize) -> Reason {
     }
     let text =
         format!("Its election timer was set at {since} ms, when {why}, and ran out after {lasted} ms.");
-    let random = case.rules().on(Rule::RandomizedTimeouts).then_some(Rule::RandomizedTimeouts);
-    Reason { rule: random, ..Reason::of(text) }.since(moments)
+    Reason::of(text).by(Rule::RandomizedTimeouts).since(moments)
 }
 
 /// What reset a replica's timer at that time, with its record if there is one. Heartbeats have no records.
@@ -245,8 +247,10 @@ fn of_leader(
     let mut reasons = Vec::new();
     if let Some(ended) = ended {
         let description = case.describe(ended);
+        let successor = case.led(leader, ended).and_then(|term| case.later_win(term, ended));
+        let led = if successor.is_some() { "acted as leader" } else { "was the leader" };
         reasons.push(Reason {
-            text: format!("{leader} was the leader until {} ms: {}", case.at(ended), description.text),
+            text: format!("{leader} {led} until {} ms: {}", case.at(ended), description.text),
             ..description
         });
     }

@@ -1,6 +1,6 @@
 //! Settings whose timing cannot work (§5.6). These follow from arithmetic alone, so the page can warn in advance.
 
-use crate::raft::{Micros, NodeId, NodeSet};
+use crate::raft::{Micros, NodeId, NodeSet, Rule};
 use crate::sim::{Address, ClientId, Cluster};
 
 /// The longest timeout that the settings accept.
@@ -89,6 +89,12 @@ impl Timing<'_> {
 
     /// Every candidate gives up before its votes can arrive.
     pub(super) fn hopeless_elections(self) -> Option<String> {
+        // Without these rules, a vote counts although it is late, or does not wait for the disk.
+        let rules = self.cluster.blueprint().rules;
+        if !rules.on(Rule::CountVotersOfThisTerm) || !rules.on(Rule::PersistBeforeReply) {
+            return None;
+        }
+
         // A slow clock or a blocking disk can stretch a timeout.
         let may_stretch = self.cluster.blueprint().sync_blocks || !self.cluster.incidents().is_empty();
         let candidates = self.candidates();
@@ -134,7 +140,8 @@ impl Timing<'_> {
             self.for_majority(id, &|other| self.round_trip(id.into(), other.into()).mean().0 / 2)
         };
         let one_way = Micros(self.voters().iter().filter_map(one_way).min()?);
-        if spread >= one_way {
+        // Without random timeouts, a wider range is no remedy.
+        if spread >= one_way || !self.cluster.blueprint().rules.on(Rule::RandomizedTimeouts) {
             return None;
         }
 
@@ -158,7 +165,7 @@ impl Timing<'_> {
             millis => format!("Set the heartbeat interval to {}.", ms(Micros::from_millis(millis))),
         };
         Some(format!(
-            "The heartbeat interval is not shorter than the minimum election timeout, so followers will keep starting elections (§5.6). {remedy}"
+            "The heartbeat interval is not shorter than the minimum election timeout, so followers can start elections whenever the leader is idle (§5.6). {remedy}"
         ))
     }
 

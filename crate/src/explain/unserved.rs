@@ -83,7 +83,7 @@ impl<'a> Diagnosis<'a> {
     }
 
     fn working_leader(self) -> Option<&'a Node> {
-        let leader = self.case.cluster.newest_leader()?;
+        let leader = self.case.leader()?;
         (!self.case.is_paused(leader.id()) && self.reaches_majority(leader)).then_some(leader)
     }
 
@@ -163,7 +163,7 @@ impl<'a> Diagnosis<'a> {
 
     /// A leader that hears too few still keeps its followers from electing another one.
     fn unheard_followers(self) -> Option<String> {
-        let leader = self.case.cluster.newest_leader()?;
+        let leader = self.case.cluster.newest_leader().filter(|leader| !self.reaches_majority(leader))?;
         let id = leader.id();
         let settings = &self.case.cluster.blueprint().settings;
         let followers = self.case.reach(id).heard_by;

@@ -5,7 +5,7 @@ use crate::sim::{Address, Body, Kind, MessageSummary, What};
 
 use super::candidacy::{self, Ballot, still_out};
 use super::case::{Case, configuration_of, event_of};
-use super::{Answer, Reason};
+use super::{Answer, Law, Reason};
 
 pub(super) fn explain(case: Case<'_>, voter: NodeId, candidate: Option<NodeId>) -> Answer {
     if candidate == Some(voter) {
@@ -79,13 +79,15 @@ fn undecided(case: Case<'_>, voter: NodeId, begun: usize) -> Answer {
         Some(node) => {
             let by = configuration_of(node);
             let text = format!("{candidate} asks only the voters of {by}, and {voter} is not one of them.");
-            Some(Reason::of(text).by(Rule::MajorityOfVoters))
+            Some(Reason::of(text))
         }
         None if was_asked => candidacy::is_asked_soon(case, ballot, candidate, voter).or_else(|| {
             // A request that arrived but was never read was lost in a crash.
             let crash = case.crash_before(case.trace.len(), voter).filter(|&crash| begun < crash);
             Some(case.describe(case.lost(candidate, voter, case.since(begun), is_request).or(crash)?))
         }),
+        // Without this rule, a restart changes the configuration, and the trace does not say to which.
+        None if !case.rules().on(Rule::ConfigInForceFromAppend) => None,
         None if case.configuration_at(candidate, begun).0.all_voters().contains(voter) => {
             Some(Reason::of(format!("{candidate}'s election was over before the request was sent.")))
         }
@@ -110,15 +112,16 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
     let answer = Answer::of(format!("{} ms: {}", record.at, description.text));
     match event {
         Event::VoteGranted { to, .. } if to == voter => {
-            answer.because([Reason::of("A candidate votes for itself, so it cannot vote for anyone else in that term.")
+            answer.because([Reason::of(format!("{voter} voted for itself as it started its election."))
+                .quoting(Law::OneVotePerTerm, case.cluster)
                 .by(Rule::VoteOncePerTerm)
                 .since(case.moment(decision))])
         }
         Event::VoteGranted { to, term } => answer
-            .because(granted(case, voter, to, term, decision))
+            .because([granted(case, voter, to, term, decision)])
             .because(what_became_of_it(case, voter, to, term, decision)),
         Event::PreVoteGranted { to, term } if case.rules().on(Rule::CandidateLogUpToDate) => answer.because([Reason::of(format!(
-            "{voter} has not heard from a leader, and {to}'s log is not behind its own. A pre-vote does not bind {voter} in term {term}."
+            "{voter} knew of no active leader, and {to}'s log was not behind its own. A pre-vote does not bind {voter} in term {term}."
         ))
         .since(case.moment(decision))]),
         Event::VoteRefused { to, why } | Event::PreVoteRefused { to, why } => {
@@ -128,13 +131,29 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
     }
 }
 
-/// The checks that a voter made. With these rules off it makes none.
-fn granted(case: Case<'_>, voter: NodeId, to: NodeId, term: Term, decision: usize) -> Option<Reason> {
-    let text = format!(
-        "{voter} had not voted for anyone else in term {term}, and {to}'s log was not behind its own."
+/// The checks that a voter made, or should have made.
+fn granted(case: Case<'_>, voter: NodeId, to: NodeId, term: Term, decision: usize) -> Reason {
+    let votes_for_other = event_of(
+        voter,
+        |event| matches!(*event, Event::VoteGranted { to: other, term: of } if of == term && other != to),
     );
-    let looks = [Rule::VoteOncePerTerm, Rule::CandidateLogUpToDate].iter().all(|&rule| case.rules().on(rule));
-    looks.then(|| Reason::of(text).by(Rule::CandidateLogUpToDate).since(case.moment(decision)))
+    if let Some(earlier) = case.last_before(decision, votes_for_other) {
+        let but = if case.rules().on(Rule::VoteOncePerTerm) {
+            "it had lost its record of that vote"
+        } else {
+            "a rule is switched off"
+        };
+        let text = format!("{voter} had voted for another candidate in term {term}, but {but}.");
+        return Reason::of(text).since(case.moment(earlier));
+    }
+
+    let logs = if case.rules().on(Rule::CandidateLogUpToDate) {
+        format!("{to}'s log was not behind its own")
+    } else {
+        "it did not compare the logs".into()
+    };
+    let text = format!("{voter} had not voted for anyone else in term {term}, and {logs}.");
+    Reason::of(text).by(Rule::CandidateLogUpToDate).since(case.moment(decision))
 }
 
 /// Whether a vote has arrived.
@@ -233,7 +252,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         ),
         VoteRefusal::LeaderAlive { leader } if leader == Some(voter) => (
             format!(
-                "{voter} is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
+                "{voter} was acting as leader, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3)."
             ),
             vec![before(&|event| matches!(event, Event::BecameLeader { .. }), voter)],
         ),
@@ -243,7 +262,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
                 leader.map_or_else(|| "a leader before its restart".to_owned(), |leader| leader.to_string());
             (
                 format!(
-                    "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3)."
+                    "{voter} may have heard from {whom} within the minimum election timeout, {least} ms, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3)."
                 ),
                 vec![knew_leader()],
             )

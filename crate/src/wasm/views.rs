@@ -13,7 +13,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::check::{Checker, Violation};
-use crate::explain::has_cause;
+use crate::explain::{Law, deciding_rule, has_cause};
 use crate::kv::Session;
 use crate::raft::{Configuration, Log, LogIndex, Node, NodeId, Pace, Payload, Rule};
 use crate::sim::{ClientId, Cluster, Envelope, Exchange, Record, Replica, Reply, Topic, describe, fields};
@@ -58,7 +58,7 @@ pub struct EventView {
 
 impl EventView {
     pub(super) fn new(number: usize, record: &Record, cluster: &Cluster) -> Self {
-        let rule = record.rule();
+        let rule = deciding_rule(record, cluster);
         Self {
             number,
             at: record.at.0 as f64,
@@ -67,7 +67,7 @@ impl EventView {
             text: describe(record, cluster),
             rule: rule.map(Rule::name),
             section: rule.map(Rule::section),
-            reason: rule.map(Rule::reason),
+            reason: rule.and_then(|rule| Law::behind(rule, cluster)).map(Law::sentence),
             message: record.message.map(|id| id.0 as f64),
             peer: record.peer().map(|peer| peer.to_string()),
             entries: record.entries().map(|(first, last)| (first.0 as f64, last.0 as f64)),

@@ -132,7 +132,7 @@ test('explains why a client gets no answer', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(450, FIGURE_8);
   await she.client.getByRole('button', { name: 'Why?' }).first().click();
-  await says(she, /^C1's put x=1 will not be answered by S1\.$/);
+  await says(she, /^S1 will not answer the last request for C1's put x=1\.$/);
   await she.inspector.getByText('S1 crashes. It lost its pending requests.').waitFor();
 });
 

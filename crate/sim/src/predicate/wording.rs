@@ -5,7 +5,7 @@
 //! a row to [`REWORDED_AGAIN`], and the old sentence to `earlier.txt` if it is not there.
 
 use crate::raft::Event;
-use crate::sim::{Cluster, Record, What, describe, spaced};
+use crate::sim::{Cluster, Record, What, corrected, describe_uncorrected, spaced};
 
 /// The earlier sentences and their parts, in lower case, with 1 for every number.
 const EARLIER: &str = include_str!("earlier.txt");
@@ -118,7 +118,12 @@ impl Quote {
     /// Whether the record's sentence contains the words. Not inlined, which keeps the table out of the first load.
     #[inline(never)]
     pub fn is_in(&self, record: &Record, cluster: &Cluster) -> bool {
-        let sentence = describe(record, cluster).to_ascii_lowercase();
+        let has_words = |sentence: String| sentence.to_ascii_lowercase().contains(&self.words);
+        if !self.skips_current && corrected(record, cluster).is_some_and(has_words) {
+            return true;
+        }
+
+        let sentence = describe_uncorrected(record, cluster).to_ascii_lowercase();
         if !self.skips_current && sentence.contains(&self.words) {
             return true;
         }
@@ -211,7 +216,7 @@ mod tests {
     impl Watcher for Sentences {
         fn see(&mut self, cluster: &Cluster, records: &[Record]) {
             for record in records {
-                let now = describe(record, cluster).to_ascii_lowercase();
+                let now = describe_uncorrected(record, cluster).to_ascii_lowercase();
                 let between = second(&record.what, now.clone());
                 let before = earlier(&record.what, between.clone());
                 if before != now {

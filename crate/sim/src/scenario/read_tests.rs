@@ -312,8 +312,8 @@ fn a_heartbeat_interval_that_is_too_long_gives_a_warning() {
     let scenario = read(&with("raft.heartbeat_ms", "150"));
     assert_eq!(
         scenario.warnings,
-        ["scenario.raft.heartbeat_ms is not below the minimum election timeout: followers will keep \
-         starting elections (§5.6)"]
+        ["scenario.raft.heartbeat_ms is not below the minimum election timeout: followers can \
+         start elections whenever the leader is idle (§5.6)"]
     );
 }
 

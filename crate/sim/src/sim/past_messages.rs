@@ -1,7 +1,8 @@
 //! Remembers who sent the messages that explanations follow, and when.
 //!
 //! A record has only the ID of the message that caused it, and adding fields would break its public type. So the cluster
-//! keeps a summary of each message that changed a role or term, asked for a vote, redirected a client, or was never read.
+//! keeps a summary of each message that changed a role or term, asked for a vote, truncated a log, redirected a client, or
+//! was never read.
 
 use crate::raft::{Chunks, Event, LogIndex, Message, Micros, NodeId, Term};
 use crate::trace::record::{Answered, Record, What};
@@ -76,6 +77,7 @@ impl PastMessages {
             What::Answered { how: Answered::Redirect, .. }
                 | What::Node(
                     Event::BecameFollower { .. }
+                        | Event::Truncated { .. }
                         | Event::VoteGranted { .. }
                         | Event::VoteRefused { .. }
                         | Event::PreVoteGranted { .. }

@@ -3,6 +3,7 @@
 pub(crate) mod journal;
 pub(crate) mod marks;
 pub(crate) mod narrate;
+pub(crate) mod narrate_corrections;
 mod narrate_event;
 mod narrate_fault;
 mod narrate_incident;

@@ -4,6 +4,7 @@ use serde::Serialize;
 
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
 
+use super::narrate_corrections::corrected;
 use super::narrate_event::describe_event;
 use super::narrate_settings::describe_change;
 use super::record::{Answered, Handled, Record, What};
@@ -236,6 +237,11 @@ impl Record {
 /// Describes a record in a sentence: "S2 refuses its vote to S4: S4's last entry is from term 2, S2's is from term 3".
 #[must_use]
 pub fn describe(record: &Record, cluster: &Cluster) -> String {
+    corrected(record, cluster).unwrap_or_else(|| describe_uncorrected(record, cluster))
+}
+
+/// The sentence that stored goals quote, even where `narrate_corrections` has a truer one.
+pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String {
     let who = record.subject.map(|subject| subject.to_string()).unwrap_or_default();
     match record.what {
         What::Node(Event::TooLate { from, .. }) if cluster.rejects_lost_entries(record).is_some() => {

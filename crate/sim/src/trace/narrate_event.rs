@@ -205,6 +205,7 @@ fn written(cluster: &Cluster, who: &str, index: LogIndex, term: Term) -> String 
         Address::Client(_) => None,
     });
     let entry = own.into_iter().chain(cluster.replicas()).find_map(|replica| replica.entry_ever(index, term));
-    let what = entry.map_or_else(|| "an entry that is compacted by now".into(), Entry::text);
+    let gone = if own.is_some_and(|replica| !replica.lost_logs().is_empty()) { "gone" } else { "compacted" };
+    let what = entry.map_or_else(|| format!("an entry that is {gone} by now"), Entry::text);
     format!("{what} at {index}, term {term}")
 }

@@ -19,7 +19,12 @@ fn a_committed_entry_names_its_committer_and_its_holders() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed.", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 5 of 5: S1, S2, S3, S4 and S5. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &[
+        "Entry 2 of term 1, put x=3, is committed.",
+        "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2",
+        "It is on 5 of 5: S1, S2, S3, S4 and S5.",
+        "A majority had stored S1's log up to entry 2, which is from S1's own term, 1. Those replicas reject a candidate whose log is behind theirs. Once an entry is committed in a term, the leader of every later term has it (§5.4). [CandidateLogUpToDate, §5.4.1]",
+    ]);
 }
 
 #[test]
@@ -30,7 +35,13 @@ fn a_follower_learns_of_a_commit_with_the_next_message() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.", "S3's commit index is 1; S1's is 2, which it sends with its next message to S3 at 420.000 ms at the latest. [CommitToLastNewEntry, Figure 2]", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 5 of 5: S1, S2, S3, S4 and S5. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &[
+        "Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.",
+        "S3's commit index is 1; S1's is 2, which it sends with its next message to S3 at 420.000 ms at the latest.",
+        "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2",
+        "It is on 5 of 5: S1, S2, S3, S4 and S5.",
+        "A majority had stored S1's log up to entry 2, which is from S1's own term, 1. Those replicas reject a candidate whose log is behind theirs. Once an entry is committed in a term, the leader of every later term has it (§5.4). [CandidateLogUpToDate, §5.4.1]",
+    ]);
 }
 
 #[test]
@@ -77,21 +88,38 @@ fn answers_in_flight_show_their_arrival_time() {
 fn an_entry_of_an_earlier_term_waits_for_one_of_the_leaders_own() {
     // §5.4.2, Figure 8
     let run = after(735, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry from term 1 by counting copies: it commits along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "S1 has no entry of term 3 yet: it needs a client request."]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &[
+        "Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.",
+        "S1 does not commit an entry from term 1 by counting copies: it can commit it only along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1",
+        "S1 has no entry of term 3 yet. A client's put would add one.",
+    ]);
 }
 
 #[test]
 fn a_pending_entry_of_the_leaders_term_is_named() {
     // §5.4.2, Figure 8 (e)
     let run = after(765, &figure_8_e());
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.", "S1 does not commit an entry from term 1 by counting copies: it commits along with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "Entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S2 has it, and its answer would arrive at S1 at 785.000 ms.", "S3 has it, and its answer would arrive at S1 at 785.000 ms.", "S4 has it, and its answer would arrive at S1 at 785.000 ms.", "S5 has been down since 500.000 ms. <- 500.000 S5 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &[
+        "Entry 1 of term 1, put x=1, is not committed: it is on 4 of 5, but it is from term 1, and the leader is in term 3.",
+        "S1 does not commit an entry from term 1 by counting copies: it can commit it only along with entry 2 of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 745.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1",
+        "As far as S1 knows, entry 2 is on 1 of 5. It needs 3. [MajorityOfVoters, §5.2]",
+        "S2 has it, and its answer would arrive at S1 at 785.000 ms.",
+        "S3 has it, and its answer would arrive at S1 at 785.000 ms.",
+        "S4 has it, and its answer would arrive at S1 at 785.000 ms.",
+        "S5 has been down since 500.000 ms. <- 500.000 S5 crashes",
+    ]);
 }
 
 #[test]
 fn an_entry_committed_by_a_later_leader_commits_with_an_entry_of_that_term() {
     // §5.4.2, Figure 8 (e)
     let run = after(900, &figure_8_e());
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is committed.", "S1 committed it at 785.000 ms as leader of term 3. It is from term 1, so it committed along with an entry from term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 785.000 S1 commits up to entry 2", "It is on 4 of 5: S1, S2, S3 and S4. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &[
+        "Entry 1 of term 1, put x=1, is committed.",
+        "S1 committed it at 785.000 ms as leader of term 3. It is from term 1, so it committed along with an entry from term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 785.000 S1 commits up to entry 2",
+        "It is on 4 of 5: S1, S2, S3 and S4.",
+        "A majority had stored S1's log up to entry 2, which is from S1's own term, 3. Those replicas reject a candidate whose log is behind theirs. Once an entry is committed in a term, the leader of every later term has it (§5.4). [CandidateLogUpToDate, §5.4.1]",
+    ]);
 }
 
 #[test]
@@ -102,21 +130,38 @@ fn without_a_leader_nothing_is_committed() {
         400,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 235, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is not committed: there is no leader, and only a leader can commit.", "It is on 3 of 3: S1, S2 and S3.", "S1 has been down since 235.000 ms. <- 235.000 S1 crashes", "S3 starts an election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 235.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 2 }"#, &[
+        "Entry 2 of term 1, put x=3, is not committed: there is no leader to commit it.",
+        "S1 created it as leader of term 1, but crashed before it had counted enough copies. <- 235.000 S1 crashes",
+        "It is on 3 of 3: S1, S2 and S3.",
+        "S1 has been down since 235.000 ms. <- 235.000 S1 crashes",
+        "S3 starts an election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
+        "Earlier, S1 was the leader until it crashed. <- 235.000 S1 crashes",
+    ]);
 }
 
 #[test]
 fn followers_remove_an_entry_that_conflicts_with_the_leaders() {
     // §5.3, Figure 8 (c)
     let run = after(450, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader has a different entry there.", "S5 leads term 2, and its entry there is from term 2: its followers remove this one. [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2", "It is on 2 of 5: S1 and S2.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &[
+        "Entry 1 of term 1, put x=1, is not committed: the leader has a different entry there.",
+        "S5 leads term 2, and its entry there is from term 2. The leader's log wins: a follower that accepts an entry removes any other entry at that index (§5.3). [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2",
+        "It is on 2 of 5: S1 and S2.",
+        "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
+    ]);
 }
 
 #[test]
 fn an_entry_that_the_leader_lacks_is_removed_once_it_writes_there() {
     // §5.3
     let run = after(350, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &["Entry 1 of term 1, put x=1, is not committed: the leader does not have it.", "S5 leads term 2, and its log ends at entry 0: once it writes one there, its followers remove this one. [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with votes from S3, S4, S5", "It is on 2 of 5: S1 and S2.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &[
+        "Entry 1 of term 1, put x=1, is not committed: the leader does not have it.",
+        "S5 leads term 2, and its log ends at entry 0. The leader's log wins: a follower that accepts an entry removes any other entry at that index (§5.3). [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with votes from S3, S4, S5",
+        "It is on 2 of 5: S1 and S2.",
+        "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
+    ]);
 }
 
 #[test]
@@ -127,7 +172,11 @@ fn explains_an_entry_that_the_replica_removed() {
         1300,
         r#"{ "at_ms": 200, "do": "isolate", "replica": "S1" }, { "at_ms": 210, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "y", "value": "4" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }, { "at_ms": 600, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S1", "index": 3 }"#, &["S1 holds no entry 3: its log ends at entry 2.", "S1 removes entries 2 to 3, which conflict with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3, which conflict with the leader's", "Nor does the leader, S2: its log ends at entry 2."]);
+    run.says(r#"{ "about": "entry", "replica": "S1", "index": 3 }"#, &[
+        "S1 holds no entry 3: its log ends at entry 2.",
+        "S1 removes entries 2 to 3: entry 2 conflicts with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3: entry 2 conflicts with the leader's",
+        "Nor does the leader, S2: its log ends at entry 2.",
+    ]);
 }
 
 #[test]
@@ -209,7 +258,15 @@ fn a_leader_that_is_no_voter_and_learners_do_not_count() {
 fn a_follower_whose_log_differs_is_probed_first() {
     // §5.3: the consistency check.
     let run = after(900, &of_the_menu("rules/commit-only-current-term"));
-    run.says(r#"{ "about": "entry", "index": 1 }"#, &["Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.", "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]", "S1 has been down since 740.000 ms. <- 740.000 S1 crashes", "S5 is probing for where S2's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 rejects entries from S5: they follow entry 1 of term 2, and S2's is from term 1", "S5 is probing for where S3's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 rejects entries from S5: they follow entry 1 of term 2, and S3's is from term 1", "S5 is probing for where S4's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 rejects entries from S5: they follow entry 1 of term 2, and S4's is from term 1", "S5 does not commit an entry from term 2 by counting copies: it commits along with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with votes from S2, S3, S5"]);
+    run.says(r#"{ "about": "entry", "index": 1 }"#, &[
+        "Entry 1 of term 2, put x=2, is not committed: as far as S5 knows it is on 1 of 5.",
+        "S5 counts S5: 1 of 5. It needs 3. [MajorityOfVoters, §5.2]",
+        "S1 has been down since 740.000 ms. <- 740.000 S1 crashes",
+        "S5 is probing for where S2's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S2 rejects entries from S5: they follow entry 1 of term 2, and S2's is from term 1",
+        "S5 is probing for where S3's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S3 rejects entries from S5: they follow entry 1 of term 2, and S3's is from term 1",
+        "S5 is probing for where S4's log matches its own, now at nextIndex 2, and retries at 1,070.000 ms at the latest. [ConsistencyCheck, §5.3] <- 890.000 S4 rejects entries from S5: they follow entry 1 of term 2, and S4's is from term 1",
+        "S5 does not commit an entry from term 2 by counting copies: it can commit it only along with the next entry of term 4. [CommitOnlyCurrentTerm, §5.4.2] <- 870.000 S5 wins term 4 with votes from S2, S3, S5",
+    ]);
 }
 
 #[test]
@@ -219,7 +276,12 @@ fn a_follower_that_needs_a_snapshot_gets_that_first() {
         2145,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "snapshot_chunk": 8 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 2000, "do": "compact", "replica": "S1" }, { "at_ms": 2010, "do": "heal" }, { "at_ms": 2020, "do": "crash", "replica": "S2" }, { "at_ms": 2015, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 4 }"#, &["Entry 4 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.", "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]", "S2 has been down since 2,020.000 ms. <- 2,020.000 S2 crashes", "S3 first needs S1's snapshot up to entry 3, and has 0 of its 22 bytes. <- 2,120.000 S1 sends S3 its snapshot up to entry 3: what S3 lacks is compacted"]);
+    run.says(r#"{ "about": "entry", "index": 4 }"#, &[
+        "Entry 4 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
+        "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
+        "S2 has been down since 2,020.000 ms. <- 2,020.000 S2 crashes",
+        "S3 first needs S1's snapshot up to entry 3, and has confirmed 0 of its 22 bytes. <- 2,120.000 S1 sends S3 its snapshot up to entry 3: what S3 lacks is compacted",
+    ]);
 }
 
 #[test]
@@ -262,7 +324,13 @@ fn an_entry_compacted_by_the_leader_is_committed_if_the_logs_match() {
         2005,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 265, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "4" }, { "at_ms": 2000, "do": "compact", "replica": "S1" }, { "at_ms": 2000, "do": "compact", "replica": "S2" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.", "The link from S1 to S3 is cut. <- 265.000 S3 is cut off from the rest", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &[
+        "Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.",
+        "The link from S1 to S3 is cut. <- 265.000 S3 is cut off from the rest",
+        "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2",
+        "It is on 3 of 3: S1, S2 and S3.",
+        "A majority had stored S1's log up to entry 2, which is from S1's own term, 1. Those replicas reject a candidate whose log is behind theirs. Once an entry is committed in a term, the leader of every later term has it (§5.4). [CandidateLogUpToDate, §5.4.1]",
+    ]);
 }
 
 #[test]
@@ -272,7 +340,13 @@ fn an_entry_compacted_by_all_others_is_identified_from_their_writes() {
         2005,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 245, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "4" }, { "at_ms": 2000, "do": "compact", "replica": "S1" }, { "at_ms": 2000, "do": "compact", "replica": "S2" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.", "The link from S1 to S3 is cut. <- 245.000 S3 is cut off from the rest", "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2", "It is on 3 of 3: S1, S2 and S3. A majority holds it, so every later leader has it. [MajorityOfVoters, §5.2]"]);
+    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &[
+        "Entry 2 of term 1, put x=3, is committed, but S3 does not know it yet.",
+        "The link from S1 to S3 is cut. <- 245.000 S3 is cut off from the rest",
+        "S1 committed it at 260.000 ms. <- 260.000 S1 commits up to entry 2",
+        "It is on 3 of 3: S1, S2 and S3.",
+        "A majority had stored S1's log up to entry 2, which is from S1's own term, 1. Those replicas reject a candidate whose log is behind theirs. Once an entry is committed in a term, the leader of every later term has it (§5.4). [CandidateLogUpToDate, §5.4.1]",
+    ]);
 }
 
 /// §5.6: a blocked replica's timers are paused, and it reads waiting messages first once its disk is done.

@@ -25,7 +25,11 @@ fn a_leader_without_a_quorum_can_commit_nothing() {
     // §5.2
     let run =
         led(5, 300, r#"{ "at_ms": 200, "do": "partition", "groups": [["S1", "S2"], ["S3", "S4", "S5"]] }"#);
-    run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms, but cannot reach a majority.", "It reaches only S1 and S2 (2 of 5), and needs 3 to commit anything; without CheckQuorum it stays leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 S1, S2 are cut off from the rest", "It won term 1 with votes from S1, S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2, S3"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S1 leads term 1, since 90.000 ms, but cannot reach a majority.",
+        "It reaches only S1 and S2 (2 of 5), and needs 3 to commit anything; without CheckQuorum it acts as leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 S1, S2 are cut off from the rest",
+        "It won term 1 with votes from S1, S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2, S3",
+    ]);
 }
 
 #[test]
@@ -64,7 +68,17 @@ fn names_who_started_the_term_that_deposed_the_previous_leader() {
 fn names_who_deposed_the_last_leader_even_while_nobody_leads() {
     // §5.1
     let run = after(1600, &of_the_menu("returning-replica"));
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S5 is a candidate in term 7 and has 1 of 5 votes.", "S5 is a candidate in term 7 with votes from S5: 1 of 5. It needs 3; without them it tries again at 1,793.758 ms. [MajorityOfVoters, §5.2] <- 1,593.626 S5 starts an election in term 7", "S1 gets the request at 1,606.653 ms.", "S2 gets the request at 1,605.761 ms.", "S3 gets the request at 1,613.135 ms.", "S4 gets the request at 1,609.311 ms.", "Of the replicas that reach a majority, only S1, S2, S3 and S4 can win. S5 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 starts an election at 1,764.284 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader: S1 steps down: term 6 has begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "There is no leader yet: S5 is a candidate in term 7 and has 1 of 5 votes.",
+        "S5 is a candidate in term 7 with votes from S5: 1 of 5. It needs 3; without them it tries again at 1,793.758 ms. [MajorityOfVoters, §5.2] <- 1,593.626 S5 starts an election in term 7",
+        "S1 would get the request at 1,606.653 ms.",
+        "S2 would get the request at 1,605.761 ms.",
+        "S3 would get the request at 1,613.135 ms.",
+        "S4 would get the request at 1,609.311 ms.",
+        "Of the replicas that reach a majority, only S1, S2, S3 and S4 can win with the current logs. S5 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
+        "S4 starts an election at 1,764.284 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
+        "Earlier, S1 was the leader: S1 steps down: term 6 has begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6",
+    ]);
 }
 
 #[test]
@@ -85,7 +99,15 @@ fn nobody_can_win_if_the_newest_log_reaches_too_few_voters() {
            { "at_ms": 300, "do": "crash", "replica": "S1" }, { "at_ms": 400, "do": "heal" },
            { "at_ms": 410, "do": "cut", "links": [["S2", "S3"]] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S4's, runs out at 1,665.411 ms.", "S1 has been down since 300.000 ms. <- 300.000 S1 crashes", "S2 hears S3, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "S3's requests reach S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut", "Of the replicas that reach a majority, nobody can win. S4 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 starts an election at 1,665.411 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 300.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "There is no leader: the next election timer, S4's, runs out at 1,665.411 ms.",
+        "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
+        "S2 hears S3, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut",
+        "S3's requests reach S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 410.000 The link from S2 to S3 is cut",
+        "Of the replicas that reach a majority, nobody can win with the current logs. S4 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
+        "S4 starts an election at 1,665.411 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
+        "Earlier, S1 was the leader until it crashed. <- 300.000 S1 crashes",
+    ]);
 }
 
 #[test]
@@ -96,14 +118,23 @@ fn an_older_leader_has_not_heard_of_the_newer_one() {
         500,
         r#"{ "at_ms": 200, "do": "isolate", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["S2 leads term 2, since 340.000 ms.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 200.000 S1 is cut off from the rest", "S1 still leads term 1: it steps down as soon as it hears of term 2. [StepDownOnHigherTerm, §5.1]"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S2 leads term 2, since 340.000 ms.",
+        "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 200.000 S1 is cut off from the rest",
+        "S1 thinks it still leads term 1: it steps down as soon as it hears of term 2. [StepDownOnHigherTerm, §5.1]",
+    ]);
 }
 
 #[test]
 fn a_leader_that_hands_over_says_so() {
     // Dissertation §3.10
     let run = led(3, 305, r#"{ "at_ms": 300, "do": "transfer", "replica": "S2" }"#);
-    run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms.", "It is transferring leadership to S2, but stays leader if the transfer is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S1 leads term 1, since 90.000 ms.",
+        "It is transferring leadership to S2, and gives that up if it is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2",
+        "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2",
+    ]);
 }
 
 #[test]
@@ -114,7 +145,12 @@ fn reports_a_leader_that_has_not_heard_it_was_deposed() {
         330,
         r#"{ "at_ms": 200, "do": "isolate", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms, but cannot reach a majority.", "It reaches only S1 (1 of 3), and needs 2 to commit anything; without CheckQuorum it stays leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 S1 is cut off from the rest", "S3 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S3 enters term 2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S1 leads term 1, since 90.000 ms, but cannot reach a majority.",
+        "It reaches only S1 (1 of 3), and needs 2 to commit anything; without CheckQuorum it acts as leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 S1 is cut off from the rest",
+        "S3 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S3 enters term 2",
+        "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2",
+    ]);
 }
 
 #[test]
@@ -187,7 +223,13 @@ fn only_replicas_with_up_to_date_logs_can_win() {
         300,
         r#"{ "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 290, "do": "crash", "replica": "S1" }, { "at_ms": 291, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S4's, runs out at 1,837.878 ms.", "S1 has been down since 290.000 ms. <- 290.000 S1 crashes", "Of the replicas that reach a majority, only S2, S4 and S5 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S4 starts an election at 1,837.878 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 290.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "There is no leader: the next election timer, S4's, runs out at 1,837.878 ms.",
+        "S1 has been down since 290.000 ms. <- 290.000 S1 crashes",
+        "Of the replicas that reach a majority, only S2, S4 and S5 can win with the current logs. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
+        "S4 starts an election at 1,837.878 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
+        "Earlier, S1 was the leader until it crashed. <- 290.000 S1 crashes",
+    ]);
 }
 
 #[test]
@@ -197,7 +239,15 @@ fn a_pre_candidate_lists_who_would_not_vote_for_it() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 500, "do": "heal" }, { "at_ms": 505, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S3 asks whether it would win term 2, and 1 of 3 would vote for it.", "S1 has been down since 500.000 ms. <- 500.000 S1 crashes", "S3 asks whether it would win term 2, and has pre-votes from S3: 1 of 3. It needs 2; without them it tries again at 3,049.599 ms. [MajorityOfVoters, §5.2] <- 505.000 S3 asks whether it would win term 2", "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader", "Of the replicas that reach a majority, only S2 can win. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]", "S2 asks for pre-votes at 2,968.345 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 500.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "There is no leader yet: S3 asks whether it would win term 2, and 1 of 3 would vote for it.",
+        "S1 has been down since 500.000 ms. <- 500.000 S1 crashes",
+        "S3 asks whether it would win term 2, and has pre-votes from S3: 1 of 3. It needs 2; without them it tries again at 3,049.599 ms. [MajorityOfVoters, §5.2] <- 505.000 S3 asks whether it would win term 2",
+        "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader",
+        "Of the replicas that reach a majority, only S2 can win with the current logs. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
+        "S2 asks for pre-votes at 2,968.345 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
+        "Earlier, S1 was the leader until it crashed. <- 500.000 S1 crashes",
+    ]);
 }
 
 #[test]
@@ -214,7 +264,12 @@ fn a_candidates_own_vote_counts_when_it_is_durable() {
 #[test]
 fn a_leader_that_waited_for_its_disk_is_reported_as_silent() {
     let run = after(2400, &of_the_menu("slow-disk"));
-    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 2, since 2,271.580 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 2,271.580 S3 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but was silent: S1 waits for its disk until 2,711.484 ms and cannot send or receive. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive", "S1 still leads term 1: it steps down as soon as it hears of term 2, except through a vote request, which it may reject. [StepDownOnHigherTerm, §5.1]"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S3 leads term 2, since 2,271.580 ms.",
+        "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 2,271.580 S3 wins term 2 with votes from S3, S4, S5",
+        "Earlier, S1 was the leader, but was silent: S1 waits for its disk until 2,711.484 ms and cannot send or receive. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive",
+        "S1 thinks it still leads term 1: it steps down as soon as it hears of term 2, except through a vote request, which it may reject. [StepDownOnHigherTerm, §5.1]",
+    ]);
 }
 
 /// S1 leads under constant requests, and each write blocks it for `sync` ms.
@@ -232,7 +287,12 @@ fn always_writing(seed: u64, sync: u64, millis: u64, action: &str) -> Asked {
 #[test]
 fn disk_waits_shorter_than_an_election_timeout_do_not_explain_a_lost_leader() {
     let run = always_writing(1, 300, 4700, r#", { "at_ms": 3000, "do": "isolate", "replica": "S1" }"#);
-    run.says(r#"{ "about": "leader" }"#, &["S2 leads term 2, since 4,141.484 ms.", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 4,141.484 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 3,000.000 S1 is cut off from the rest", "S1 still leads term 1: it steps down as soon as it hears of term 2, except through a vote request, which it may reject. [StepDownOnHigherTerm, §5.1]"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S2 leads term 2, since 4,141.484 ms.",
+        "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 4,141.484 S2 wins term 2 with votes from S2, S3",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 3,000.000 S1 is cut off from the rest",
+        "S1 thinks it still leads term 1: it steps down as soon as it hears of term 2, except through a vote request, which it may reject. [StepDownOnHigherTerm, §5.1]",
+    ]);
 }
 
 #[test]
@@ -318,5 +378,11 @@ fn two_leaders_in_one_term_are_blamed_on_a_rule_that_is_off() {
     // §5.1
     let file = format!("{}/scenarios/rules/step-down-on-higher-term.json", env!("CARGO_MANIFEST_DIR"));
     let run = after(700, &std::fs::read_to_string(file).expect("it is there"));
-    run.says(r#"{ "about": "leader" }"#, &["S2 leads term 2, since 440.000 ms, but cannot reach a majority.", "It reaches only S2 (1 of 3), and needs 2 to commit anything; without CheckQuorum it stays leader. [MajorityOfVoters, §5.2] <- 490.000 S2 is cut off from the rest", "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 440.000 S2 wins term 2 with votes from S2, S3", "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 300.000 S1 is cut off from the rest", "S1 also leads term 2, because a rule is switched off. [StepDownOnHigherTerm, §5.1]"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "S2 leads term 2, since 440.000 ms, but cannot reach a majority.",
+        "It reaches only S2 (1 of 3), and needs 2 to commit anything; without CheckQuorum it keeps acting as leader. [MajorityOfVoters, §5.2] <- 490.000 S2 is cut off from the rest",
+        "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 440.000 S2 wins term 2 with votes from S2, S3",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 300.000 S1 is cut off from the rest",
+        "S1 also leads term 2, because a rule is switched off (StepDownOnHigherTerm).",
+    ]);
 }

@@ -30,7 +30,10 @@ fn a_lost_message_is_explained_by_network_loss() {
         80,
         r#"{ "replicas": 2, "seed": 1, "network": { "latency_ms": [20, 20], "loss": 1 }, "raft": { "election_timeout_ms": [1500, 3000] }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["64.600 ms: S1's RequestVote to S2 is lost.", "The network loses some messages between replicas. The seed decides which. <- 64.600 S1's RequestVote to S2 is lost"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &[
+        "64.600 ms: S1's RequestVote to S2 is lost.",
+        "The network loses some messages. The seed decides which. <- 64.600 S1's RequestVote to S2 is lost",
+    ]);
 }
 
 #[test]

@@ -46,7 +46,12 @@ fn explains_a_leader_whose_heartbeats_arrive_but_whose_answers_are_cut() {
     // Dissertation §6.2
     let run = deaf_leader(400, r#", "check_quorum": true"#);
     run.says(r#"{ "about": "leader" }"#, &["S1 leads term 1, since 90.000 ms, but does not hear from a majority.", "S1's messages reach S2 and S3, but the answers are blocked. It counts only S1 (1 of 3), and needs 2 to commit anything; unless more replicas answer, it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2"]);
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting until a quorum holds entries 2 to 3.", "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut", "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut", "S1's messages reach S2 and S3, but the answers are blocked. It counts only S1 (1 of 3), and needs 2 to commit anything; unless more replicas answer, it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut"]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting to hear that a quorum holds entries 2 to 3.",
+        "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut",
+        "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut",
+        "S1's messages reach S2 and S3, but the answers are blocked. It counts only S1 (1 of 3), and needs 2 to commit anything; unless more replicas answer, it steps down at 3,090.000 ms (CheckQuorum). [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut",
+    ]);
 }
 
 #[test]
@@ -67,7 +72,12 @@ fn explains_an_entry_whose_acknowledgements_are_cut() {
 fn a_read_that_waits_for_answers_that_are_cut_says_so() {
     // Dissertation §6.4
     let run = deaf_leader(400, r#", "reads": "read_index""#);
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["C2's get x is waiting at S1 until S1 confirms that it is still the leader.", "Read 1 is waiting until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]", "S1's messages reach S2 and S3, but the answers are blocked. It counts only S1 (1 of 3), and needs 2 to commit anything; without CheckQuorum it stays leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut", "C2 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &[
+        "C2's get x is waiting at S1 until S1 confirms that it is still the leader.",
+        "Read 1 is waiting until a quorum has answered the heartbeats of round 1: so far S1. Then the store is read at entry 1 or later. [ReadAfterConfirmation, §8]",
+        "S1's messages reach S2 and S3, but the answers are blocked. It counts only S1 (1 of 3), and needs 2 to commit anything; without CheckQuorum it acts as leader until it hears of a later term. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S1 is cut",
+        "C2 does not retry elsewhere: the request was for this replica only.",
+    ]);
 }
 
 #[test]

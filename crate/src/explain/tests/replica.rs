@@ -6,7 +6,11 @@ use super::{after, led, of_the_menu};
 fn a_leader_whose_entries_are_all_of_earlier_terms_waits_for_one_of_its_own() {
     // §5.4.2, Figure 8
     let run = after(725, &of_the_menu("figure-8"));
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for an entry of its own term, 3: earlier entries commit along with it.", "S1 does not commit an entry from term 1 by counting copies: it commits along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1", "S5 has been down since 500.000 ms. <- 500.000 S5 crashes"]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for an entry of its own term, 3: earlier entries commit along with it.",
+        "S1 does not commit an entry from term 1 by counting copies: it can commit it only along with the next entry of term 3. [CommitOnlyCurrentTerm, §5.4.2] <- 720.000 S1 does not commit entry 1 by counting copies: it is from the earlier term 1",
+        "S5 has been down since 500.000 ms. <- 500.000 S5 crashes",
+    ]);
 }
 
 #[test]
@@ -68,9 +72,9 @@ fn a_leader_waits_for_a_quorum() {
     run.says(
         r#"{ "about": "replica", "replica": "S1" }"#,
         &[
-            "S1 is waiting until a quorum holds entry 2.",
-            "S2, whose matchIndex is 1, has an AppendEntries to answer; its next message is sent at 420.000 ms.",
-            "S3, whose matchIndex is 1, has an AppendEntries to answer; its next message is sent at 420.000 ms.",
+            "S1 is waiting to hear that a quorum holds entry 2.",
+            "S2, whose matchIndex is 1, has one unconfirmed AppendEntries; its next message is sent at 420.000 ms.",
+            "S3, whose matchIndex is 1, has one unconfirmed AppendEntries; its next message is sent at 420.000 ms.",
         ],
     );
 }
@@ -79,7 +83,10 @@ fn a_leader_waits_for_a_quorum() {
 fn a_leader_waits_for_its_transfer_target() {
     // Dissertation §3.10
     let run = led(3, 305, r#"{ "at_ms": 300, "do": "transfer", "replica": "S2" }"#);
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for S2 to take over as leader.", "S2 has all entries, and is told to start an election; S1 resumes as leader at 1,800.000 ms if S2 has not taken over. <- 300.000 S1 begins to hand over to S2"]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for S2 to take over as leader.",
+        "S2 has all entries, and is told to start an election; S1 gives up the transfer at 1,800.000 ms if S2 has not taken over. <- 300.000 S1 begins to hand over to S2",
+    ]);
 }
 
 #[test]
@@ -115,7 +122,10 @@ fn a_leader_waits_for_a_snapshot_to_arrive() {
         2145,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "snapshot_chunk": 8 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 150, "do": "isolate", "replica": "S3" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 2000, "do": "compact", "replica": "S1" }, { "at_ms": 2010, "do": "heal" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for client requests, and sends its next heartbeat at 2,320.000 ms.", "S3, whose matchIndex is 1, has 0 of 22 bytes of the snapshot up to entry 3; its next message is sent at 2,320.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for client requests, and sends its next heartbeat at 2,320.000 ms.",
+        "S3, whose matchIndex is 1, has confirmed 0 of 22 bytes of the snapshot up to entry 3; its next message is sent at 2,320.000 ms.",
+    ]);
     run.says(r#"{ "about": "replica", "replica": "S3" }"#, &["S3 is waiting for S1, which leads term 1, until 4,320.341 ms.", "S1 contacts it at 2,320.000 ms at the latest.", "Its election timer, set at 2,140.000 ms and drawn from 1,500.000 to 3,000.000 ms, runs out at 4,320.341 ms unless it hears from a leader or grants a vote first; then it starts an election. [RandomizedTimeouts, §5.2] <- 110.000 S3 follows S1 in term 1", "It has 8 bytes of a snapshot up to entry 3, and is waiting for the rest."]);
 }
 
@@ -133,7 +143,7 @@ fn a_pre_candidate_waits_to_hear_whether_it_would_win() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting to hear whether it would win term 1.", "S1 asks whether it would win term 1, and has pre-votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 asks whether it would win term 1", "S2 gets the request at 70.000 ms.", "S3 gets the request at 70.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting to hear whether it would win term 1.", "S1 asks whether it would win term 1, and has pre-votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 asks whether it would win term 1", "S2 would get the request at 70.000 ms.", "S3 would get the request at 70.000 ms."]);
 }
 
 #[test]
@@ -162,7 +172,7 @@ fn a_learner_has_no_election_timer() {
     run.says(
         r#"{ "about": "replica", "replica": "S3" }"#,
         &[
-            "S3 is waiting for S1, which leads term 1, and never starts an election.",
+            "S3 is waiting for S1, which leads term 1, and has no election timer.",
             "S1 contacts it at 420.000 ms at the latest.",
             "S3 is not a voter in the configuration of entry 2, so it has no election timer.",
         ],
@@ -176,13 +186,21 @@ fn answers_wait_for_the_disk() {
         345,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S3": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &["S3 is waiting for S1, which leads term 1, until 2,041.747 ms.", "S1 contacts it at 520.000 ms at the latest.", "Its election timer, set at 340.000 ms and drawn from 1,500.000 to 3,000.000 ms, runs out at 2,041.747 ms unless it hears from a leader or grants a vote first; then it starts an election. [RandomizedTimeouts, §5.2] <- 110.000 S3 follows S1 in term 1", "A write is on the way to its disk, and the next is durable at 380.000 ms. Answers to S1 are sent only then. [PersistBeforeReply, Figure 2]"]);
+    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &[
+        "S3 is waiting for S1, which leads term 1, until 2,041.747 ms.",
+        "S1 contacts it at 520.000 ms at the latest.",
+        "Its election timer, set at 340.000 ms and drawn from 1,500.000 to 3,000.000 ms, runs out at 2,041.747 ms unless it hears from a leader or grants a vote first; then it starts an election. [RandomizedTimeouts, §5.2] <- 110.000 S3 follows S1 in term 1",
+        "A write is on the way to its disk, and the next is durable at 380.000 ms. Its messages to S1 wait for the disk. [PersistBeforeReply, Figure 2]",
+    ]);
 }
 
 #[test]
 fn a_replica_blocked_on_its_disk_waits_for_nothing_else() {
     let run = after(2400, &of_the_menu("slow-disk"));
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for its disk until 2,711.484 ms.", "Until then it cannot send or receive, and its timers are paused. It has 8 unread messages. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive"]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for its disk until 2,711.484 ms.",
+        "Until then it cannot send or receive, and a timer that runs out has to wait. It has 8 unread messages. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive",
+    ]);
 }
 
 #[test]
@@ -195,7 +213,7 @@ fn a_vote_refused_in_an_earlier_term_is_still_outstanding_in_this_one() {
             { "at_ms": 55, "do": "delay", "message": 1, "by_ms": 45 }, { "at_ms": 55, "do": "drop", "message": 2 },
             { "at_ms": 75, "do": "cut", "links": [["S2", "S3"]] }, { "at_ms": 110, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for votes in term 2.", "S1 is a candidate in term 2 with votes from S1: 1 of 3. It needs 2; without them it tries again at 2,848.174 ms. [MajorityOfVoters, §5.2] <- 110.000 S1 starts an election in term 2", "S2 gets the request at 130.000 ms.", "S3 gets the request at 130.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for votes in term 2.", "S1 is a candidate in term 2 with votes from S1: 1 of 3. It needs 2; without them it tries again at 2,848.174 ms. [MajorityOfVoters, §5.2] <- 110.000 S1 starts an election in term 2", "S2 would get the request at 130.000 ms.", "S3 would get the request at 130.000 ms."]);
 }
 
 #[test]

@@ -14,7 +14,7 @@ fn a_completed_request_shows_its_latency() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's put x=3: ok, at 280.000 ms, 80.000 ms after the request.",
-            "S1 was the leader, and applied it. <- 280.000 S1's answer reaches C1: ok",
+            "It went through the log: S1 appended it as entry 2, and applied it once that was committed. <- 280.000 S1's answer reaches C1: ok",
         ],
     );
 }
@@ -23,7 +23,11 @@ fn a_completed_request_shows_its_latency() {
 fn a_redirect_in_flight_is_explained() {
     // §8
     let run = after(500, &of_the_menu("leadership-transfer"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after the request.", "S1 was the leader, and applied it. <- 354.318 S1's answer reaches C1: ok", "S3 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "S1 answered C1's put x=1: ok, at 354.318 ms, 104.318 ms after the request.",
+        "It went through the log: S1 appended it as entry 2, and applied it once that was committed. <- 354.318 S1's answer reaches C1: ok",
+        "S3 redirected C1 to S1, which it followed in term 1. <- 113.025 S3 follows S1 in term 1 <- 286.073 S3's answer reaches C1: redirect",
+    ]);
 }
 
 #[test]
@@ -34,7 +38,10 @@ fn a_follower_redirects_clients() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.", "S2 redirected C1 to S1, which it followed in term 1: only a leader handles requests. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.",
+        "S2 redirected C1 to S1, which it followed in term 1. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect",
+    ]);
 }
 
 #[test]
@@ -48,7 +55,8 @@ fn a_compare_and_set_that_failed_was_carried_out() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after the request.",
-            r#"S1 applied it in log order, and x was not "1" there. <- 280.000 S1's answer reaches C1: fail"#,
+            "It went through the log: S1 appended it as entry 2, and applied it once that was committed. <- 280.000 S1's answer reaches C1: fail",
+            r#"When it was applied, x was not "1"."#,
         ],
     );
 }
@@ -60,7 +68,10 @@ fn a_session_that_expired_says_so() {
         900,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "asking": { "sessions": true, "sessions_kept": 1 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "1" }, { "at_ms": 400, "do": "request", "client": "C2", "to": "leader", "op": "put", "key": "x", "value": "2" }, { "at_ms": 600, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.", "Its session is not among the 1 that are kept open, so nobody knows whether it was applied before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.",
+        "Its session was no longer open, so S1 could not tell whether it was applied before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired",
+    ]);
 }
 
 #[test]
@@ -129,7 +140,14 @@ fn a_request_waits_while_the_leader_hands_over() {
         322,
         r#"{ "at_ms": 300, "do": "transfer", "replica": "S2" }, { "at_ms": 301, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 is waiting at S1, which accepts no requests while it transfers leadership to S2.", "S1 leads term 1, since 90.000 ms.", "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2", "It is transferring leadership to S2, but stays leader if the transfer is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2", "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "C1's put x=3 is waiting at S1, which accepts no requests while it transfers leadership to S2.",
+        "S1 leads term 1, since 90.000 ms.",
+        "S2 is in term 2: S1 steps down as soon as it hears of that. [StepDownOnHigherTerm, §5.1] <- 320.000 S2 starts an election in term 2",
+        "It is transferring leadership to S2, and gives that up if it is not done by 1,800.000 ms. <- 300.000 S1 begins to hand over to S2",
+        "It won term 1 with votes from S1 and S2: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 90.000 S1 wins term 1 with votes from S1, S2",
+        "C1 does not retry elsewhere: the request was for this replica only.",
+    ]);
 }
 
 #[test]
@@ -156,7 +174,11 @@ fn a_read_waits_for_the_first_commit_of_the_term() {
         120,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "reads": "read_index" }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 95, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }] }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's get x is waiting at S1 until S1 confirms that it is still the leader.", "Read 1 is waiting until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "C1's get x is waiting at S1 until S1 commits an entry of its own term.",
+        "Read 1 is waiting until an entry of S1's own term 1 is committed. [ReadAfterOwnCommit, dissertation §6.4]",
+        "C1 does not retry elsewhere: the request was for this replica only.",
+    ]);
 }
 
 #[test]
@@ -188,7 +210,7 @@ fn a_crash_loses_pending_requests() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 will not be answered by S1.",
+            "S1 will not answer the last request for C1's put x=3.",
             "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
@@ -206,7 +228,7 @@ fn a_request_that_finds_its_replica_down_is_lost() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 will not be answered by S1.",
+            "S1 will not answer the last request for C1's put x=3.",
             "C1's request finds S1 down. <- 220.000 C1's request finds S1 down",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
@@ -223,7 +245,7 @@ fn a_client_retries_after_its_timeout() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 will not be answered by S2.",
+            "S2 will not answer the last request for C1's put x=3.",
             "C1's request finds S2 down. <- 270.000 C1's request finds S2 down",
             "C1 retries at 350.000 ms if no answer comes.",
             "C1 gets no answer and retries. <- 250.000 C1 gets no answer and retries",
@@ -308,15 +330,17 @@ fn a_get_names_the_put_it_read_and_later_puts_in_the_log() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's get x: ok, at 250.000 ms, 80.000 ms after the request.",
-            "S1 was the leader, and applied it. <- 250.000 S1's answer reaches C1: ok",
+            "It went through the log: S1 appended it as entry 4, and applied it once that was committed. <- 250.000 S1's answer reaches C1: ok",
             "It is in the log at index 4, after put x=3 at 2, which it read, and before put x=4 at 5.",
+            "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
         ],
     );
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
             "S1 answered C1's get y: ok, at 240.000 ms, 80.000 ms after the request.",
-            "S1 was the leader, and applied it. <- 240.000 S1's answer reaches C1: ok",
+            "It went through the log: S1 appended it as entry 3, and applied it once that was committed. <- 240.000 S1's answer reaches C1: ok",
+            "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
         ],
     );
 }
@@ -331,7 +355,11 @@ fn a_leader_whose_entry_was_overwritten_had_accepted_the_request() {
            { "at_ms": 235, "do": "isolate", "replica": "S1" }, { "at_ms": 300, "do": "time_out", "replica": "S2" },
            { "at_ms": 400, "do": "heal" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.", "S1 was the leader, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1", "S1 redirected C1 to S2, which it followed in term 2: only a leader handles requests. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect"]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &[
+        "S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.",
+        "S1 acted as leader, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1",
+        "S1 redirected C1 to S2, which it followed in term 2. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect",
+    ]);
 }
 
 #[test]
@@ -347,7 +375,7 @@ fn another_request_of_the_same_client_does_not_explain_this_one() {
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
-            "C1's put x=3 will not be answered by S1.",
+            "S1 will not answer the last request for C1's put x=3.",
             "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
@@ -355,7 +383,7 @@ fn another_request_of_the_same_client_does_not_explain_this_one() {
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
-            "C1's get y will not be answered by S1.",
+            "S1 will not answer the last request for C1's get y.",
             "C1's request to S1 is dropped. <- 210.000 C1's request to S1 is dropped",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
@@ -381,8 +409,9 @@ fn a_get_did_not_find_a_put_that_was_repeated() {
         r#"{ "about": "request", "client": "C2" }"#,
         &[
             "S1 answered C2's get x: ok, at 800.000 ms, 80.000 ms after the request.",
-            "S1 was the leader, and applied it. <- 800.000 S1's answer reaches C2: ok",
+            "It went through the log: S1 appended it as entry 9, and applied it once that was committed. <- 800.000 S1's answer reaches C2: ok",
             "It is in the log at index 9, after put x=4 at 7, which it read.",
+            "The value was not stale: S1 had applied all entries that were committed before C2 asked.",
         ],
     );
 }
@@ -398,13 +427,19 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
            { "at_ms": 215, "do": "request", "client": "C1", "to": "S1", "op": "compare_and_set", "key": "x", "expect": "3", "value": "5" },
            { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C2" }"#, &["S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.", "S1 was the leader, and applied it. <- 290.000 S1's answer reaches C2: ok", "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5."]);
+    run.says(r#"{ "about": "request", "client": "C2" }"#, &[
+        "S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.",
+        "It went through the log: S1 appended it as entry 4, and applied it once that was committed. <- 290.000 S1's answer reaches C2: ok",
+        "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5.",
+        "The value was not stale: S1 had applied all entries that were committed before C2 asked.",
+    ]);
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 answered C1's get x: ok, at 320.000 ms, 100.000 ms after the request.",
-            "S1 was the leader, and applied it. <- 320.000 S1's answer reaches C1: ok",
+            "It went through the log: S1 appended it as entry 6, and applied it once that was committed. <- 320.000 S1's answer reaches C1: ok",
             "It is in the log at index 6, after compare-and-set x: 3→5 at 5, which it read.",
+            "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
         ],
     );
 }

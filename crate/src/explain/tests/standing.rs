@@ -58,7 +58,12 @@ fn heartbeats_that_the_network_lost_are_counted() {
 fn a_leader_blocked_on_its_disk_was_silent() {
     // §5.6
     let run = after(2300, &of_the_menu("slow-disk"));
-    run.says(OF_S3, &["2,240.838 ms: S3 starts an election in term 2: a majority would vote for it.", "With PreVote a replica first asks whether it would win (dissertation §9.6). 2,215.050 ms: S3 asks whether it would win term 2: it heard nothing from a leader for its election timeout, 1,495.453 ms. <- 2,215.050 S3 asks whether it would win term 2", "Its election timer was set at 719.597 ms, when it last heard from S1, the leader of term 1, and ran out after 1,495.453 ms. [RandomizedTimeouts, §5.2] <- 93.750 S3 follows S1 in term 1 <- 2,215.050 S3 has not heard from a leader in time", "S1 was the leader, but was silent: S1 waits for its disk until 2,711.484 ms and cannot send or receive. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive"]);
+    run.says(OF_S3, &[
+        "2,240.838 ms: S3 starts an election in term 2: a majority would vote for it.",
+        "With PreVote, S3 first asked whether it would win (dissertation §9.6). 2,215.050 ms: S3 asks whether it would win term 2: it heard nothing from a leader for its election timeout, 1,495.453 ms. <- 2,215.050 S3 asks whether it would win term 2",
+        "Its election timer was set at 719.597 ms, when it last heard from S1, the leader of term 1, and ran out after 1,495.453 ms. [RandomizedTimeouts, §5.2] <- 93.750 S3 follows S1 in term 1 <- 2,215.050 S3 has not heard from a leader in time",
+        "S1 was the leader, but was silent: S1 waits for its disk until 2,711.484 ms and cannot send or receive. <- 711.484 S1 waits for its disk until 2,711.484 ms and cannot send or receive",
+    ]);
 }
 
 #[test]
@@ -91,7 +96,10 @@ fn a_candidate_that_does_not_win_stands_again() {
 fn a_replica_that_its_leader_told_to_stand_says_so() {
     // Dissertation §3.10
     let run = after(700, &of_the_menu("leadership-transfer"));
-    run.says(OF_S3, &["521.130 ms: S3 starts an election in term 2: S1 told it to.", "S1 transferred leadership to S3: a replica that gets TimeoutNow starts an election at once, whatever its election timer says (dissertation §3.10). <- 500.000 S1 begins to hand over to S3 <- 521.130 S3 is told by S1 to start an election at once"]);
+    run.says(OF_S3, &[
+        "521.130 ms: S3 starts an election in term 2: S1 told it to.",
+        "S1 transferred leadership to S3: its TimeoutNow made S3 start an election without waiting for its timer (dissertation §3.10). <- 500.000 S1 begins to hand over to S3 <- 521.130 S3 is told by S1 to start an election at once",
+    ]);
 }
 
 #[test]
@@ -116,7 +124,12 @@ fn an_election_mentions_the_preceding_pre_vote() {
             "actions": [{ "at_ms": 20, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "crash", "replica": "S1" }] }"#,
     );
     run.says(OF_S3, &["862.466 ms: S3 asks whether it would win term 2: it heard nothing from a leader for its election timeout, 392.466 ms.", "Its election timer was set at 470.000 ms, when it last heard from S1, the leader of term 1, and ran out after 392.466 ms. [RandomizedTimeouts, §5.2] <- 70.000 S3 follows S1 in term 1 <- 862.466 S3 has not heard from a leader in time", "S1 was the leader until 500.000 ms: S1 crashes. <- 500.000 S1 crashes"]);
-    run.says(OF_S2, &["872.150 ms: S2 starts an election in term 2: a majority would vote for it.", "With PreVote a replica first asks whether it would win (dissertation §9.6). 852.150 ms: S2 asks whether it would win term 2: it heard nothing from a leader for its election timeout, 382.150 ms. <- 852.150 S2 asks whether it would win term 2", "Its election timer was set at 470.000 ms, when it last heard from S1, the leader of term 1, and ran out after 382.150 ms. [RandomizedTimeouts, §5.2] <- 70.000 S2 follows S1 in term 1 <- 852.150 S2 has not heard from a leader in time", "S1 was the leader until 500.000 ms: S1 crashes. <- 500.000 S1 crashes"]);
+    run.says(OF_S2, &[
+        "872.150 ms: S2 starts an election in term 2: a majority would vote for it.",
+        "With PreVote, S2 first asked whether it would win (dissertation §9.6). 852.150 ms: S2 asks whether it would win term 2: it heard nothing from a leader for its election timeout, 382.150 ms. <- 852.150 S2 asks whether it would win term 2",
+        "Its election timer was set at 470.000 ms, when it last heard from S1, the leader of term 1, and ran out after 382.150 ms. [RandomizedTimeouts, §5.2] <- 70.000 S2 follows S1 in term 1 <- 852.150 S2 has not heard from a leader in time",
+        "S1 was the leader until 500.000 ms: S1 crashes. <- 500.000 S1 crashes",
+    ]);
 }
 
 #[test]

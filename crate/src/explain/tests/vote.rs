@@ -10,7 +10,10 @@ fn a_leader_says_that_it_leads() {
         r#"{ "replicas": 3, "network": { "latency_ms": [20, 20] }, "raft": { "pre_vote": true }, "actions": [
             { "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 350, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &["370.000 ms: S1 would not vote for S3: S1 leads.", "S1 is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 370.000 S1 would not vote for S3: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1", "candidate": "S3" }"#, &[
+        "370.000 ms: S1 would not vote for S3: S1 leads.",
+        "S1 was acting as leader, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 370.000 S1 would not vote for S3: S1 leads",
+    ]);
 }
 
 #[test]
@@ -60,7 +63,10 @@ fn an_earlier_vote_is_not_counted() {
 fn a_candidate_votes_for_itself() {
     // §5.2
     let run = led(3, 60, "");
-    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["50.000 ms: S1 votes for itself in term 1.", "A candidate votes for itself, so it cannot vote for anyone else in that term. [VoteOncePerTerm, §5.2] <- 50.000 S1 votes for itself in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &[
+        "50.000 ms: S1 votes for itself in term 1.",
+        "S1 voted for itself as it started its election. Each replica votes for at most one candidate in each term (§5.2). [VoteOncePerTerm, §5.2] <- 50.000 S1 votes for itself in term 1",
+    ]);
 }
 
 #[test]
@@ -109,7 +115,10 @@ fn a_replica_that_hears_its_leader_refuses_candidates() {
         560,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true, "check_quorum": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "time_out", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &[
+        "520.000 ms: S2 would not vote for S3: S2 has heard from S1 as leader.",
+        "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 520.000 S2 would not vote for S3: S2 has heard from S1 as leader",
+    ]);
 }
 
 #[test]
@@ -130,7 +139,7 @@ fn a_request_in_flight_shows_its_arrival_time() {
         r#"{ "about": "vote", "voter": "S2" }"#,
         &[
             "S2 has not decided on S1's request for its vote.",
-            "S2 gets the request at 70.000 ms.",
+            "S2 would get the request at 70.000 ms.",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -171,7 +180,14 @@ fn a_non_voter_is_not_asked() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S3" }"#, &["Nobody has asked S3 for its vote yet.", "S1 asks only the voters of the initial configuration, and S3 is not one of them. [MajorityOfVoters, §5.2]", "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1"]);
+    run.says(
+        r#"{ "about": "vote", "voter": "S3" }"#,
+        &[
+            "Nobody has asked S3 for its vote yet.",
+            "S1 asks only the voters of the initial configuration, and S3 is not one of them.",
+            "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
+        ],
+    );
 }
 
 #[test]
@@ -192,7 +208,10 @@ fn a_pre_vote_is_not_binding() {
         75,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &["70.000 ms: S2 would vote for S1 in term 1.", "S2 has not heard from a leader, and S1's log is not behind its own. A pre-vote does not bind S2 in term 1. <- 70.000 S2 would vote for S1 in term 1"]);
+    run.says(r#"{ "about": "vote", "voter": "S2" }"#, &[
+        "70.000 ms: S2 would vote for S1 in term 1.",
+        "S2 knew of no active leader, and S1's log was not behind its own. A pre-vote does not bind S2 in term 1. <- 70.000 S2 would vote for S1 in term 1",
+    ]);
 }
 
 #[test]
@@ -210,7 +229,7 @@ fn a_request_still_in_flight_after_the_election_counts_as_sent() {
         r#"{ "about": "vote", "voter": "S3", "candidate": "S1" }"#,
         &[
             "S3 has not decided on S1's request for its vote.",
-            "S3 gets the request at 370.000 ms.",
+            "S3 would get the request at 370.000 ms.",
             "S1 starts an election in term 1. <- 50.000 S1 starts an election in term 1",
         ],
     );
@@ -237,7 +256,10 @@ fn a_leader_that_nobody_hears_still_refuses_candidates() {
             { "at_ms": 50, "do": "time_out", "replica": "S1" },
             { "at_ms": 500, "do": "cut", "links": [["S1", "S2"], ["S1", "S3"], ["S2", "S3"], ["S3", "S2"]] }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &["1,873.969 ms: S1 would not vote for S2: S1 leads.", "S1 is the leader, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads"]);
+    run.says(r#"{ "about": "vote", "voter": "S1" }"#, &[
+        "1,873.969 ms: S1 would not vote for S2: S1 leads.",
+        "S1 was acting as leader, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3). <- 130.000 S1 wins term 1 with votes from S1, S2 <- 1,873.969 S1 would not vote for S2: S1 leads",
+    ]);
 }
 
 #[test]
@@ -247,7 +269,10 @@ fn a_restarted_leader_that_asks_for_votes_was_last_heard_as_leader() {
         545,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "crash", "replica": "S1" }, { "at_ms": 510, "do": "restart", "replica": "S1" }, { "at_ms": 520, "do": "time_out", "replica": "S1" }, { "at_ms": 542, "do": "tune", "raft": { "election_timeout_ms": [300, 600] } }] }"#,
     );
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &["540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.", "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejects other candidates (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S1" }"#, &[
+        "540.000 ms: S2 would not vote for S1: S2 has heard from S1 as leader.",
+        "S2 may have heard from S1 within the minimum election timeout, 1,500.000 ms, so it rejected this candidate (PreVote, CheckQuorum: dissertation §4.2.3). <- 150.000 S2 follows S1 in term 1 <- 540.000 S2 would not vote for S1: S2 has heard from S1 as leader",
+    ]);
 }
 
 #[test]

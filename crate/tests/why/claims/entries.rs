@@ -23,6 +23,26 @@ pub(super) const CLAIMS: &[Claim] = &[
         let index = index(said)?;
         Some(found.list.iter().all(|id| id == leader || has_acknowledged(said, id, leader, index)))
     }),
+    ("$ counts nobody: ", |said, found| {
+        let leader = said.node(found.ids[0])?;
+        let index = index(said)?;
+        Some(
+            leader
+                .configuration()
+                .all_voters()
+                .iter()
+                .all(|id| leader.progress(id).is_none_or(|known| known.matched.0 < index)),
+        )
+    }),
+    // `cases.rs` applies the remedies.
+    (
+        "$ does not lower $'s matchIndex for that, because*. So $ does not send the lost entries again. $ can catch up",
+        |said, found| {
+            let lost =
+                said.elsewhere(&format!("{} had acknowledged the entries up to #", found.ids[1]))?.numbers[0];
+            Some(said.event().is_some() || said.node(found.ids[0])?.progress(found.ids[1])?.next.0 > lost)
+        },
+    ),
     ("$ has it, but $ does not know that yet", |said, found| {
         let Some(step) = said.cited(0) else { return Some(true) };
         let lost = said.message_in(step)?;
@@ -47,7 +67,10 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("first needs $'s snapshot", |said, found| Some(said.since(said.cited(0)?, found.ids[0], State::leads))),
     ("$ does not commit an entry from term # by", |said, found| {
-        Some(said.since(said.cited(0)?, found.ids[0], |state| state.leads() && state.term > found.numbers[0]))
+        Some(
+            said.since(said.cited(0)?, found.ids[0], State::leads)
+                && said.now(found.ids[0]).term > found.numbers[0],
+        )
     }),
     ("$'s is #, which it sends with its next message to $", |said, found| {
         let leader = said.now(found.ids[0]);
@@ -79,7 +102,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$ is not catching up: it lost entry # after acknowledging it, so $", |said, found| {
         Some(has_acknowledged(said, found.ids[0], found.ids[1], found.numbers[0]))
     }),
-    ("$ had acknowledged the entries up to #, and then lost", |said, found| {
+    ("$ had acknowledged the entries up to #, and then lost entry #. It rejects every", |said, found| {
         let loss = said.cited(0)?;
         let mut own = said.witness.messages.iter().filter(|sent| sent.envelope.from == found.ids[0].into());
         Some(own.any(|sent| sent.step < loss && acknowledges(sent, found.numbers[0])))
@@ -87,8 +110,8 @@ pub(super) const CLAIMS: &[Claim] = &[
 ];
 
 /// The entry whose copies the answer counts.
-fn index(said: &Said<'_>) -> Option<u64> {
-    let found = ["Entry # is on", "Entry # ", "holds no entry #"]
+pub(super) fn index(said: &Said<'_>) -> Option<u64> {
+    let found = ["knows, entry # is on", "Entry # ", "holds no entry #"]
         .iter()
         .find_map(|pattern| said.elsewhere(pattern))?;
     Some(found.numbers[0])

@@ -1,14 +1,17 @@
 //! What each sentence of an answer claims, as a condition on the witness's account.
 
+mod commits;
 mod elections;
 mod entries;
 mod faults;
+mod majorities;
 mod requests;
 mod timers;
 mod votes;
+mod waits;
 
 use raft_playground::explain::{Answer, Moment, Question};
-use raft_playground::raft::NodeId;
+use raft_playground::raft::{Node, NodeId, NodeSet};
 use raft_playground::sim::{Address, Cluster, Record};
 
 use crate::pattern::{Found, find};
@@ -18,8 +21,18 @@ use crate::witness::{Sent, State, Witness};
 pub(crate) type Claim = (&'static str, fn(&Said<'_>, &Found) -> Option<bool>);
 
 pub(crate) fn all() -> Vec<Claim> {
-    [elections::CLAIMS, entries::CLAIMS, faults::CLAIMS, requests::CLAIMS, timers::CLAIMS, votes::CLAIMS]
-        .concat()
+    [
+        commits::CLAIMS,
+        majorities::CLAIMS,
+        waits::CLAIMS,
+        elections::CLAIMS,
+        entries::CLAIMS,
+        faults::CLAIMS,
+        requests::CLAIMS,
+        timers::CLAIMS,
+        votes::CLAIMS,
+    ]
+    .concat()
 }
 
 /// A verdict or a reason, in its context.
@@ -58,6 +71,36 @@ impl Said<'_> {
         (step..=self.last_step()).all(|step| holds(self.after(step, id)))
     }
 
+    /// Whether anybody has led a later term than this replica's by this step.
+    fn is_replaced(&self, id: NodeId, step: usize) -> bool {
+        self.witness.steps[step].newest_led_term > self.after(step, id).term
+    }
+
+    fn is_leader(&self, id: NodeId) -> bool {
+        self.now(id).leads() && !self.is_replaced(id, self.last_step())
+    }
+
+    fn leader(&self) -> Option<&Node> {
+        self.node(self.replicas(|id| self.is_leader(id)).iter().last()?)
+    }
+
+    fn node(&self, id: NodeId) -> Option<&Node> {
+        self.cluster.replica(id)?.node()
+    }
+
+    fn replicas(&self, wanted: impl Fn(NodeId) -> bool) -> NodeSet {
+        self.cluster.blueprint().roster.replicas.iter().filter(|&id| wanted(id)).collect()
+    }
+
+    /// The running replicas whose links with this one work in both directions.
+    fn group_of(&self, id: NodeId) -> NodeSet {
+        self.replicas(|other| {
+            let state = self.now(other);
+            let is_linked = !state.cannot_reach.contains(id) && !self.now(id).cannot_reach.contains(other);
+            other == id || state.role.is_some() && !state.is_paused && is_linked
+        })
+    }
+
     /// The step of the nth moment that the reason cites.
     fn cited(&self, nth: usize) -> Option<usize> {
         Some(self.witness.records[self.moments.get(nth)?.event].1)
@@ -72,7 +115,7 @@ impl Said<'_> {
     }
 
     /// The record that the question is about, and its step.
-    fn event(&self) -> Option<(Record, usize)> {
+    pub(crate) fn event(&self) -> Option<(Record, usize)> {
         let Question::Event { event } = self.question else { return None };
         Some(self.witness.records[event])
     }

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use raft_playground::explain::Question;
-use raft_playground::raft::NodeId;
-use raft_playground::sim::{Body, Reply, RequestId, What};
+use raft_playground::kv::Effect;
+use raft_playground::raft::{Assurance, Event, NodeId};
+use raft_playground::sim::{Answered, Body, Reply, RequestId, What};
 
 use super::{Claim, Said};
 use crate::witness::Sent;
@@ -18,14 +19,83 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$ redirected C# because it was not the leader", |said, found| {
         Some(!said.after(own_answer(said, said.last_cited()?)?.step, found.ids[0]).leads())
     }),
-    ("$ was the leader, and applied it", |said, found| {
-        let Some(step) = said.cited(0) else { return Some(true) };
-        let answer = own_answer(said, step)?;
-        let is_ok =
-            matches!(answer.envelope.body, Body::Answer { reply: Reply::Ok(_) | Reply::Opened(_), .. });
-        Some(is_ok && answer.envelope.from == found.ids[0].into())
+    ("It went through the log: $ appended it as entry #", |said, found| {
+        let answer = final_answer(said)?;
+        let index = found.numbers[0];
+        let applies = said.before(answer.step, found.ids[0]).commit < index
+            && index <= said.after(answer.step, found.ids[0]).commit;
+        Some(applies && entry_in(answer) == Some(index) && !is_repeated(said, answer))
     }),
-    ("Its session is not among", |said, _| {
+    ("Entry # repeated an earlier command, so $ gave", |said, _| {
+        Some(is_repeated(said, final_answer(said)?))
+    }),
+    ("$ served it without the log", |said, found| {
+        let answer = final_answer(said)?;
+        let is_named = |what| match what {
+            What::Node(Event::ReadServed { sure, .. }) => said.text.contains(match sure {
+                Assurance::Quorum => "ReadIndex",
+                Assurance::Lease => "lease",
+                Assurance::Nothing => "did not check",
+            }),
+            _ => false,
+        };
+        let is_way_true = said.text.ends_with("log.") || happens_in(said, answer.step, is_named);
+        Some(answer.envelope.from == found.ids[0].into() && entry_in(answer).is_none() && is_way_true)
+    }),
+    ("$ had been replaced by then: ", |said, found| {
+        Some(said.is_replaced(found.ids[0], final_answer(said)?.step))
+    }),
+    ("The value was not stale: $ had applied", |said, found| {
+        let asked = said.witness.messages.iter().find(|sent| is_own(said, sent))?.step;
+        Some(said.after(final_answer(said)?.step, found.ids[0]).commit >= said.witness.steps[asked].committed)
+    }),
+    ("The value may be stale: $ had applied the log up to entry #, but entry #", |said, found| {
+        let step = final_answer(said)?.step;
+        Some(
+            said.after(step, found.ids[0]).commit == found.numbers[0]
+                && said.witness.steps[step].committed >= found.numbers[1],
+        )
+    }),
+    ("The value was stale: ", |said, _| {
+        // Without a session, a repeated write can also bring an old value back.
+        Some(said.witness.checker.violation().is_some() || !said.cluster.clients().have_sessions())
+    }),
+    ("$ answered C#'s *, at # ms", |said, found| {
+        let mut answers = said
+            .witness
+            .records
+            .iter()
+            .filter(|(record, _)| record.at.0 == found.numbers[1])
+            .filter_map(|&(_, step)| own_answer(said, step));
+        Some(answers.any(|answer| answer.envelope.from == found.ids[0].into()))
+    }),
+    ("$ has answered C*: the answer would arrive at # ms", |said, found| {
+        Some(
+            said.cluster
+                .post()
+                .in_flight()
+                .any(|sent| sent.from == found.ids[0].into() && sent.arrives.0 == found.numbers[0]),
+        )
+    }),
+    ("C# is waiting for its session", |said, _| Some(said.cluster.clients().have_sessions())),
+    ("does not retry elsewhere: ", |said, _| {
+        let mut receivers =
+            said.witness.messages.iter().filter(|sent| is_own(said, sent)).map(|sent| sent.envelope.to);
+        let first = receivers.next()?;
+        Some(receivers.all(|to| to == first))
+    }),
+    ("its client had no answer from $, but $ knows", |said, found| {
+        Some(said.now(found.ids[1]).leader == Some(found.ids[0]))
+    }),
+    ("never retries, so*, although $ leads now. Let clients retry", |said, found| {
+        Some(said.cluster.clients().retry().0 == 0 && said.is_leader(found.ids[0]))
+    }),
+    ("$ will not answer the last request", |said, found| {
+        let last = said.witness.messages.iter().rfind(|sent| is_own(said, sent))?;
+        let Body::Request { id, .. } = last.envelope.body else { return None };
+        Some(said.cluster.replica(found.ids[0])?.unanswered().all(|other| other != id))
+    }),
+    ("Its session was no longer open, so", |said, _| {
         let Some(step) = said.cited(0) else { return Some(true) };
         Some(matches!(
             own_answer(said, step)?.envelope.body,
@@ -37,7 +107,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         let What::OutOfPatience { id } = record.what else { return None };
         Some(is_own(said, request(said, id)?))
     }),
-    ("$ was the leader, and wrote it to its log as entry # of term #", |said, found| {
+    ("$ acted as leader, and wrote it to its log as entry # of term #", |said, found| {
         let step = said.cited(0)?;
         let state = said.after(step, found.ids[0]);
         let is_other_request = said
@@ -90,6 +160,32 @@ fn own_answer<'a>(said: &'a Said<'_>, step: usize) -> Option<&'a Sent> {
     let answer = said.message_in(step)?;
     let Body::Answer { id, .. } = answer.envelope.body else { return None };
     is_own(said, request(said, id)?).then_some(answer)
+}
+
+/// The answer that ended the operation in question.
+fn final_answer<'a>(said: &'a Said<'_>) -> Option<&'a Sent> {
+    let at = said.elsewhere(", at # ms, ")?.numbers[0];
+    let mut arrivals = said.witness.records.iter().filter(|(record, _)| {
+        record.at.0 == at && matches!(record.what, What::Answered { how: Answered::Ok | Answered::Fail, .. })
+    });
+    arrivals.find_map(|&(_, step)| own_answer(said, step))
+}
+
+fn entry_in(answer: &Sent) -> Option<u64> {
+    let Body::Answer { entry, .. } = answer.envelope.body else { return None };
+    Some(entry?.0)
+}
+
+fn happens_in(said: &Said<'_>, step: usize, wanted: impl Fn(What) -> bool) -> bool {
+    said.witness.records.iter().any(|&(record, of)| of == step && wanted(record.what))
+}
+
+fn is_repeated(said: &Said<'_>, answer: &Sent) -> bool {
+    happens_in(
+        said,
+        answer.step,
+        |what| matches!(what, What::InSession { effect: Effect::Repeated(..), index } if Some(index.0) == entry_in(answer)),
+    )
 }
 
 fn had_arrived(said: &Said<'_>, to: NodeId, step: usize) -> bool {

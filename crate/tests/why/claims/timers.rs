@@ -32,7 +32,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         missed(said, found.ids[0], Outcome::Cut)
     }),
     ("from $ to $ w* lost in that time", |said, found| missed(said, found.ids[0], Outcome::Lost)),
-    ("$ was the leader, and none of its messages was lost", |said, found| {
+    ("$ was the leader, and none of its messages was lost*. It sends a heartbeat every", |said, found| {
         let Timer { owner, fired, .. } = timer(said)?;
         let leader = said.after(fired, found.ids[0]);
         Some(
@@ -88,7 +88,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         let reset = (forced..=said.last_step()).find(|&step| said.after(step, id).timer_step == step)?;
         Some(said.after(reset, id).role? != Role::Follower)
     }),
-    ("With PreVote a replica first asks", |said, _| {
+    ("With PreVote, $ first asked", |said, _| {
         let id = replica(said.cited_record(0)?.subject)?;
         let mut roles = (said.cited(0)?..=said.last_step()).map(|step| said.after(step, id).role);
         Some(roles.find(|&role| role != Some(Role::PreCandidate))?? != Role::Follower)

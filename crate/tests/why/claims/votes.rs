@@ -1,7 +1,7 @@
 //! Claims about vote requests and their answers.
 
 use raft_playground::explain::Question;
-use raft_playground::raft::{Message, NodeId, Role};
+use raft_playground::raft::{Message, NodeId, Role, Rule};
 use raft_playground::sim::{Body, Kind};
 
 use super::{Claim, Said};
@@ -40,7 +40,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         let was_free = before.term < found.numbers[0] || before.vote.is_none_or(|vote| vote == candidate);
         Some(was_free && offered_log(said, step, candidate, voter)? >= before.log_end)
     }),
-    ("$ has not heard from a leader, and $'s log", |said, found| {
+    ("and it did not compare the logs", |said, _| {
+        Some(!said.cluster.blueprint().rules.on(Rule::CandidateLogUpToDate))
+    }),
+    ("$ had voted for another candidate in term #", |said, found| {
+        let earlier = said.after(said.cited(0)?, found.ids[0]);
+        Some(earlier.term == found.numbers[0] && earlier.vote? != said.elsewhere("votes for $")?.ids[0])
+    }),
+    ("$ has not started an election yet, so", |said, found| {
+        Some(last_candidacy(said, found.ids[0]).is_none())
+    }),
+    ("$ knew of no active leader, and $'s log", |said, found| {
         let step = said.cited(0)?;
         Some(offered_log(said, step, found.ids[1], found.ids[0])? >= said.before(step, found.ids[0]).log_end)
     }),
@@ -60,7 +70,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$'s log ends with entry # of term #, $'s with", |said, found| {
         is_behind(said, found.ids[0], found.ids[1])
     }),
-    ("$ is the leader, so it rejects", |said, found| {
+    ("$ was acting as leader, so it rejected", |said, found| {
         Some(said.before(said.last_cited()?, found.ids[0]).leads())
     }),
     ("$ may have heard from $ within", |said, found| {
