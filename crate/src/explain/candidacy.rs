@@ -144,7 +144,7 @@ fn given_to_others(case: Case<'_>, node: &Node, refusals: &BTreeMap<NodeId, usiz
     let voters: NodeSet = gone().map(|(&voter, _)| voter).collect();
     (!voters.is_empty()).then(|| {
         let have = if voters.len() == 1 { "has already voted" } else { "have already voted" };
-        Reason::of(format!("{} {have} in term {} for others.", names(voters), node.term()))
+        Reason::of(format!("{} {have} in term {}.", names(voters), node.term()))
             .by(Rule::VoteOncePerTerm)
             .since(gone().filter_map(|(_, &refusal)| case.moment(refusal)))
     })
@@ -182,7 +182,9 @@ pub(super) fn still_out(case: Case<'_>, node: &Node, voter: NodeId, begun: usize
     if let Some(unread) = case.unread(voter, id, answers) {
         return unread;
     }
-    if let Some(vote) = case.under_way(voter, id, |envelope| answers(&envelope.body)) {
+    if let Some(vote) = case.under_way(voter, id, |envelope| answers(&envelope.body))
+        && !case.is_cut(voter, id)
+    {
         return Reason::of(format!("{voter}'s answer would arrive at {} ms.", vote.arrives));
     }
 
@@ -233,6 +235,7 @@ pub(super) fn is_asked_soon(
     let is_request = |body: &Body| matches!(body, Body::Raft(message) if ballot.is_request(message));
     let request = case.under_way(candidate, voter, |envelope| is_request(&envelope.body));
     request
+        .filter(|_| !case.is_cut(candidate, voter))
         .map(|request| Reason::of(format!("{voter} would get the request at {} ms.", request.arrives)))
         .or_else(|| case.unread(candidate, voter, is_request))
 }

@@ -1,6 +1,6 @@
 //! Pauses, wrong clocks and lost disks, as reasons and as events to explain.
 
-use crate::raft::{Event, Log, LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
+use crate::raft::{Configuration, Event, Log, LogIndex, Micros, NodeId, NodeSet, ReadWay, Rule};
 use crate::sim::faults::{Defence, Happened, Incident, Rate};
 use crate::sim::{Record, Replica, What};
 
@@ -58,8 +58,26 @@ impl<'a> Case<'a> {
     pub(super) fn refuses(self, id: NodeId) -> Option<Reason> {
         let damage = self.cluster.replica(id)?.damage()?;
         let refusal = self.last_incident(id, |incident| matches!(incident.what, Happened::Refused(_)));
-        let is_member = self.cluster.newest_configuration().members().contains(id);
-        let next = if is_member { REPLACE } else { "It is not in the configuration." };
+        let configuration = self.cluster.newest_configuration();
+        let intact = self
+            .cluster
+            .replicas()
+            .iter()
+            .filter(|replica| replica.damage().is_none())
+            .map(Replica::id)
+            .collect();
+
+        // With two voters, a running leader can still commit the other one's removal alone.
+        let without_it =
+            Configuration { voters: configuration.voters.without(NodeSet::only(id)), ..configuration };
+        let deciding = if self.leader().is_some() { without_it } else { configuration };
+        let next = if !configuration.members().contains(id) {
+            "It is not in the configuration."
+        } else if deciding.is_quorum(intact, self.nobody(), self.rules()) {
+            REPLACE
+        } else {
+            "Too few voters are left to commit its removal."
+        };
         let text = format!("{id} refuses to start: {}. {next}", damage.text());
         Some(Reason::of(text).since(refusal.and_then(|refusal| self.moment(refusal))))
     }

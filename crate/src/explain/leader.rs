@@ -295,8 +295,10 @@ pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
     let stands = |node: &Node| node.can_campaign() && !case.is_paused(node.id());
     let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
     let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
-    let reaches =
-        |node: &Node| configuration.is_quorum(case.reached_from(node.id()), case.nobody(), case.rules());
+    let reaches = |node: &Node| {
+        !case.is_paused(node.id())
+            && configuration.is_quorum(case.reached_from(node.id()), case.nobody(), case.rules())
+    };
     Some(if case.nodes().any(reaches) {
         "No leader can be elected: no replica that can start an election reaches enough voters of its own configuration.".into()
     } else {

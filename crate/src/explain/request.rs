@@ -332,10 +332,10 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             let unheard = unheard
                 .map(|leader| if case.is_up(leader) { case.cut(leader, at) } else { case.down(leader) });
             Answer::of(format!(
-                "{what} is waiting at {at}: its client had no answer from {leader}, but {at} knows of no other leader."
+                "{what} is waiting at {at}: its client already knows of {leader}, and {at} knows of no other leader."
             ))
             .because(unheard)
-            .because([Reason::of(format!("{at} redirects it when it hears from {leader} again or gives up on it{until}."))])
+            .because([Reason::of(format!("{at} redirects it when it hears from {leader} again, or else when it gives up on it{until}."))])
         }
     }
 }

@@ -242,7 +242,7 @@ impl<'a> Diagnosis<'a> {
         let retry = ms(round_up(Micros(self.lasting.0 / 2)));
         let state = if is_held { "is still waiting for" } else { "has lost a request to" };
         Some(format!(
-            "{client} never retries, so it {state} {asked}, although {leader} leads now. Let clients retry after {retry}, with sessions (§8), and new requests will succeed."
+            "{client} never retries, so it {state} {asked}, although {leader} leads now. Let clients retry after {retry}, with sessions (§8), and new requests can succeed."
         ))
     }
 

@@ -191,9 +191,9 @@ fn a_request_that_names_the_leader_waits_for_another() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's get x is waiting at S3: its client had no answer from S1, but S3 knows of no other leader.",
+            "C1's get x is waiting at S3: its client already knows of S1, and S3 knows of no other leader.",
             "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
-            "S3 redirects it when it hears from S1 again or gives up on it, at 2,460.341 ms at the earliest.",
+            "S3 redirects it when it hears from S1 again, or else when it gives up on it, at 2,460.341 ms at the earliest.",
             "C1 sends each request once and follows redirects.",
         ],
     );

@@ -84,7 +84,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         let first = receivers.next()?;
         Some(receivers.all(|to| to == first))
     }),
-    ("its client had no answer from $, but $ knows", |said, found| {
+    ("its client already knows of $, and $ knows", |said, found| {
         Some(said.now(found.ids[1]).leader == Some(found.ids[0]))
     }),
     ("never retries, so*, although $ leads now. Let clients retry", |said, found| {

@@ -82,7 +82,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("$ has promised not to vote before", |said, found| {
         Some((said.cited(0)?..said.last_cited()?).all(|step| said.after(step, found.ids[0]).role.is_some()))
     }),
-    ("& ha* already voted in term # for others", |said, found| {
+    ("& ha* already voted in term #", |said, found| {
         for (nth, voter) in found.list.iter().enumerate() {
             let state = said.after(said.cited(nth)?, voter);
             let request = said.message_in(said.cited(nth)?)?;
