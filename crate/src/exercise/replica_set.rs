@@ -35,7 +35,7 @@ impl ReplicaSet {
             "commit" => ReplicaTopic::Commit,
             _ => return None,
         };
-        // Half of the cases are traps, so the count is even.
+        // Half of version 1's cases are traps, so the count is even.
         let count = (2..=MAX_CASES).step_by(2).find(|number| number.to_string() == count)?;
         let version = (1..100).find(|number: &u32| number.to_string() == version)?;
         Some(Self { id: id.into(), version, topic, count })

@@ -11,7 +11,7 @@ use crate::what_if::{
 
 use super::convert::{json, object, refusal, shown};
 
-/// A case for practice. In a trap, the misconception's answer does harm.
+/// A case for practice.
 #[wasm_bindgen]
 pub fn replica_case(spec: &Ts<ReplicaSpec>) -> Result<Ts<ReplicaPractice>, JsValue> {
     shown(&what_if::replica_practice(object(spec, "spec")?).map_err(refusal)?)

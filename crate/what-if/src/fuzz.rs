@@ -3,7 +3,7 @@
 use super::model::moves::{MAX_MOVES, WhatIfGame};
 use super::model::state::Cluster;
 use super::playback::playback;
-use super::replica::{ReplicaAnswer, ReplicaSpec, replica_consequence};
+use super::replica::{ReplicaAnswer, ReplicaBranch, ReplicaSpec, replica_consequence};
 use super::rules::lines::LINES;
 use super::rules::{Rules, check};
 use super::search::walk::{Random, Walk};
@@ -17,7 +17,8 @@ use super::search::walk::{Random, Walk};
 pub fn fuzz(text: &str) {
     let seed: usize = text.bytes().map(usize::from).sum();
     if let Ok(answer) = serde_json::from_str::<ReplicaAnswer>(text) {
-        let spec = ReplicaSpec { idea: 1 + seed % 12, is_trap: false, seed: seed as u32, chapter: Some(8) };
+        let branch = ReplicaBranch::ALL[seed % ReplicaBranch::ALL.len()];
+        let spec = ReplicaSpec { branch, is_example: false, seed: seed as u32, chapter: Some(8) };
         _ = replica_consequence(spec, &answer);
     }
 

@@ -1,7 +1,8 @@
-/** What the build adds to each section of the essay: its cases, its lines of the rules, Next, and optional practice. */
+/** What the build adds to each section of the essay: its cases and puzzle, its lines of the rules, Next, and optional practice. */
 import { escaped } from '../manual/markdown.ts';
 import type { Words } from '../../src/essay/words.ts';
-import { ideasOf } from '../../src/replica/progress.ts';
+import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
+import { ideasOf } from '../../src/replica/branches.ts';
 import { PRACTICE_PREFIX, verbOf, withPage } from '../../src/site/activity.ts';
 import { practiceOf } from '../../src/site/catalog.ts';
 import { DESTINATIONS } from '../../src/site/destinations.ts';
@@ -27,7 +28,7 @@ export function chapterEnd(section: Section, next: Section | undefined, language
   const count = linesOfChapter(chapter).length;
   const newLines = filled(count === 1 ? words.course.newLine : words.course.newLines, { count });
 
-  return `${casesHtml(chapter, words)}<p class="chapter-end on-screen">
+  return `${casesHtml(chapter, words)}${puzzleHtml(chapter, words)}<p class="chapter-end on-screen">
 <a class="chapter-rules" href="${RULES_LINK}.${chapter}">${newLines}</a>
 <a class="button next-activity" href="#${next.id}">${nextLabel}</a>
 </p>
@@ -42,6 +43,18 @@ function casesHtml(chapter: string, { cases }: Words): string {
   return `<figure class="cases" id="cases-${chapter}" aria-label="${cases.title}">
 <div class="on-screen"><div class="figure-view">${task}<p role="status"><noscript>${cases.needsScript}</noscript></p></div></div>
 <div class="on-paper">${task}<p>${cases.onPaper}</p></div>
+</figure>
+`;
+}
+
+function puzzleHtml(chapter: string, { puzzle }: Words): string {
+  const question = CLOSING_PUZZLES[chapter]?.question;
+  if (!question) return '';
+
+  const title = `<p class="figure-title">${puzzle.titles[question]}</p>`;
+  return `<figure class="closing-puzzle" id="puzzle-${chapter}" aria-label="${puzzle.titles[question]}">
+<div class="on-screen"><div class="figure-view">${title}<p role="status"><noscript>${puzzle.onPaper}</noscript></p></div></div>
+<div class="on-paper">${title}<p>${puzzle.onPaper}</p></div>
 </figure>
 `;
 }

@@ -7,7 +7,8 @@ import { pageOf } from '../manual/markdown.ts';
 import type { ExerciseKind } from '../../src/engine/exercise-protocol.ts';
 import { STEPS } from '../../src/grading/steps.ts';
 import type { Checks } from '../../src/lessons/lesson/lesson.ts';
-import { ideasOf } from '../../src/replica/progress.ts';
+import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
+import { branchesOf, ideasOf } from '../../src/replica/branches.ts';
 import { QUESTION_SUMMARIES, QUESTIONS } from '../../src/share/puzzle-questions.ts';
 import type { Activity } from '../../src/site/activity.ts';
 import { chapterNumber, CHAPTERS, type ChapterId } from '../../src/state/essay.ts';
@@ -25,10 +26,12 @@ const WEB = new URL('../../', import.meta.url);
 
 /** Estimates for the kinds whose files give no duration. */
 const MINUTES = { figure: 1.5, replica: 5, puzzle: 6, repair: 10, question: 4, game: 4, scenario: 3 };
-const WORDS_PER_MINUTE = 150;
 
-/** In "You are the replica", an idea takes two cases unless one is missed. */
-const MINUTES_PER_IDEA = 1;
+/** For a reader of English as a second language. */
+const WORDS_PER_MINUTE = 100;
+
+/** In "You are the replica", a branch takes one case unless it is missed. */
+const MINUTES_PER_BRANCH = 0.75;
 
 /** A summary takes whole sentences until it has this many characters. */
 const MIN_SUMMARY_LENGTH = 70;
@@ -71,8 +74,9 @@ function chapters(): Content[] {
 
     const reading = text.split(' ').length / WORDS_PER_MINUTE;
     const playing = blocksOf(chapter, 'figure').length * MINUTES.figure + levels.length * MINUTES.game;
-    const applying = ideasOf(chapterNumber(id)).length * MINUTES_PER_IDEA;
-    const minutes = Math.ceil(reading + playing + applying);
+    const applying = branchesOf(ideasOf(chapterNumber(id))).length * MINUTES_PER_BRANCH;
+    const solving = id in CLOSING_PUZZLES ? MINUTES.puzzle : 0;
+    const minutes = Math.ceil(reading + playing + applying + solving);
 
     return { kind: 'read', id, title, summary: TEACHES[id], minutes, keywords: '', levels, questions };
   });

@@ -1,4 +1,4 @@
-/** The levels, and the cases of "You are the replica". Their code loads when one comes into view. */
+/** The levels, the closing puzzles, and the cases of "You are the replica". Their code loads when one comes into view. */
 import { chapterNumber } from '../state/essay';
 import { CHINESE } from '../state/language';
 import type { EssayChallenge } from '../what-if/mount-challenge';
@@ -20,6 +20,13 @@ export function watchCases(figure: Element): void {
   loadInView(figure, async (place) => {
     const { mountChapterCases } = await import('../replica/mount');
     await mountChapterCases(place, { chapter, language });
+  });
+}
+
+export function watchPuzzle(figure: Element): void {
+  loadInView(figure, async (place) => {
+    const { mountClosingPuzzle } = await import('./closing-puzzle');
+    mountClosingPuzzle(place, figure.closest('section')!.id);
   });
 }
 

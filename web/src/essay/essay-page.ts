@@ -1,6 +1,6 @@
 /** The essay's page: figures, questions, and which chapters were read. */
 import { isOpenedAnew } from '../state/storage';
-import { watchCases, watchChallenge } from './challenges';
+import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure } from './mount';
 import { trackProgress } from './progress';
@@ -10,6 +10,7 @@ export function startEssay(): void {
   const players = new Map(figures.map((figure) => [figure, mountFigure(figure)]));
   for (const figure of document.querySelectorAll('figure.challenge')) watchChallenge(figure);
   for (const figure of document.querySelectorAll('figure.cases')) watchCases(figure);
+  for (const figure of document.querySelectorAll('figure.closing-puzzle')) watchPuzzle(figure);
   trackProgress(players);
   addEventListener('hashchange', focusChapter);
   addEventListener('hashchange', revealOptionalLevel);

@@ -1,13 +1,12 @@
 /** Records which chapters the reader has seen and which questions they got right, and shows it in the contents. */
 import { effect } from '@preact/signals';
-import { keepEarlierMarks, taskLeftIn } from '../lessons/path/chapter-progress';
+import { hasMark, storeMark } from '../lessons/path/chapter-progress';
 import { setLastActivity } from '../site/position';
 import { CHAPTERS, chaptersRead, markChapterRead, recordAnswer } from '../state/essay';
 import { mountQuestion } from './mount';
 import type { Player } from './player';
 
 export function trackProgress(players: Map<Element, Player>): void {
-  keepEarlierMarks();
   for (const { id } of CHAPTERS) trackChapter(document.getElementById(id)!, players);
   trackScrolling();
 }
@@ -18,7 +17,7 @@ function trackChapter(chapter: Element, players: Map<Element, Player>): void {
   const levels = [...chapter.querySelectorAll(':scope > figure.challenge')];
   const tasks = {
     id: chapter.id,
-    levels: levels.map(({ id }) => id.replace('challenge-', '')),
+    levels: levels.map(({ id }) => ({ id: id.replace('challenge-', '') })),
     questions: questions.map(idOf),
   };
 
@@ -43,17 +42,18 @@ function trackChapter(chapter: Element, players: Map<Element, Player>): void {
     link.addEventListener('click', () => markChapterRead(chapter.id));
   }
 
-  function showProgress(): void {
+  function updateProgress(): void {
+    storeMark(tasks);
     const isRead = chaptersRead().includes(chapter.id);
 
     const listed = document.querySelector(`.contents a[href="#${chapter.id}"]`)!;
     listed.classList.toggle('read', isRead);
-    listed.classList.toggle('right', taskLeftIn(tasks) === undefined);
+    listed.classList.toggle('right', hasMark(tasks));
     chapter.querySelector('.next-activity')!.classList.toggle('primary', isRead);
   }
 
-  effect(showProgress);
-  chapter.addEventListener('level-won', showProgress);
+  effect(updateProgress);
+  chapter.addEventListener('level-won', updateProgress);
   chapter.addEventListener('ideas-learned', () => markChapterRead(chapter.id));
 }
 

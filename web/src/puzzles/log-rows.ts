@@ -56,7 +56,7 @@ export function cellBox({ first, x, y, cell, pitch }: Grid, row: number, index: 
 }
 
 /** Whole logs in at least this many columns. `grid` tells `cellBox` where each cell is. */
-export function drawLogs(rows: LogRow[], columns: number): Drawing & { grid: Grid } {
+export function drawLogs(rows: LogRow[], columns: number, indexLabel = 'index'): Drawing & { grid: Grid } {
   const nameWidth = Math.max(20, ...rows.map(({ name }) => textWidth(name, NAME_TYPE)));
   const grid: Grid = {
     first: 1,
@@ -68,7 +68,7 @@ export function drawLogs(rows: LogRow[], columns: number): Drawing & { grid: Gri
     font: 15,
   };
   const shapes: Shape[] = [
-    { kind: 'text', x: 2, y: 9, text: 'index', size: 11, fill: 'ink-3' },
+    { kind: 'text', x: 2, y: 9, text: indexLabel, size: 11, fill: 'ink-3' },
     ...indexShapes(grid, 9),
     ...rowShapes(rows, grid),
     ...nameShapes(rows, grid, NAME_TYPE.size),

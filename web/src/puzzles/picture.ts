@@ -22,9 +22,11 @@ export interface PuzzleLook {
   game?: PuzzleGame | undefined;
   /** Writes "down" and "leader of term 4" beside the logs, which needs more width. */
   withNotes?: boolean | undefined;
+  /** A translation of "index". */
+  indexLabel?: string;
 }
 
-export function drawPuzzle({ puzzle, marks = [], columns = 1, game, withNotes }: PuzzleLook) {
+export function drawPuzzle({ puzzle, marks = [], columns = 1, game, withNotes, indexLabel }: PuzzleLook) {
   const rows = puzzle.replicas.map(({ name, log, down }, replica): LogRow => {
     const leader = puzzle.leader?.replica === replica;
     const status = statusOf(puzzle, replica);
@@ -43,7 +45,7 @@ export function drawPuzzle({ puzzle, marks = [], columns = 1, game, withNotes }:
   });
   // A mark may be on the empty place after a log.
   const needed = Math.max(columns, longestLog(puzzle), ...marks.map(({ index }) => index));
-  const drawing = game ? drawGameLogs(rows, needed) : drawLogs(rows, needed);
+  const drawing = game ? drawGameLogs(rows, needed) : drawLogs(rows, needed, indexLabel);
   if (!withNotes || !puzzle.no_later_term) return drawing;
   const note: Shape = {
     kind: 'text',

@@ -15,10 +15,10 @@ export type Control = 'term' | 'role' | 'delete' | 'append' | 'match' | 'next' |
 /** They depend only on the kind of message and on the chapter, so they give no answer away. */
 export function controlsOf({ message, log, commitIndex }: ReplicaCase): Control[] {
   const controls: Control[] = ['term', 'role'];
-  if (message.kind === 'request-vote' || message.kind === 'vote-reply') return controls;
+  if (!log || message.kind === 'request-vote' || message.kind === 'vote-reply') return controls;
 
   if (message.kind === 'append-reply') controls.push('match', 'next');
-  else if (log) controls.push('delete', 'append');
+  else controls.push('delete', 'append');
 
   if (commitIndex !== undefined) controls.push('commit');
   return controls;

@@ -78,44 +78,45 @@ export function CaseForm({ given, answer, onChange, onSubmit, head, takesFocus }
           </button>
         </div>
       </div>
-      {/* On a phone, the bar sticks within this element, so it never covers the tools. */}
-      <div>
-        {/* Orca says nothing when a paragraph takes the focus from a button that is gone. */}
-        <div ref={prompt} class="replica-prompt" role="group" aria-labelledby={promptId} tabIndex={-1}>
-          <p id={promptId}>{promptOf(given, words)}</p>
-        </div>
-        {showsGuide && <Guide controls={controls} />}
-        <div {...watchesUse}>
-          <CasePicture given={given} answer={answer} change={change} lettered={showsGuide ? controls : []} />
-        </div>
-        {!showsGuide && <Hint controls={controls} />}
-        <div class="replica-bar">
-          <p aria-live={live}>
-            <span>{words.changes.soFar}</span> <span key={changes}>{changes}</span>
-          </p>
-          {isRequest(given) ? (
-            <>
-              <button type="button" class="replica-yes" onClick={() => submit(true)}>
-                <Icon name="ok" /> {replies.yes}
-              </button>
-              <button type="button" class="replica-no" onClick={() => submit(false)}>
-                <Icon name="fail" /> {replies.no}
-              </button>
-            </>
-          ) : (
-            <button type="button" class="primary" onClick={() => submit()}>
-              {words.buttons.done}
+      {/* Orca says nothing when a paragraph takes the focus from a button that is gone. */}
+      <div ref={prompt} class="replica-prompt" role="group" aria-labelledby={promptId} tabIndex={-1}>
+        <p id={promptId}>{promptOf(given, words)}</p>
+      </div>
+      {showsGuide && <Guide controls={controls} />}
+      <div {...watchesUse}>
+        <CasePicture given={given} answer={answer} change={change} lettered={showsGuide ? controls : []} />
+      </div>
+      {!showsGuide && <Hint controls={controls} />}
+      {/* The buttons come last and never stick, so she passes all that decides the case on her way to them. */}
+      <div class="replica-bar">
+        <p aria-live={live}>
+          <span>{words.changes.soFar}</span> <span key={changes}>{changes}</span>
+        </p>
+        {isRequest(given) ? (
+          <>
+            <button type="button" class="replica-yes" onClick={() => submit(true)}>
+              <Icon name="ok" /> {replies.yes}
             </button>
-          )}
-        </div>
+            <button type="button" class="replica-no" onClick={() => submit(false)}>
+              <Icon name="fail" /> {replies.no}
+            </button>
+          </>
+        ) : (
+          <button type="button" class="primary" onClick={() => submit()}>
+            {words.buttons.done}
+          </button>
+        )}
       </div>
     </>
   );
 }
 
-export function promptOf({ me, size, message }: ReplicaCase, { prompt }: Words): string {
+export function promptOf({ me, size, message, log }: ReplicaCase, { prompt }: Words): string {
   const sizes: Record<number, string> = prompt.sizes;
-  return `${filled(prompt.who, { name: replicaName(me), size: sizes[size] ?? size })} ${prompt[message.kind]}`;
+
+  // Without logs, there is nothing to commit.
+  const task = prompt[message.kind === 'append-reply' && !log ? 'vote-reply' : message.kind];
+  return `${filled(prompt.who, { name: replicaName(me), size: sizes[size] ?? size })} ${task}`;
 }
 
 /** The words between asterisks are bold. */

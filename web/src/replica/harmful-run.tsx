@@ -1,27 +1,29 @@
 /** A run from her answer to lost data or two leaders, or the same moves after Raft's answer. */
 import { useEffect, useRef } from 'preact/hooks';
-import type { ReplicaAnswer, ReplicaCase, ReplicaConsequence } from '../engine/pkg/raft_playground';
+import type { ReplicaCase, ReplicaConsequence } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
-import { lossText, StepCaption, winText } from '../what-if/figure/captions';
+import { StepCaption } from '../what-if/figure/captions';
 import { longestLog, type Moment } from '../what-if/figure/moment';
 import { Picture } from '../what-if/figure/picture';
 import { usePlayback } from '../what-if/figure/player';
 import { replicaName, useWords } from '../what-if/figure/words';
 import { answerText } from './answer';
+import type { Judged } from './model';
+import { storyOf } from './story';
 import { useReplicaWords, type Words } from './words';
 
 interface Props {
   harm: Extract<ReplicaConsequence, { kind: 'harm' }>;
-  given: ReplicaCase;
-  /** The answer with which the shown run begins. */
-  answer: ReplicaAnswer;
+  judged: Judged;
   showsRaft: boolean;
 }
 
 /** On a phone. */
 const COLUMNS_IN_VIEW = 3;
 
-export function HarmfulRun({ harm: { run, withRaft, setup }, given, answer, showsRaft }: Props) {
+export function HarmfulRun({ harm: { run, withRaft, setup }, judged, showsRaft }: Props) {
+  const given = judged.practice.case;
+  const answer = showsRaft ? judged.verdict.raft : judged.answer;
   const figureWords = useWords();
   const words = useReplicaWords();
   const { consequence } = words;
@@ -54,10 +56,16 @@ export function HarmfulRun({ harm: { run, withRaft, setup }, given, answer, show
       ) : (
         <p class="replica-outcome" data-tone="bad">
           <strong>{run.loss ? consequence.loss : consequence.twoLeaders}</strong>{' '}
-          {run.loss ? lossText(run.loss, figureWords) : winText(run, figureWords)}
+          {storyOf(judged, { run, setup }, words).join(' ')}
         </p>
       )}
-      <Picture run={shown} position={position} setup={setup} hasLogs={hasLogs} />
+      <Picture
+        run={shown}
+        position={position}
+        setup={setup}
+        hasLogs={hasLogs}
+        badge={{ replica: given.me, text: words.self.you }}
+      />
       <div class="whatif-controls" onClick={() => caption.current!.scrollIntoView({ block: 'nearest' })}>
         {controls}
       </div>
@@ -77,13 +85,10 @@ export function HarmfulRun({ harm: { run, withRaft, setup }, given, answer, show
 
 /** The entries that her answer makes her apply. Before chapter 6, she did not see the leaderCommit that allows it. */
 function appliedText({ before, state }: Moment, given: ReplicaCase, { consequence, comma }: Words): string {
-  const { name, log, applied } = state.replicas[given.me]!;
+  const { log, applied } = state.replicas[given.me]!;
   const entries = log.slice(before.replicas[given.me]!.applied, applied);
   if (entries.length === 0) return '';
 
-  const applies = filled(consequence.applies, {
-    name,
-    commands: entries.map(({ text }) => text).join(comma),
-  });
+  const applies = filled(consequence.applies, { commands: entries.map(({ text }) => text).join(comma) });
   return given.commitIndex === undefined ? `${consequence.unseenCommit} ${applies}` : applies;
 }

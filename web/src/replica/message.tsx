@@ -1,5 +1,5 @@
 /** The arriving message. Its term, and the entries of an AppendEntries, are buttons. */
-import type { ReplicaMessage } from '../engine/pkg/raft_playground';
+import type { ReplicaCase, ReplicaMessage } from '../engine/pkg/raft_playground';
 import { termFill } from '../stage/draw/shapes';
 import { filled } from '../ui/filled';
 import { Icon } from '../ui/icons';
@@ -16,12 +16,12 @@ interface Props {
   onPointing(isPointing: boolean): void;
 }
 
-function titleOf(message: ReplicaMessage, { message: words }: Words): string {
+function titleOf({ message, log }: ReplicaCase, { message: words }: Words): string {
   switch (message.kind) {
     case 'request-vote':
       return filled(words.voteFor, { name: replicaName(message.from) });
     case 'append-entries':
-      return 'AppendEntries';
+      return log ? 'AppendEntries' : words.heartbeat;
     case 'vote-reply':
       return message.granted ? words.granted : words.refused;
     case 'append-reply':
@@ -31,17 +31,18 @@ function titleOf(message: ReplicaMessage, { message: words }: Words): string {
 
 export function Message(props: Props) {
   const words = useReplicaWords();
-  const { message } = props.view.given;
+  const { message, log } = props.view.given;
+  const actions = log ? words.message : { ...words.message, ...words.message.beforeLogs };
   const isNo = ('granted' in message && !message.granted) || ('success' in message && !message.success);
 
   return (
     <div class="replica-message" data-kind={message.kind} data-no={isNo}>
       <p class="replica-sender">
-        <b>{replicaName(message.from)}</b> <span>{words.message[message.kind]}</span>
+        <b>{replicaName(message.from)}</b> <span>{actions[message.kind]}</span>
       </p>
       <div class="replica-envelope">
         <div class="replica-envelope-head">
-          <strong>{titleOf(message, words)}</strong>
+          <strong>{titleOf(props.view.given, words)}</strong>
           <Term view={props.view} />
         </div>
         <Contents {...props} />
@@ -82,7 +83,10 @@ function Contents(props: Props) {
   if (message.kind === 'vote-reply') return <p>{filled(words.asked, { term: message.sentTerm })}</p>;
 
   // Logs come a chapter after elections.
-  if (!log) return message.kind === 'append-entries' ? <p>{words.noEntries}</p> : null;
+  if (!log)
+    return message.kind === 'append-reply' ? (
+      <p>{filled(words.sentHeartbeat, { term: message.sentTerm })}</p>
+    ) : null;
 
   switch (message.kind) {
     case 'request-vote':

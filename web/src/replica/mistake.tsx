@@ -1,28 +1,16 @@
 /** After a wrong answer: the broken rule, her view, and what can follow. A switch shows Raft's answer instead. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type {
-  ReplicaAnswer,
-  ReplicaConsequence,
-  ReplicaPractice,
-  ReplicaSpec,
-  ReplicaVerdict,
-} from '../engine/pkg/raft_playground';
+import type { ReplicaConsequence, ReplicaSpec } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { useModel } from '../what-if/model';
 import { answerText } from './answer';
 import { CasePicture } from './case-picture';
 import { Mark } from './drawings';
 import { HarmfulRun } from './harmful-run';
-import { findConsequence, judge, loadCase } from './model';
+import { findConsequence, judge, loadCase, type Judged } from './model';
 import { Verdict } from './verdict';
 import { useReplicaWords } from './words';
-
-export interface Judged {
-  practice: ReplicaPractice;
-  answer: ReplicaAnswer;
-  verdict: ReplicaVerdict;
-}
 
 interface Props {
   judged: Judged;
@@ -31,9 +19,9 @@ interface Props {
   nextButton: ComponentChildren;
 }
 
-/** Another trap of the same idea, with the misconception's answer. The core finds only traps in which that does harm. */
+/** Another case of the same idea, with the misconception's answer. The core finds only examples in which that does harm. */
 async function loadExample(spec: ReplicaSpec) {
-  const loaded = await loadCase({ ...spec, isTrap: true, seed: (spec.seed ^ 0x5555_5555) >>> 0 });
+  const loaded = await loadCase({ ...spec, isExample: true, seed: (spec.seed ^ 0x5555_5555) >>> 0 });
   if ('refused' in loaded) return loaded;
 
   const practice = loaded.answer;
@@ -75,7 +63,10 @@ export function Mistake({ judged, idea, nextButton }: Props) {
 
 function Example({ judged, idea, nextButton }: Props) {
   const words = useReplicaWords().consequence;
-  const { output: example, error } = useModel(loadExample, judged.practice.spec);
+  const { output: example, error } = useModel(loadExample, {
+    ...judged.practice.spec,
+    branch: judged.verdict.branch!,
+  });
   if (example) return <Review judged={example} idea={idea} nextButton={nextButton} whose="mistaken" />;
 
   return (
@@ -136,13 +127,13 @@ function Review({ judged, idea, nextButton, whose, showExample }: ReviewProps) {
 
   return (
     <div class="replica-review">
-      <Verdict verdict={verdict} further={further}>
+      <Verdict given={given} verdict={verdict} further={further}>
         {idea}
       </Verdict>
       {answers}
       <div class="replica-consequence">
         {consequence?.kind === 'harm' ? (
-          <HarmfulRun harm={consequence} given={given} answer={shown} showsRaft={showsRaft} />
+          <HarmfulRun harm={consequence} judged={judged} showsRaft={showsRaft} />
         ) : (
           <NoRun consequence={consequence} error={error} showExample={showExample} />
         )}

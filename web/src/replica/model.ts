@@ -1,12 +1,23 @@
 /** Asks the core for cases and verdicts, in a worker. */
 import type { Refusable } from '../engine/core';
-import type { ReplicaAnswer, ReplicaPractice, ReplicaSpec } from '../engine/pkg/raft_playground';
+import type {
+  ReplicaAnswer,
+  ReplicaPractice,
+  ReplicaSpec,
+  ReplicaVerdict,
+} from '../engine/pkg/raft_playground';
 import { quickly } from '../puzzles/solver';
 
 /** An answer to the case with this spec. */
 export interface Attempt {
   spec: ReplicaSpec;
   answer: ReplicaAnswer;
+}
+
+export interface Judged {
+  practice: ReplicaPractice;
+  answer: ReplicaAnswer;
+  verdict: ReplicaVerdict;
 }
 
 let prepared: { key: string; result: Promise<Refusable<ReplicaPractice>> } | undefined;

@@ -1,17 +1,11 @@
 /** A chapter's closing cases in the essay. Nothing that this file imports may need the playground's state or styles. */
 import { render } from 'preact';
 import { CHINESE, type Language } from '../state/language';
-import '../what-if/figure/figure.css';
 import { Translation } from '../what-if/figure/words';
-import { ideasOf } from './progress';
-import css from './replica.css?inline';
+import { ideasOf } from './branches';
+import './essay-styles';
 import { SeriesCard } from './series-card';
 import { ReplicaTranslation } from './words';
-
-// The essay's one style sheet loads with its text, and these styles can wait.
-const sheet = new CSSStyleSheet();
-sheet.replaceSync(css);
-document.adoptedStyleSheets.push(sheet);
 
 interface ChapterCases {
   /** Counted from 1. */

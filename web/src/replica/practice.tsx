@@ -4,8 +4,8 @@ import { DESTINATIONS } from '../site/destinations';
 import { ActivityFrame } from '../site/frame';
 import { CHAPTERS } from '../state/essay';
 import { replicaAddress } from '../state/what-if';
-import { ideasUpTo } from './plan';
-import { CHAPTERS_WITH_IDEAS, hasLearned, ideasOf } from './progress';
+import { CHAPTERS_WITH_IDEAS, ideasOf, ideasUpTo } from './branches';
+import { hasLearned } from './progress';
 import { SeriesCard } from './series-card';
 import './styles';
 

@@ -1,35 +1,20 @@
 /** Which ideas of "You are the replica" the learner has shown that she can apply. It is stored only in the browser. */
+import type { ReplicaBranch } from '../engine/pkg/raft_playground';
 import { objectIn, readWork, writeWork } from '../state/saved-work';
+import { branchesOf, ideaOf } from './branches';
 
-/** The ideas by their numbers, under the number of the chapter that teaches them. Stored progress refers to these. */
-const IDEAS_BY_CHAPTER: Record<number, number[]> = {
-  4: [1, 2, 3],
-  5: [4, 5, 6],
-  6: [7, 8, 9],
-  7: [10, 11],
-  8: [12],
-};
-
-export const CHAPTERS_WITH_IDEAS = Object.keys(IDEAS_BY_CHAPTER).map(Number);
-
-export const ideasOf = (chapter: number): number[] => IDEAS_BY_CHAPTER[chapter] ?? [];
-
-/** In a trap, the misconception decides wrongly. Its twin looks similar, and punishes the opposite habit. */
-export interface CaseKind {
-  idea: number;
-  isTrap: boolean;
+interface BranchProgress {
+  /** How many cases must still be answered right, without a miss in between. */
+  needed: number;
+  misses: number;
 }
 
-/** How many traps and twins of an idea must still be answered right, without a miss in between. */
-export interface Needed {
-  traps: number;
-  twins: number;
-}
+const AT_FIRST: BranchProgress = { needed: 1, misses: 0 };
 
-const AT_FIRST: Needed = { traps: 1, twins: 1 };
-const AFTER_A_MISS: Needed = { traps: 2, twins: 2 };
+/** Each miss asks for one more right answer in a row, up to this many. So a slip costs little, and guessing a lot. */
+const MAX_NEEDED = 4;
 
-/** Holds an object such as `{"idea 3": {"traps": 0, "twins": 1}, "taught RequestVote": true}`. */
+/** Holds an object such as `{"branch conflict": {"needed": 2, "misses": 1}, "taught RequestVote": true}`. */
 const STORAGE_KEY = 'raft-playground.replica';
 
 const stored = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
@@ -38,29 +23,44 @@ function store(field: string, value: unknown): void {
   writeWork(STORAGE_KEY, JSON.stringify({ ...stored(), [field]: value }), { asksBeforeClosing: false });
 }
 
-const isCount = (value: unknown): value is number => value === 0 || value === 1 || value === 2;
+const fieldsOf = (name: string) => (stored()[name] ?? {}) as Record<string, unknown>;
 
-export function neededFor(idea: number): Needed {
-  const { traps, twins } = (stored()[`idea ${idea}`] ?? {}) as Record<string, unknown>;
-  return isCount(traps) && isCount(twins) ? { traps, twins } : AT_FIRST;
+const isCount = (value: unknown): value is number =>
+  Number.isInteger(value) && Number(value) >= 0 && Number(value) <= MAX_NEEDED;
+
+function progressIn(branch: ReplicaBranch): BranchProgress {
+  const { needed, misses } = fieldsOf(`branch ${branch}`);
+  return isCount(needed) && isCount(misses) ? { needed, misses } : AT_FIRST;
 }
 
-export function hasLearned(idea: number): boolean {
-  const { traps, twins } = neededFor(idea);
-  return traps + twins === 0;
+/** Version 1.4 stored how many traps and twins of each idea were left. What it counted as learned stays so. */
+export function hadLearnedEarlier(idea: number): boolean {
+  const { traps, twins } = fieldsOf(`idea ${idea}`);
+  return traps === 0 && twins === 0;
 }
 
-/** True for a chapter without ideas. */
-export const hasLearnedIdeasOf = (chapter: number): boolean => ideasOf(chapter).every(hasLearned);
+export const neededFor = (branch: ReplicaBranch): number =>
+  hadLearnedEarlier(ideaOf(branch)) ? 0 : progressIn(branch).needed;
 
-export function recordCase({ idea, isTrap }: CaseKind, isRight: boolean): void {
+export const hasLearned = (idea: number): boolean =>
+  branchesOf([idea]).every((branch) => neededFor(branch) === 0);
+
+/** `broken` is the branch whose rule she broke, if she made a mistake. */
+export function recordCase(branch: ReplicaBranch, broken?: ReplicaBranch): void {
   // More practice must never cost a mark that was earned.
-  if (hasLearned(idea)) return;
+  if (neededFor(branch) === 0) return;
 
-  const needed = { ...neededFor(idea) };
-  const kind = isTrap ? 'traps' : 'twins';
-  needed[kind] = Math.max(0, needed[kind] - 1);
-  store(`idea ${idea}`, isRight ? needed : AFTER_A_MISS);
+  const before = progressIn(branch);
+  if (!broken) {
+    store(`branch ${branch}`, { ...before, needed: before.needed - 1 });
+    return;
+  }
+
+  // If she broke another branch's rule, the extra case is from that branch. This one is still not passed, because a
+  // wrong rule may show only here.
+  const misses = Math.min(MAX_NEEDED, before.misses + 1);
+  const needed = Math.min(MAX_NEEDED, broken === branch ? misses + 1 : misses);
+  store(`branch ${branch}`, { needed, misses });
 }
 
 /** Whether she has answered a case with these controls before. */

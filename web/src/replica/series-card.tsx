@@ -1,17 +1,23 @@
 /** The card that leads through a series of cases, with a verdict after each. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { ReplicaAnswer, ReplicaPractice, ReplicaSpec } from '../engine/pkg/raft_playground';
+import type {
+  ReplicaAnswer,
+  ReplicaPractice,
+  ReplicaSpec,
+  ReplicaVerdict,
+} from '../engine/pkg/raft_playground';
 import { refusalText } from '../puzzles/solver';
 import { filled } from '../ui/filled';
 import { useWords } from '../what-if/figure/words';
 import { useModel } from '../what-if/model';
 import { blankAnswer } from './answer';
+import { ideaOf } from './branches';
 import { CaseForm, promptOf } from './case-form';
 import { CasePicture } from './case-picture';
 import { Mark } from './drawings';
-import { Mistake, type Judged } from './mistake';
-import { judge, loadCase, prepareCase } from './model';
+import { Mistake } from './mistake';
+import { judge, loadCase, prepareCase, type Judged } from './model';
 import { recordResult, startSeries, withNextCase, type Series } from './series';
 import { Verdict } from './verdict';
 import { useReplicaWords, type Words } from './words';
@@ -33,8 +39,8 @@ export function SeriesCard({ onLearned, ...goal }: Props) {
     setTurn(turn + 1);
   }
 
-  function record(isRight: boolean): void {
-    const next = recordResult(series, isRight, Math.random);
+  function record({ isRight, branch }: ReplicaVerdict): void {
+    const next = recordResult(series, isRight ? undefined : branch, Math.random);
     setSeries(next);
     if (!next.isEndless && next.upcoming.length === 0) onLearned?.();
   }
@@ -62,8 +68,8 @@ export function SeriesCard({ onLearned, ...goal }: Props) {
   );
 }
 
-/** Practice shows only its latest results. */
-const MOST_RESULTS = 8;
+/** Only the latest results are shown, so that the row never wraps. */
+const MAX_RESULTS = 5;
 
 function Title({ series, isOpen }: { series: Series; isOpen: boolean }) {
   const words = useReplicaWords();
@@ -79,13 +85,11 @@ function Title({ series, isOpen }: { series: Series; isOpen: boolean }) {
     <>
       <strong>{words.title}</strong>
       <span class="replica-results" role="img" aria-label={label}>
-        {results.slice(-MOST_RESULTS).map((isRight, nth) => (
+        {results.slice(-MAX_RESULTS).map((isRight, nth) => (
           <Mark key={nth} isRight={isRight} />
         ))}
-        {isOpen && <i data-current />}
-        {upcoming.map(({ seed }) => (
-          <i key={seed} />
-        ))}
+        {isOpen && <i />}
+        {!isEndless && left > 0 && <small>{filled(words.series.left, { left })}</small>}
         {isEndless && results.length > 0 && <small>{score}</small>}
       </span>
     </>
@@ -97,7 +101,7 @@ interface CaseProps {
   spec: ReplicaSpec;
   nextSpec: ReplicaSpec | undefined;
   takesFocus: boolean;
-  onJudged(isRight: boolean): void;
+  onJudged(verdict: ReplicaVerdict): void;
   onNext(): void;
 }
 
@@ -146,7 +150,7 @@ function Case({ series, practice, takesFocus, onJudged, onNext }: CaseProps & { 
       return;
     }
     setJudged({ practice, answer: submitted, verdict: result.answer });
-    onJudged(result.answer.isRight);
+    onJudged(result.answer);
   }
 
   if (!judged) {
@@ -163,7 +167,9 @@ function Case({ series, practice, takesFocus, onJudged, onNext }: CaseProps & { 
     );
   }
 
-  const idea = <span>{filled(words.verdict.idea, { idea: ideaName(practice.spec.idea, words) })}</span>;
+  const { isRight, branch } = judged.verdict;
+  const about = isRight ? words.verdict.idea : words.verdict.missedIdea;
+  const idea = <span>{filled(about, { idea: ideaName(ideaOf(branch!), words) })}</span>;
   const nextButton = (
     <button type="button" class="primary" onClick={onNext}>
       {series.upcoming.length > 0 ? words.buttons.next : words.buttons.finish}
@@ -175,7 +181,7 @@ function Case({ series, practice, takesFocus, onJudged, onNext }: CaseProps & { 
       <div class="replica-head">
         <Title series={series} isOpen={false} />
       </div>
-      {judged.verdict.isRight ? (
+      {isRight ? (
         <RightAnswer {...{ judged, idea, nextButton }} />
       ) : (
         <Mistake {...{ judged, idea, nextButton }} />
@@ -196,7 +202,9 @@ function RightAnswer({ judged: { practice, answer, verdict }, idea, nextButton }
       <p class="replica-prompt">{promptOf(practice.case, useReplicaWords())}</p>
       <CasePicture given={practice.case} answer={answer} />
       <div class="replica-end replica-solved">
-        <Verdict verdict={verdict}>{idea}</Verdict>
+        <Verdict given={practice.case} verdict={verdict}>
+          {idea}
+        </Verdict>
         {nextButton}
       </div>
     </>

@@ -1,7 +1,7 @@
 /** Whether an answer is right, why, and the line of the rules that decides it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { ReplicaVerdict } from '../engine/pkg/raft_playground';
+import type { ReplicaCase, ReplicaVerdict } from '../engine/pkg/raft_playground';
 import { withPage } from '../site/activity';
 import { RULE_COLUMNS } from '../site/rule-lines';
 import { filled } from '../ui/filled';
@@ -21,12 +21,13 @@ function findLine(name: string) {
         ? lines.slice(0, position).findLast(({ isNested }) => !isNested)
         : undefined;
       const isAboutRole = box.title === 'Rules for servers';
-      const place = [isAboutRole ? title : box.title, line.paper || parent?.paper].filter(Boolean).join(', ');
+      const paper = line.paper || parent?.paper;
+      const place = [isAboutRole ? title : box.title, paper].filter(Boolean).join(', ');
 
       let lead = parent?.sentence ?? '';
       if (box.title === 'RequestVote RPC') lead = 'One of three conditions for a vote:';
       if (line.field) lead = `\`${line.field}\`:`;
-      return { place, lead, sentence: line.sentence };
+      return { place, paper, lead, sentence: line.sentence };
     }
   }
   throw new Error(`the rules have no line "${name}"`);
@@ -47,6 +48,7 @@ function useExplanation({ text, fact }: ReplicaVerdict): string {
 }
 
 interface Props {
+  given: ReplicaCase;
   verdict: ReplicaVerdict;
   /** The verdict on the rest of her answer, if that is wrong too. */
   further?: ReplicaVerdict | undefined;
@@ -55,7 +57,7 @@ interface Props {
 }
 
 /** It takes the focus, because the button that led here is gone. */
-export function Verdict({ verdict, further, children }: Props) {
+export function Verdict({ given, verdict, further, children }: Props) {
   const words = useReplicaWords();
   const explanation = useExplanation(verdict);
   const root = useRef<HTMLDivElement>(null);
@@ -66,8 +68,9 @@ export function Verdict({ verdict, further, children }: Props) {
   }, []);
 
   const line = findLine(verdict.line);
-  const translated = words.lines?.[verdict.line];
-  const sentence = translated ?? line.sentence;
+  const beforeLogs: Record<string, string> = given.log ? {} : words.verdict.linesBeforeLogs;
+  const reworded = beforeLogs[verdict.line] ?? words.lines?.[verdict.line];
+  const sentence = reworded ?? line.sentence;
 
   // Of a line with two conditions, only the one that decides is marked.
   const stresses: Record<string, string> = words.verdict.stress;
@@ -80,7 +83,7 @@ export function Verdict({ verdict, further, children }: Props) {
       <Mark isRight={verdict.isRight} />
       <strong>{explanation}</strong>
       <p class="replica-rule">
-        {!translated && withCode(line.lead)} {withCode(before)}
+        {!reworded && withCode(line.lead)} {withCode(before)}
         <mark>{withCode(stressed)}</mark>
         {withCode(after)}
       </p>
@@ -89,7 +92,7 @@ export function Verdict({ verdict, further, children }: Props) {
         {children}
         {/* In this tab, the link would end her series. */}
         <a href={withPage(`#rules.${verdict.line}`)} target="_blank" rel="noopener">
-          {filled(words.verdict.rules, { place: line.place })}
+          {filled(words.verdict.rules, { place: given.log ? line.place : line.paper || line.place })}
         </a>
       </p>
     </div>

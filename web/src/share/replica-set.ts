@@ -13,9 +13,12 @@ export type ReplicaTopic = keyof typeof REPLICA_TOPICS;
 export interface ReplicaSet {
   generator: number;
   topic: ReplicaTopic;
-  /** Even, because half of the cases are traps. */
+  /** Even, because half of version 1's cases are traps. */
   count: number;
 }
+
+/** The generator's version in new assignments. Stored assignments keep theirs. */
+export const REPLICA_GENERATOR = 2;
 
 export const MAX_CASES = 24;
 
@@ -28,6 +31,12 @@ export function replicaSetOf(id: string): ReplicaSet | null {
   const count = Number(digits);
   if (!Object.hasOwn(REPLICA_TOPICS, topic) || count % 2 === 1 || count > MAX_CASES) return null;
   return { generator: Number(generator), topic: topic as ReplicaTopic, count };
+}
+
+/** The same set from the generator of new assignments. Any other id stays. */
+export function withNewestCases(id: string): string {
+  const set = replicaSetOf(id);
+  return set ? idOfReplicaSet({ ...set, generator: REPLICA_GENERATOR }) : id;
 }
 
 /** Such as "You are the replica: elections (10 cases)". */

@@ -3,6 +3,7 @@ import { useSignal } from '@preact/signals';
 import {
   idOfReplicaSet,
   MAX_CASES,
+  REPLICA_GENERATOR,
   REPLICA_TOPICS,
   replicaSetOf,
   type ReplicaSet,
@@ -14,9 +15,6 @@ import { REPLICA_OFFERS } from './replica-offers';
 import { toggle } from './set-up';
 import { factsOfCases } from './task-facts';
 import { TaskRow } from './task-row';
-
-/** The generator's version in new assignments. Stored assignments keep theirs. */
-const GENERATOR = 1;
 
 const COUNTS = Array.from({ length: MAX_CASES / 2 }, (_, nth) => String(2 * (nth + 1)));
 
@@ -36,7 +34,7 @@ export function ReplicaRows({ chapter }: { chapter: ChapterId }) {
 
 /** One row, unless an assignment that was written by hand has several sets with this topic. */
 function TopicRows({ topic, count, about }: (typeof REPLICA_OFFERS)[number]) {
-  const offered = useSignal<ReplicaSet>({ generator: GENERATOR, topic, count });
+  const offered = useSignal<ReplicaSet>({ generator: REPLICA_GENERATOR, topic, count });
   const chosen = exercises.value.flatMap((id) => replicaSetOf(id) ?? []).filter((set) => set.topic === topic);
   const isChosen = chosen.length > 0;
 

@@ -185,7 +185,8 @@ test('Learn leads to the real bugs, and the gallery’s list to its other chapte
   const gallery = she.page.getByRole('main', { name: 'Scenarios' });
   const topOf = async (name: string) => (await gallery.getByRole('heading', { name }).boundingBox())!.y;
   await she.page.keyboard.press('j');
-  await she.page.getByRole('link', { name: 'Bugs that really happened' }).click();
+  await she.page.getByRole('link', { name: 'All practice', exact: true }).click();
+  await she.page.getByRole('link', { name: /^Bugs that really happened/ }).click();
   await expect.poll(() => gallery.locator(':focus').innerText()).toContain('two single-server changes');
   const top = await topOf('Bugs that really happened');
   expect(top).toBeLessThan(200);

@@ -8,6 +8,7 @@ import {
   goesOn,
   replicaCard,
   rightSteps,
+  solvesPuzzle,
   type Step,
 } from '../parts/replica';
 import { violations } from './axe';
@@ -89,7 +90,7 @@ test('a chapter’s cases work in Chinese, on a phone, and with the keyboard alo
   const page = await open({ viewport: PHONE, at: 'raft-zh.html#cases-commit', deviceScaleFactor: 0.25 });
   const card = page.locator('#cases-commit .replica-card');
 
-  // No case of this chapter has a candidate.
+  // No right answer in this chapter leaves her a candidate.
   const [submit] = (await rightSteps(card)).slice(-1);
   await expectsToFit(card);
   const mistake = await answers(card, [{ role: 'candidate' }, submit!]);
@@ -123,7 +124,7 @@ test.for([
   { id: 'election-restriction', level: 'stale-leader' },
   { id: 'figure-8', level: 'figure-8' },
 ])(
-  'the cases of the chapter $id earn its mark, but not before the last one',
+  'the cases and puzzle of the chapter $id earn its mark, but not before the last one',
   async ({ id, level }, { open }) => {
     const page = await open({
       at: `raft.html#cases-${id}`,
@@ -145,9 +146,36 @@ test.for([
       isLast = (await card.getByRole('button', { name: 'Finish' }).count()) > 0;
       await goesOn(card);
     }
+
+    // The chapters with a level also have a puzzle, which takes two right answers.
+    const puzzle = page.locator(`#puzzle-${id}`);
+    for (let left = level ? 2 : 0; left > 0; left--) {
+      await expect.poll(() => mark.count()).toBe(0);
+      await puzzle.scrollIntoViewIfNeeded();
+      const isRight = await solvesPuzzle(puzzle);
+      expect(isRight).toBe(true);
+      await puzzle.getByRole('button', { name: 'New logs' }).click();
+    }
     await mark.waitFor({ state: 'attached' });
   },
 );
+
+test('a missed puzzle gets new logs, in Chinese and on a phone', async ({ open }) => {
+  const page = await open({ viewport: PHONE, at: 'raft-zh.html#puzzle-figure-8', deviceScaleFactor: 0.25 });
+  const card = page.locator('#puzzle-figure-8 .replica-card');
+  const logs = () => card.locator('.closing-logs svg').getAttribute('aria-label');
+
+  // Some entry is always safe.
+  await card.locator('input').first().click();
+  await card.getByRole('button', { name: '检查' }).click();
+  await card.getByText('还剩 3 题').waitFor();
+  await expect.poll(() => card.innerText()).not.toMatch(/[a-z]{2}/);
+  await expectsToFit(card);
+
+  const missed = await logs();
+  await card.getByRole('button', { name: '换一组日志' }).click();
+  await expect.poll(logs).not.toBe(missed);
+});
 
 test('a missed case leaves its chapter read, also after a reload', async ({ open }) => {
   const page = await open({ at: 'raft.html#cases-commit', reducedMotion: 'reduce', deviceScaleFactor: 0.25 });
@@ -157,7 +185,7 @@ test('a missed case leaves its chapter read, also after a reload', async ({ open
   await goesOn(card);
 
   // Without the miss, these would be all of the chapter's cases.
-  for (let nth = 0; nth < 6; nth++) {
+  for (let nth = 0; nth < 9; nth++) {
     const verdict = await answers(card, await rightSteps(card));
     expect(verdict.isRight, verdict.text).toBe(true);
     await goesOn(card);
@@ -189,7 +217,12 @@ test('a long log scrolls on a phone, and the page does not', async ({ open }) =>
 });
 
 test('a leader’s first case, and a mistake in it, fit a laptop’s screen', async ({ open }) => {
-  const page = await open({ viewport: LAPTOP, at: 'raft.html#cases-figure-8', reducedMotion: 'reduce' });
+  const page = await open({
+    viewport: LAPTOP,
+    at: 'raft.html#cases-figure-8',
+    reducedMotion: 'reduce',
+    before: seedsCases,
+  });
   const card = page.locator('#cases-figure-8 .replica-card');
   const bottomOf = (selector: string) =>
     card.locator(selector).evaluate((part) => part.getBoundingClientRect().bottom);
@@ -234,7 +267,7 @@ test('a mistake with five replicas fits a laptop’s screen', async ({ open }) =
   }
 });
 
-test('a phone’s first screen has the guide and the buttons, which hide no focused control', async ({
+test('a phone’s first screen has the guide, and the buttons come after all that decides the case', async ({
   open,
 }) => {
   const page = await open({
@@ -245,9 +278,14 @@ test('a phone’s first screen has the guide and the buttons, which hide no focu
   });
   const card = replicaCard(page);
 
-  for (const part of ['.replica-prompt', '.replica-guide', '.replica-envelope', '.replica-bar']) {
+  for (const part of ['.replica-prompt', '.replica-guide', '.replica-envelope']) {
     await expect.poll(() => isInView(card.locator(part)), { message: part }).toBe(true);
   }
+
+  const [picture, bar] = await Promise.all(
+    ['.replica-picture', '.replica-bar'].map((part) => card.locator(part).boundingBox()),
+  );
+  expect(bar!.y).toBeGreaterThanOrEqual(picture!.y + picture!.height);
 
   for (const control of await card.locator('input:checked').all()) {
     await tabsTo(card, control);

@@ -61,8 +61,7 @@ test('Next and Back lead between Learn, the essay and a lesson, and the search o
   await lesson.getByRole('heading', { name: 'Store a value' }).waitFor();
 
   await she.goesTo('Learn');
-  await page.getByText('1 of 12 chapters seen').waitFor();
-  await page.getByText('0 of 14 questions right').waitFor();
+  await page.locator('.path-chapter[data-seen="true"]').getByText('0 of 2 questions').waitFor();
   await page.getByRole('searchbox').fill('stop the cluster');
   await page.keyboard.press('Enter');
   await she.seesRun('Stop the cluster');

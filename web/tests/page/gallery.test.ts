@@ -68,7 +68,8 @@ test('a story opens with what happened, and ends with the cure', async ({ visit 
   const she = await visit();
   const title = 'Xraft: a vote from an earlier term';
   await she.page.keyboard.press('j');
-  await she.page.getByRole('link', { name: 'Bugs that really happened' }).click();
+  await she.page.getByRole('link', { name: 'All practice', exact: true }).click();
+  await she.page.getByRole('link', { name: /^Bugs that really happened/ }).click();
   await expect
     .poll(() => she.page.evaluate(() => document.activeElement?.textContent))
     .toContain('two single-server changes');

@@ -339,9 +339,7 @@ test('the next step follows what was read, skipped and watched', async ({ visit 
   await she.play();
   await she.page.getByRole('region', { name: 'Tour' }).getByText('4 / 4').waitFor();
   await she.page.keyboard.press('j');
-  await nextStep(she)
-    .getByText(/^1 of \d+ chapters seen/)
-    .waitFor();
+  await she.page.locator('.path-chapter[data-seen="true"]', { hasText: 'Make copies' }).waitFor();
   await (await listed(she, 'Xraft: a vote from an earlier term')).getByText('Seen').waitFor();
 });
 

@@ -132,8 +132,8 @@ test('the path ends on the rules, where a missed question returns until it is ri
     JSON.stringify({ read, right }),
   );
   await she.loadsAgain();
-  await page.getByText('12 of 12 chapters seen').waitFor();
-  await page.getByText('13 of 14 questions right').waitFor();
+  await page.getByText('4 of 12 chapters done').waitFor();
+  await page.getByText('1 of 2 questions').waitFor();
   await page.getByRole('link', { name: 'Continue', exact: true }).click();
 
   await button('Yes').click();
@@ -145,13 +145,13 @@ test('the path ends on the rules, where a missed question returns until it is ri
   await page.getByText('so it will return').waitFor();
   await button('Continue').click();
   await button('It can’t tell').click();
-  await page.getByText('14 of 14 questions right').waitFor();
+  await page.getByText('5 of 12 chapters done').waitFor();
   await expect.poll(() => page.locator('.rules-line[data-added="true"]').count()).toBe(RULE_LINES.length);
 
   await she.goesTo('Learn');
   await button('Reset progress').click();
   await button('Reset chapters, levels and questions?').click();
-  await page.getByText('0 of 12 chapters seen').waitFor();
+  await page.getByText('0 of 12 chapters done').waitFor();
   await page.getByRole('link', { name: 'Start', exact: true }).waitFor();
 });
 
@@ -169,10 +169,13 @@ test('the map shows where the reader is and how levels were won, and opens a cha
 
   const map = she.page.getByRole('region', { name: 'Chapters' });
   await map.locator('[aria-current="step"]', { hasText: 'Why one leader orders all writes' }).waitFor();
-  await map.getByRole('link', { name: 'Level: Vote twice (Won)' }).waitFor();
-  await map.getByRole('link', { name: 'Level: Overwrite a majority (Assisted win)' }).waitFor();
-  // An optional level is not on the map, but its win counts.
-  await she.page.getByText('3 of 8 levels won, 2 assisted').waitFor();
+  await map.getByRole('link', { name: 'Vote twice (done)' }).waitFor();
+  await map.getByRole('link', { name: 'Overwrite a majority · assisted (required)' }).waitFor();
+  await map.getByRole('link', { name: 'Cases: 0 of 2 ideas (required)' }).waitFor();
+
+  // Twelve chapters, six required levels, five sets of cases and three puzzles.
+  await expect.poll(() => map.getByRole('link').count()).toBe(26);
+  await expect.poll(() => she.page.locator('.learn progress').count()).toBe(1);
 
   await map.getByRole('button', { name: 'Practice: The log' }).click();
   const practice = she.page.getByRole('dialog', { name: 'Practice: The log' });

@@ -47,8 +47,7 @@ test('two clicks from Learn show any activity, with its one title, verb and chap
     await expect.poll(() => cardsIn(list)).toEqual(cards);
   }
 
-  await she.goesTo('Learn');
-  await page.getByRole('link', { name: 'All scenarios' }).click();
+  await page.getByRole('link', { name: /^All scenarios/ }).click();
   const scenarios = gallerySections().flatMap(({ activities }) => activities);
   await seesInAnyOrder(page.getByRole('main', { name: 'Scenarios' }), scenarios);
 
@@ -101,11 +100,12 @@ test.for([
   await expect.poll(() => page.locator('.site-sections [aria-current="true"]').innerText()).toBe('Learn');
 });
 
-test('one click on the map starts the repair of Figure 7, which counts once it is finished', async ({
+test('a chapter’s practice starts the repair of Figure 7, which counts once it is finished', async ({
   visit,
 }) => {
   const she = await visit({ panels: '', at: '#learn' });
-  await she.page.getByRole('link', { name: 'Repair these logs' }).click();
+  await she.page.getByRole('button', { name: 'Practice: The log' }).click();
+  await she.page.getByRole('link', { name: /^Repair these logs/ }).click();
   const game = she.page.getByRole('main', { name: 'Repair game' });
   await game.getByRole('heading', { name: /^You are a, in term/ }).waitFor();
 

@@ -54,7 +54,9 @@ test.for(CARDS)(
   async ({ card, homework }, { open }) => {
     const page = await open({ at: '#teach' });
     const copy = await copyOf(page, card);
-    expect(copy).toMatchObject({ points: homework.points, lessons: homework.lessons });
+    const points: unknown = JSON.parse(JSON.stringify(homework.points).replace('replica-v1', 'replica-v2'));
+    expect(JSON.stringify(copy)).not.toContain('replica-v1');
+    expect(copy).toMatchObject({ points, lessons: homework.lessons });
     expect(copy.key).toHaveLength(64);
     expect(copy.identity).toMatch(/^[0-9a-f]{16}$/);
 

@@ -9,7 +9,7 @@ import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './page';
 
-const CASES = 'replica-v1-log-4';
+const CASES = 'replica-v2-log-4';
 
 test('the feedback shows the missed cases, and Raft’s answers only if the teacher releases them', async ({
   open,

@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { branchesOf, ideasUpTo } from '../../src/replica/branches';
 import words from '../../src/replica/words.json';
 import { courseFragment } from '../../src/share/course-link';
 import { answers, dot, findsCase, goesOn, NO, replicaCard, rightSteps, takes, YES } from '../parts/replica';
@@ -12,7 +13,7 @@ test('the page shows all that Figure 2 needs, and right answers earn every idea'
   const named: string[] = [];
   let guides = 0;
 
-  for (let nth = 0; nth < 2 * IDEA_NAMES.length; nth++) {
+  for (let nth = 0; nth < branchesOf(ideasUpTo(8)).length; nth++) {
     const steps = await rightSteps(card);
     const shown = await card.innerText();
     expect(IDEA_NAMES.filter((name) => shown.includes(name))).toEqual([]);
@@ -24,10 +25,9 @@ test('the page shows all that Figure 2 needs, and right answers earn every idea'
     await goesOn(card);
   }
 
-  expect(named.toSorted()).toEqual([...IDEA_NAMES, ...IDEA_NAMES].toSorted());
-  // Four kinds of message, and an AppendEntries with or without logs.
-  expect(guides).toBeGreaterThanOrEqual(4);
-  expect(guides).toBeLessThanOrEqual(5);
+  expect(new Set(named)).toEqual(new Set(IDEA_NAMES));
+  // Four kinds of message, and two of them also without logs.
+  expect(guides).toBe(6);
 
   await she.loadsAgain();
   await she.page.getByText('Ideas learned: 12 of 12').waitFor();
@@ -53,10 +53,11 @@ test('a mistake shows its rule and a run that loses data, which Raft’s answer 
   await expect.poll(() => rule.getAttribute('href')).toBe('index.html#rules.vote.upToDate');
 
   await card.getByText(words.consequence.loss).waitFor();
+  await card.locator('.whatif-badge', { hasText: 'You' }).waitFor();
   await card.getByRole('button', { name: 'Raft’s answer' }).click();
   await card.getByText(words.consequence.prevented).waitFor();
   await card.getByRole('button', { name: 'Step 1', exact: true }).click();
-  await card.getByText(/handles the message: .*refused the vote/).waitFor();
+  await card.getByText(/handle the message: .*refused the vote/).waitFor();
 });
 
 test('a heartbeat’s case explains only the controls that it has', async ({ visit }) => {
@@ -97,6 +98,17 @@ test('a screen reader gets a new case’s prompt, and its changes only once she 
   await expect.poll(() => live.innerText()).toMatch(/^So far:/);
 });
 
+test('chapter 4 speaks only of heartbeats and votes', async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#replica.elections' });
+  const card = replicaCard(she.page);
+
+  for (let nth = 0; nth < branchesOf(ideasUpTo(4)).length; nth++) {
+    await answers(card, await rightSteps(card));
+    await expect.poll(() => card.innerText()).not.toMatch(/\blog|entr|commit|index/i);
+    await goesOn(card);
+  }
+});
+
 test('a wrong term does not hide a wrong vote', async ({ visit }) => {
   const she = await visit({ panels: '', at: '#replica.election-restriction' });
   const card = replicaCard(she.page);
@@ -120,7 +132,7 @@ test('a run says which entries her answer makes her apply', async ({ visit }) =>
   });
   await answers(card, [steps[0]!, dot('commitIndex', covered), steps.at(-1)!]);
   await card.getByRole('button', { name: /^Step 1\b/ }).click();
-  await card.getByText(/moved commitIndex to \d\. S\d applies x=\d/).waitFor();
+  await card.getByText(/moved commitIndex to \d\. You apply x=\d/).waitFor();
 });
 
 test('a needless refusal is only slower', async ({ visit }) => {
@@ -194,7 +206,7 @@ test('an assignment gives no feedback, and keeps answers and drafts over a reloa
   await button('Case 1, answered').click();
   await card.getByText(/^In your submission: .*(accepted|rejected)\.$/).waitFor();
   const page = await she.page.evaluate(() => document.body.innerHTML + JSON.stringify(localStorage));
-  for (const secret of [...IDEA_NAMES, 'isTrap', 'replica-verdict', 'replica-mark']) {
+  for (const secret of [...IDEA_NAMES, 'previous-missing', 'replica-verdict', 'replica-mark']) {
     expect(page).not.toContain(secret);
   }
 });

@@ -20,7 +20,11 @@ function readCase(card: Element) {
   const message = card.querySelector<HTMLElement>('.replica-message')!;
 
   return {
-    size: /five|五/.test(all('.replica-prompt')[0]!.textContent) ? 5 : 3,
+    size:
+      3 +
+      [/three|三/, /four|四/, /five|五/].findIndex((size) =>
+        size.test(all('.replica-prompt')[0]!.textContent),
+      ),
     term: term!,
     role: [...card.querySelectorAll<HTMLInputElement>('.replica-roles input')].find(({ checked }) => checked)!
       .value,
@@ -85,7 +89,7 @@ function appendSteps(seen: Seen): Step[] {
 function leaderSteps({ isYes, indexes, previous, carried, log, term, size }: Seen): Step[] {
   const [before = 0, nextIndex = 1, ...others] = indexes;
   const commitIndex = others.pop()!;
-  const matchIndex = isYes ? previous.index + carried.length : before;
+  const matchIndex = isYes ? Math.max(before, previous.index + carried.length) : before;
   const steps = [isYes ? dot('matchIndex', matchIndex) : dot('nextIndex', nextIndex - 1)];
 
   const copied = [log.length, matchIndex, ...others].sort((a, b) => b - a)[Math.floor(size / 2)]!;
@@ -140,4 +144,41 @@ export async function findsCase(
     await answers(card, steps);
     await goesOn(card);
   }
+}
+
+/** Answers the closing puzzle on screen from its logs alone, and returns whether the page agrees. */
+export async function solvesPuzzle(figure: Locator): Promise<boolean> {
+  await figure.locator('.puzzle-form:not([disabled])').waitFor();
+  const label = await figure.locator('.closing-logs svg').getAttribute('aria-label');
+  const logs = label!
+    .split(/S\d/)
+    .slice(1)
+    .map((row) => row.match(/\d+/g)!.map(Number));
+
+  for (const nth of choicesFor((await figure.getAttribute('id'))!, logs)) {
+    await figure.locator('input').nth(nth).click();
+  }
+  await figure.locator('.replica-end > button').click();
+  return (await figure.locator('.replica-verdict').getAttribute('data-right')) === 'true';
+}
+
+/** The positions of the inputs to choose. */
+function choicesFor(id: string, logs: number[][]): number[] {
+  const prefix = (log: number[], at: number) => log.slice(0, at + 1).join();
+
+  if (id === 'puzzle-log') {
+    if (logs.some((log) => log.some((term, at) => term < (log[at - 1] ?? 0)))) return [1, 2];
+
+    const matches = (one: number[], other: number[]) =>
+      one.every((term, at) => term !== other[at] || prefix(one, at) === prefix(other, at));
+    return logs.every((one) => logs.every((other) => matches(one, other))) ? [0] : [1, 3];
+  }
+
+  const rank = (log: number[]) => 100 * log.at(-1)! + log.length;
+  const winners = logs.filter(
+    (log) => 2 * logs.filter((voter) => rank(voter) <= rank(log)).length > logs.length,
+  );
+  if (id === 'puzzle-election-restriction') return winners.map((log) => logs.indexOf(log));
+
+  return [winners[0]!.filter((term, at) => winners.every((log) => log[at] === term)).length];
 }

@@ -1,12 +1,20 @@
 /** What earns a chapter's "Got it right", and what does not. */
 import { afterAll, beforeEach, expect, test, vi } from 'vitest';
 import { QUESTIONS, type ChapterQuestion } from '../../build/site/questions';
-import { keepEarlierMarks, resetChapters, taskLeftIn } from '../../src/lessons/path/chapter-progress';
+import {
+  hasMark,
+  isMet,
+  requirementsOf,
+  resetChapters,
+  storeMark,
+} from '../../src/lessons/path/chapter-progress';
 import { choicesToShow } from '../../src/lessons/rules/choices';
-import { ideasOf, recordCase } from '../../src/replica/progress';
+import { puzzlesLeftIn, recordPuzzle } from '../../src/puzzles/closing';
+import { branchesOf, ideasOf } from '../../src/replica/branches';
+import { recordCase } from '../../src/replica/progress';
 import { CORE } from '../../src/site/catalog';
 import { markWon } from '../../src/site/position';
-import { chapterNumber, isAnsweredRight, markChapterRead, recordAnswer } from '../../src/state/essay';
+import { isAnsweredRight, markChapterRead, recordAnswer } from '../../src/state/essay';
 import { randomBelow, seeds } from './random';
 
 const storage = new Map<string, string>();
@@ -18,20 +26,16 @@ vi.stubGlobal('localStorage', {
 beforeEach(() => storage.clear());
 afterAll(() => vi.unstubAllGlobals());
 
-const TASKS = CORE.map(({ id, levels = [], questions = [] }) => ({
-  id,
-  levels: levels.map((level) => level.id),
-  questions,
-}));
+const marked = (): string[] => CORE.filter(hasMark).map(({ id }) => id);
 
-const marked = (): string[] => TASKS.filter((tasks) => !taskLeftIn(tasks)).map(({ id }) => id);
+const storeMarks = (): void => CORE.forEach(storeMark);
 
 /** A new learner opens the essay, reads it all, and wins every level. */
 function doesAllButAnswer(): void {
-  keepEarlierMarks();
-  for (const { id, levels } of TASKS) {
+  storeMarks();
+  for (const { id, levels = [] } of CORE) {
     markChapterRead(id);
-    for (const level of levels) markWon(level, false);
+    for (const level of levels) markWon(level.id, false);
   }
 }
 
@@ -94,19 +98,55 @@ test('a missed question is earned later, by two right answers in a row', () => {
   expect(marked()).toEqual([]);
 
   answers(KNOWS, 1);
-  expect(marked()).toEqual(TASKS.filter(({ questions }) => questions.length > 0).map(({ id }) => id));
+  expect(marked()).toEqual(CORE.filter(({ questions = [] }) => questions.length > 0).map(({ id }) => id));
 });
 
-test('the cases decide chapters 4 to 8, and an optional level does not', () => {
+test('the cases and puzzles decide chapters 4 to 8, and an optional level does not', () => {
   doesAllButAnswer();
   recordAnswer('log.1', true);
   markWon('two-leaders', false);
   expect(marked()).toEqual([]);
 
-  for (const idea of ['log', 'commit'].flatMap((id) => ideasOf(chapterNumber(id)))) {
-    for (const isTrap of [true, false]) recordCase({ idea, isTrap }, true);
-  }
+  for (const branch of branchesOf([5, 6].flatMap(ideasOf))) recordCase(branch);
+  expect(marked()).toEqual(['commit']);
+
+  recordPuzzle('log', { question: 'possible', possible: true, reason: null }, true);
+  recordPuzzle('log', { question: 'possible', possible: false, reason: 'log_matching' }, true);
   expect(marked()).toEqual(['log', 'commit']);
+});
+
+test('no fixed answer solves a closing puzzle, however often it is right', () => {
+  for (const seed of seeds(20)) {
+    storage.clear();
+    const below = randomBelow(seed);
+    for (let nth = 0; nth < 100; nth++)
+      recordPuzzle('figure-8', { question: 'safe', index: 2 }, below(4) > 0);
+    expect(puzzlesLeftIn('figure-8'), `seed ${seed}`).toBeGreaterThan(0);
+  }
+});
+
+test('a wrong answer on a second reading takes no mark away', () => {
+  doesAllButAnswer();
+  answers(KNOWS, 1);
+  storeMarks();
+  recordAnswer('one-server.1', false);
+  storeMarks();
+  expect(marked()).toContain('one-server');
+});
+
+test('a chapter that was earned in version 1.4 stays earned, and counts as full', () => {
+  const learned = [10, 11, 12].map((idea) => [`idea ${idea}`, { traps: 0, twins: 0 }]);
+  storage.set('raft-playground.replica', JSON.stringify(Object.fromEntries(learned)));
+  storage.set('raft-playground.earlier-marks', '{"chapters":["log"]}');
+  storage.set('raft-playground.essay', '{"read":["log","election-restriction","figure-8"]}');
+  markWon('figure-8', false);
+  expect(marked()).toEqual(['log', 'figure-8']);
+
+  // Chapter 7 was not earned then, so it needs its puzzle now.
+  storeMarks();
+  markWon('stale-leader', false);
+  expect(marked()).toEqual(['log', 'figure-8']);
+  expect(CORE.filter(hasMark).flatMap(requirementsOf).every(isMet)).toBe(true);
 });
 
 test('the marks of an earlier release stay until they are reset, and no new ones come by its rule', () => {
@@ -116,10 +156,10 @@ test('the marks of an earlier release stay until they are reset, and no new ones
   markWon('commit-alone', true);
   expect(marked()).toEqual(['copies', 'elections']);
 
-  keepEarlierMarks();
+  storeMarks();
   markWon('vote-twice', false);
   recordAnswer('copies.1', false);
-  keepEarlierMarks();
+  storeMarks();
   expect(marked()).toEqual(['copies', 'elections']);
 
   resetChapters();
@@ -131,6 +171,8 @@ test.for(['null', '[1]', '{"missed":7,"chapters":3}', '{"missed":{"copies.1":{"m
   (text) => {
     storage.set('raft-playground.essay', text);
     storage.set('raft-playground.earlier-marks', text);
+    storage.set('raft-playground.chapter-marks', text);
+    storage.set('raft-playground.closing-puzzles', text);
     expect(marked()).toEqual([]);
 
     recordAnswer('copies.1', true);

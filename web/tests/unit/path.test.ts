@@ -16,7 +16,7 @@ import { realCore } from './real-core';
 
 const idsOf = (all: readonly { id: string }[]): string[] => all.map(({ id }) => id);
 
-test('the main path is the essay with all but two optional levels, in about 90 minutes', () => {
+test('the main path is the essay with all but two optional levels, in two to three hours', () => {
   expect(idsOf(CORE)).toEqual(idsOf(CHAPTERS));
   const optional = idsOf(ACTIVITIES.filter(({ isLevel, track }) => isLevel && track === 'optional'));
   const required = idsOf(CORE.flatMap(({ levels = [] }) => levels));
@@ -24,7 +24,8 @@ test('the main path is the essay with all but two optional levels, in about 90 m
   expect([...required, ...optional].sort()).toEqual(idsOf(whatIf.challenges).sort());
 
   const minutes = CORE.reduce((sum, chapter) => sum + chapter.minutes, 0);
-  expect(Math.abs(minutes - 90)).toBeLessThanOrEqual(7);
+  expect(minutes).toBeGreaterThan(120);
+  expect(minutes).toBeLessThanOrEqual(180);
 });
 
 test('every lesson is optional, in its order', () => {

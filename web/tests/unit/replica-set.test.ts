@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import * as core from '../../src/engine/pkg/raft_playground.js';
+import { branchesOf } from '../../src/replica/branches';
 import { idOfReplicaSet, replicaSetOf } from '../../src/share/replica-set';
 import { realCore } from './real-core';
 
@@ -19,9 +20,9 @@ type Pinned = [
   isRight: boolean,
 ];
 
-const PINNED = readFileSync(new URL('../../../crate/what-if/src/replica/pinned.txt', import.meta.url), 'utf8')
-  .trim()
-  .split('\n')
+const PINNED = ['pinned.txt', 'pinned-v2.txt']
+  .map((name) => readFileSync(new URL(`../../../crate/what-if/src/replica/${name}`, import.meta.url), 'utf8'))
+  .flatMap((text) => text.trim().split('\n'))
   .map((line) => JSON.parse(line) as Pinned);
 
 const nameOf = ([id, tag]: Pinned): string => `${id} of ${tag}`;
@@ -75,9 +76,13 @@ test('the page and the core read the same ids', () => {
   }
 });
 
-test('in practice, each idea’s misconception is wrong and does harm', () => {
+test('in its example, each idea’s misconception is wrong and does harm', () => {
   for (let idea = 1; idea <= 12; idea++) {
-    const { spec, misconception } = core.replica_case({ idea, isTrap: true, seed: idea });
+    const { spec, misconception } = core.replica_case({
+      branch: branchesOf([idea])[0]!,
+      isExample: true,
+      seed: idea,
+    });
     const verdict = core.judge_replica(spec, misconception!);
     expect(verdict.isRight, `idea ${idea}`).toBe(false);
     expect(core.judge_replica(spec, verdict.raft).isRight, `idea ${idea}`).toBe(true);

@@ -113,6 +113,10 @@ impl Replica {
     pub const fn votes(&self) -> i32 {
         self.voters.count_ones() as i32
     }
+
+    pub const fn has_vote_of(&self, voter: usize) -> bool {
+        self.voters & (1 << voter) != 0
+    }
 }
 
 /// Expressions number replicas from 1, and the code from 0.

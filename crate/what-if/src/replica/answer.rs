@@ -102,7 +102,7 @@ impl Case {
         if kind == Kind::AppendEntries {
             outcome.log = self.log_of(answer)?;
         }
-        if kind == Kind::AppendReply {
+        if self.asks_indexes() {
             let last = before.log.last_index();
             outcome.match_index =
                 within(answer.match_index, 0..=last, "matchIndex")?.unwrap_or(before.match_index);
@@ -146,8 +146,7 @@ impl Case {
 
     /// The answer that leads to one of the model's outcomes, with every field that the case asks.
     pub(super) fn answer_for(&self, outcome: &Outcome) -> ReplicaAnswer {
-        let (has_entries, has_indexes) =
-            (self.rpc.kind() == Kind::AppendEntries, self.rpc.kind() == Kind::AppendReply);
+        let (has_entries, has_indexes) = (self.rpc.kind() == Kind::AppendEntries, self.asks_indexes());
         let keeps = self.own().log.shared_with(&outcome.log);
         let added = &outcome.log.entries()[keeps as usize..];
         let carried = self.rpc.entries.entries();
@@ -180,6 +179,9 @@ impl Case {
         }
         if term != before.term || role != before.role {
             own.voters = if own.voted_for == id(me) { 1 << me } else { 0 };
+        }
+        if self.rpc.kind() == Kind::VoteReply && self.rpc.is_accepted() && self.rpc.term == term {
+            own.voters |= 1 << sender;
         }
         if role == WhatIfRole::Leader && before.role != WhatIfRole::Leader {
             own.next_index = [log.last_index() + 1; MAX_REPLICAS];

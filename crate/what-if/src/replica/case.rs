@@ -7,11 +7,22 @@ use crate::model::state::{Cluster, Replica, Rpc, WhatIfRole, WhatIfRpcName as Rp
 use crate::replay::views::{WhatIfEntry, entries};
 
 use super::idea::{COMMIT_CHAPTER, Idea};
+use super::v2::ReplicaBranch;
+
+/// What the generator was asked for.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Origin {
+    /// Version 1: the idea's misconception decides wrongly.
+    Trap,
+    /// Version 1: it looks like the trap, and punishes the opposite habit.
+    Twin,
+    Branch(ReplicaBranch),
+}
 
 #[derive(Clone, Debug)]
 pub struct Case {
     pub(super) idea: Idea,
-    pub(super) is_trap: bool,
+    pub(super) origin: Origin,
     pub(super) chapter: u8,
     /// The moves that lead from an empty cluster to `cluster`, under unchanged Raft.
     pub(super) history: Vec<Move>,
@@ -43,7 +54,7 @@ pub struct ReplicaCase {
     /// With a vote: the replicas whose votes she has counted, including herself.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub votes: Option<Vec<usize>>,
-    /// With the reply to an AppendEntries: all other replicas.
+    /// With the reply to an AppendEntries, if there are logs: all other replicas.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub followers: Option<Vec<ReplicaFollower>>,
     pub message: ReplicaMessage,
@@ -127,6 +138,12 @@ impl Rpc {
     pub(super) const fn covered(&self) -> i32 {
         self.log_index + self.entries.last_index()
     }
+
+    /// How many of the first entries of an AppendEntries its receiver has already.
+    pub(super) fn entries_known_to(&self, own: &Replica) -> i32 {
+        let is_known = |&nth: &i32| own.log.term(self.log_index + nth) == self.entries.term(nth);
+        (1..=self.entries.last_index()).take_while(is_known).count() as i32
+    }
 }
 
 impl Case {
@@ -138,9 +155,14 @@ impl Case {
         self.idea.has_logs() && self.chapter >= COMMIT_CHAPTER
     }
 
+    /// Whether she has controls for matchIndex and nextIndex.
+    pub(super) const fn asks_indexes(&self) -> bool {
+        self.idea.has_logs() && matches!(self.rpc.kind(), Kind::AppendReply)
+    }
+
     pub fn view(&self) -> ReplicaCase {
         let (own, me, size, kind) = (self.own(), self.rpc.receiver(), self.cluster.size, self.rpc.kind());
-        let voters = (0..size).filter(|one| own.voters & (1 << one) != 0);
+        let voters = (0..size).filter(|&one| own.has_vote_of(one));
         let followers = (0..size).filter(|&one| one != me).map(|replica| ReplicaFollower {
             replica,
             match_index: own.match_index[replica],
@@ -156,7 +178,7 @@ impl Case {
             log: self.idea.has_logs().then(|| entries(own.log.entries())),
             commit_index: self.shows_commit().then_some(own.commit_index),
             votes: (kind == Kind::VoteReply).then(|| voters.collect()),
-            followers: (kind == Kind::AppendReply).then(|| followers.collect()),
+            followers: self.asks_indexes().then(|| followers.collect()),
             message: ReplicaMessage::new(&self.rpc),
         }
     }

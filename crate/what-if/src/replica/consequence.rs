@@ -12,6 +12,7 @@ use crate::replay::views::{WhatIfLoss, WhatIfState};
 use crate::replay::words::name;
 use crate::replay::{WhatIfRun, WhatIfStep, replay};
 use crate::rules::Rules;
+use crate::rules::lines::Line;
 use crate::scenario::BadInput;
 use crate::search::losses::LossSearch;
 
@@ -118,7 +119,8 @@ fn search(raft: &Rules, case: &Case, answered: &Cluster, nth: u64, runs: usize) 
         return Some(opening);
     }
     let rest = LossSearch::new(&start, nth).advance_to(raft, runs, is_harmed)?;
-    Some([opening, rest].concat())
+    let needs_logs = rest.iter().any(|one| matches!(one, Move::Write { .. }));
+    (case.idea.has_logs() || !needs_logs).then(|| [opening, rest].concat())
 }
 
 /// The case's history, then the answer, then `moves`.
@@ -150,7 +152,11 @@ fn run_after(raft: &Rules, case: &Case, outcome: &Outcome, moves: &[Move]) -> Wh
 
     for (nth, &played) in moves.iter().enumerate() {
         let before = cluster;
-        let trace = cluster.trace(raft, played);
+        let mut trace = cluster.trace(raft, played);
+        if !case.idea.has_logs() {
+            // She has not met logs yet, so a voter must not give them as its reason.
+            trace.decisions.retain(|decision| decision.line != Line::VoteUpToDate);
+        }
         quorums.update(raft, &cluster, &trace);
         let states = (&before, &without_unused(cluster, &moves[nth + 1..]));
         let mut step = WhatIfStep::new(run.steps.len() as u32, played, states, &trace, &quorums);

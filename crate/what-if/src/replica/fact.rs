@@ -37,6 +37,18 @@ pub enum ReplicaFact {
         votes: i32,
         size: usize,
     },
+    TooFewVotes {
+        votes: i32,
+        size: usize,
+    },
+    DuplicateVote {
+        votes: i32,
+        size: usize,
+    },
+    RefusedVote {
+        votes: i32,
+        size: usize,
+    },
 
     // Replies.
     StaleRequest {
@@ -75,6 +87,10 @@ pub enum ReplicaFact {
         own: i32,
         theirs: i32,
     },
+    NoEntry {
+        index: i32,
+        last: i32,
+    },
     Matches {
         index: i32,
     },
@@ -110,6 +126,14 @@ pub enum ReplicaFact {
     // A leader's indexes.
     Covered {
         index: i32,
+    },
+    OldReply {
+        own: i32,
+        theirs: i32,
+    },
+    LateSuccess {
+        index: i32,
+        covered: i32,
     },
     NextAfterMatch {
         index: i32,
@@ -184,6 +208,16 @@ impl ReplicaFact {
             Self::Majority { votes, size } => {
                 format!("You become the leader, with {votes} of {size} votes, counting your own.")
             }
+            Self::TooFewVotes { votes, size } => format!(
+                "You are still a candidate. You now have {votes} of {size} votes, which is not a majority."
+            ),
+            Self::DuplicateVote { votes, size } => format!(
+                "You are still a candidate. You have counted this vote before, and {votes} of {size} votes are \
+                 not a majority."
+            ),
+            Self::RefusedVote { votes, size } => format!(
+                "You are still a candidate. A refusal adds no vote, so you still have {votes} of {size}."
+            ),
 
             Self::StaleRequest { own, theirs } => {
                 format!("Say no. The request is from term {theirs}, and you are already in term {own}.")
@@ -220,6 +254,9 @@ impl ReplicaFact {
                     "Reject. Your entry {index} is from term {own}, but the leader's is from term {theirs}."
                 )
             }
+            Self::NoEntry { index, last } => {
+                format!("Reject. The previous entry is at index {index}, but your log ends at index {last}.")
+            }
             Self::Matches { index: 0 } => {
                 "Accept. The request's term is not lower than yours, and index 0 always matches.".into()
             }
@@ -250,7 +287,7 @@ impl ReplicaFact {
             Self::AddsNothing => "Append nothing. The request has no entry that you lack.".into(),
             Self::FollowerCommit { index, leader_commit, covered } => format!(
                 "commitIndex must be {index}. It follows leaderCommit, which is {leader_commit}, but never past \
-                 the request's last entry, at index {covered}."
+                 index {covered}, the last that the request covers."
             ),
             Self::CommitStays { index } => format!(
                 "commitIndex stays at {index}. This message commits nothing new, and commitIndex never falls."
@@ -259,6 +296,13 @@ impl ReplicaFact {
             Self::Covered { index } => {
                 format!("matchIndex becomes {index}, because your request ended at index {index}.")
             }
+            Self::OldReply { own, theirs } => format!(
+                "Ignore this reply. You sent its request in term {theirs}, and you are now in term {own}."
+            ),
+            Self::LateSuccess { index, covered } => format!(
+                "matchIndex stays at {index}. This late reply confirms only index {covered}, and matchIndex \
+                 never falls."
+            ),
             Self::NextAfterMatch { index } => {
                 format!("nextIndex belongs after matchIndex, which is {index}.")
             }

@@ -1,7 +1,6 @@
 //! The twelve misconceptions. The page stores their numbers, which count from 1 in this order.
 
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 use super::judge::ReplicaPart as Part;
 
@@ -39,7 +38,41 @@ pub enum ReplicaTopic {
     Votes,
 }
 
+impl ReplicaTopic {
+    /// The chapter decides which controls the cases have. Stored assignments depend on the ideas' order.
+    pub(super) const fn ideas_and_chapter(self) -> (&'static [Idea], u8) {
+        match self {
+            Self::All => (
+                &[
+                    IgnoreLogs,
+                    LongerWins,
+                    ObeyAnyLeader,
+                    IndexSuffices,
+                    TwoCopiesSuffice,
+                    MajoritySuffices,
+                    VoteAgain,
+                    EveryVoteCounts,
+                    AlwaysCut,
+                    CommitToLogEnd,
+                    LeadersStay,
+                    SuccessCoversAll,
+                ],
+                LAST_CHAPTER,
+            ),
+            Self::Elections => {
+                (&[IgnoreLogs, LongerWins, VoteAgain, EveryVoteCounts, LeadersStay], LAST_CHAPTER)
+            }
+            Self::Votes => (&[VoteAgain, EveryVoteCounts, LeadersStay], VoteAgain.chapter()),
+            Self::Log => (&[ObeyAnyLeader, IndexSuffices, AlwaysCut], LOG_CHAPTER),
+            Self::Commit => {
+                (&[TwoCopiesSuffice, MajoritySuffices, CommitToLogEnd, SuccessCoversAll], LAST_CHAPTER)
+            }
+        }
+    }
+}
+
 impl Idea {
+    #[cfg(test)]
     pub const ALL: [Self; 12] = [
         VoteAgain,
         LeadersStay,
@@ -55,9 +88,8 @@ impl Idea {
         MajoritySuffices,
     ];
 
-    pub fn numbered(number: usize) -> Result<Self, BadInput> {
-        let idea = number.checked_sub(1).and_then(|nth| Self::ALL.get(nth));
-        idea.copied().ok_or_else(|| BadInput::new("idea".into(), "ideas are numbered from 1 to 12".into()))
+    pub const fn number(self) -> usize {
+        self as usize + 1
     }
 
     pub const fn chapter(self) -> u8 {

@@ -9,8 +9,9 @@ use crate::rules::lines::Line;
 use crate::scenario::BadInput;
 
 use super::answer::{Outcome, ReplicaAnswer};
-use super::case::{Case, Kind};
+use super::case::{Case, Kind, Origin};
 use super::fact::ReplicaFact::{self, *};
+use super::v2::ReplicaBranch;
 
 /// In the order in which a replica decides them.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -38,6 +39,9 @@ pub struct ReplicaVerdict {
     pub line: &'static str,
     pub fact: ReplicaFact,
     pub text: String,
+    /// The branch that practices this line. Absent for a case of version 1.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub branch: Option<ReplicaBranch>,
 }
 
 /// A line's name on the rules page, and how it applies here.
@@ -89,15 +93,39 @@ impl<'a> Comparison<'a> {
         let obeys_old_request = hers.reply == Some(true) && case.rpc.term < self.before.term;
         let first_wrong = if obeys_old_request { Some(ReplicaPart::Reply) } else { wrong.first().copied() };
 
-        let part = first_wrong.unwrap_or(case.idea.deciding_part(case.is_trap));
+        let deciding_part = match case.origin {
+            Origin::Branch(branch) => branch.deciding_part(),
+            origin => case.idea.deciding_part(origin == Origin::Trap),
+        };
+        let part = first_wrong.unwrap_or(deciding_part);
         let (line, fact) = self.reason(part);
         let text = fact.text(case.rpc.receiver());
-        ReplicaVerdict { is_right: wrong.is_empty(), wrong, raft: case.answer_for(raft), line, fact, text }
+
+        let branch = match case.origin {
+            Origin::Branch(branch) if part == deciding_part => Some(branch),
+            Origin::Branch(branch) => Some(branch.practicing(fact)),
+            Origin::Trap | Origin::Twin => None,
+        };
+        ReplicaVerdict {
+            is_right: wrong.is_empty(),
+            wrong,
+            raft: case.answer_for(raft),
+            line,
+            fact,
+            text,
+            branch,
+        }
+    }
+
+    /// Whether the message answers a request from a term that is over.
+    const fn is_old_reply(&self) -> bool {
+        self.case.rpc.reply.is_some() && self.case.rpc.term < self.raft.term
     }
 
     /// nextIndex is only a guess. The paper lets a leader back up further (§5.3), or send ahead.
     fn allows_next_index(&self) -> bool {
         match self.case.rpc.kind() {
+            Kind::AppendReply if self.is_old_reply() => self.hers.next_index == self.before.next_index,
             Kind::AppendReply if self.case.rpc.is_accepted() => self.hers.next_index > self.raft.match_index,
             Kind::AppendReply => self.hers.next_index < self.before.next_index,
             _ => true,
@@ -134,6 +162,10 @@ impl<'a> Comparison<'a> {
                 (self.reply_reason().0, Rejected)
             }
             ReplicaPart::Log => self.log_reason(),
+            _ if self.is_old_reply() => ("reply.fresh", OldReply { own, theirs: self.case.rpc.term }),
+            ReplicaPart::MatchIndex if is_success && self.case.rpc.covered() < index => {
+                ("elected.match", LateSuccess { index, covered: self.case.rpc.covered() })
+            }
             ReplicaPart::MatchIndex if is_success => ("reply.match", Covered { index }),
             ReplicaPart::MatchIndex => ("elected.match", MatchStays { index }),
             ReplicaPart::NextIndex if is_success => ("reply.match", NextAfterMatch { index }),
@@ -157,7 +189,7 @@ impl<'a> Comparison<'a> {
             };
         }
         if case.rpc.kind() == Kind::VoteReply && hers.role != Role::Follower {
-            return ("tally.fresh", OldVote { own, theirs });
+            return self.tally_reason();
         }
 
         // The line that she used without its condition.
@@ -167,6 +199,22 @@ impl<'a> Comparison<'a> {
             Role::Leader => "tally.wins",
         };
         (line, KeepsRole { role: raft.role })
+    }
+
+    /// Why a reply leaves her a candidate.
+    fn tally_reason(&self) -> Reason {
+        let (own, rpc, size) = (self.case.own(), &self.case.rpc, self.case.cluster.size);
+        let votes = own.votes();
+
+        if self.is_old_reply() {
+            ("tally.fresh", OldVote { own: own.term, theirs: rpc.term })
+        } else if !rpc.is_accepted() {
+            ("tally.wins", RefusedVote { votes, size })
+        } else if own.has_vote_of(rpc.sender()) {
+            ("tally.wins", DuplicateVote { votes, size })
+        } else {
+            ("tally.wins", TooFewVotes { votes: votes + 1, size })
+        }
     }
 
     fn reply_reason(&self) -> Reason {
@@ -180,6 +228,9 @@ impl<'a> Comparison<'a> {
                 (line, StaleRequest { own: self.before.term, theirs: term })
             }
             (Some(Line::VoteFree), Some(candidate)) => (Line::VoteFree, VotedForOther { candidate, term }),
+            (Some(Line::AppendMatches), _) if index > log.last_index() => {
+                (Line::AppendMatches, NoEntry { index, last: log.last_index() })
+            }
             (Some(Line::AppendMatches), _) => {
                 (Line::AppendMatches, OtherTerm { index, own: log.term(index), theirs: rpc.log_term })
             }

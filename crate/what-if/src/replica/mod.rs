@@ -3,7 +3,8 @@
 //! | files | job |
 //! | - | - |
 //! | `idea` | the twelve misconceptions, each as a changed line |
-//! | `v1` | version 1 of the generator. Assignments depend on it, so it never changes |
+//! | `walk` | a random run of Raft that ends at a case |
+//! | `v1`, `v2` | the generator's versions. Assignments depend on them, so they never change |
 //! | `case` | a cluster with one arriving message, and what the learner sees of it |
 //! | `answer` | her taps, and the state that they lead to |
 //! | `judge`, `fact` | the verdict, and its reason |
@@ -20,6 +21,8 @@ mod review;
 #[cfg(test)]
 mod tests;
 mod v1;
+mod v2;
+mod walk;
 
 use serde::{Deserialize, Serialize};
 
@@ -29,24 +32,30 @@ use crate::scenario::BadInput;
 pub use answer::ReplicaAnswer;
 pub use case::{Case, ReplicaCase};
 pub use consequence::ReplicaConsequence;
+use idea::LAST_CHAPTER;
 pub use idea::ReplicaTopic;
-use idea::{Idea, LAST_CHAPTER};
+use judge::Comparison;
 pub use judge::ReplicaVerdict;
 pub use review::ReplicaReview;
+pub use v2::ReplicaBranch;
+
+/// How long practice looks for a case in which the likely mistake does harm.
+const MAX_WALKS_FOR_HARM: usize = 10_000;
+const MAX_CASES_FOR_HARM: usize = 200;
 
 /// Names one practice case.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 #[serde(rename_all = "camelCase")]
 pub struct ReplicaSpec {
-    /// From 1 to 12.
-    pub idea: usize,
-    /// In a trap, the misconception decides wrongly. Its twin looks similar, and punishes the opposite habit.
-    pub is_trap: bool,
+    pub branch: ReplicaBranch,
     pub seed: u32,
     /// The chapter whose controls the case has. It is at least the idea's own.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub chapter: Option<u8>,
+    /// Asks instead for any case of the branch's idea in which the misconception does harm.
+    #[serde(default)]
+    pub is_example: bool,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -55,7 +64,9 @@ pub struct ReplicaPractice {
     /// Names the same case, with a seed that finds it at once.
     pub spec: ReplicaSpec,
     pub case: ReplicaCase,
-    /// For a trap: the misconception's answer, which does harm.
+    /// From 1 to 12.
+    pub idea: usize,
+    /// For an example: the misconception's answer, which does harm.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub misconception: Option<ReplicaAnswer>,
 }
@@ -63,7 +74,6 @@ pub struct ReplicaPractice {
 impl ReplicaSpec {
     /// The case, and the seed that finds it at once.
     fn find(self, raft: &Rules) -> Result<(Case, u32), BadInput> {
-        let idea = Idea::numbered(self.idea)?;
         let chapter = self.chapter.unwrap_or(0);
         if chapter > LAST_CHAPTER {
             return Err(BadInput::new(
@@ -72,23 +82,38 @@ impl ReplicaSpec {
             ));
         }
 
-        let wanted = v1::Wanted { idea, is_trap: self.is_trap, chapter };
-        if !self.is_trap {
-            return Ok(v1::find(raft, wanted, self.seed, &|_| true));
+        if !self.is_example {
+            return Ok(v2::find(raft, self.branch, chapter, self.seed));
         }
 
-        // Most traps do no harm, because the hidden replicas happen to be in a safe state.
+        let idea = self.branch.idea();
         let changed = idea.changed_rules();
         let does_harm = |case: &Case| consequence::does_harm(raft, case, &case.outcome_under(&changed).0);
-        Ok(v1::find(raft, wanted, self.seed, &does_harm))
+        Ok(v1::find(raft, v1::Wanted { idea, is_trap: true, chapter }, self.seed, &does_harm))
     }
 }
 
 pub fn replica_practice(spec: ReplicaSpec) -> Result<ReplicaPractice, BadInput> {
-    let (case, seed) = spec.find(&Rules::raft())?;
-    let misconception =
-        spec.is_trap.then(|| case.answer_for(&case.outcome_under(&case.idea.changed_rules()).0));
-    Ok(ReplicaPractice { spec: ReplicaSpec { seed, ..spec }, case: case.view(), misconception })
+    let raft = Rules::raft();
+    let (mut case, mut seed) = spec.find(&raft)?;
+    let changed = if spec.is_example { case.idea.changed_rules() } else { spec.branch.likely_mistake() };
+    let mistake_in = |case: &Case| case.outcome_under(&changed).0;
+
+    // Most mistakes do no harm, because the hidden replicas happen to be in a safe state. Harm teaches more.
+    if !spec.is_example && !Comparison::new(&raft, &case, mistake_in(&case)).is_only_slower() {
+        let walks = v2::walks(&raft, spec.branch, case.chapter, seed).take(MAX_WALKS_FOR_HARM);
+        let mut found = walks.flatten().take(MAX_CASES_FOR_HARM);
+        if let Some(harmful) = found.find(|(one, _)| consequence::does_harm(&raft, one, &mistake_in(one))) {
+            (case, seed) = harmful;
+        }
+    }
+
+    Ok(ReplicaPractice {
+        spec: ReplicaSpec { seed, ..spec },
+        case: case.view(),
+        idea: case.idea.number(),
+        misconception: spec.is_example.then(|| case.answer_for(&mistake_in(&case))),
+    })
 }
 
 pub fn judge_replica(spec: ReplicaSpec, answer: &ReplicaAnswer) -> Result<ReplicaVerdict, BadInput> {
@@ -111,10 +136,13 @@ pub fn assigned_cases(
     count: usize,
     seed: u64,
 ) -> Result<Vec<Case>, BadInput> {
-    if version != 1 {
-        let message =
-            format!("these cases need version {version} of the generator, which a newer release has");
-        return Err(BadInput::new("version".into(), message));
+    match version {
+        1 => Ok(v1::assign(&Rules::raft(), topic, count, seed)),
+        2 => Ok(v2::assign(&Rules::raft(), topic, count, seed)),
+        _ => {
+            let message =
+                format!("these cases need version {version} of the generator, which a newer release has");
+            Err(BadInput::new("version".into(), message))
+        }
     }
-    Ok(v1::assign(&Rules::raft(), topic, count, seed))
 }

@@ -21,6 +21,12 @@ export function AllPractice() {
       {CORE.map((chapter) => (
         <Chapter key={chapter.id} chapter={chapter} />
       ))}
+      <CardGroup title="Explore">
+        <Card to={DESTINATIONS.gallery} />
+        <Card to={DESTINATIONS.experiments} />
+        <Card to={DESTINATIONS.realBugs} />
+        <Card to={DESTINATIONS.glossary} />
+      </CardGroup>
       <CardGroup title="Make your own">
         <Card to={DESTINATIONS.changeRule} />
         <Card to={DESTINATIONS.drawLogs} />

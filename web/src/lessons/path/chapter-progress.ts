@@ -1,65 +1,78 @@
 /** What a chapter asks for before it is marked "Got it right". The essay's contents and Learn both show that mark. */
-import { hasLearnedIdeasOf, resetIdeas } from '../../replica/progress';
+import { CLOSING_PUZZLES, puzzlesLeftIn, resetClosingPuzzles } from '../../puzzles/closing';
+import { ideasOf } from '../../replica/branches';
+import { hasLearned, resetIdeas } from '../../replica/progress';
 import { wasAnswered, wasAssisted } from '../../site/position';
-import { CHAPTERS, chapterNumber, chaptersRead, isAnsweredRight, resetEssay } from '../../state/essay';
+import { chapterNumber, chaptersRead, isAnsweredRight, resetEssay } from '../../state/essay';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { resetEarlierMarks, wasEarnedEarlier } from './earlier-marks';
 
 export interface ChapterTasks {
   id: string;
   /** Without the optional ones. */
-  levels: string[];
-  questions: string[];
+  levels?: { id: string }[];
+  questions?: string[];
 }
 
-export type TaskLeft = 'questions' | 'cases' | 'level' | 'unassisted-win';
-
-/** The first thing that a chapter still asks for, apart from being read. */
-export function taskLeftIn({ id, levels, questions }: ChapterTasks): TaskLeft | undefined {
-  if (earlierMarks().includes(id)) return undefined;
-
-  if (!questions.every(isAnsweredRight)) return 'questions';
-  if (!hasLearnedIdeasOf(chapterNumber(id))) return 'cases';
-  if (!levels.every(wasAnswered)) return 'level';
-  return levels.some(wasAssisted) ? 'unassisted-win' : undefined;
+export interface Requirement {
+  kind: 'questions' | 'level' | 'cases' | 'puzzle';
+  /** The level's ID, or else the chapter's. */
+  id: string;
+  /** The cases are counted in ideas. */
+  done: number;
+  total: number;
 }
 
-/** Holds an object such as `{"chapters": ["copies"]}`. */
-const EARLIER_MARKS_KEY = 'raft-playground.earlier-marks';
+export const isMet = ({ done, total }: Requirement): boolean => done === total;
 
-/** Earlier releases asked only for these levels, and for one question in each chapter. */
-const EARLIER_LEVELS: Record<string, string[]> = {
-  elections: ['two-leaders'],
-  log: ['vote-twice'],
-  commit: ['commit-alone'],
-  'election-restriction': ['stale-leader'],
-  'figure-8': ['figure-8'],
-  clients: ['write-twice', 'read-the-past'],
-  assumptions: ['forgetful-disk'],
-};
+/** Holds an object such as `{"copies": true, "log": false}`. */
+const STORAGE_KEY = 'raft-playground.chapter-marks';
 
-function meetsEarlierRule(id: string): boolean {
-  const areLevelsWon = (EARLIER_LEVELS[id] ?? []).every((level) => wasAnswered(level) && !wasAssisted(level));
-  return chaptersRead().includes(id) && isAnsweredRight(`${id}.1`) && areLevelsWon;
+const storedMarks = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
+
+function wasEarned(id: string): boolean {
+  const mark = storedMarks()[id];
+  return typeof mark === 'boolean' ? mark : wasEarnedEarlier(id);
 }
 
-/** The chapters that an earlier release had marked. They keep their mark. */
-function earlierMarks(): unknown[] {
-  const { chapters } = objectIn(readWork(EARLIER_MARKS_KEY));
-  if (Array.isArray(chapters)) return chapters;
+/** All that the mark needs, apart from reading. An earned chapter counts as full, whatever it asks today. */
+export function requirementsOf({ id: chapter, levels = [], questions = [] }: ChapterTasks): Requirement[] {
+  const isFull = wasEarned(chapter);
+  const counted = (kind: Requirement['kind'], results: boolean[], id = chapter): Requirement => ({
+    kind,
+    id,
+    done: results.filter((isDone) => isDone || isFull).length,
+    total: results.length,
+  });
 
-  return CHAPTERS.map(({ id }) => id).filter(meetsEarlierRule);
+  const all = [
+    counted('questions', questions.map(isAnsweredRight)),
+    ...levels.map(({ id }) => counted('level', [wasAnswered(id) && !wasAssisted(id)], id)),
+    counted('cases', ideasOf(chapterNumber(chapter)).map(hasLearned)),
+    counted('puzzle', chapter in CLOSING_PUZZLES ? [puzzlesLeftIn(chapter) === 0] : []),
+  ];
+  return all.filter(({ total }) => total > 0);
 }
 
-/** Call this before any progress is stored. New answers would otherwise earn a mark under the earlier rule. */
-export function keepEarlierMarks(): void {
-  const text = JSON.stringify({ chapters: earlierMarks() });
-  if (text !== readWork(EARLIER_MARKS_KEY)) writeWork(EARLIER_MARKS_KEY, text, { asksBeforeClosing: false });
+export const hasMark = (tasks: ChapterTasks): boolean =>
+  wasEarned(tasks.id) || (chaptersRead().includes(tasks.id) && requirementsOf(tasks).every(isMet));
+
+/**
+ * Call this before an answer is stored. A wrong one could otherwise take the mark away, and a right one could earn it
+ * under an earlier release's rule.
+ */
+export function storeMark(tasks: ChapterTasks): void {
+  const marks = storedMarks();
+  const isEarned = hasMark(tasks);
+  if (marks[tasks.id] === isEarned) return;
+
+  writeWork(STORAGE_KEY, JSON.stringify({ ...marks, [tasks.id]: isEarned }), { asksBeforeClosing: false });
 }
 
 export function resetChapters(): void {
   resetEssay();
   resetIdeas();
-
-  // An essay that is open in another tab relies on this key.
-  writeWork(EARLIER_MARKS_KEY, JSON.stringify({ chapters: [] }), { asksBeforeClosing: false });
+  resetClosingPuzzles();
+  resetEarlierMarks();
+  writeWork(STORAGE_KEY, null);
 }

@@ -26,15 +26,9 @@ import { AssignmentList } from '../assignment/assignment-list';
 adopt(css);
 
 const CORE_MINUTES = CORE.reduce((sum, { minutes }) => sum + minutes, 0);
-const ROUNDED_MINUTES = Math.round(CORE_MINUTES / 15) * 15;
 
-const SEE_ALSO = [
-  DESTINATIONS.write,
-  DESTINATIONS.gallery,
-  DESTINATIONS.experiments,
-  DESTINATIONS.realBugs,
-  DESTINATIONS.glossary,
-];
+/** To the nearest half hour. */
+const CORE_HOURS = Math.round(CORE_MINUTES / 30) / 2;
 
 export function Learn() {
   useEffect(() => () => void (awaitsLanguage.value = null), []);
@@ -68,7 +62,7 @@ export function Learn() {
       <AssignmentList />
       <div class="learn-head">
         <Intro title="Learn Raft, one idea at a time">
-          The {CORE.length} chapters take about {ROUNDED_MINUTES} minutes.{' '}
+          The {CORE.length} chapters take about {CORE_HOURS} hours.{' '}
           <button class="go" title="Choose the file that your teacher sent you" onClick={pickFile}>
             Open an assignment
           </button>
@@ -88,11 +82,6 @@ export function Learn() {
         >
           {DESTINATIONS.practice.title}
         </a>
-        {SEE_ALSO.map(({ address, title, summary }) => (
-          <a key={address} href={address} title={summary}>
-            {title}
-          </a>
-        ))}
       </nav>
       {practiced && <PracticeDialog chapter={practiced} close={() => setPracticed(null)} />}
       <div class="learn-end">

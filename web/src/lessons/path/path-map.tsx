@@ -1,10 +1,13 @@
-/** The map of the chapters: what each teaches, its levels and practice, and where the reader is. */
+/** The map of the chapters: what each teaches, what its mark requires, and where the reader is. */
 import { adopt } from '../../adopt';
-import { addressOf, verbOf, type Activity } from '../../site/activity';
-import { CORE, findActivity, PARTS, practiceOf } from '../../site/catalog';
+import type { Activity } from '../../site/activity';
+import { CORE, PARTS, practiceOf } from '../../site/catalog';
+import { wasAssisted } from '../../site/position';
+import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
+import { isMet, requirementsOf, type Requirement } from './chapter-progress';
 import css from './path-map.css?inline';
-import { progressOf } from './path-progress';
+import { placeOf, progressOf } from './path-progress';
 
 adopt(css);
 
@@ -31,11 +34,9 @@ export function PathMap(props: MapProps) {
 }
 
 function Chapter({ chapter, next, openPractice }: MapProps & { chapter: Activity }) {
-  const { id, title, summary, address, levels = [] } = chapter;
+  const { id, title, summary, address } = chapter;
   const { isDone, isRight, label } = progressOf(chapter);
   const isNext = id === next?.id;
-  const practice = practiceOf(id);
-  const suggested = practice.filter(({ isSuggested }) => isSuggested);
 
   return (
     <li class="path-chapter" data-seen={isDone} data-right={isRight} data-next={isNext}>
@@ -47,61 +48,55 @@ function Chapter({ chapter, next, openPractice }: MapProps & { chapter: Activity
         <span class="path-teaches">{summary}</span>
         <span class="unseen">{label}</span>
       </a>
-      <div class="path-levels">
-        {levels.map((level) => (
-          <Level key={level.id} {...level} />
+      <div class="path-tasks">
+        {requirementsOf(chapter).map((requirement) => (
+          <Task key={requirement.kind + requirement.id} requirement={requirement} />
         ))}
       </div>
-      <div class="path-practice">
-        {suggested.map((activity) => (
-          <Practice key={activity.key} activity={activity} />
-        ))}
-        {practice.length > 0 && (
-          <button
-            class="quiet"
-            aria-haspopup="dialog"
-            aria-label={`Practice: ${title}`}
-            onClick={() => openPractice(chapter)}
-          >
-            <span>Practice</span>
-            <Icon name="more" size={14} />
-          </button>
-        )}
-      </div>
+      {practiceOf(id).length > 0 && (
+        <button
+          class="quiet path-practice"
+          aria-haspopup="dialog"
+          aria-label={`Practice: ${title}`}
+          onClick={() => openPractice(chapter)}
+        >
+          Practice
+        </button>
+      )}
     </li>
   );
 }
 
-function Level({ id, title }: { id: string; title: string }) {
-  const { isDone, isRight, label } = progressOf(findActivity(`what-if ${id}`)!);
-  const name = `Level: ${title} (${label || 'Not won yet'})`;
-
-  return (
-    <a
-      class="path-level"
-      href={addressOf('read', `challenge-${id}`)}
-      aria-label={name}
-      title={name}
-      data-won={isDone}
-      data-right={isRight}
-    >
-      <Icon name={isDone ? 'ok' : 'play'} size={12} />
-      <span>
-        {title}
-        {isDone && !isRight && ' · assisted'}
-      </span>
-    </a>
-  );
+function textOf(requirement: Requirement): string {
+  const { kind, id, done, total } = requirement;
+  switch (kind) {
+    case 'questions':
+      return `${done} of ${plural(total, 'question')}`;
+    case 'cases':
+      return `Cases: ${done} of ${plural(total, 'idea')}`;
+    case 'puzzle':
+      return 'Puzzle';
+    case 'level':
+      return placeOf(requirement).title + (!isMet(requirement) && wasAssisted(id) ? ' · assisted' : '');
+  }
 }
 
-function Practice({ activity }: { activity: Activity }) {
-  const { isDone, label } = progressOf(activity);
+function Task({ requirement }: { requirement: Requirement }) {
+  const isDone = isMet(requirement);
+  const look = { class: 'path-task', 'data-done': isDone };
+  const content = (
+    <>
+      {isDone ? <Icon name="ok" size={12} /> : <i />}
+      {textOf(requirement)}
+      <span class="unseen">{isDone ? ' (done)' : ' (required)'}</span>
+    </>
+  );
 
+  // The questions are spread over the chapter, whose link is just above.
+  if (requirement.kind === 'questions') return <span {...look}>{content}</span>;
   return (
-    <a href={activity.address} title={`${verbOf(activity)}, ${activity.minutes} min`}>
-      {activity.title}
-      {isDone && <Icon name="ok" size={12} />}
-      <span class="unseen">{label}</span>
+    <a {...look} href={placeOf(requirement).address}>
+      {content}
     </a>
   );
 }

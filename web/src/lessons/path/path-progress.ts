@@ -1,12 +1,13 @@
 /** How far the learner is with each activity, and where the path continues. */
 import { hasRepairedLogs, PRACTICE_GOAL, solvedCount } from '../../puzzles/progress';
-import { hasLearned, ideasOf } from '../../replica/progress';
+import { ideasOf } from '../../replica/branches';
+import { hasLearned } from '../../replica/progress';
 import type { QuestionId } from '../../share/puzzle-questions';
-import type { Activity } from '../../site/activity';
+import { addressOf, type Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';
-import { chapterNumber, chaptersRead, ESSAY_LINK, isAnsweredRight } from '../../state/essay';
-import { resetChapters, taskLeftIn, type TaskLeft } from './chapter-progress';
+import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/essay';
+import { hasMark, resetChapters, type Requirement } from './chapter-progress';
 import { solvedCodeSteps } from './code-steps';
 import { resolveExercise } from '../assignment/course-exercise';
 import { doneIn, finish, isSolved, missedIn, startOver } from '../state/progress';
@@ -35,46 +36,18 @@ function counted(done: number, needed: number): ActivityProgress {
   return doneIf(done >= needed);
 }
 
-export interface Count {
-  done: number;
-  total: number;
-}
-
-const countOf = (ids: string[], isDone: (id: string) => boolean): Count => ({
-  done: ids.filter(isDone).length,
-  total: ids.length,
-});
-
 /** The optional levels count here too. */
 const LEVELS = ACTIVITIES.filter(({ isLevel }) => isLevel).map(({ id }) => id);
 
-/** How many chapters were seen, how many levels won, and how many questions answered right. */
-export function pathResults(): Record<'chapters' | 'levels' | 'assisted' | 'questions', Count> {
-  const ids = CORE.map(({ id }) => id);
-  const questions = CORE.flatMap((chapter) => chapter.questions ?? []);
-
-  return {
-    chapters: countOf(ids, (id) => chaptersRead().includes(id)),
-    levels: countOf(LEVELS, wasAnswered),
-    assisted: countOf(LEVELS, wasAssisted),
-    questions: countOf(questions, isAnsweredRight),
-  };
+function chapterProgress(chapter: Activity): ActivityProgress {
+  return hasMark(chapter) ? doneIf(true, 'Got it right') : seenIf(chaptersRead().includes(chapter.id));
 }
 
-export const taskLeftInChapter = ({ id, levels = [], questions = [] }: Activity): TaskLeft | undefined =>
-  taskLeftIn({ id, levels: levels.map((level) => level.id), questions });
-
-const LABELS: Record<TaskLeft, string> = {
-  questions: 'Seen',
-  cases: 'Seen',
-  level: 'Level left to win',
-  'unassisted-win': 'Assisted win',
-};
-
-function chapterProgress(chapter: Activity): ActivityProgress {
-  const isSeen = chaptersRead().includes(chapter.id);
-  const left = taskLeftInChapter(chapter);
-  return left ? seenIf(isSeen, LABELS[left]) : doneIf(isSeen, 'Got it right');
+/** Where the essay has a requirement, and the title of its level or chapter. */
+export function placeOf({ kind, id }: Requirement): { title: string; address: string } {
+  const anchors = { questions: id, level: `challenge-${id}`, cases: `cases-${id}`, puzzle: `puzzle-${id}` };
+  const { title } = findActivity(kind === 'level' ? `what-if ${id}` : `read ${id}`)!;
+  return { title, address: addressOf('read', anchors[kind]) };
 }
 
 function levelProgress(id: string): ActivityProgress {

@@ -1,30 +1,18 @@
-/** The learner's progress on the path: what they have seen, apart from what they got right. */
+/** The one measure of progress on the path. It is full when all that the chapters require is done. */
 import { adopt } from '../../adopt';
-import { pathResults, type Count } from './path-progress';
+import { CORE } from '../../site/catalog';
+import { hasMark } from './chapter-progress';
 import css from './path-totals.css?inline';
 
 adopt(css);
 
 export function PathTotals() {
-  const { chapters, levels, assisted, questions } = pathResults();
+  const done = CORE.filter(hasMark).length;
 
   return (
-    <div class="path-totals">
-      <Total count={chapters} label="chapters seen" />
-      <Total
-        count={levels}
-        label={assisted.done > 0 ? `levels won, ${assisted.done} assisted` : 'levels won'}
-      />
-      <Total count={questions} label="questions right" />
-    </div>
-  );
-}
-
-function Total({ count: { done, total }, label }: { count: Count; label: string }) {
-  return (
-    <p>
-      <progress aria-label={label} value={done} max={total} />
-      {`${done} of ${total} ${label}`}
+    <p class="path-totals">
+      <progress aria-label="Chapters done" value={done} max={CORE.length} />
+      {`${done} of ${CORE.length} chapters done`}
     </p>
   );
 }

@@ -3,12 +3,11 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { QUESTIONS, type ChapterQuestion } from '../../../build/site/questions';
 import { addressOf } from '../../site/activity';
 import { CORE } from '../../site/catalog';
-import { wasAnswered } from '../../site/position';
 import { chaptersRead, isAnsweredRight, recordAnswer } from '../../state/essay';
 import { preferredLanguage, storedPageLanguage } from '../../state/language';
 import { plural } from '../../ui/format';
-import { keepEarlierMarks } from '../path/chapter-progress';
-import { taskLeftInChapter } from '../path/path-progress';
+import { isMet, requirementsOf, storeMark, type Requirement } from '../path/chapter-progress';
+import { placeOf } from '../path/path-progress';
 import { choicesToShow } from './choices';
 
 /** The language in which the essay asked them. */
@@ -34,9 +33,8 @@ export function Review() {
   }
 
   const chapters = CORE.filter(({ id }) => chaptersRead().includes(id));
-  const openLevels = chapters.flatMap(({ levels = [] }) => levels).filter(({ id }) => !wasAnswered(id));
-  const openCases = chapters.filter((chapter) => taskLeftInChapter(chapter) === 'cases');
-  if (!question && round === 0 && openLevels.length + openCases.length === 0) return null;
+  const unmet = chapters.flatMap(requirementsOf).filter((one) => one.kind !== 'questions' && !isMet(one));
+  if (!question && round === 0 && unmet.length === 0) return null;
 
   return (
     <section class="rules-review" aria-label="Review">
@@ -44,26 +42,22 @@ export function Review() {
         {question ? `${plural(queue.length, 'question')} left` : 'No questions left'}
       </h3>
       {question && <Question key={round} question={question} goOn={() => goOn(question)} />}
-      <Links
-        label="“You are the replica” left to finish:"
-        anchors={openCases.map(({ id, title }) => ({ anchor: `cases-${id}`, title }))}
-      />
-      <Links
-        label="Levels left to win:"
-        anchors={openLevels.map(({ id, title }) => ({ anchor: `challenge-${id}`, title }))}
-      />
+      <Links label="“You are the replica” left to finish:" kind="cases" unmet={unmet} />
+      <Links label="Puzzles left to solve:" kind="puzzle" unmet={unmet} />
+      <Links label="Levels left to win:" kind="level" unmet={unmet} />
     </section>
   );
 }
 
-function Links({ label, anchors }: { label: string; anchors: { anchor: string; title: string }[] }) {
-  if (anchors.length === 0) return null;
+function Links({ label, kind, unmet }: { label: string; kind: Requirement['kind']; unmet: Requirement[] }) {
+  const places = unmet.filter((one) => one.kind === kind).map(placeOf);
+  if (places.length === 0) return null;
 
   return (
     <p class="rules-levels">
       <span>{label}</span>
-      {anchors.map(({ anchor, title }) => (
-        <a key={anchor} href={addressOf('read', anchor)}>
+      {places.map(({ address, title }) => (
+        <a key={address} href={address}>
           {title}
         </a>
       ))}
@@ -84,7 +78,7 @@ function Question({ question, goOn }: { question: ChapterQuestion; goOn(): void 
   function choose(choice: (typeof choices)[number]): void {
     if (chosen) return;
     setChosen(choice);
-    keepEarlierMarks();
+    for (const tasks of CORE) storeMark(tasks);
     recordAnswer(id, choice.isRight);
   }
 

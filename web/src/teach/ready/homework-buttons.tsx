@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import type { Course } from '../../share/course';
 import { isLocalAddress } from '../../share/local-address';
+import { withNewestCases } from '../../share/replica-set';
 import { notify } from '../../state/notices';
 import { teachPart } from '../../state/teach-part';
 import { copyOfAssignment, switchTo } from '../assignments';
@@ -43,7 +44,17 @@ export function LinkToCopyByHand({ homework }: HomeworkProps) {
 }
 
 function makePrivateCopy(homework: Course): void {
-  const copy = copyOfAssignment(formOf(homework, bundled.value), `${homework.title} (private copy)`);
+  // A ready homework keeps the generator that it was released with, but its copy is a new assignment.
+  const form = formOf(homework, bundled.value);
+  const exercises = form.exercises.map(withNewestCases);
+  const worths = Object.entries(form.points ?? {}).map(
+    ([id, worth]) => [withNewestCases(id), worth] as const,
+  );
+
+  const copy = copyOfAssignment(
+    { ...form, exercises, points: Object.fromEntries(worths) },
+    `${homework.title} (private copy)`,
+  );
   if (!switchTo(copy)) return;
 
   teachPart.value = 'set-up';

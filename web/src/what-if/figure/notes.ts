@@ -1,9 +1,10 @@
 /** The note beside a replica's log. The core counts under the changed rules, so nothing here assumes a majority. */
 import type { Count } from '../../engine/mechanisms';
-import type { WhatIfLoss, WhatIfState } from '../../engine/pkg/raft_playground';
+import type { WhatIfState } from '../../engine/pkg/raft_playground';
 import { reasonText } from '../../stage/draw/facts';
 import type { Ink } from '../../stage/draw/shapes';
 import { filled } from '../../ui/filled';
+import type { Moment } from './moment';
 import { replicaName, type Words } from './words';
 
 export interface Note {
@@ -13,10 +14,18 @@ export interface Note {
 }
 
 /** What a replica applied at the index of a loss. Its log may have been overwritten since. */
-export function lossNote(loss: WhatIfLoss | undefined, replica: number, words: Words): Note | undefined {
+export function lossNote(
+  { loss, state }: Pick<Moment, 'loss' | 'state'>,
+  replica: number,
+  words: Pick<Words, 'notes'>,
+): Note | undefined {
   const applied = loss && [loss.first, loss.second].find((one) => one.replica === replica);
   if (!applied) return undefined;
-  return { text: filled(words.notes.applied, { command: applied.command, index: loss.index }), ink: 'bad' };
+
+  // A restart empties the store, which would seem to contradict the note.
+  const hasRestarted = state.replicas[replica]!.applied < loss.index;
+  const template = hasRestarted ? words.notes.appliedBeforeRestart : words.notes.applied;
+  return { text: filled(template, { command: applied.command, index: loss.index }), ink: 'bad' };
 }
 
 export function noteOf(state: WhatIfState, replica: number, words: Words): Note | undefined {

@@ -25,6 +25,8 @@ interface Props {
   setup: number;
   hasLogs?: boolean | undefined;
   selection?: Selection;
+  /** A short word on one replica, such as "You". */
+  badge?: { replica: number; text: string };
 }
 
 /** How long a request and its reply take, in ms. */
@@ -46,7 +48,7 @@ function sizeOf({ width, height, isNarrow }: FigureLayout, mayScroll: boolean) {
   return { height: scaled(height), minWidth: mayScroll ? leastWidth : '0' };
 }
 
-export function Picture({ run, position, setup, hasLogs = true, selection }: Props) {
+export function Picture({ run, position, setup, hasLogs = true, selection, badge }: Props) {
   const words = useWords();
   const root = useRef<HTMLDivElement>(null);
   const isNarrow = useIsNarrow(root);
@@ -83,11 +85,24 @@ export function Picture({ run, position, setup, hasLogs = true, selection }: Pro
           <g role="img" aria-label={describeLogs(moment.state, words)}>
             <SceneShapes scene={sceneOfStep(view, words)} layout={layout} words={words.scene} />
           </g>
+          {badge && <Badge {...badge} layout={layout} />}
           {drag && <DragArrow drag={drag} layout={layout} />}
         </svg>
       </div>
       <Requests run={run} position={(clock < 1 ? view.previous : moment).position} />
     </div>
+  );
+}
+
+const BADGE = { width: 40, height: 20 };
+
+function Badge({ replica, text, layout }: { replica: number; text: string; layout: FigureLayout }) {
+  const { x, y } = layout.replicas[replica]!;
+  return (
+    <g class="whatif-badge" transform={`translate(${x} ${y + layout.timerRadius + 2})`}>
+      <rect x={-BADGE.width / 2} y={-BADGE.height / 2} rx={BADGE.height / 2} {...BADGE} />
+      <text>{text}</text>
+    </g>
   );
 }
 

@@ -38,7 +38,7 @@ export function sceneOfStep({ previous, moment, clock, hasLogs }: StepView, word
     if (comparison?.replica === at) replica.note = undefined;
 
     const marks = comparedMarks(refusals, at);
-    if (loss && lossNote(loss, at, words)) marks.push({ index: loss.index, ink: 'bad' });
+    if (loss && lossNote(own, at, words)) marks.push({ index: loss.index, ink: 'bad' });
     return { ...replica, log: { ...logOf(own.state.replicas[at]!), marks } };
   });
 
@@ -65,7 +65,7 @@ function replicaOf(
     replica.label = words.scene.deposed;
   }
 
-  const lost = lossNote(loss, at, words);
+  const lost = lossNote({ loss, state }, at, words);
   const value = stores[at]?.split('=')[1];
   const text = value === undefined ? words.scene.emptyStore : filled(words.scene.store, { value });
   if (up) replica.store = { text, isWrong: lost !== undefined };

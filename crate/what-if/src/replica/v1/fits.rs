@@ -7,9 +7,6 @@ use super::super::case::Kind;
 use super::super::idea::Idea::{self, *};
 use super::Wanted;
 
-/// More would not fit on a phone.
-const MAX_CARRIED: i32 = 3;
-
 pub const fn is_about_reply(idea: Idea) -> bool {
     matches!(idea, EveryVoteCounts | SuccessCoversAll | TwoCopiesSuffice | MajoritySuffices)
 }
@@ -25,9 +22,6 @@ pub struct Arrival<'a> {
 
 impl Arrival<'_> {
     pub fn fits(&self, Wanted { idea, is_trap, .. }: Wanted) -> bool {
-        if self.rpc.entries.last_index() > MAX_CARRIED {
-            return false;
-        }
         match (self.rpc.kind(), idea) {
             (Kind::RequestVote | Kind::AppendEntries, LeadersStay) => self.fits_leader(is_trap),
             (Kind::RequestVote, _) => self.fits_request_vote(idea, is_trap),
@@ -84,8 +78,7 @@ impl Arrival<'_> {
         let last = own.log.last_index();
         let matches = own.log.term(previous) == rpc.log_term;
 
-        let is_known = |&nth: &i32| own.log.term(previous + nth) == rpc.entries.term(nth);
-        let known = (1..=carried).take_while(is_known).count() as i32;
+        let known = rpc.entries_known_to(own);
         let has_news = known < carried;
         let has_conflict = has_news && previous + known < last;
 

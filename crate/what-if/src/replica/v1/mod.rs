@@ -2,22 +2,17 @@
 //! seed gives. `../pinned.txt` checks that. To generate other cases, add a version beside this one.
 
 mod fits;
-mod walk;
 
 use oorandom::Rand32;
 
 use crate::rules::Rules;
 
-use super::case::Case;
+use super::case::{Case, Origin};
 use super::idea::Idea::{self, *};
-use super::idea::{LAST_CHAPTER, LOG_CHAPTER, ReplicaTopic};
+use super::idea::ReplicaTopic;
+use super::walk::{Chances, FORMS, Search, insert_new_case, next_seed};
 
-/// A seed's remainder chooses the cluster's size and the form of the case. All attempts keep that remainder, or the
-/// forms that are easiest to find would crowd out the others.
-const FORMS: u32 = 8;
-
-/// Two seeds can give the same case. After this many seeds, an assignment accepts a repeated one.
-const MAX_SKIPPED: usize = 30;
+use fits::{Arrival, is_about_reply};
 
 #[derive(Clone, Copy)]
 pub struct Wanted {
@@ -37,46 +32,48 @@ pub fn find(raft: &Rules, wanted: Wanted, mut seed: u32, accepts: &dyn Fn(&Case)
         _ => 3,
     };
 
+    let is_second_form = form % 2 == 1;
+    let search = Search {
+        idea: wanted.idea,
+        origin: if wanted.is_trap { Origin::Trap } else { Origin::Twin },
+        chapter: wanted.chapter,
+        size,
+        chances: chances_for(wanted.idea),
+        is_about_reply: is_about_reply(wanted.idea),
+        fits: &|own, rpc| Arrival { own, rpc, size, is_second_form }.fits(wanted),
+        accepts,
+    };
+
     loop {
-        if let Some(case) = walk::walk(raft, wanted, size, seed, accepts) {
+        if let Some(case) = search.walk(raft, seed) {
             return (case, seed);
         }
-        // The generator from Numerical Recipes. It visits every seed with this remainder.
-        let next = (seed / FORMS).wrapping_mul(1_664_525).wrapping_add(1_013_904_223);
-        seed = next.wrapping_mul(FORMS) + form;
+        seed = next_seed(seed);
+    }
+}
+
+/// Each idea gets more of the faults that it needs.
+const fn chances_for(idea: Idea) -> Chances {
+    let usual = Chances::USUAL;
+    match idea {
+        VoteAgain | LeadersStay | EveryVoteCounts => Chances { hold: 30, restart: 0, ..usual },
+        ObeyAnyLeader => Chances { hold: 15, cut_off: 20, restart: 0, rival: 50, heal: 70, ..usual },
+        AlwaysCut => Chances { hold: 25, cut_off: 20, ..usual },
+        CommitToLogEnd => {
+            Chances { duplicate: 100, partial_batch: 60, cut_off: 30, restart: 100, heal: 100, ..usual }
+        }
+        SuccessCoversAll | TwoCopiesSuffice => Chances { hold: 20, cut_off: 20, restart: 30, ..usual },
+        IgnoreLogs => Chances { cut_off: 15, ..usual },
+        IndexSuffices => Chances { partial_batch: 40, ..usual },
+        LongerWins => usual,
+        MajoritySuffices => Chances { partial_batch: 50, cut_off: 55, restart: 30, ..usual },
     }
 }
 
 /// `count` is even. All students get the same ideas, half of them as traps, but their own logs and order.
 pub fn assign(raft: &Rules, topic: ReplicaTopic, count: usize, seed: u64) -> Vec<Case> {
     // Neighbors reward the same habit, so exactly one of each pair is a trap.
-    let (ideas, chapter): (&[Idea], u8) = match topic {
-        ReplicaTopic::All => (
-            &[
-                IgnoreLogs,
-                LongerWins,
-                ObeyAnyLeader,
-                IndexSuffices,
-                TwoCopiesSuffice,
-                MajoritySuffices,
-                VoteAgain,
-                EveryVoteCounts,
-                AlwaysCut,
-                CommitToLogEnd,
-                LeadersStay,
-                SuccessCoversAll,
-            ],
-            LAST_CHAPTER,
-        ),
-        ReplicaTopic::Elections => {
-            (&[IgnoreLogs, LongerWins, VoteAgain, EveryVoteCounts, LeadersStay], LAST_CHAPTER)
-        }
-        ReplicaTopic::Votes => (&[VoteAgain, EveryVoteCounts, LeadersStay], VoteAgain.chapter()),
-        ReplicaTopic::Log => (&[ObeyAnyLeader, IndexSuffices, AlwaysCut], LOG_CHAPTER),
-        ReplicaTopic::Commit => {
-            (&[TwoCopiesSuffice, MajoritySuffices, CommitToLogEnd, SuccessCoversAll], LAST_CHAPTER)
-        }
-    };
+    let (ideas, chapter) = topic.ideas_and_chapter();
 
     // As far as the count allows, every idea has both a trap and a twin. The rest have one case each.
     let doubled = count / (2 * ideas.len()) * ideas.len();
@@ -92,22 +89,8 @@ pub fn assign(raft: &Rules, topic: ReplicaTopic, count: usize, seed: u64) -> Vec
         let trap = random.rand_range(0..2) as usize;
         for (nth, &idea) in pair.iter().enumerate() {
             let wanted = Wanted { idea, is_trap: nth == trap, chapter };
-            let case = new_case(raft, wanted, &mut random, &cases);
-            let place = random.rand_range(0..cases.len() as u32 + 1);
-            cases.insert(place as usize, case);
+            insert_new_case(&mut cases, &mut random, &|seed| find(raft, wanted, seed, &|_| true).0);
         }
     }
     cases
-}
-
-fn new_case(raft: &Rules, wanted: Wanted, random: &mut Rand32, earlier: &[Case]) -> Case {
-    let mut skipped = 0;
-    loop {
-        let (case, _) = find(raft, wanted, random.rand_u32(), &|_| true);
-        let view = case.view();
-        if skipped == MAX_SKIPPED || earlier.iter().all(|other| other.view() != view) {
-            return case;
-        }
-        skipped += 1;
-    }
 }

@@ -1,4 +1,7 @@
-//! The laws of "You are the replica". A failure names its case by idea, trap or twin, and seed.
+//! The laws of "You are the replica". A failure names its case and its seed.
+
+mod branches;
+mod wrong_rafts;
 
 use std::collections::BTreeMap;
 use std::sync::LazyLock;
@@ -7,16 +10,16 @@ use crate::model::state::WhatIfRole::{Candidate, Follower, Leader};
 use crate::model::state::{Cluster, Replica};
 use crate::search::walk::Random;
 
-use super::case::Kind;
+use super::case::{Kind, Origin};
 use super::consequence::{consequence, shortest_harm};
 use super::fact::ReplicaFact;
-use super::judge::Comparison;
+use super::idea::Idea;
 use super::*;
 
 /// Every form of a case has two seeds here.
 const SEEDS: u32 = 16;
 
-/// A trap and a twin for each idea and seed, as assignments get them. Half have the last chapter's controls.
+/// For each seed, every trap, twin and branch, as assignments get them. Half have the last chapter's controls.
 static CASES: LazyLock<Vec<(String, Case)>> = LazyLock::new(|| {
     let raft = Rules::raft();
     let mut cases = Vec::new();
@@ -27,8 +30,16 @@ static CASES: LazyLock<Vec<(String, Case)>> = LazyLock::new(|| {
             cases.push((format!("{idea:?}, trap: {is_trap}, seed {seed}: {:?}", case.view()), case));
         }
     }
+    for (branch, seed) in ReplicaBranch::ALL.into_iter().flat_map(|one| (0..8).map(move |seed| (one, seed))) {
+        let (case, _) = v2::find(&raft, branch, if seed < 4 { 0 } else { LAST_CHAPTER }, seed);
+        cases.push((format!("{branch:?}, seed {seed}: {:?}", case.view()), case));
+    }
     cases
 });
+
+fn traps_and_twins() -> impl Iterator<Item = &'static (String, Case)> {
+    CASES.iter().filter(|(_, case)| matches!(case.origin, Origin::Trap | Origin::Twin))
+}
 
 /// Each part is Raft's, or else anything that the controls allow.
 fn random_answer(case: &Case, random: &mut Random) -> ReplicaAnswer {
@@ -81,15 +92,19 @@ fn hidden_replicas_never_change_the_right_answer() {
 
 #[test]
 fn a_trap_fails_its_misconception_and_a_twin_does_not() {
-    for (name, case) in CASES.iter() {
+    for (name, case) in traps_and_twins() {
         let answer = case.answer_for(&case.outcome_under(&case.idea.changed_rules()).0);
         let verdict = case.judge(&answer).unwrap();
         assert!(case.solution().is_right && case.judge(&verdict.raft).unwrap().is_right, "{name}");
 
-        assert!(!case.is_trap || verdict.line == case.solution().line, "{} in {name}", verdict.line);
+        assert!(
+            case.origin == Origin::Twin || verdict.line == case.solution().line,
+            "{} in {name}",
+            verdict.line
+        );
 
         // "Longer wins" is wrong both ways: it also refuses the shorter, newer log.
-        assert_eq!(verdict.is_right, !case.is_trap && case.idea != Idea::LongerWins, "{name}");
+        assert_eq!(verdict.is_right, case.origin == Origin::Twin && case.idea != Idea::LongerWins, "{name}");
     }
 }
 
@@ -107,10 +122,16 @@ fn no_case_depends_on_a_rule_of_a_later_chapter() {
 
 #[test]
 fn exactly_the_next_indexes_that_the_paper_allows_are_right() {
-    for (name, case) in CASES.iter().filter(|(_, case)| case.rpc.kind() == Kind::AppendReply) {
+    for (name, case) in CASES.iter().filter(|(_, case)| case.asks_indexes()) {
         let (raft, last) = (case.solution().raft, case.own().log.last_index());
-        let allowed =
-            if case.rpc.is_accepted() { case.rpc.covered() + 1..=last + 1 } else { 1..=case.rpc.log_index };
+        let before = case.unchanged();
+        let allowed = if case.rpc.term < before.term {
+            before.next_index..=before.next_index
+        } else if case.rpc.is_accepted() {
+            case.rpc.covered().max(before.match_index) + 1..=last + 1
+        } else {
+            1..=case.rpc.log_index
+        };
         for index in 1..=last + 1 {
             let answer = ReplicaAnswer { next_index: Some(index), ..raft.clone() };
             assert_eq!(case.judge(&answer).unwrap().is_right, allowed.contains(&index), "{index} in {name}");
@@ -144,16 +165,18 @@ fn by_the_figure(case: &Case) -> (i32, Option<bool>, Vec<i32>, Option<i32>) {
                 }
             }
             if accepts && commit.is_some_and(|index| leader_commit > index) {
-                assert!(new.len() > 0, "a heartbeat has no last new entry");
+                let is_clear = new.len() > 0 || (previous == log.len() && leader_commit <= prev_log_index);
+                assert!(is_clear, "the last new entry must not matter in a heartbeat");
                 commit = Some(leader_commit.min(prev_log_index + new.len() as i32));
             }
             (term, Some(accepts))
         }
         case::ReplicaMessage::VoteReply { term, .. } => (term, None),
+        case::ReplicaMessage::AppendReply { term, .. } if term != view.term => (term, None),
         case::ReplicaMessage::AppendReply { from, term, success, prev_log_index, entries, .. } => {
             let covered = prev_log_index + entries.len() as i32;
             let matched = |one: &case::ReplicaFollower| {
-                if success && one.replica == from { covered } else { one.match_index }
+                if success && one.replica == from { covered.max(one.match_index) } else { one.match_index }
             };
             for index in commit.unwrap() + 1..=log.len() as i32 {
                 let copies = 1 + view.followers.iter().flatten().filter(|one| matched(one) >= index).count();
@@ -207,7 +230,7 @@ fn no_fixed_strategy_scores_above_half_on_any_idea() {
     let raft = Rules::raft();
     for habits in 0..1 << 8 {
         let mut right: BTreeMap<String, u32> = BTreeMap::new();
-        for (_, case) in CASES.iter() {
+        for (_, case) in traps_and_twins() {
             let outcome = case.outcome_of(&fixed_strategy(habits, case)).unwrap();
             let is_right = Comparison::new(&raft, case, outcome).verdict().is_right;
             *right.entry(format!("{:?}", case.idea)).or_default() += u32::from(is_right);
@@ -234,11 +257,13 @@ fn assert_harm_is_real(case: &Case, answer: &ReplicaAnswer, consequence: &Replic
 }
 
 #[test]
-fn the_misconception_does_harm_in_all_20_practice_traps_of_each_idea() {
+fn the_misconception_does_harm_in_all_20_examples_of_each_idea() {
     let raft = Rules::raft();
-    for (idea, seed) in (1..=12).flat_map(|idea| (0..20).map(move |seed| (idea, seed))) {
-        let practice = replica_practice(ReplicaSpec { idea, is_trap: true, seed, chapter: None }).unwrap();
-        let (answer, name) = (practice.misconception.unwrap(), format!("idea {idea}, seed {seed}"));
+    for (idea, seed) in Idea::ALL.into_iter().flat_map(|idea| (0..20).map(move |seed| (idea, seed))) {
+        let branch = ReplicaBranch::ALL.into_iter().find(|branch| branch.idea() == idea).unwrap();
+        let practice =
+            replica_practice(ReplicaSpec { branch, is_example: true, seed, chapter: None }).unwrap();
+        let (answer, name) = (practice.misconception.unwrap(), format!("{idea:?}, seed {seed}"));
 
         let (case, found) = practice.spec.find(&raft).unwrap();
         assert_eq!((case.view(), found), (practice.case, practice.spec.seed), "{name}");
@@ -254,7 +279,7 @@ fn the_misconception_does_harm_in_all_20_practice_traps_of_each_idea() {
 #[test]
 fn any_answer_has_a_reason_on_the_rules_page_and_a_true_consequence() {
     let (raft, mut random) = (Rules::raft(), Random::new(1, 0));
-    let rules_page = include_str!("../../../../web/src/lessons/rules/card.md");
+    let rules_page = include_str!("../../../../../web/src/lessons/rules/card.md");
     for (nth, (name, case)) in CASES.iter().enumerate() {
         for round in 0..20 {
             let answer = random_answer(case, &mut random);
@@ -332,7 +357,7 @@ fn students_get_the_same_ideas_and_half_of_them_as_traps() {
 
         assert_eq!((ann.len(), distinct.len()), (count, ideas), "{topic:?}");
         assert_eq!(sorted_ideas(&ann), sorted_ideas(&bob), "{topic:?}");
-        assert_eq!(ann.iter().filter(|case| case.is_trap).count(), count / 2, "{topic:?}");
+        assert_eq!(ann.iter().filter(|case| case.origin == Origin::Trap).count(), count / 2, "{topic:?}");
         assert!(ann.iter().map(Case::view).ne(bob.iter().map(Case::view)), "{topic:?}");
     }
 }
@@ -355,7 +380,8 @@ fn answers_that_the_controls_cannot_give_are_refused() {
     ] {
         assert!(case.judge(&answer).unwrap_err().to_string().starts_with(place), "{answer:?}");
     }
-    assert!(replica_practice(ReplicaSpec { idea: 13, is_trap: true, seed: 0, chapter: None }).is_err());
+    let spec = ReplicaSpec { branch: ReplicaBranch::Success, is_example: false, seed: 0, chapter: Some(9) };
+    assert!(replica_practice(spec).is_err());
 }
 
 /// Stored assignments hold only an id, so no line may ever change. `RECORD=1` writes the file, and
@@ -372,10 +398,26 @@ fn version_1_gives_the_same_cases_and_grades_in_every_release() {
         ("replica-v1-commit-8", "Ann", ReplicaTopic::Commit, 8, 4_236_233_053),
         ("replica-v1-votes-6", "Ann", ReplicaTopic::Votes, 6, 1_360_874_495),
     ];
+    assert_pinned(1, &sets, "pinned.txt");
+}
+
+#[test]
+fn version_2_gives_the_same_cases_and_grades_in_every_release() {
+    let sets = [
+        ("replica-v2-all-12", "Ann", ReplicaTopic::All, 12, 531_875_259),
+        ("replica-v2-votes-6", "Ann", ReplicaTopic::Votes, 6, 2_475_603_533),
+        ("replica-v2-elections-22", "Ann", ReplicaTopic::Elections, 22, 3_607_500_074),
+        ("replica-v2-log-8", "Ann", ReplicaTopic::Log, 8, 1_271_301_121),
+        ("replica-v2-commit-12", "Ann", ReplicaTopic::Commit, 12, 827_844_790),
+    ];
+    assert_pinned(2, &sets, "pinned-v2.txt");
+}
+
+fn assert_pinned(version: u32, sets: &[(&str, &str, ReplicaTopic, usize, u64)], file: &str) {
     let mut random = oorandom::Rand32::new(1);
     let mut lines = String::new();
-    for (id, tag, topic, count, seed) in sets {
-        for case in assigned_cases(1, topic, count, seed).unwrap() {
+    for &(id, tag, topic, count, seed) in sets {
+        for case in assigned_cases(version, topic, count, seed).unwrap() {
             let guess = fixed_strategy(random.rand_u32() | random.rand_u32(), &case);
             let ReplicaVerdict { is_right, raft, .. } = case.judge(&guess).unwrap();
             let line = serde_json::json!([id, tag, case.view(), raft, guess, is_right]);
@@ -383,7 +425,7 @@ fn version_1_gives_the_same_cases_and_grades_in_every_release() {
         }
     }
 
-    let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/replica/pinned.txt");
+    let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/replica").join(file);
     if std::env::var_os("RECORD").is_some() {
         std::fs::write(&file, &lines).unwrap();
     }
@@ -396,7 +438,7 @@ fn version_1_gives_the_same_cases_and_grades_in_every_release() {
 
 #[test]
 fn damaged_answers_never_panic() {
-    let example = include_str!("../../../fuzz/examples/what-if/answer.txt");
+    let example = include_str!("../../../../fuzz/examples/what-if/answer.txt");
     for seed in 0..100 {
         let mut random = Random::new(seed, 0);
         let mut bytes = example.as_bytes().to_vec();
