@@ -1,6 +1,8 @@
 //! Who holds an entry, and why the leader does not count another replica.
 
-use crate::raft::{Event, LogIndex, Message, Node, NodeId, NodeSet, Pace, Progress, Rule, Term};
+use crate::raft::{
+    AppendRefusal, Event, LogIndex, Message, Node, NodeId, NodeSet, Pace, Progress, Rule, Term,
+};
 use crate::sim::{Body, Envelope, Kind, Replica};
 
 use super::Reason;
@@ -158,7 +160,7 @@ impl Case<'_> {
             Pace::Probe { .. } => {
                 let refused = self.last_of(
                     to,
-                    |event| matches!(event, Event::AppendRefused { leader, .. } if *leader == from),
+                    |event| matches!(event, Event::AppendRefused { leader, why: AppendRefusal::Missing { .. } | AppendRefusal::Mismatch { .. } } if *leader == from),
                 );
                 let refused = refused.filter(|&refused| self.elected(from) < Some(refused));
                 Reason::of(format!(

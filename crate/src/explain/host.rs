@@ -162,8 +162,10 @@ pub(super) fn lost_entries(
     matched: LogIndex,
     end: usize,
 ) -> [Reason; 2] {
-    let loss =
-        case.any_before(end, |record| case.is_incident(record, follower, |one| one.what.loses_entries()));
+    let loss = case.last_before(end, |record| {
+        record.subject == Some(follower.into())
+            && case.lost_log(record).is_some_and(|log| matched <= log.last_index())
+    });
     let lost = format!(
         "{follower} had acknowledged the entries up to {matched}, and then lost entry {matched}. It rejects every AppendEntries that follows that entry."
     );

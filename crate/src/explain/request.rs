@@ -322,13 +322,14 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             answer.because(unheard(case, at)).because([Reason::of(verdict)]).because(reasons)
         }
         Wait::OtherLeader => {
-            let known = node.and_then(Node::leader);
-            let leader = known.map(|known| known.to_string()).unwrap_or_default();
+            let Some(leader) = node.and_then(Node::leader) else {
+                return waits(case, what, at, Wait::Leader);
+            };
             let timer = node.filter(|node| node.role() == Role::Follower).and_then(Node::timer);
             let until = timer
                 .map(|timer| format!(", at {} ms at the earliest", case.time_of(at, timer.due)))
                 .unwrap_or_default();
-            let unheard = known.filter(|&leader| !case.is_up(leader) || case.is_cut(leader, at));
+            let unheard = Some(leader).filter(|&leader| !case.is_up(leader) || case.is_cut(leader, at));
             let unheard = unheard
                 .map(|leader| if case.is_up(leader) { case.cut(leader, at) } else { case.down(leader) });
             Answer::of(format!(

@@ -52,7 +52,7 @@ pub(super) fn reasons(
             reasons.push(Reason::of(format!("When it was applied, {key} was not \"{expect}\".")));
         }
         (Op::Get { .. }, Reply::Ok(Some(value))) => {
-            reasons.push(freshness(case, exchange, (by, value), read.as_ref()))
+            reasons.push(freshness(case, exchange, (by, value), read.as_ref()));
         }
         _ => {}
     }

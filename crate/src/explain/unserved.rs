@@ -79,7 +79,9 @@ impl<'a> Diagnosis<'a> {
     }
 
     fn reaches_majority(self, node: &Node) -> bool {
-        !node.is_outside() && self.case.suffice(node, self.case.reached_from(node.id()))
+        // A leader that is removing itself still commits (dissertation §4.2.2).
+        let takes_part = !node.is_outside() || node.role() == Role::Leader;
+        takes_part && self.case.suffice(node, self.case.reached_from(node.id()))
     }
 
     fn working_leader(self) -> Option<&'a Node> {

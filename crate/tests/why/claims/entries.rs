@@ -103,7 +103,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(has_acknowledged(said, found.ids[0], found.ids[1], found.numbers[0]))
     }),
     ("$ had acknowledged the entries up to #, and then lost entry #. It rejects every", |said, found| {
-        let loss = said.cited(0)?;
+        let loss = said.cited(0).unwrap_or(said.last_step());
         let mut own = said.witness.messages.iter().filter(|sent| sent.envelope.from == found.ids[0].into());
         Some(own.any(|sent| sent.step < loss && acknowledges(sent, found.numbers[0])))
     }),

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use raft_playground::explain::Question;
 use raft_playground::kv::Effect;
 use raft_playground::raft::{Assurance, Event, NodeId};
-use raft_playground::sim::{Answered, Body, Reply, RequestId, What};
+use raft_playground::sim::{Answered, Body, ClientId, Reply, RequestId, What};
 
 use super::{Claim, Said};
 use crate::witness::Sent;
@@ -50,11 +50,10 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(said.after(final_answer(said)?.step, found.ids[0]).commit >= said.witness.steps[asked].committed)
     }),
     ("The value may be stale: $ had applied the log up to entry #, but entry #", |said, found| {
+        // One reply can first confirm the read, and then commit more entries.
         let step = final_answer(said)?.step;
-        Some(
-            said.after(step, found.ids[0]).commit == found.numbers[0]
-                && said.witness.steps[step].committed >= found.numbers[1],
-        )
+        let applied = said.before(step, found.ids[0]).commit..=said.after(step, found.ids[0]).commit;
+        Some(applied.contains(&found.numbers[0]) && said.witness.steps[step].committed >= found.numbers[1])
     }),
     ("The value was stale: ", |said, _| {
         // Without a session, a repeated write can also bring an old value back.
@@ -90,8 +89,13 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("never retries, so*, although $ leads now. Let clients retry", |said, found| {
         Some(said.cluster.clients().retry().0 == 0 && said.is_leader(found.ids[0]))
     }),
-    ("$ will not answer the last request", |said, found| {
-        let last = said.witness.messages.iter().rfind(|sent| is_own(said, sent))?;
+    ("$ will not answer the last request for C#", |said, found| {
+        let client = ClientId(found.numbers[0] as u8 - 1);
+        let last = said
+            .witness
+            .messages
+            .iter()
+            .rfind(|sent| sent.envelope.from == client.into() && is_own(said, sent))?;
         let Body::Request { id, .. } = last.envelope.body else { return None };
         Some(said.cluster.replica(found.ids[0])?.unanswered().all(|other| other != id))
     }),
