@@ -148,3 +148,13 @@ fn an_election_timeout_reports_when_a_leader_was_last_heard() {
     rig.times_out();
     assert!(matches!(rig.events().first(), Some(Event::BecameCandidate { .. })));
 }
+
+#[test]
+fn an_answer_with_index_0_is_late_unless_the_followers_last_entry_is_compacted() {
+    let mut rig = cluster_of(3).leader();
+    rig.hears(2, matched(1, 1));
+    rig.compacts(1);
+
+    let why = Lateness::Overtaken { index: LogIndex(0), matched: LogIndex(1) };
+    ignores(&mut rig, 2, matched(1, 0), why, Some(Rule::MatchNeverFalls));
+}

@@ -398,3 +398,10 @@ fn a_single_replica_elects_itself_and_commits_alone() {
     assert_eq!((rig.commit(), rig.applied()), (3, &[1, 2, 3][..]));
     assert_eq!(rig.deadline(), Micros::NEVER, "there is no one to send heartbeats to");
 }
+
+#[test]
+fn an_election_timeout_may_be_hours_long() {
+    let two_hours = Micros::from_millis(2 * 3_600_000);
+    let rig = cluster_of(3).settings(|settings| settings.election_timeout_most = two_hours).follower();
+    assert!((TIMEOUT_MIN..=two_hours).contains(&rig.deadline()));
+}

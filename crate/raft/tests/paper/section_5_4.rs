@@ -170,3 +170,13 @@ fn a_new_leader_writes_a_no_op_to_commit_inherited_entries() {
     rig.hears(2, matched(3, 3));
     assert_eq!(rig.commit(), 3);
 }
+
+#[test]
+fn a_leader_reports_nothing_about_an_entry_until_a_majority_has_it() {
+    let mut rig = cluster_of(5).leader();
+    rig.hears(2, matched(1, 1));
+    assert_eq!(rig.events(), []);
+
+    rig.hears(3, matched(1, 1));
+    assert_eq!(rig.events(), [Event::Committed { index: LogIndex(1) }]);
+}

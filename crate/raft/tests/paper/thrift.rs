@@ -426,3 +426,15 @@ fn an_adaptive_leader_waits_longer_for_a_follower_that_has_been_slow() {
     assert_eq!(receivers(&rig.waits(RESEND)), [s(2)]);
     assert_eq!(receivers(&rig.waits(Micros::from_millis(3))), [s(3)]);
 }
+
+#[test]
+fn the_estimated_response_time_rises_quickly_and_falls_slowly() {
+    let mut rig = led_by_s1(3, |setup| setup.settings(resending));
+
+    for (index, measured, estimate) in [(2, 3_200, 1_600), (3, 3_200, 2_400), (4, 800, 2_300)] {
+        rig.is_asked(index);
+        rig.idles(Micros(measured));
+        rig.hears(2, matched(1, index));
+        assert_eq!(rig.response_time(2), Micros(estimate));
+    }
+}
