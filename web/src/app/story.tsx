@@ -17,7 +17,7 @@ import { debuggerPart, programs } from '../panels/programs';
 import { isFocusFree } from '../ui/focus';
 import { prefersStill } from '../state/motion';
 import { useVisibleLine, WatchAgain, Words } from '../stage/caption';
-import { isReplaying, line, ownSummary } from '../stage/narration';
+import { isReplaying, line, ownSummary, visibleLines } from '../stage/narration';
 import { isSummary } from '../stage/steps/step';
 
 adopt(css);
@@ -69,10 +69,27 @@ function direct(): () => void {
   };
 }
 
+/** Resolves once another line for the sentence has come on screen. */
+function nextLine(): Promise<void> {
+  return new Promise((resolve) => {
+    let before = visibleLines.peek();
+    const stop = visibleLines.subscribe((count) => {
+      if (count > before) {
+        stop();
+        resolve();
+      }
+      before = count;
+    });
+  });
+}
+
 /** Ends the story and restarts the crashed replicas. */
 async function finish(then?: () => unknown): Promise<void> {
   const now = frame.peek()!;
   leave();
+  // Learn and the workbench take the stage's place. In free play, the sentence explains the restarts.
+  if (!then) await nextLine();
+
   for (let row = 0; row < replicaCount(now); row++) {
     if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
   }

@@ -193,7 +193,10 @@ function toleratedFault(frame: Frame, name: Namer): string | undefined {
   if (faults.length === 0) return undefined;
 
   const able = leader >= 0 ? [leader] : rowsOf(frame).filter((row) => canSucceed(frame, row));
-  const best = able.sort((a, b) => reachedCount(frame, b) - reachedCount(frame, a))[0]!;
+  const best = able.sort((a, b) => reachedCount(frame, b) - reachedCount(frame, a))[0];
+  // A candidate may still win with votes that were cast before the fault.
+  if (best === undefined) return `${capitalized(noMajorityText(frame))}.`;
+
   const reached = reachedShare(frame, best);
   const fault = capitalized(faults.join(' and '));
   if (!reached) return `${fault}, but enough voters can answer.`;

@@ -107,3 +107,15 @@ test('the introduction teaches that a majority commits, and leaves no notice beh
   const notices = await she.notices.count();
   expect(notices).toBe(0);
 });
+
+test('after the introduction, the sentence explains the restarts', async ({ visit }) => {
+  const she = await visit({ isGuided: true, panels: null });
+  const story = she.page.getByRole('region', { name: 'Introduction' });
+
+  for (const words of ['something to store', 'Every log has', 'Crash two more', 'Crash one more']) {
+    await story.getByText(words).waitFor();
+    await story.getByRole('button', { name: /^(Put|Crash)/ }).click();
+  }
+  await story.getByRole('button', { name: 'Play freely' }).click();
+  await reads(she, /restarts as a follower\. It has kept its log/);
+});

@@ -180,7 +180,7 @@ test('several puts in a row are told together', async () => {
 });
 
 test.for<[string, Action[]]>([
-  ['S1 leads term 2. S3 is down, but four of five are enough.', [{ do: 'crash', replica: 'S3' }]],
+  ['S1 leads term 3. S3 is down, but four of five are enough.', [{ do: 'crash', replica: 'S3' }]],
   [
     'No leader can be elected. No three replicas can reach each other.',
     ['S1', 'S2', 'S3'].map((replica) => ({ do: 'crash', replica })),

@@ -63,7 +63,6 @@ function disagreement(summary: string, why: string): string | undefined {
   const [verdict = ''] = why.split('\n');
   const isPowerless = /but .* a majority/.test(verdict);
   const isHopeless = /^No leader can be elected|every replica is down/.test(verdict);
-  const isReplaced = /replaced|still thinks/.test(verdict);
 
   const disruptors = Array.from(why.matchAll(DISRUPTS), ([, name]) => name);
   const named = /^(S\d) keeps forcing/.exec(summary)?.[1];
@@ -74,9 +73,9 @@ function disagreement(summary: string, why: string): string | undefined {
   if (cutOff && !why.includes(`${cutOff} gets no heartbeats`)) return 'cut link';
   if (/gets no heartbeats and/.test(why) && /enough|alive/.test(summary)) return 'cut link';
   if (/^Every replica|loses every message/.test(summary))
-    return isPowerless || isHopeless || /paused|frozen/.test(verdict) ? undefined : 'majority';
+    return isPowerless || isHopeless || /paused|frozen|although/.test(verdict) ? undefined : 'majority';
 
-  const leader = isReplaced ? undefined : /^(S\d) leads/.exec(verdict)?.[1];
+  const leader = /^(S\d) leads/.exec(verdict)?.[1];
   if (/^(S\d) leads/.exec(summary)?.[1] !== leader) return 'leader';
   if (summary.includes('but is frozen') || summary.startsWith('There is no leader, but')) return undefined;
 
