@@ -203,7 +203,10 @@ fn check_ahead(leader: &Node, follower: &Node, is_probing: bool, cluster: &Clust
             && *term == leader.term()
         {
             // Outside a probe, the entry before these may be in another message that is still in flight.
-            let mut differs = has_gap && log.term_at(*previous_index) != Some(*previous_term);
+            // A compacted index always passes the check.
+            let mut differs = has_gap
+                && *previous_index >= log.base()
+                && log.term_at(*previous_index) != Some(*previous_term);
             let mut index = *previous_index;
             for entry in entries.as_slice() {
                 index = index.next();
