@@ -209,7 +209,7 @@ pub(super) fn json_time(time: Micros) -> Json {
 }
 
 /// The keys that hold the student's work.
-const DONE: [&str; 6] = ["actions", "until_ms", "rule", "asked", "answers", "settings"];
+const DONE: [&str; 7] = ["actions", "until_ms", "rule", "asked", "versions", "answers", "settings"];
 
 /// Writes a hand-in: the student's `work` and its claim.
 #[must_use]

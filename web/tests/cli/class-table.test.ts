@@ -28,10 +28,19 @@ import { randomBelow, seeds } from '../unit/random';
 import { realCore } from '../unit/real-core';
 import { Homework, type Sender } from './class-model';
 
+/** The page grades all its files again after each drop. Remembering the verdicts keeps long sequences quick. */
+const verdicts = new Map<string, unknown>();
+
+function answerTo(question: ExerciseQuestion): unknown {
+  const key = JSON.stringify(question);
+  if (!verdicts.has(key)) verdicts.set(key, askExercise(question));
+  return structuredClone(verdicts.get(key));
+}
+
 vi.mock('../../src/engine/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
-    ask = (question: ExerciseQuestion) => Promise.resolve({ answer: askExercise(question) });
+    ask = (question: ExerciseQuestion) => Promise.resolve({ answer: answerTo(question) });
     close = () => undefined;
   },
 }));
@@ -241,6 +250,29 @@ test('the later override counts, whether the answer comes in an export or by its
   await dropsOnly('101', '201');
   expect(totals()).toEqual([0.25, 0]);
   expect(remarksOf(1, 'lapsed')).toEqual([expect.stringContaining('two uploaders have this name')]);
+});
+
+test('a mark does not reach the same answer to a question’s new version', async () => {
+  await upload('Ana', { when: '8' }, {});
+  overrule.setAnswerAccepted(groupsOf('when')[0]!, true);
+  overrule.overrideTask(cellOf(0).files, 1, '');
+
+  const asks = STRAGGLER.asks.map((ask) => (ask.number ? { ...ask, version: 'b' } : ask));
+  await addOwn('task', sealed({ asks }, ''));
+  await upload('Ana', { when: '8' }, {});
+  expect(totals()).toEqual([0]);
+});
+
+test('an accepted answer does not reach another assignment with the same task', async () => {
+  const first = form.identity.value;
+  await upload('Ana', { when: '8' }, {});
+  form.identity.value = 'next-week';
+  await upload('Ben', { when: '8' }, {});
+
+  overrule.setAnswerAccepted(groupsOf('when')[0]!, true);
+  expect(totals()).toEqual([null, 1]);
+  form.identity.value = first;
+  expect(totals()).toEqual([0, null]);
 });
 
 test('a task without an answer can have points too', async () => {

@@ -89,6 +89,16 @@ test('only the question with a new version is asked again', async () => {
   expect(student.stored()).toEqual({ who: 's2', when: '', why: '', score: 1 });
 });
 
+test('an answer to a question’s present version survives a further edit', async () => {
+  const student = await newStudent();
+  const asks = STRAGGLER.asks.map((ask) => ({ ...ask, version: 'b' }));
+  await student.opens(sealed({ asks }));
+  student.answers({ when: '7' }, { score: 1, at: 1 });
+
+  await student.opens(sealed({ asks: [...asks, ADDED] }));
+  expect(student.stored()).toMatchObject({ when: '7', how: '' });
+});
+
 test('new keys keep the student’s record, and with it an unfinished run', async () => {
   const student = await newStudent();
   const { draftKey } = await import('../../src/lessons/answers/task');

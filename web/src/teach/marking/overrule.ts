@@ -7,14 +7,16 @@ import {
   answerId,
   classAnswerId,
   isOverride,
+  keyOfAnswer,
   taskId,
   type AnswerId,
   type Decision,
 } from '../../grading/class/marks';
-import type { Cell, Column, Row } from '../../grading/class/sheet';
+import type { Cell, Column, Row, Student } from '../../grading/class/sheet';
+import { isAccepted } from '../grading-choices';
 import { rows } from '../hand-ins';
 import { sheet } from '../sheet-state';
-import { setMarks } from './store';
+import { marks, setMarks } from './store';
 
 interface Given {
   row: Row;
@@ -32,8 +34,10 @@ const keptNow = ({ changed_to }: Item) => (changed_to === undefined ? {} : { kep
 function setOverrides(given: readonly Decision[]): void {
   const byStudent = indexBy(rows.peek().map(taskId), (id) => [keyOfStudent(id)]);
   const noted = given.filter(isOverride).map((mark): Decision => {
+    const replaced = marks.peek().get(keyOfAnswer(mark));
+    const hadNamesake = replaced !== undefined && isOverride(replaced) && replaced.namesake === true;
     const hasNamesake = accountsOf(byStudent.get(keyOfStudent(mark))).length > 1;
-    return hasNamesake ? { ...mark, namesake: true } : mark;
+    return hasNamesake || hadNamesake ? { ...mark, namesake: true } : mark;
   });
   setMarks(noted);
 }
@@ -95,9 +99,14 @@ export interface ClassQuestion {
   waiting: Cell[];
 }
 
+/** A duplicated assignment has the same task, perhaps with another key. A decision for this class must not reach it. */
+const isInThisAssignment = ({ remarks, files }: Student): boolean =>
+  isAccepted(files) || !remarks.some(({ kind }) => kind === 'other assignment');
+
 /** Every item of the teacher's own tasks, with the class's answers. */
 export const classQuestions = computed((): ClassQuestion[] => {
-  const { columns, students } = sheet.value;
+  const { columns } = sheet.value;
+  const students = sheet.value.students.filter(isInThisAssignment);
 
   return columns.flatMap((column, nth) => {
     const answered = students.flatMap(({ name, cells }) =>
