@@ -6,10 +6,10 @@
 import { FLIGHT, MAX_NAMED, MAX_WHOLE } from '../engine/protocol';
 import { grown, type Shape } from './draw/shapes';
 import { arrivingIn, flightsOf, followedIn, isCrowded, offsetsIn, type FrameFlight } from './frame-flights';
-import type { Box, Point } from './geometry';
+import type { Box, Layout, Point } from './geometry';
 import { centerOf, pointBox, touches } from './label-layout';
 import { signedMilliseconds } from './message-names';
-import type { Picture, StageMoment } from './picture';
+import type { Picture, StageMoment, Traffic } from './picture';
 import { discardedBy, replyOf } from './discarded';
 import { pointOf, positionOf, type Position } from './routes';
 import { formsOf, isQuiet, placeDiscarded, restingPose, roomOf } from './scene/at-rest';
@@ -87,7 +87,10 @@ export function liftedRoomOf(whole: ShownFlight): Box {
 }
 
 /** The IDs of the messages that are whole where they have room. */
-function wholeIn(picture: Picture, isCrowd: boolean): number[] {
+export function wholeIn(
+  picture: Traffic & Pick<Picture, 'focus' | 'told' | 'pose'>,
+  isCrowd: boolean,
+): number[] {
   const { flights, focus, told, pose } = picture;
   const idOf = (at: number) => flights[at + FLIGHT.ID]!;
 
@@ -219,7 +222,7 @@ function sharesAround(share: number): number[] {
   return shares.filter((one) => one >= 0 && one <= 1);
 }
 
-function raiseMarked({ messages }: Arrangement, moment: StageMoment): void {
+function raiseMarked({ messages, covers }: Arrangement, moment: StageMoment): void {
   const { picture, layout } = moment;
   const { marked, held } = picture;
 
@@ -237,6 +240,16 @@ function raiseMarked({ messages }: Arrangement, moment: StageMoment): void {
     const path = { ...message.path, placeAt: () => message.point };
     message.whole = show(flight, { path, share: message.share }, moment);
     message.isMarked = true;
-    if (flight.isPointedAt) placeTitles([message.whole], layout);
+    if (flight.isPointedAt) placeOwnTitle(message.whole, covers, layout);
   }
+}
+
+/** The title of a message that is pointed at never fades, so it changes sides if only the other one is free. */
+function placeOwnTitle(whole: ShownFlight, covers: Cover[], layout: Layout): void {
+  placeTitles([whole], layout);
+  const { title, placed } = whole;
+  if (!title || isFree(title, covers, layout)) return;
+
+  const opposite = { ...title, y: 2 * centerOf(placed.box).y - title.y - title.height };
+  if (isFree(opposite, covers, layout)) whole.title = opposite;
 }

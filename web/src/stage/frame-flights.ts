@@ -67,12 +67,6 @@ export function followedIn(traffic: Traffic): number[] {
   return at < 0 || isOnCutLink(traffic, at) ? [] : [followed];
 }
 
-/** The messages that a still picture with this layout draws whole. */
-export function flightsOn(layout: Layout, traffic: Traffic): FrameFlight[] {
-  if (isCrowded(traffic, layout)) return flightsOf(traffic, [], followedIn(traffic));
-  return flightsOf(traffic, [], arrivingIn({ ...traffic, cuts: undefined }));
-}
-
 /** The IDs of all messages, except those between replicas whose link is cut or whose receiver is down. */
 export function arrivingIn(traffic: Traffic): number[] {
   const { flights, replicas } = traffic;

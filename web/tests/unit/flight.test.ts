@@ -3,7 +3,7 @@ import { carries, FLIGHT, flightOf, KIND } from '../../src/engine/protocol';
 import { laneBetween, linkCurve, type Layout } from '../../src/stage/geometry';
 import { heldAt } from '../../src/stage/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../src/stage/hit';
-import { flightsOf, flightsOn, MAX_BURST } from '../../src/stage/frame-flights';
+import { flightsOf, MAX_BURST } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { placeFlight, showFlights } from '../../src/stage/scene/flights';
 import { inDueOrder, neighbour } from '../../src/stage/message-lines';
@@ -17,6 +17,7 @@ import { randomBelow, seeds } from './random';
 import { client, flightRecords, frameOf, type FlightLike } from './frames';
 import { alongLane } from '../../src/stage/lane-position';
 import { stageOf } from './stage-of';
+import { flightsOn } from './still-flights';
 
 const layout: Layout = stageOf(1000, 600, 5, 1);
 const flight = (id: number, from: number, to: number, more: Partial<FlightLike> = {}): FlightLike => ({

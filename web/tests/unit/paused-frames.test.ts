@@ -11,7 +11,6 @@ import { WORDS } from '../../src/essay/words';
 import { LESSONS, loadLesson } from '../../src/lessons/lesson/lesson';
 import { grown, type Box, type Shape } from '../../src/stage/draw/shapes';
 import { movingShapes, placeNotes } from '../../src/stage/figure/shapes';
-import { flightsOn } from '../../src/stage/frame-flights';
 import type { StageSize } from '../../src/stage/geometry';
 import { pointBox } from '../../src/stage/label-layout';
 import type { StageChoice } from '../../src/stage/layers';
@@ -29,6 +28,7 @@ import { PausedRun, predictions } from './paused-frames';
 import { randomBelow, seeds } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
+import { flightsOn } from './still-flights';
 
 /** What a card leaves of a laptop's screen and of a phone's. */
 const LAPTOP = { width: 1006, height: 544, hasToolbar: true };

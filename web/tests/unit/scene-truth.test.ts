@@ -5,7 +5,7 @@ import { FLIGHT, REPLICA, type Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import { factsOf, fieldOf } from '../../src/stage/draw/facts';
 import { comparisonOf } from '../../src/stage/draw/tray-labels';
-import { flightsOf, flightsOn, offsetsIn } from '../../src/stage/frame-flights';
+import { flightsOf, offsetsIn } from '../../src/stage/frame-flights';
 import { sceneOf } from '../../src/stage/frame-scene';
 import { replicaName } from '../../src/stage/geometry';
 import { trafficOf } from '../../src/stage/picture';
@@ -24,6 +24,7 @@ import { randomBelow } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
+import { flightsOn } from './still-flights';
 
 let instance: Instance;
 beforeAll(async () => void (instance = (await realCore())()));
