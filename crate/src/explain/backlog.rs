@@ -22,8 +22,12 @@ pub(super) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     let uncommitted = leader.log().last_index().0.saturating_sub(leader.commit_index().0);
     let has_backlog = uncommitted as f64 >= MIN_BACKLOG.max(3.0 * arriving / trips_per_second);
 
+    // A follower that has lost acknowledged entries rejects messages on any network.
+    let has_lost_entries = |id| case.cluster.lost_match(leader, id).is_some();
+    let is_follower_stuck = leader.configuration().members().iter().any(has_lost_entries);
+    let rejections = if is_follower_stuck { 0 } else { count_recent(case, is_ahead_of_log) };
+
     // The model has no limit on bandwidth, so a leader can also keep up by sending each entry many times.
-    let rejections = count_recent(case, is_ahead_of_log);
     let resends_everything = rejections as f64 > arriving.max(MIN_BACKLOG) * timing.replicas.len() as f64;
     if arriving == 0.0 || !(has_backlog || resends_everything) {
         return None;

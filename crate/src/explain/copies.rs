@@ -157,6 +157,10 @@ impl Case<'_> {
                 ))
                 .since(begun.and_then(|begun| self.moment(begun)))
             }
+            Pace::Probe { waiting: false } if known.next <= leader.log().base() => Reason::of(format!(
+                "{from} has compacted entry {}, {to}'s nextIndex, so it has to send its snapshot first.",
+                known.next
+            )),
             Pace::Probe { .. } => {
                 let refused = self.last_of(
                     to,

@@ -179,7 +179,12 @@ pub(super) fn never_resent(case: Case<'_>, id: NodeId) -> Option<LogIndex> {
 fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
     let leader = case.leader()?;
     let matched = never_resent(case, id)?;
-    let loss = case.last(|record| case.is_incident(record, id, |incident| incident.what.loses_entries()))?;
+    let loss = case.last(|record| match record.what {
+        What::Node(Event::Truncated { from, .. }) if !case.rules().on(Rule::TruncateOnlyOnConflict) => {
+            record.subject == Some(id.into()) && from <= matched
+        }
+        _ => case.is_incident(record, id, |incident| incident.what.loses_entries()),
+    })?;
 
     let text = format!(
         "{id} is not catching up: it lost entry {matched} after acknowledging it, so {} does not send it again. To end this, remove {id} and add it again, or transfer leadership.",

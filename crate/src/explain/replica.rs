@@ -72,9 +72,7 @@ fn follows(case: Case<'_>, node: &Node) -> Answer {
         (Some(leader), None) => {
             Answer::of(format!("{id} is waiting for {} and has no election timer.", leads(leader)))
         }
-        (None, Some(due)) => {
-            Answer::of(format!("{id} is waiting for a leader of term {term} until {due} ms."))
-        }
+        (None, Some(due)) => Answer::of(format!("{id} is waiting to hear from a leader until {due} ms.")),
         (None, None) if node.is_outside() && !case.cluster.newest_configuration().members().contains(id) => {
             Answer::of(format!("{id} is waiting to be added: it is not a member."))
         }

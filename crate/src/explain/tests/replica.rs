@@ -24,7 +24,7 @@ fn a_follower_waits_for_its_leader_and_its_timer() {
 fn a_follower_that_knows_no_leader_waits_for_its_timer() {
     // §5.2
     let run = led(3, 20, "");
-    run.says(r#"{ "about": "replica", "replica": "S2" }"#, &["S2 is waiting for a leader of term 0 until 2,680.723 ms.", "Its election timer, set at 0.000 ms and drawn from 1,500.000 to 3,000.000 ms, runs out at 2,680.723 ms unless it hears from a leader or grants a vote first; then it starts an election. [RandomizedTimeouts, §5.2]"]);
+    run.says(r#"{ "about": "replica", "replica": "S2" }"#, &["S2 is waiting to hear from a leader until 2,680.723 ms.", "Its election timer, set at 0.000 ms and drawn from 1,500.000 to 3,000.000 ms, runs out at 2,680.723 ms unless it hears from a leader or grants a vote first; then it starts an election. [RandomizedTimeouts, §5.2]"]);
 }
 
 #[test]
@@ -245,5 +245,5 @@ fn without_random_timeouts_nothing_is_drawn() {
         20,
         r#"{ "replicas": 3, "clients": 1, "rules_off": ["RandomizedTimeouts"], "raft": { "election_timeout_ms": [1500, 3000] } }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S2" }"#, &["S2 is waiting for a leader of term 0 until 1,500.000 ms.", "Its election timer, set at 0.000 ms, runs out at 1,500.000 ms unless it hears from a leader or grants a vote first; then it starts an election."]);
+    run.says(r#"{ "about": "replica", "replica": "S2" }"#, &["S2 is waiting to hear from a leader until 1,500.000 ms.", "Its election timer, set at 0.000 ms, runs out at 1,500.000 ms unless it hears from a leader or grants a vote first; then it starts an election."]);
 }

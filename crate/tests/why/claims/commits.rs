@@ -52,6 +52,9 @@ pub(super) const CLAIMS: &[Claim] = &[
     ("Nor does the leader, $: its log ends at entry #", |said, found| {
         Some(said.is_leader(found.ids[0]) && said.now(found.ids[0]).log_end.1 == found.numbers[0])
     }),
+    ("$ has compacted entry #, $'s nextIndex, so", |said, found| {
+        Some(found.numbers[0] <= said.node(found.ids[0])?.log().base().0)
+    }),
     ("The leader, $, has compacted it", |said, _| {
         Some(super::entries::index(said)? <= said.leader()?.log().base().0)
     }),
