@@ -81,7 +81,7 @@ impl NodeOptions {
 /// [`LogFileError::Locked`]. If the same process opens the file again on Unix, the first `LogFile` fails at its next call.
 ///
 /// Beside the file, it uses two others, whose names end in `.new` and `.in-use`. The second one holds the lock, so do not
-/// delete it. After a crash, it does no harm.
+/// delete it. After a crash, it does no harm. Release 1.4 neither takes nor checks the lock.
 #[derive(Debug)]
 pub struct LogFile {
     disk: Box<dyn Disk>,
