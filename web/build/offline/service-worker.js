@@ -78,6 +78,7 @@ async function download(name) {
     // Some hosts redirect index.html to its folder, or drop ".html". Browsers refuse a redirected response for a
     // navigation, so we store a copy.
     if (response.ok && (await isRight(name, bytes, FILES[name]))) return new Response(bytes, response);
+    if (response.ok && cache === 'reload' && isPicture(name, bytes)) return new Response(bytes, response);
   }
   throw new Error(`The host's ${name} does not belong to release ${VERSION}.`);
 }
@@ -86,12 +87,14 @@ async function isRight(name, bytes, expected) {
   // Some hosts add a script to every page, so a page has no fixed hash.
   if (name.endsWith('.html')) return new TextDecoder().decode(bytes).includes(expected);
 
-  // Some hosts optimize pictures, and no code depends on their bytes. But a host's error page is no picture.
-  if (/\.(png|svg|webp)$/.test(name))
-    return bytes.byteLength > 0 && !/<(!doctype )?html/i.test(new TextDecoder().decode(bytes));
-
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', bytes));
   return Array.from(hash, (byte) => byte.toString(16).padStart(2, '0')).join('') === expected;
+}
+
+/** Some hosts optimize pictures, and no code depends on their bytes. But a host's error page is no picture. */
+function isPicture(name, bytes) {
+  if (!/\.(png|svg|webp)$/.test(name) || bytes.byteLength === 0) return false;
+  return !/<(!doctype )?html/i.test(new TextDecoder().decode(bytes));
 }
 
 async function store(responses) {
@@ -123,7 +126,10 @@ async function isDamaged(cacheName) {
 
   for (const [name, expected] of Object.entries(await manifest.json())) {
     const stored = await cache.match(name, { ignoreVary: true });
-    if (!stored || !(await isRight(name, await stored.arrayBuffer(), expected))) return true;
+    if (!stored) return true;
+
+    const bytes = await stored.arrayBuffer();
+    if (!isPicture(name, bytes) && !(await isRight(name, bytes, expected))) return true;
   }
   return false;
 }
@@ -159,10 +165,9 @@ async function takeOver() {
   const ours = await ourCaches();
   const earlier = ours.slice(0, Math.max(0, ours.indexOf(CACHE)));
   // The previous version stays for tabs that still show it and have not fetched all of its parts.
-  const previous = earlier.pop();
-  // Without the mark, those tabs may show the version before it.
-  if (previous && !(await wasShown(previous))) earlier.pop();
-  await Promise.all(earlier.map((name) => caches.delete(name)));
+  const previous = (await Promise.all(earlier.map(wasShown))).lastIndexOf(true);
+  // If no cache has the mark, we cannot tell which one those tabs use. The next update deletes them.
+  if (previous >= 0) await Promise.all(earlier.slice(0, previous).map((name) => caches.delete(name)));
 
   const cache = await caches.open(CACHE);
   // A full disk must not stop the update.

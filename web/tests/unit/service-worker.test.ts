@@ -222,11 +222,12 @@ test('an intact cache without hashes stays active, whatever later installations 
     'new',
   ]);
 
+  await browser.visits(release('later'));
   await browser.acceptsUpdate();
   expect(await browser.opens('assets/index-old.js')).toBe("start('old');");
   await browser.visits(release('next'));
   await browser.acceptsUpdate();
-  expect(browser.versions).toEqual(['new', 'next']);
+  expect(browser.versions).toEqual(['later', 'next']);
 });
 
 test('in whatever order releases are published, the active cache stays until the user reloads', async () => {
