@@ -1,6 +1,6 @@
 /**
  * After seeded random actions in every bundled scenario, each count and note agrees with the replicas' state.
- * `STAGE_SEED=2 npx vitest run stage-truth` tries other actions.
+ * `STAGE_SEED=2 cargo xtask test web stage-truth --dev` tries other actions.
  */
 import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';

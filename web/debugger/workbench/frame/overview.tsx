@@ -42,7 +42,7 @@ const PATHS: [Path, string, string][] = [
     'Learn by writing it',
     `${STEPS.length} steps. In each one, you write part of a working replica.`,
   ],
-  ['own', 'Bring your own', 'Run your Raft, test it, and trace each bug to a line.'],
+  ['own', 'Bring your own', 'Run your Raft, test it, and replay the runs in which it fails.'],
 ];
 
 export function Overview() {
