@@ -124,11 +124,14 @@ function worthPlaying(all: Step[], now: Frame, options: FactOptions): Step[] {
   return steps.map((step) => (isReadersOwn(step) ? step : { ...step, isQuiet: true }));
 }
 
-/** Whether a leader is ready, but the newest request is lost or waits elsewhere. */
+/** Whether the newest request is lost or waits elsewhere, and will succeed once it is sent to the leader. */
 function awaitsRetry(now: Frame): boolean {
-  const request = now.situation?.request;
+  const { request, canElect, areVotesTooSlow } = now.situation ?? {};
   const leader = workingLeader(now);
-  if (!request?.willRetry || request.isCutOff || request.isDone || leader < 0) return false;
+  if (!request?.willRetry || request.isCutOff || request.isDone) return false;
+
+  // The election that has to come first is slowed down by its own steps.
+  if (leader < 0) return leaderRow(now.replicas) < 0 && canElect === true && !areVotesTooSlow;
   return request.to !== leader || !request.isHeld;
 }
 
