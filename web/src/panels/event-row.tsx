@@ -1,7 +1,7 @@
 import { Component } from 'preact';
 import type { EventKind, EventView } from '../engine/protocol';
 import { ms, withoutMicroseconds } from '../ui/format';
-import { ruleSentence } from '../state/rules';
+import { ruleSentence } from '../engine/rule-sentences';
 import { wallClock } from '../state/run';
 
 export const KIND_NAMES: Record<EventKind, string> = {

@@ -11,7 +11,7 @@ import benchCss from '../panels/workbench.css?inline';
 import { isSecret, SECRET_RUN_ERROR } from '../state/export-run';
 import { guard } from '../state/limits';
 import { goTo } from '../state/moment';
-import { ruleSentence } from '../state/rules';
+import { ruleSentence } from '../engine/rule-sentences';
 import { pauseFor, playback, scenarioText, settings } from '../state/run';
 import { count, plural } from '../ui/format';
 import { Select } from '../ui/select';

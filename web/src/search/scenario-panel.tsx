@@ -10,7 +10,7 @@ import css from '../panels/workbench.css?inline';
 import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/export-run';
 import { defencesOff } from '../state/defences';
 import { guard } from '../state/limits';
-import { ruleSentence } from '../state/rules';
+import { ruleSentence } from '../engine/rule-sentences';
 import { actions, playback, scenarioText, settings } from '../state/run';
 import { Choices, SearchPanel, Finding, SavedTests, Start } from './search-panel';
 import {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sceneOf } from '../../src/stage/frame-scene';
-import { ruleSentence } from '../../src/state/rules';
+import { ruleSentence } from '../../src/engine/rule-sentences';
 import { realPage } from './real-page';
 
 test('every rule of the core has a sentence of its own', async () => {

@@ -11,7 +11,7 @@ import { tuning } from './kinds/tune';
 import { fixedActionsOf, scriptOf } from './scenario';
 import { playStage, toggleAction } from './stage';
 import { clearVerdict } from './verdict';
-import { ruleSentence } from '../../state/rules';
+import { ruleSentence } from '../../engine/rule-sentences';
 
 export function Work({ exercise }: { exercise: CurrentExercise }) {
   switch (exercise.kind) {

@@ -9,7 +9,7 @@ import { title } from '../open-text';
 import { changedFrame } from '../../state/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
 import { DEFENCES, defencesOff } from '../../state/defences';
-import { ruleSentence } from '../../state/rules';
+import { ruleSentence } from '../../engine/rule-sentences';
 
 function highest(frame: Frame, of: number): number {
   let most = 0;

@@ -5,7 +5,7 @@ import { hidesRules } from '../../state/run';
 import { Switch } from '../../ui/fields';
 import { onDemand } from '../../ui/on-demand';
 import { switchRule } from './switch-rule';
-import { ruleSentence } from '../../state/rules';
+import { ruleSentence } from '../../engine/rule-sentences';
 
 const WhatIfLink = onDemand(() => import('./what-if-link').then((m) => m.WhatIfLink));
 

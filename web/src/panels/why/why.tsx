@@ -9,7 +9,7 @@ import { count, exactMs } from '../../ui/format';
 import { room, view } from '../view';
 import { answer, follow, held, syncAnswer, wanted } from './answer';
 import css from './why.css?inline';
-import { ruleSentence } from '../../state/rules';
+import { ruleSentence } from '../../engine/rule-sentences';
 import { embedded } from '../../state/storage';
 
 adopt(css);

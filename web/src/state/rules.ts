@@ -1,1 +1,0 @@
-export { ruleSentence } from '../engine/rule-sentences';
