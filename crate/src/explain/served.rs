@@ -54,7 +54,7 @@ pub(super) fn reasons(
         (Op::Get { .. }, Reply::Ok(Some(value))) => {
             reasons.push(freshness(case, exchange, (by, value), read.as_ref()));
         }
-        _ => {}
+        (Op::Get { .. } | Op::Put { .. } | Op::Delete { .. } | Op::CompareAndSet { .. }, _) => {}
     }
     reasons
 }
