@@ -12,7 +12,7 @@ import { isBlocked, sidesOf, wallsOf } from './partition';
 import type { StageMoment } from './picture';
 import { boxAround, CIRCLE_SHARE, clientBoxes } from './scene/free-places';
 import { pathThroughSlots, slotIn, type Path } from './scene/path';
-import { sizesOf, trayBox } from './scene/trays';
+import { crownBox, sizesOf, trayBox } from './scene/trays';
 import { SIGN_SIZE } from './signs';
 import { crosses } from './stroke';
 
@@ -125,7 +125,8 @@ function findRoute(layout: Layout, from: number, to: number, room: Room): Route 
     ...replicas.flatMap((spot) => (trays ? trayBox(spot, trays, true) : [])),
   ];
   const circles = replicas.map((spot) => grown(pointBox(spot), CIRCLE_SHARE * leaderRadius));
-  const taken = [...boxes, ...circles];
+  const crowns = replicas.map((spot) => crownBox(spot, sizesOf(layout), leaderRadius));
+  const taken = [...boxes, ...circles, ...(trays?.view === 'table' ? [] : crowns)];
 
   /** How far from one end the largest size that fits anywhere is free. */
   const waitFrom = (end: 0 | 1, wanted: Size[]): number => {
