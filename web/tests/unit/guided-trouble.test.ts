@@ -38,10 +38,10 @@ test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed 
   const replicas = [3, 5, 9][below(3)]!;
   const page = await after([], { ...PLAY, seed, replicas, raft: { pre_vote: below(2) === 0 } });
 
-  // A majority fails, with or without the leader.
-  const first = leaderRow(page.look().frame.replicas) + Math.min(below(3), 1);
+  // A majority fails, with or without the leader. Six seeds in a row cover every combination.
+  const fault = (['crash', 'isolate', 'pause'] as const)[seed % 3]!;
+  const first = leaderRow(page.look().frame.replicas) + (seed % 2);
   for (let nth = 0; nth <= replicas / 2; nth++) {
-    const fault = (['crash', 'isolate', 'pause'] as const)[below(3)]!;
     await page.run.act({ do: fault, replica: `S${((first + nth) % replicas) + 1}` });
   }
   await page.run.act(PUT);
