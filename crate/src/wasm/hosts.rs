@@ -10,7 +10,7 @@ use crate::sim::{Cluster, Replica};
 
 use super::packed::time;
 
-/// What the stage says about a replica beside its role. The numbers are indexes of `NOTES` in `stage/nodes.ts`.
+/// What the stage says about a replica beside its role. The numbers are indexes of `NOTES` in `stage/replicas/nodes.ts`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Note {
     Nothing,

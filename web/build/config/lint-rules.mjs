@@ -35,7 +35,8 @@ export const DEBUGGER_ENTRIES = [
 const ALSO_FORBIDDEN = { state: ['share'], stage: ['share'], panels: ['stage'], diagram: ['share'] };
 
 /** These files of the stage only draw plain data. Panels may use them for thumbnails. */
-const DRAWING = /^src\/stage\/(scene\/.*|draw\/(shapes|svg)|frame-scene|geometry|partition)$/;
+const DRAWING =
+  /^src\/stage\/(scene\/.*|draw\/(shapes|svg)|replicas\/frame-scene|layout\/geometry|network\/partition)$/;
 
 /** Files whose layer is not their folder, without their extensions. */
 const LAYER_OF_FILE = { adopt: 'ui', later: 'ui', tokens: 'ui', 'forced-colors': 'ui', zoomed: 'ui' };

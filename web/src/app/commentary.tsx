@@ -10,11 +10,11 @@ import css from './commentary.css?inline';
 import { useComputed } from '@preact/signals';
 import { Named } from '../panels/inspector/parts';
 import { bottomPanels, closeAllPanels, room, runNote, shown } from '../panels/view';
-import { Caption } from '../stage/caption';
-import { RepairBar, RepairButton } from '../stage/repair-bar';
-import { repairFocus } from '../stage/repair-steps';
-import { layoutOptions, stageLayout } from '../stage/stage-view';
-import { tool } from '../stage/tool';
+import { Caption } from '../stage/guide/caption';
+import { RepairBar, RepairButton } from '../stage/input/repair-bar';
+import { repairFocus } from '../stage/input/repair-steps';
+import { layoutOptions, stageLayout } from '../stage/view/stage-view';
+import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/view-choice';
 import { frame, playback } from '../state/run';
 

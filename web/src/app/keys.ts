@@ -4,7 +4,7 @@ import { fetched } from '../state/parts';
 import { act, actionsShown, can, frame, step, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
 import { neighbouringSpeed, singleKeys } from '../state/preferences';
-import { tool } from '../stage/tool';
+import { tool } from '../stage/input/tool';
 import {
   ask,
   closePanel,

@@ -1,6 +1,6 @@
 /** Takes the place of a tour once the reader has changed its run. */
 import { useComputed } from '@preact/signals';
-import { Caption } from '../stage/caption';
+import { Caption } from '../stage/guide/caption';
 import { actions, frame, playing, scenarioText, settings } from '../state/run';
 import { backToStory } from '../state/story';
 

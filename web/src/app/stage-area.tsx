@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import { Notices } from '../ui/notices';
 import { onDemand } from '../ui/on-demand';
-import { Stage } from '../stage/stage';
+import { Stage } from '../stage/view/stage';
 import { onceRunning } from '../state/run';
 import { hasRunControls } from '../state/run-controls';
 import { inStory } from './opening';
 
-const Overlays = onDemand(() => import('../stage/overlays').then((m) => m.Overlays), onceRunning);
+const Overlays = onDemand(() => import('../stage/view/overlays').then((m) => m.Overlays), onceRunning);
 const Near = onDemand(() => import('./near').then((m) => m.Beside), onceRunning);
 const Commentary = onDemand(() => import('./commentary').then((m) => m.Commentary), onceRunning);
 const RulesOff = onDemand(() => import('./rules-off').then((m) => m.RulesOff), onceRunning);

@@ -1,9 +1,9 @@
 /** Text descriptions of arrows, spans and histogram cells. */
 import { ARROW, OPERATION, SHADE, SPAN, STATE, WAIT, type Stretch } from '../engine/diagram-protocol';
 import { FLIGHT, isClients, KIND } from '../engine/protocol';
-import { addressName } from '../stage/geometry';
-import { FAMILIES, MESSAGE_KINDS } from '../stage/message-kinds';
-import { nameOf } from '../stage/message-names';
+import { addressName } from '../stage/layout/geometry';
+import { FAMILIES, MESSAGE_KINDS } from '../stage/messages/message-kinds';
+import { nameOf } from '../stage/messages/message-names';
 import { count, duration, ms, plural } from '../ui/format';
 import type { CellAt } from './lines';
 import { OUTCOME } from '../engine/outcomes';

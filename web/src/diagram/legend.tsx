@@ -2,8 +2,8 @@
 import { ARROW } from '../engine/diagram-protocol';
 import { grouped, termFill, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
-import { kindOf, type Sign } from '../stage/message-kinds';
-import { layerShapes, SIGNS } from '../stage/signs';
+import { kindOf, type Sign } from '../stage/messages/message-kinds';
+import { layerShapes, SIGNS } from '../stage/messages/signs';
 import { stretch } from '../state/diagram';
 import { scaleOf, SQUARE } from './signs';
 

@@ -2,7 +2,7 @@
 import { ARROW, CELLS, SHADE, SPAN, WAIT, type Stretch } from '../engine/diagram-protocol';
 import { OUTCOME } from '../engine/outcomes';
 import { timeAt, xOf, type Span } from '../panels/history/span';
-import { slotOf } from '../stage/lane-position';
+import { slotOf } from '../stage/layout/lane-position';
 import { rowAt, rowOf, type Rows } from './rows';
 
 /** The visible part of a stretch. */

@@ -1,7 +1,7 @@
 /** Draws the stage's signs of messages, a little smaller. */
-import { lookOf, type Sign } from '../stage/message-kinds';
-import type { Palette } from '../stage/palette';
-import { SIGNS } from '../stage/signs';
+import { lookOf, type Sign } from '../stage/messages/message-kinds';
+import type { Palette } from '../stage/painter/palette';
+import { SIGNS } from '../stage/messages/signs';
 import type { Pen, Style } from './pen';
 
 /** Every heartbeat has a reply, so a dot of the stage's size would drown the other signs. */

@@ -1,7 +1,7 @@
 /** Exports the visible part of the diagram as SVG, always in the light theme. */
 import { escaped } from '../engine/xml';
-import { readPalette, type Palette } from '../stage/palette';
-import { regionOf } from '../stage/replica-words';
+import { readPalette, type Palette } from '../stage/painter/palette';
+import { regionOf } from '../stage/replicas/replica-words';
 import { settings, shownName } from '../state/run';
 import { title } from '../panels/open-text';
 import type { Document } from '../ui/download';

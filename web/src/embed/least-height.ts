@@ -1,8 +1,8 @@
 /** How low an embed's stage may become. If the frame has less room, it scrolls. */
 import { computed } from '@preact/signals';
-import type { StageSize } from '../stage/geometry';
-import { layOutStage, type LayoutOptions } from '../stage/stage-layout';
-import { layoutOptions, stageLayout } from '../stage/stage-view';
+import type { StageSize } from '../stage/layout/geometry';
+import { layOutStage, type LayoutOptions } from '../stage/layout/stage-layout';
+import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 
 /** The smallest frame has this much room above its transport. */
 export const LEAST_RING_HEIGHT = 160;

@@ -1,8 +1,8 @@
 /** Saves the stage as SVG, or as a PNG that the browser renders from it. */
-import { palette, type Palette } from '../stage/palette';
-import { TYPEFACE } from '../stage/add-typeface';
-import { StageDrawing, type StageFile } from '../stage/stage-file';
-import { typefaceFile } from '../stage/stage-view';
+import { palette, type Palette } from '../stage/painter/palette';
+import { TYPEFACE } from '../stage/painter/add-typeface';
+import { StageDrawing, type StageFile } from '../stage/export/stage-file';
+import { typefaceFile } from '../stage/view/stage-view';
 import type { Frame } from '../engine/protocol';
 import { frame, settings } from '../state/run';
 import { download, renderPng, fileName } from '../ui/download';

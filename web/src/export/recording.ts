@@ -1,8 +1,8 @@
 /** Records a time range of the run as a film: draws the stage frame by frame, and the browser encodes it. */
 import { ask, frame, pause } from '../state/run';
 import { goTo } from '../state/moment';
-import { DropMarks } from '../stage/drop-marks';
-import { StageDrawing } from '../stage/stage-file';
+import { DropMarks } from '../stage/painter/drop-marks';
+import { StageDrawing } from '../stage/export/stage-file';
 import { download, imageOf } from '../ui/download';
 import { fileOf, nameOf, stageOnPage, withTypeface } from './picture';
 import { momentsOf, RATE, type Span } from './span';

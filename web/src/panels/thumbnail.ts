@@ -1,7 +1,7 @@
 /** The stage's scene at rest, for a room that is smaller than any stage. No text is scaled down; detail is left out. */
 import { grouped, type Drawing, type Shape } from '../stage/draw/shapes';
-import { between, clamp, type Layout } from '../stage/geometry';
-import { isBlocked, ringOrder } from '../stage/partition';
+import { between, clamp, type Layout } from '../stage/layout/geometry';
+import { isBlocked, ringOrder } from '../stage/network/partition';
 import { layoutOf, spotAt } from '../stage/scene/layout';
 import { restingShapes } from '../stage/scene/resting';
 import { WORDS, type Scene } from '../stage/scene/scene';

@@ -1,10 +1,10 @@
 /** Runs in a blank page: paints with the stage's own code, and reads the pixels. */
-import type { Box } from '../../src/stage/geometry';
-import { readPalette } from '../../src/stage/palette';
-import type { StageMoment } from '../../src/stage/picture';
-import { SIGN_COUNT } from '../../src/stage/signs';
-import { cellX, cellY, drawSprites } from '../../src/stage/sprites';
-import { StageCanvas } from '../../src/stage/stage-canvas';
+import type { Box } from '../../src/stage/layout/geometry';
+import { readPalette } from '../../src/stage/painter/palette';
+import type { StageMoment } from '../../src/stage/painter/picture';
+import { SIGN_COUNT } from '../../src/stage/messages/signs';
+import { cellX, cellY, drawSprites } from '../../src/stage/painter/sprites';
+import { StageCanvas } from '../../src/stage/painter/stage-canvas';
 
 const canvas = document.createElement('canvas');
 const context = canvas.getContext('2d', { willReadFrequently: true })!;

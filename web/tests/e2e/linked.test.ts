@@ -1,8 +1,8 @@
 import { expect } from 'vitest';
 import { grown } from '../../src/stage/draw/shapes';
-import { centerOf } from '../../src/stage/label-layout';
+import { centerOf } from '../../src/stage/layout/label-layout';
 import { tileBox } from '../../src/stage/scene/trays';
-import { layOutStage } from '../../src/stage/stage-layout';
+import { layOutStage } from '../../src/stage/layout/stage-layout';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test } from './browser';

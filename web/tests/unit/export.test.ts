@@ -3,8 +3,8 @@ import type { InquiryAnswer, JournalFormat } from '../../src/engine/find-protoco
 import { Session } from '../../src/engine/session';
 import { momentsOf, spanOf } from '../../src/export/span';
 import { svgGroup } from '../../src/stage/draw/svg';
-import { sceneOf } from '../../src/stage/frame-scene';
-import { exportedMoment, movingShapes } from '../../src/stage/moving-shapes';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
+import { exportedMoment, movingShapes } from '../../src/stage/export/moving-shapes';
 import { documentOf } from '../../src/panels/history/file';
 import { escaped } from '../../src/engine/xml';
 import { FIRST_SCENARIO } from '../../src/state/scenarios';

@@ -8,11 +8,17 @@ import {
   laneBetween,
   linkCurve,
   type Layout,
-} from '../../src/stage/geometry';
-import { alongLane, fractionGone, laneAngle, projectOnLane, slotOf } from '../../src/stage/lane-position';
-import { delayFor } from '../../src/stage/held';
-import { pointBox } from '../../src/stage/label-layout';
-import { layOutStage } from '../../src/stage/stage-layout';
+} from '../../src/stage/layout/geometry';
+import {
+  alongLane,
+  fractionGone,
+  laneAngle,
+  projectOnLane,
+  slotOf,
+} from '../../src/stage/layout/lane-position';
+import { delayFor } from '../../src/stage/input/held';
+import { pointBox } from '../../src/stage/layout/label-layout';
+import { layOutStage } from '../../src/stage/layout/stage-layout';
 import { distance } from './labeled-stage';
 import { stageOf } from './stage-of';
 

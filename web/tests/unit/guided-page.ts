@@ -33,9 +33,9 @@ export async function guidedPage(scenario: object, prefersStill = false) {
   vi.stubGlobal('matchMedia', () => ({ matches: prefersStill, addEventListener: () => undefined }));
 
   const run = await import('../../src/state/run');
-  const narration = await import('../../src/stage/narration');
-  const { fullSeats } = await import('../../src/stage/shown-facts');
-  const { textOf } = await import('../../src/stage/sentence');
+  const narration = await import('../../src/stage/guide/narration');
+  const { fullSeats } = await import('../../src/stage/view/shown-facts');
+  const { textOf } = await import('../../src/stage/guide/sentence');
   const { trayWindow } = await import('../../src/state/selection');
 
   trayWindow.value = { count: 4, first: undefined };

@@ -1,11 +1,11 @@
 /** What the painter is given during a random visit at guided pace. */
 import type { Frame } from '../../src/engine/protocol';
-import { layOutFrame, layoutKey } from '../../src/stage/frame-layout';
-import { sceneOf } from '../../src/stage/frame-scene';
-import { replicaName, type Layout } from '../../src/stage/geometry';
-import { exportedMoment } from '../../src/stage/moving-shapes';
-import { lastCutOf, type StageMoment } from '../../src/stage/picture';
-import { markScene } from '../../src/stage/scene-marks';
+import { layOutFrame, layoutKey } from '../../src/stage/layout/frame-layout';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
+import { replicaName, type Layout } from '../../src/stage/layout/geometry';
+import { exportedMoment } from '../../src/stage/export/moving-shapes';
+import { lastCutOf, type StageMoment } from '../../src/stage/painter/picture';
+import { markScene } from '../../src/stage/replicas/scene-marks';
 import { guidedPage } from './guided-page';
 import { labelsOf } from './labeled-stage';
 import { randomBelow } from './random';
@@ -26,7 +26,7 @@ const LONGEST_PAUSE = 6000;
 export async function randomVisit(screen: Screen, seed: number, replicas: number): Promise<SeenMoment[]> {
   const { view, ...size } = SCREENS[screen];
   const page = await guidedPage({ seed, replicas, clients: 1, network: { latency_ms: [12, 22] } });
-  const { told } = await import('../../src/stage/shown-facts');
+  const { told } = await import('../../src/stage/view/shown-facts');
   const { trayWindow } = await import('../../src/state/selection');
   const count = layOutFrame(size, page.look().frame, { view }).trays?.columns ?? 1;
   trayWindow.value = { count, first: undefined };

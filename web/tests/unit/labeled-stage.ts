@@ -2,14 +2,14 @@
 import type { Frame } from '../../src/engine/protocol';
 import type { FactOptions } from '../../src/stage/draw/facts';
 import { stageCards, stageLabels, wallBoxes } from '../../src/stage/draw/stage-labels';
-import { layOutFrame } from '../../src/stage/frame-layout';
-import { controlBoxes, replicaName, type Box, type StageSize } from '../../src/stage/geometry';
-import { scrollbarBox } from '../../src/stage/log-window';
-import { networkOf } from '../../src/stage/network';
-import { roleLabel, statesOf } from '../../src/stage/role-label';
+import { layOutFrame } from '../../src/stage/layout/frame-layout';
+import { controlBoxes, replicaName, type Box, type StageSize } from '../../src/stage/layout/geometry';
+import { scrollbarBox } from '../../src/stage/layout/log-window';
+import { networkOf } from '../../src/stage/network/network';
+import { roleLabel, statesOf } from '../../src/stage/replicas/role-label';
 import type { Comparison } from '../../src/stage/scene/scene';
 import { trayBox } from '../../src/stage/scene/trays';
-import type { LayoutOptions } from '../../src/stage/stage-layout';
+import type { LayoutOptions } from '../../src/stage/layout/stage-layout';
 import { isLeader } from '../../src/state/roles';
 
 export function labelsOf(

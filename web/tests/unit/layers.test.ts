@@ -38,7 +38,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower l
 
 test('a panel may draw a scene, but not reach the running stage', () => {
   expect(lint('src/panels/any.ts', '../stage/scene/resting')).toEqual([]);
-  expect(lint('src/panels/any.ts', '../stage/stage-view')).toEqual(['panels must not import stage.']);
+  expect(lint('src/panels/any.ts', '../stage/view/stage-view')).toEqual(['panels must not import stage.']);
   expect(lint('src/state/any.ts', '../stage/scene/resting')).toEqual(['state must not import stage.']);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sceneOf } from '../../src/stage/frame-scene';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { ruleSentence } from '../../src/engine/rule-sentences';
 import { realPage } from './real-page';
 

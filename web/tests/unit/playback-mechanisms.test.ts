@@ -7,8 +7,8 @@ import { isTimer } from '../../src/engine/playback/variables';
 import { entryAt, frameAt } from '../../src/engine/playback/views';
 import { entryText } from '../../src/engine/playback/words';
 import { FLIGHT, KIND, REPLICA } from '../../src/engine/protocol';
-import { flightsOf } from '../../src/stage/frame-flights';
-import { sceneOf } from '../../src/stage/frame-scene';
+import { flightsOf } from '../../src/stage/messages/frame-flights';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
 
 const header = { title: '', members: ['a', 'b', 'c'], clients: ['k'] };
 const HOP = 10;

@@ -10,7 +10,7 @@ import { frameAt, stretchOf } from '../../src/engine/playback/views';
 import { KIND, REPLICA } from '../../src/engine/protocol';
 import { programOf, withFiles } from '../../src/share/program-files';
 import { programFile, readProgramFile } from '../../src/share/shared-program';
-import { sceneOf } from '../../src/stage/frame-scene';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { randomBelow, seeds } from './random';
 
 const entries = (...terms: number[]) => terms.map((term) => ({ term, text: 'x' }));

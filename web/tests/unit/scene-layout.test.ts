@@ -1,8 +1,8 @@
 /** Rings and tables on stages of seeded random sizes. */
 import { expect, test } from 'vitest';
 import type { Shape } from '../../src/stage/draw/shapes';
-import type { Box, Layout } from '../../src/stage/geometry';
-import { layOutRegions } from '../../src/stage/region-geometry';
+import type { Box, Layout } from '../../src/stage/layout/geometry';
+import { layOutRegions } from '../../src/stage/layout/region-geometry';
 import { flightShapes } from '../../src/stage/scene/flights';
 import { layOutScene, type Cast } from '../../src/stage/scene/layout';
 import { restingShapes } from '../../src/stage/scene/resting';

@@ -1,11 +1,11 @@
 import { describe, expect, it, vi } from 'vitest';
-import { partsOf } from '../../src/stage/sentence';
+import { partsOf } from '../../src/stage/guide/sentence';
 import { firstInTrays } from '../../src/engine/followed-index';
 import { REPLICA, type Frame } from '../../src/engine/protocol';
-import { standing } from '../../src/stage/entry-tip';
-import { scrolledStart } from '../../src/stage/log-window';
-import { hueOf } from '../../src/stage/palette';
-import { askedIn } from '../../src/stage/picture';
+import { standing } from '../../src/stage/input/entry-tip';
+import { scrolledStart } from '../../src/stage/layout/log-window';
+import { hueOf } from '../../src/stage/painter/palette';
+import { askedIn } from '../../src/stage/painter/picture';
 import { isDeposed, leaderRow } from '../../src/state/roles';
 import { frameOf } from './frames';
 

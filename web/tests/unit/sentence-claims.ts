@@ -1,7 +1,7 @@
 /** Reads a sentence as a person would, and compares it with the frame beside it. */
 import { FLIGHT, KIND, NOTE, REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
 import { fieldOf } from '../../src/stage/draw/facts';
-import { offsetsIn } from '../../src/stage/frame-flights';
+import { offsetsIn } from '../../src/stage/messages/frame-flights';
 import { isDeposed, isLeader } from '../../src/state/roles';
 import type { Picture } from './guided-page';
 

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { tileShapes } from '../../src/stage/scene/tile';
 import { trayBox } from '../../src/stage/scene/trays';
-import { layOutStage } from '../../src/stage/stage-layout';
-import { pointsAlong, ringOrder, sidesOf, visibleWalls, wallsOf } from '../../src/stage/partition';
-import { linksCrossed } from '../../src/stage/stroke';
+import { layOutStage } from '../../src/stage/layout/stage-layout';
+import { pointsAlong, ringOrder, sidesOf, visibleWalls, wallsOf } from '../../src/stage/network/partition';
+import { linksCrossed } from '../../src/stage/input/stroke';
 import { randomBelow, seeds } from './random';
 import { stageOf } from './stage-of';
 

@@ -1,6 +1,6 @@
 /** The layout that the page gives a stage of this size. */
-import type { Layout } from '../../src/stage/geometry';
-import { layOutStage } from '../../src/stage/stage-layout';
+import type { Layout } from '../../src/stage/layout/geometry';
+import { layOutStage } from '../../src/stage/layout/stage-layout';
 
 export function stageOf(
   width: number,

@@ -9,7 +9,7 @@ import { Session } from '../../src/engine/session';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { fieldOf } from '../../src/stage/draw/facts';
 import { logNotes } from '../../src/stage/draw/log-notes';
-import { replicaName } from '../../src/stage/geometry';
+import { replicaName } from '../../src/stage/layout/geometry';
 import { scenarios } from '../../src/state/scenario-list';
 import { randomBelow } from './random';
 import { randomAction } from './random-action';

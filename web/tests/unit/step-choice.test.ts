@@ -1,6 +1,6 @@
 /** The guide's order of preference. */
 import { expect, test } from 'vitest';
-import { choosePlaying, mustWait, type Progress } from '../../src/stage/step-choice';
+import { choosePlaying, mustWait, type Progress } from '../../src/stage/guide/step-choice';
 import type { Step } from '../../src/stage/steps/step';
 
 const NOW = 100;

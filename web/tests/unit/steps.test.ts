@@ -1,10 +1,10 @@
 /** Whatever a paused frame may say is true of that frame. */
 import { expect, test } from 'vitest';
 import { Session } from '../../src/engine/session';
-import { textOf } from '../../src/stage/sentence';
+import { textOf } from '../../src/stage/guide/sentence';
 import { LONG_AGO } from '../../src/stage/steps/step';
 import { stepsAt } from '../../src/stage/steps/steps';
-import { summaryOf } from '../../src/stage/summary';
+import { summaryOf } from '../../src/stage/guide/summary';
 import { newRun } from '../../src/state/scenarios';
 import { randomBelow, seeds } from './random';
 import { randomAction } from './random-action';

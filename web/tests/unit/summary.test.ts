@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { Action } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { textOf } from '../../src/stage/sentence';
-import { summaryOf } from '../../src/stage/summary';
+import { textOf } from '../../src/stage/guide/sentence';
+import { summaryOf } from '../../src/stage/guide/summary';
 import { newRun } from '../../src/state/scenarios';
 import { randomBelow, seeds } from './random';
 import { randomAction } from './random-action';

@@ -4,7 +4,7 @@ import { Session } from '../../src/engine/session';
 import { cutsAt, sceneAt } from '../../src/panels/gallery/entries';
 import { ringThumbnail, tableThumbnail } from '../../src/panels/thumbnail';
 import type { Drawing, Shape } from '../../src/stage/draw/shapes';
-import { sceneOf } from '../../src/stage/frame-scene';
+import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
 import { busy } from './small-scenarios';

@@ -7,7 +7,7 @@ import { languageOf } from '../../../src/engine/program';
 import { room, workbench } from '../../../src/panels/view';
 import shared from '../../../src/panels/workbench.css?inline';
 import { protocolOf } from '../../protocols/protocols';
-import { stageLayout } from '../../../src/stage/stage-view';
+import { stageLayout } from '../../../src/stage/view/stage-view';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { loadTests, tests } from '../../../src/state/grader';
 import { fetched } from '../../../src/state/parts';

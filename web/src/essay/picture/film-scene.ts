@@ -4,7 +4,7 @@ import { comparedMarks, comparisonOf, stubOf, type Refusal } from '../../stage/f
 import type { RemovedTile } from '../../stage/scene/removed';
 import type { FigureScene } from '../../stage/figure/waiting';
 import type { SceneClient, SceneLog, SceneReplica, Seats, Tile } from '../../stage/scene/scene';
-import { timerLeft } from '../../stage/timers';
+import { timerLeft } from '../../stage/painter/timers';
 import { isRaft, watchedIn, type Figure } from '../figures/figure';
 import type { Take } from '../figures/take';
 import type { Change } from '../runs/changes';

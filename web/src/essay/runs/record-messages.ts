@@ -4,7 +4,7 @@ import { DROPPED_FLIGHT, OUTCOME } from '../../engine/outcomes';
 import type { CommandView } from '../../engine/pkg/raft_playground';
 import { FLIGHT, KIND } from '../../engine/protocol';
 import { stubOf } from '../../stage/figure/refusal';
-import { replicaName } from '../../stage/geometry';
+import { replicaName } from '../../stage/layout/geometry';
 import { MICROS, type Message, type MessageKind } from './film';
 
 export class MessageRecorder {

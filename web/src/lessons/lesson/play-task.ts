@@ -7,7 +7,7 @@ import {
   nextRepairStep,
   repairFocus,
   stepThroughRepair,
-} from '../../stage/repair-steps';
+} from '../../stage/input/repair-steps';
 import { goTo } from '../../state/moment';
 import { actions, changes, frame, pause, play, playing, runsSeen, notifyAboutMoment } from '../../state/run';
 import { playTo } from '../../state/tour';

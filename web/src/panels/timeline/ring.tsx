@@ -1,7 +1,7 @@
 /** The cluster at one moment of the run, as a small ring. It keeps its room while the moment loads. */
 import type { Glance } from '../../engine/protocol';
 import { Shapes } from '../../stage/draw/svg';
-import { sceneOf } from '../../stage/frame-scene';
+import { sceneOf } from '../../stage/replicas/frame-scene';
 import { shownName } from '../../state/run';
 import { replicaName } from '../packed';
 import { RING_SIZE, ringThumbnail } from '../thumbnail';

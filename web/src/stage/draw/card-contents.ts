@@ -2,8 +2,8 @@
 
 import type { ClientFacts, Commit, Mechanisms, Missed, StoreFacts, Tally } from '../../engine/mechanisms';
 import { REPLICA, ROLE } from '../../engine/protocol';
-import { clientName } from '../geometry';
-import { isBlocked } from '../partition';
+import { clientName } from '../layout/geometry';
+import { isBlocked } from '../network/partition';
 import { pairText, type NoteLook, type StoreLook } from './cards';
 import {
   copies,

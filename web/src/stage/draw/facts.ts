@@ -2,9 +2,9 @@
 
 import type { Commit, Count, Denial, Mechanisms, Repair } from '../../engine/mechanisms';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
-import { NO_OP } from '../entries';
-import { replicaName } from '../geometry';
-import { hasLayer, type Layer, type StageChoice } from '../layers';
+import { NO_OP } from '../replicas/entries';
+import { replicaName } from '../layout/geometry';
+import { hasLayer, type Layer, type StageChoice } from '../view/layers';
 
 /** A follower checks, removes and appends within one event. Stepping through a repair shows these one at a time. */
 export type RepairPart = 'match' | 'removed' | 'appended';

@@ -9,9 +9,9 @@ import {
   type Point,
   type ReplicaSpot,
   type Size,
-} from '../geometry';
-import { centerOf, pointBox, SPACING, touches, type Outline } from '../label-layout';
-import { alongLane } from '../lane-position';
+} from '../layout/geometry';
+import { centerOf, pointBox, SPACING, touches, type Outline } from '../layout/label-layout';
+import { alongLane } from '../layout/lane-position';
 
 export const ROLE_HEIGHT = 16;
 

@@ -1,8 +1,8 @@
 /** What all labels of the stage have in common, and which of them matter most. */
 
 import type { RegionEditorTarget } from '../../state/region-editor';
-import type { Box, Point } from '../geometry';
-import type { Label } from '../label-layout';
+import type { Box, Point } from '../layout/geometry';
+import type { Label } from '../layout/label-layout';
 import type { Drawing, Placed } from './shapes';
 
 export const IMPORTANCE = {

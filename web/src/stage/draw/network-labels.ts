@@ -1,11 +1,11 @@
 /** The labels of regions, of links with a time or a loss, and of cut links. */
 
-import { laneBetween, linkCurve, type Box, type Lane, type Layout } from '../geometry';
-import { centerOf, touches } from '../label-layout';
-import { distanceToLane } from '../lane-position';
-import { linkSentence, regionSentence, singleCuts, type Network, type ShownLink } from '../network';
-import { isBlocked } from '../partition';
-import { HEADING, pathBetween, regionNamed } from '../region-geometry';
+import { laneBetween, linkCurve, type Box, type Lane, type Layout } from '../layout/geometry';
+import { centerOf, touches } from '../layout/label-layout';
+import { distanceToLane } from '../layout/lane-position';
+import { linkSentence, regionSentence, singleCuts, type Network, type ShownLink } from '../network/network';
+import { isBlocked } from '../network/partition';
+import { HEADING, pathBetween, regionNamed } from '../layout/region-geometry';
 import { drawNote } from './cards';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
 import { cheapestFirst, placesAlong, placesAround, placesBeside } from './label-places';

@@ -3,8 +3,8 @@
  * state, so the stage, figures, puzzles and exported files all use them. `svg.tsx` and `canvas.ts` show the shapes.
  */
 
-import type { Box } from '../geometry';
-import { hueOf } from '../palette';
+import type { Box } from '../layout/geometry';
+import { hueOf } from '../painter/palette';
 
 /** A color of tokens.css, without the dashes. */
 export type Ink =

@@ -2,7 +2,7 @@
 
 import { MEMBERSHIP, REPLICA } from '../../engine/protocol';
 import { isLeader, majority } from '../../state/roles';
-import { sidesOf } from '../partition';
+import { sidesOf } from '../network/partition';
 import type { Tone } from './cards';
 import { fieldOf, namerOf, shareText, type FactFrame, type FactOptions } from './facts';
 

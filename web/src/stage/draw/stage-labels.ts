@@ -1,6 +1,6 @@
 /** Collects the labels of a moment, with the places that each may take, for `label-layout.ts` to choose from. */
 
-import { clamp, type Layout, type Point } from '../geometry';
+import { clamp, type Layout, type Point } from '../layout/geometry';
 import {
   boxOf,
   centerOf,
@@ -10,10 +10,10 @@ import {
   pointBox,
   touches,
   trayOutlines,
-} from '../label-layout';
-import { networkOn, type Network } from '../network';
-import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../partition';
-import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../role-label';
+} from '../layout/label-layout';
+import { networkOn, type Network } from '../network/network';
+import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../network/partition';
+import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../replicas/role-label';
 import { drawBriefComparison, drawComparison, drawSeatRow, drawWords, inLine } from '../scene/notes';
 import { NAME_ONLY } from '../scene/replica';
 import type { Comparison, Seats } from '../scene/scene';
@@ -28,7 +28,7 @@ import {
   trayBox,
 } from '../scene/trays';
 import { LEAST_FONT, smallFont } from '../scene/tile';
-import { crosses } from '../stroke';
+import { crosses } from '../input/stroke';
 import { cardContents, type CardContent, type Room } from './card-contents';
 import { drawNote, drawStore } from './cards';
 import type { FactFrame, FactOptions } from './facts';

@@ -1,8 +1,8 @@
 /** The labels that have a place of their own at a tray, and the comparison behind a refusal. */
 
-import { stubIn } from '../entries';
+import { stubIn } from '../replicas/entries';
 import type { Denial, Repair } from '../../engine/mechanisms';
-import type { Layout } from '../geometry';
+import type { Layout } from '../layout/geometry';
 import { drawSeats, drawStoreLine, drawWords } from '../scene/notes';
 import type { Comparison, Note } from '../scene/scene';
 import { isBeside, labelBox, type LabelKind, type Trays } from '../scene/trays';

@@ -3,8 +3,8 @@
  * along its link as on the stage. It only steps aside, and only if it covers something.
  */
 import { grown, type Box, type Shape } from '../draw/shapes';
-import type { Point } from '../geometry';
-import { pointBox, touches } from '../label-layout';
+import type { Point } from '../layout/geometry';
+import { pointBox, touches } from '../layout/label-layout';
 import { formsOf, restingPose, roomOf, shifted, trailObstacles } from '../scene/at-rest';
 import { placeFlight, shownShapes, type ShownFlight } from '../scene/flights';
 import { fixedBoxes, stepToFree } from '../scene/free-places';

@@ -1,6 +1,6 @@
 /** Places a comparison without changing the size of the picture. */
 import { grown, type Box, type Drawing, type Placed, type Shape } from '../draw/shapes';
-import { touches } from '../label-layout';
+import { touches } from '../layout/label-layout';
 import { drawComparison } from '../scene/notes';
 import type { Comparison, Words } from '../scene/scene';
 import { centered, stubShapes } from '../scene/tile';

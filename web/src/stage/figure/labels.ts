@@ -1,7 +1,7 @@
 /** The words around a figure's replicas: roles, stores, notes and clients. Each has a fixed place. */
 import { crossMark, grouped, type Drawing, type Placed, type Shape } from '../draw/shapes';
 import { wrapped } from '../draw/text';
-import { clamp } from '../geometry';
+import { clamp } from '../layout/geometry';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
 import type { Scene, SceneReplica } from '../scene/scene';
 import { labelHeight, sizesOf, type Sizes } from '../scene/trays';

@@ -2,7 +2,7 @@
  * Places a scene within a text. The stage drops detail until a cluster fits its room. A figure's caption may refer to
  * any entry or label, so a figure takes the height that it needs instead. With logs it is a table, and otherwise a ring.
  */
-import { clamp, lanesOf, type Box, type ClientSpot, type Layout, type Point } from '../geometry';
+import { clamp, lanesOf, type Box, type ClientSpot, type Layout, type Point } from '../layout/geometry';
 import { layoutOf, ringPlaces, spotAt, tableLanes } from '../scene/layout';
 import { rowSizes, sizesOf, trayBox, trayReach, type Trays } from '../scene/trays';
 

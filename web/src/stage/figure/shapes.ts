@@ -1,10 +1,10 @@
 /** A whole scene as shapes. The stage draws the same parts in layers, since its links and labels can be pressed. */
 import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import { linkCurve, type Point } from '../geometry';
-import { touches } from '../label-layout';
-import { alongLane } from '../lane-position';
-import { isBlocked } from '../partition';
+import { linkCurve, type Point } from '../layout/geometry';
+import { touches } from '../layout/label-layout';
+import { alongLane } from '../layout/lane-position';
+import { isBlocked } from '../network/partition';
 import { tagBody } from '../scene/cargo';
 import { briefFlight, flightShapes, placeFlight, showFlights } from '../scene/flights';
 import { timerShapes } from '../scene/replica';

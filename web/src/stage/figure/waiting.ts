@@ -1,7 +1,7 @@
 /** Messages that stay in the picture, because they are held or dropped. Each bends its lane to a free place. */
 import { grouped, type Box, type Shape } from '../draw/shapes';
-import { laneAt, type Point } from '../geometry';
-import { centerOf, touches } from '../label-layout';
+import { laneAt, type Point } from '../layout/geometry';
+import { centerOf, touches } from '../layout/label-layout';
 import { flightShapes, placeFlight } from '../scene/flights';
 import { drawWords } from '../scene/notes';
 import type { Flight, Scene, Words } from '../scene/scene';

@@ -4,8 +4,8 @@
  */
 
 import { grouped, grown, type Box, type Shape } from '../draw/shapes';
-import type { Layout, Point } from '../geometry';
-import { centerOf, nearestReplicaIn, pointBox, touches } from '../label-layout';
+import type { Layout, Point } from '../layout/geometry';
+import { centerOf, nearestReplicaIn, pointBox, touches } from '../layout/label-layout';
 import { discardedBody } from './cargo';
 import {
   briefFlight,

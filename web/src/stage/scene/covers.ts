@@ -1,8 +1,8 @@
 /** What messages pass behind: circles, entries and labels. */
 
 import { grown } from '../draw/shapes';
-import type { Box, Layout } from '../geometry';
-import { pointBox } from '../label-layout';
+import type { Box, Layout } from '../layout/geometry';
+import { pointBox } from '../layout/label-layout';
 import type { Scene } from './scene';
 import { cornerOf } from './tile';
 import { chipBox, sizesOf, tileBox } from './trays';

@@ -2,9 +2,9 @@
 
 import { crossMark, faded, grouped, grown, type Box, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import { clamp, laneBetween, type Layout, type Point } from '../geometry';
-import { centerOf, pointBox } from '../label-layout';
-import { pathThrough } from '../partition';
+import { clamp, laneBetween, type Layout, type Point } from '../layout/geometry';
+import { centerOf, pointBox } from '../layout/label-layout';
+import { pathThrough } from '../network/partition';
 import { bodyOf, type Body } from './cargo';
 import { eased, ON_LINK, pathOf, TO_ROW, type Path } from './path';
 import { WORDS, type Flight, type Scene, type Words } from './scene';

@@ -1,8 +1,8 @@
 /** Finds room for what moves, so that a frame at rest hides no entry, index or name. */
 
 import { grown, type Box } from '../draw/shapes';
-import { controlBoxes, type Layout, type Point, type Size } from '../geometry';
-import { boxOf, outlinesOf, pointBox, touches } from '../label-layout';
+import { controlBoxes, type Layout, type Point, type Size } from '../layout/geometry';
+import { boxOf, outlinesOf, pointBox, touches } from '../layout/label-layout';
 import type { Scene } from './scene';
 import { chipBox, crownBox, indexLineBox, sizesOf, trayBox } from './trays';
 

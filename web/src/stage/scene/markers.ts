@@ -5,7 +5,7 @@
 
 import { grouped, type Ink, type Paint, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import type { Point, ReplicaSpot } from '../geometry';
+import type { Point, ReplicaSpot } from '../layout/geometry';
 import type { Marker } from './scene';
 import { centered, LEAST_FONT, smallFont } from './tile';
 import { tileBox, type Trays } from './trays';

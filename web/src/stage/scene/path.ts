@@ -1,8 +1,8 @@
 /** The way of a message. Tiles leave their slot in the sender's log, follow the link, and drop into the receiver's slot. */
 
-import { clamp, laneBetween, type Box, type Layout, type Point } from '../geometry';
-import { centerOf } from '../label-layout';
-import { alongLane } from '../lane-position';
+import { clamp, laneBetween, type Box, type Layout, type Point } from '../layout/geometry';
+import { centerOf } from '../layout/label-layout';
+import { alongLane } from '../layout/lane-position';
 import type { Flight, Scene } from './scene';
 import { tileBox } from './trays';
 

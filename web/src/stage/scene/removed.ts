@@ -1,7 +1,7 @@
 /** An entry that a replica has deleted or lost falls out of its log. */
 import { grouped, type Shape } from '../draw/shapes';
-import type { Layout } from '../geometry';
-import { centerOf } from '../label-layout';
+import type { Layout } from '../layout/geometry';
+import { centerOf } from '../layout/label-layout';
 import type { Scene, Tile, Words } from './scene';
 import { cornerOf, shadowOf, tileShapes } from './tile';
 import { tileBox } from './trays';

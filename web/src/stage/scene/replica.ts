@@ -2,7 +2,7 @@
 
 import { faded, grouped, grown, termFill, type Ink, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import type { Point, ReplicaSpot } from '../geometry';
+import type { Point, ReplicaSpot } from '../layout/geometry';
 import { filled, type SceneLog, type SceneReplica, type Words } from './scene';
 import {
   centered,

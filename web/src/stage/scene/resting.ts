@@ -2,7 +2,7 @@
 
 import { grouped, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import type { Layout } from '../geometry';
+import type { Layout } from '../layout/geometry';
 import { markerKey, markerShapes } from './markers';
 import { circleShapes, trayShapes } from './replica';
 import { WORDS, type Scene, type Words } from './scene';

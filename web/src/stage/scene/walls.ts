@@ -1,8 +1,8 @@
 /** Draws what cuts a network: on the stage, in figures and in thumbnails. `partition.ts` says where the walls stand. */
 
 import type { Shape } from '../draw/shapes';
-import { clamp, type Lane, type Layout, type Point } from '../geometry';
-import { pathThrough, sidesOf, sitTogether, visibleWalls } from '../partition';
+import { clamp, type Lane, type Layout, type Point } from '../layout/geometry';
+import { pathThrough, sidesOf, sitTogether, visibleWalls } from '../network/partition';
 
 /** A wall's thickness follows the radius of the circles. Its dashes and gaps are multiples of the thickness. */
 const WALL = { perRadius: 0.1, thinnest: 2, thickest: 3, dash: 3 };

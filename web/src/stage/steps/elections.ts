@@ -3,10 +3,10 @@
 import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow } from '../../state/roles';
 import { factsOf, fieldOf, namerOf, reasonText } from '../draw/facts';
-import { replicaName } from '../geometry';
-import { hasLayer } from '../layers';
-import { canSucceed, hasRow, lacksMajority, tooFew } from '../reach';
-import { eventSentence, type Sentence } from '../sentence';
+import { replicaName } from '../layout/geometry';
+import { hasLayer } from '../view/layers';
+import { canSucceed, hasRow, lacksMajority, tooFew } from '../guide/reach';
+import { eventSentence, type Sentence } from '../guide/sentence';
 import { filledBy, LONG_AGO, neededText, TIME_TO_READ, travelOf } from './step';
 import type { Message, Moment, Step, Story } from './step';
 

@@ -3,9 +3,9 @@
 import type { Repair } from '../../engine/mechanisms';
 import { KIND, REPLICA } from '../../engine/protocol';
 import { entriesText, factsOf, fieldOf, namerOf } from '../draw/facts';
-import { replicaName } from '../geometry';
-import { hasLayer } from '../layers';
-import { reaches, workingLeader } from '../reach';
+import { replicaName } from '../layout/geometry';
+import { hasLayer } from '../view/layers';
+import { reaches, workingLeader } from '../guide/reach';
 import { LONG_AGO, TIME_TO_READ, travelOf, type Message, type Moment, type Step } from './step';
 
 export const repairSteps = (moment: Moment): Step[] =>

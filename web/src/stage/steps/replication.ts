@@ -3,11 +3,11 @@
 import { KIND, REPLICA, type EntryKind, type Frame } from '../../engine/protocol';
 import { isLeader, leaderRow } from '../../state/roles';
 import { fieldOf, namerOf } from '../draw/facts';
-import { commandOf } from '../entries';
-import { replicaName } from '../geometry';
-import { hasLayer } from '../layers';
-import { canSucceed, lacksMajority, reaches } from '../reach';
-import { fitted, type Sentence } from '../sentence';
+import { commandOf } from '../replicas/entries';
+import { replicaName } from '../layout/geometry';
+import { hasLayer } from '../view/layers';
+import { canSucceed, lacksMajority, reaches } from '../guide/reach';
+import { fitted, type Sentence } from '../guide/sentence';
 import { isOneOfSeveral, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
 import type { Moment, Step, Story } from './step';

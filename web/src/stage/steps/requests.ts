@@ -3,9 +3,9 @@
 import { KIND, REPLICA, type AnswerView, type Frame } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow } from '../../state/roles';
 import { fieldOf, namerOf } from '../draw/facts';
-import { hasLayer } from '../layers';
-import { isFrozen, lacksMajority, tooFew, workingLeader } from '../reach';
-import { eventSentence, fitted, type Sentence } from '../sentence';
+import { hasLayer } from '../view/layers';
+import { isFrozen, lacksMajority, tooFew, workingLeader } from '../guide/reach';
+import { eventSentence, fitted, type Sentence } from '../guide/sentence';
 import { neededText, TIME_TO_READ, travelOf, type Moment, type Step, type Story } from './step';
 
 const isRead = ({ situation }: Frame): boolean => situation?.request?.reads !== undefined;

@@ -4,8 +4,8 @@ import { FLIGHT, type Frame } from '../../engine/protocol';
 import { majority } from '../../state/roles';
 import { namerOf, type FactOptions, type FullSeats } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
-import { capitalized, share, type Sentence } from '../sentence';
-import type { Told } from '../shown-facts';
+import { capitalized, share, type Sentence } from '../guide/sentence';
+import type { Told } from '../view/shown-facts';
 
 export interface Step extends Sentence, Partial<Told> {
   /** The same in all frames of the step. A step is told once. */

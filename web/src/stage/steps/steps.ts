@@ -3,8 +3,8 @@
 import { FLIGHT, type EventKind, type Frame } from '../../engine/protocol';
 import { leaderRow } from '../../state/roles';
 import { namerOf, type FactOptions } from '../draw/facts';
-import { replicaName } from '../geometry';
-import { eventSentence } from '../sentence';
+import { replicaName } from '../layout/geometry';
+import { eventSentence } from '../guide/sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
 import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
 import { commitSteps, copySteps } from './replication';

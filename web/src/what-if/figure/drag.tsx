@@ -1,7 +1,7 @@
 /** Dragging from one replica's circle to another's sends a request. */
 import { useRef, useState } from 'preact/hooks';
 import type { FigureLayout } from '../../stage/figure/layout';
-import type { Point } from '../../stage/geometry';
+import type { Point } from '../../stage/layout/geometry';
 
 interface Drag {
   from: number;

@@ -1,0 +1,60 @@
+/** The sentence below the stage. */
+
+import type { EventView, Question } from '../../engine/protocol';
+import { withoutMicroseconds } from '../../ui/format';
+import { shortened } from '../draw/text';
+
+export interface Sentence {
+  /** What happens, in bold: `what`, then an entry's tile, then `rest`. */
+  what: string;
+  tile?: { command: string; term: number } | undefined;
+  rest?: string;
+  /** A fact of the frame that explains it. */
+  why?: string;
+  /** An explanation that rests on Raft's rules. It is left out if a rule is off, or has to be found. */
+  claim?: string | undefined;
+  /** The event whose words these are. */
+  event?: EventView;
+  /** What "Why?" asks. By default, it asks who leads. */
+  question?: Question | undefined;
+}
+
+export const headOf = ({ what, tile, rest = '' }: Sentence): string => what + (tile?.command ?? '') + rest;
+
+export const reasonOf = ({ why, claim }: Sentence): string => [why, claim].filter(Boolean).join(' ');
+
+export const textOf = (sentence: Sentence): string => `${headOf(sentence)} ${reasonOf(sentence)}`.trim();
+
+/** Splits "S2 rejects the vote request from S4: S4's last entry …" at the colon, into what happened and why. */
+export function partsOf(text: string): { what: string; why: string } {
+  const colon = text.indexOf(': ');
+  return colon < 0
+    ? { what: text, why: '' }
+    : { what: `${text.slice(0, colon)}:`, why: text.slice(colon + 2) };
+}
+
+export function eventSentence(event: EventView): Sentence {
+  // A playback's event may be a line that a program printed, which stays as it is.
+  const text = withoutMicroseconds(event.text);
+  const needsPeriod = event.kind !== 'output' && !/[.!?]$/.test(text);
+  return {
+    ...partsOf(needsPeriod ? `${text}.` : text),
+    event,
+    question: event.explained ? { about: 'event', event: event.number } : undefined,
+  };
+}
+
+const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
+
+export const numberWord = (count: number): string => NUMBERS[count] ?? String(count);
+
+/** "three of five", "11 of 21". */
+export const share = (part: number, whole: number): string =>
+  whole < NUMBERS.length ? `${NUMBERS[part]} of ${NUMBERS[whole]}` : `${part} of ${whole}`;
+
+export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+
+/** The most characters of a command that a sentence has room for. */
+const MAX_LETTERS = 24;
+
+export const fitted = (command: string): string => shortened(command, MAX_LETTERS);

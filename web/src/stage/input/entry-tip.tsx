@@ -1,0 +1,72 @@
+/** The tooltip of the hovered entry. A tile may have room for only part of its command. */
+
+import { useSignal, useSignalEffect } from '@preact/signals';
+import { REPLICA, type EntryView, type Frame } from '../../engine/protocol';
+import { entry } from '../../state/moment';
+import { changedFrame } from '../../state/paced-frame';
+import { shownName } from '../../state/run';
+import { hovered } from '../../state/selection';
+import { shortened } from '../draw/text';
+import { isCommitted } from '../replicas/entries';
+import { clamp } from '../layout/geometry';
+import { tileBox } from '../scene/trays';
+import { stageLayout } from '../view/stage-view';
+
+/** The state of an entry in the log of one replica. */
+export function standing(now: Frame, row: number, index: number): string {
+  const at = row * REPLICA.STRIDE;
+  const is = (of: number) => index <= now.replicas[at + of]!;
+  if (is(REPLICA.APPLIED)) return 'applied';
+  if (isCommitted(now, row, index)) return 'committed';
+  if (!now.replicas[at + REPLICA.UP]) return 'on disk';
+  return is(REPLICA.DURABLE)
+    ? 'not known here to be committed'
+    : 'not known here to be committed, not on disk yet';
+}
+
+export const holdersOf = ({ on }: EntryView): string => `on ${on.map((name) => shownName(name)).join(', ')}`;
+
+export function EntryTip() {
+  const tip = useSignal<(EntryView & { row: number; now: Frame }) | null>(null);
+
+  useSignalEffect(() => {
+    const pick = hovered.value;
+    const now = pick?.kind === 'entry' ? changedFrame.value : null;
+    if (pick?.kind !== 'entry' || !now) {
+      tip.value = null;
+      return;
+    }
+
+    void entry(pick.replica, pick.index).then((found) => {
+      const row = Number(pick.replica.slice(1)) - 1;
+      if (hovered.peek() === pick) tip.value = found && { ...found, row, now };
+    });
+  });
+
+  const [shown, layout] = [tip.value, stageLayout.value];
+  const spot = shown && layout?.replicas[shown.row];
+  if (!spot || !layout.trays) return null;
+
+  const { now, row, index, term, text } = shown;
+  const tile = tileBox(
+    spot,
+    layout.trays,
+    clamp(index - (now.trays?.first ?? 1), 0, layout.trays.columns - 1),
+  );
+  const middle = tile.x + tile.width / 2;
+  const isAbove = tile.y > layout.height / 2;
+
+  // The nearer the tile is to an edge, the further the tooltip shifts the other way.
+  const style = {
+    left: `${middle}px`,
+    top: `${isAbove ? tile.y - 14 : tile.y + tile.height + 8}px`,
+    translate: `${(-100 * middle) / layout.width}% ${isAbove ? -100 : 0}%`,
+  };
+  return (
+    <div class="entry-tip" aria-hidden="true" style={style}>
+      <b translate={false}>{shortened(text, 200)}</b>
+      <span>{`index ${index}, term ${term}, ${standing(now, row, index)}`}</span>
+      <span>{holdersOf(shown)}</span>
+    </div>
+  );
+}

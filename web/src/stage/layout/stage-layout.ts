@@ -1,0 +1,51 @@
+/** The layout of a stage without regions. */
+
+import { wantedRadius, type Layout, type StageSize } from './geometry';
+import { layOutScene, type Cast } from '../scene/layout';
+import type { View } from '../scene/trays';
+
+export interface LayoutOptions {
+  view?: View | null;
+  hidesLogs?: boolean;
+  needsLogs?: boolean;
+  hasMarkers?: boolean;
+  hasLongCommands?: boolean;
+  hasLetters?: boolean;
+}
+
+const MAX_COLUMNS = 16;
+
+/** Smaller circles are hard to press. */
+const LEAST_RADIUS = 19;
+
+export function layOutStage(
+  stage: StageSize,
+  counts: Pick<Cast, 'replicas' | 'clients' | 'order'>,
+  options: LayoutOptions,
+): Layout {
+  const { view, hidesLogs, needsLogs, hasLongCommands, hasMarkers, hasLetters } = options;
+  const cast = {
+    ...counts,
+    hasLongCommands,
+    hasMarkers,
+    hasLetters,
+    scrolls: true,
+    columns: hidesLogs ? 0 : MAX_COLUMNS,
+  };
+  const layout = withChips(layOutScene(stage, { ...cast, view: view ?? 'ring' }), options);
+  const columns = layout.trays?.columns ?? 0;
+  if (view || !needsLogs || columns > 2) return layout;
+
+  const table = layOutScene(stage, { ...cast, view: 'table' });
+  const isBetter =
+    (table.trays?.columns ?? 0) > columns &&
+    table.radius >= (stage.width > 400 ? wantedRadius(stage) : LEAST_RADIUS);
+  return isBetter ? table : layout;
+}
+
+export function withChips(layout: Layout, { hidesLogs }: LayoutOptions): Layout {
+  // In a tighter ring, a chip would touch the next circle.
+  const hasRoom = layout.timerRadius >= 15 && (layout.replicas.length <= 7 || layout.regions.length > 0);
+  const hasChips = !layout.trays && !hidesLogs && hasRoom;
+  return hasChips ? { ...layout, hasChips } : layout;
+}

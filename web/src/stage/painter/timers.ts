@@ -1,0 +1,25 @@
+/** The election timer of each replica: an arc around its circle that shrinks until the timer fires. */
+
+import { REPLICA, type Frame } from '../../engine/protocol';
+import type { Shape } from '../draw/shapes';
+import { clamp, type Layout } from '../layout/geometry';
+import { timerShapes } from '../scene/replica';
+import type { Scene } from '../scene/scene';
+import { sizesOf } from '../scene/trays';
+
+/** The fraction of a timer that is left, from 1 to 0; 0 if none is running. */
+export function timerLeft(set: number, due: number, now: number): number {
+  return due > set && Number.isFinite(due) ? clamp((due - now) / (due - set), 0, 1) : 0;
+}
+
+export function timersOf(
+  { now, replicas }: Pick<Frame, 'now' | 'replicas'>,
+  scene: Scene,
+  layout: Layout,
+): Shape[] {
+  return scene.replicas.flatMap(({ role }, row) => {
+    const at = row * REPLICA.STRIDE;
+    const timer = timerLeft(replicas[at + REPLICA.TIMER_SET]!, replicas[at + REPLICA.TIMER_DUE]!, now);
+    return timerShapes({ role, timer }, layout.replicas[row]!, sizesOf(layout));
+  });
+}

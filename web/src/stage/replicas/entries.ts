@@ -1,0 +1,34 @@
+/** What a tile says about an entry. */
+
+import { REPLICA, type Frame } from '../../engine/protocol';
+import type { Stub } from '../scene/scene';
+
+/** No tile has room for more, and a value may have thousands of characters. */
+const MAX_LETTERS = 60;
+
+/** "put color=red" as "color=red". A membership change gets a name that fits; the entry's tip has all of it. */
+export const commandOf = (text: string): string =>
+  text
+    .replace(/^configuration |^open a (?=session$)|^put (?=[^=]*=)| \(session \d+, command \d+\)$/g, '')
+    .replace(/^joint \W.*/, 'joint config')
+    .replace(/^add (?=learner )/, '')
+    .replace(/^only (?=S\d)/, 'voters ')
+    .slice(0, MAX_LETTERS);
+
+export const NO_OP = 'no-op';
+
+/** Without a command, a tile shows only its term. */
+export function shownCommand(command: string | undefined, showsNoOps = true): string | undefined {
+  return command === '' || (command === NO_OP && !showsNoOps) ? undefined : command;
+}
+
+/** A crash resets commitIndex, but undoes no commit. A replica that is down shows what it knew, and learns nothing. */
+export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
+  const at = row * REPLICA.STRIDE;
+  return index <= replicas[at + (replicas[at + REPLICA.UP] ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH)]!;
+}
+
+/** The stub of an entry in a replica's log. Term 0 means that it has no such entry. */
+export function stubIn(frame: Pick<Frame, 'replicas'>, row: number, index: number, term: number): Stub {
+  return { index, term, isPending: term > 0 && !isCommitted(frame, row, index) };
+}

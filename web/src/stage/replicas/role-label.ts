@@ -1,0 +1,109 @@
+/** What the label beside a replica says: its role, and whatever else sets it apart. */
+
+import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../../engine/protocol';
+import { isDeposed, memberOf, type Member } from '../../state/roles';
+import type { Box, Layout } from '../layout/geometry';
+
+/** Indexed by `ROLE`. */
+const ROLE_WORDS = ['follower', 'pre-candidate', 'candidate', 'leader'];
+
+/** Indexed by `NOTE`. Where there is little room, only the first word is shown. */
+export const NOTES = [
+  '',
+  'waiting for disk',
+  'frozen',
+  'fast clock',
+  'slow clock',
+  'jumped clock',
+  'wiped disk',
+  'truncated log',
+  'restored disk',
+  'empty disk',
+  'damaged log',
+];
+
+export interface ReplicaState {
+  up: number;
+  role: number;
+  term: number;
+  downSince: number;
+  /** In a joint configuration, `new` is a voter of only the new one. */
+  member: Member | 'new';
+  /** A `NOTE`. */
+  host: number;
+  deposed: boolean;
+}
+
+/** Which voters of a joint configuration a replica is among. */
+const JOINT_NOTES: Record<string, string> = { old: 'old voter', new: 'new voter', both: 'old and new voter' };
+
+/** The role, the note after it, and the mark of the reader's own replica. Each has its own color. */
+export type RoleParts = [word: string, note: string, yours: string];
+
+export interface RoleLabel {
+  long: RoleParts;
+  short: RoleParts;
+}
+
+/** The place that the layout of labels gave a role. */
+export interface PlacedRole extends Box {
+  isLong: boolean;
+}
+
+export const roleFontSize = ({ radius, trays }: Layout): number =>
+  trays?.font ?? (radius < 20 ? 11 : radius < 36 ? 12.5 : 15);
+
+export function statesOf(replicas: Float64Array): ReplicaState[] {
+  const rows = [...Array(replicas.length / REPLICA.STRIDE).keys()];
+  const read = (row: number, field: number) => replicas[row * REPLICA.STRIDE + field]!;
+  const isJoint = rows.some((row) => read(row, REPLICA.MEMBERSHIP) & MEMBERSHIP.OUTGOING);
+
+  return rows.map((row) => {
+    const member = memberOf(read(row, REPLICA.MEMBERSHIP));
+    return {
+      up: read(row, REPLICA.UP),
+      role: read(row, REPLICA.ROLE),
+      term: read(row, REPLICA.TERM),
+      downSince: read(row, REPLICA.DOWN_SINCE),
+      member: isJoint && member === 'voter' ? 'new' : member,
+      host: read(row, REPLICA.NOTE),
+      deposed: isDeposed(replicas, row),
+    };
+  });
+}
+
+/** A replica that does not vote is always a follower, so the label says what sets it apart. */
+export function roleWord({ member, role }: ReplicaState): string {
+  const isSilent = (member === 'learner' || member === 'outside') && role === ROLE.FOLLOWER;
+  if (!isSilent) return ROLE_WORDS[role] ?? '';
+  return member === 'outside' ? 'non-member' : member;
+}
+
+/** "since 268.7 ms". Seconds keep a later time short. */
+export function sinceText({ downSince }: ReplicaState, wallClock?: string): string {
+  const time = downSince < 1e6 ? `${(downSince / 1e3).toFixed(1)} ms` : `${(downSince / 1e6).toFixed(1)} s`;
+  return `since ${wallClock ?? time}`;
+}
+
+export function roleLabel(state: ReplicaState, isYours = false): RoleLabel {
+  const { up, member, host, deposed } = state;
+  const word = up ? capital(roleWord(state)) : 'Down';
+  const yours = isYours ? `${word && ' · '}yours` : '';
+
+  const refusesToStart = host >= NOTE.EMPTY_DISK;
+  if (!up && !refusesToStart) return { long: [word, '', yours], short: [word, '', yours] };
+
+  const set = JOINT_NOTES[member] ?? '';
+  const note = NOTES[host] || (deposed ? 'deposed' : set);
+  const long: RoleParts = [word, note && ` · ${note}`, yours];
+  const firstWord = note.split(' ')[0]!;
+
+  // Where only one word fits, a fault of the host takes the place of the role, which the circle shows too.
+  if (host >= NOTE.PAUSED) return { long, short: ['', capital(firstWord), yours] };
+  // "Leader · old" would read as a deposed leader.
+  if (set && note === set) return { long, short: [capital(set), '', yours] };
+  // The hollow crown shows that a leader is deposed.
+  return { long, short: [word, note && note !== 'deposed' ? ` · ${firstWord}` : '', yours] };
+}
+
+const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);

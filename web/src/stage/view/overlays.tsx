@@ -1,0 +1,67 @@
+/** The stage's overlays: the cards, the list of messages, and the menu of a replica or link. */
+
+import { signal, useSignalEffect } from '@preact/signals';
+import { fetched } from '../../state/parts';
+import { Cards } from './cards';
+import { EntryCursor } from '../input/entry-cursor';
+import { EntryTip } from '../input/entry-tip';
+import { LogScrollbar } from '../input/log-scrollbar';
+import { SpokenNotes } from '../input/repair-bar';
+import { target } from '../input/tool';
+import type { OpenMenu } from '../input/open-menu';
+import type * as Part from '../input/message-lines';
+import { adopt } from '../../adopt';
+import css from './overlays.css?inline';
+
+adopt(css);
+
+export function Overlays() {
+  return (
+    <>
+      <Cards />
+      <SpokenNotes />
+      <MessageList />
+      <EntryCursor />
+      <LogScrollbar />
+      <EntryTip />
+      <StageMenu />
+    </>
+  );
+}
+
+const menu = signal<{ OpenMenu: typeof OpenMenu } | null>(null);
+
+function StageMenu() {
+  useSignalEffect(() => {
+    if (target.value && !menu.value) {
+      void fetched(() => import('../input/open-menu')).then((loaded) => (menu.value = loaded));
+    }
+  });
+  const at = target.value;
+  return at && menu.value ? <menu.value.OpenMenu key={JSON.stringify(at)} at={at} /> : null;
+}
+
+const part = signal<typeof Part | null>(null);
+
+async function begin({ currentTarget }: FocusEvent): Promise<void> {
+  part.value ??= await fetched(() => import('../input/message-lines'));
+  if (currentTarget === document.activeElement) part.value?.begin();
+}
+
+/** The messages in flight as a list, for keyboards and screen readers. It is visible only while it has the focus. */
+function MessageList() {
+  const loaded = part.value;
+  return (
+    <div
+      class="scene-messages"
+      role="listbox"
+      tabIndex={0}
+      aria-label="Messages in flight, earliest first. Enter opens a message, Delete drops it, and left and right change its delay."
+      onFocus={(event) => void begin(event)}
+      onBlur={() => loaded?.end()}
+      onKeyDown={(event) => loaded?.onKey(event)}
+    >
+      {loaded ? <loaded.Lines /> : null}
+    </div>
+  );
+}

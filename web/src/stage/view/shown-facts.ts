@@ -1,0 +1,85 @@
+/** Connects the drawings to the page: its choice of layers, its names, its speed, and the repair in focus. */
+
+import { computed, effect, signal } from '@preact/signals';
+import { FLIGHT, type Frame } from '../../engine/protocol';
+import { changedFrame, slowFrame } from '../../state/paced-frame';
+import { rulesOff } from '../../state/rules-off';
+import { playback, playing, speed } from '../../state/run';
+import { lingerAt, type FactOptions, type FullSeats } from '../draw/facts';
+import { logNotes, type LogNotes } from '../draw/log-notes';
+import { stageChoice } from './layers';
+import { repairFocus } from '../input/repair-steps';
+import { hasTypeface } from '../painter/typeface';
+import { comparedIndex, showsMarkers, wantedView } from '../../state/view-choice';
+
+/** The seats of the commit or the win that is being told. */
+export const fullSeats = signal<FullSeats | undefined>(undefined);
+
+/** What the step on screen is about. */
+export interface Told {
+  /** The IDs of its messages in the frame on screen. */
+  messages: readonly number[];
+  /** The leader's entry that it copies or commits. */
+  entry?: { row: number; index: number } | undefined;
+  /** The row of the follower whose log it repairs. */
+  repaired?: number | undefined;
+}
+
+/** Undefined unless the pace is guided, whether the run plays or not. */
+export const told = signal<Told | undefined>(undefined);
+
+export const logOptions = computed((): FactOptions => {
+  const player = playback.value;
+  return {
+    rulesOff: rulesOff.value,
+    choice: stageChoice.value,
+    nameOf: (key) => player?.nameOf(key, 12) ?? key,
+    linger: lingerAt(speed.value),
+    focus: repairFocus.value,
+    fullSeats: fullSeats.value,
+    showsMarkers: showsMarkers.value && wantedView.value === 'table',
+  };
+});
+
+/** With more messages in flight, values change faster than anyone can read. Then they are shown once a second. */
+const BUSY = { messages: 60, pace: 1000 };
+
+/** The frame whose facts are shown. It follows the clock only if a lease or a finished repair depends on it. */
+export const factFrame = signal<Frame | null>(null);
+
+let shownAt = -Infinity;
+
+const wanted = computed(() => {
+  const { leases = [], repairs = [] } = changedFrame.value?.mechanisms ?? {};
+  return {
+    now: leases.length + repairs.length > 0 ? slowFrame.value : changedFrame.value,
+    plays: playing.value,
+  };
+});
+
+wanted.subscribe(({ now, plays }) => {
+  const isBusy = plays && now !== null && now.flights.length > BUSY.messages * FLIGHT.STRIDE;
+  const before = factFrame.peek();
+  const goesOn = before !== null && before.replicas.length === now?.replicas.length && before.now <= now.now;
+  if (isBusy && goesOn && performance.now() < shownAt + BUSY.pace) return;
+  shownAt = performance.now();
+  factFrame.value = now;
+});
+
+// Compared as a string, so that the same notes in the next frame redraw nothing. Another font does.
+const written = computed(() => {
+  const now = factFrame.value;
+  return JSON.stringify([
+    now ? logNotes(now, logOptions.value) : { rows: [], checks: [] },
+    hasTypeface.value,
+  ]);
+});
+
+export const shownNotes = computed(() => (JSON.parse(written.value) as [LogNotes])[0]);
+
+// Stepping through a repair lines up the logs at the compared entry.
+effect(() => {
+  const focus = repairFocus.value;
+  comparedIndex.value =
+    focus && (shownNotes.value.rows[focus.follower]?.repair?.index ?? comparedIndex.peek() ?? 0);
+});
