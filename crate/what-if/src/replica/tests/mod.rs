@@ -165,7 +165,9 @@ fn by_the_figure(case: &Case) -> (i32, Option<bool>, Vec<i32>, Option<i32>) {
                 }
             }
             if accepts && commit.is_some_and(|index| leader_commit > index) {
-                let is_clear = new.len() > 0 || (previous == log.len() && leader_commit <= prev_log_index);
+                let stays = commit == Some(prev_log_index);
+                let is_clear =
+                    new.len() > 0 || stays || (previous == log.len() && leader_commit <= prev_log_index);
                 assert!(is_clear, "the last new entry must not matter in a heartbeat");
                 commit = Some(leader_commit.min(prev_log_index + new.len() as i32));
             }

@@ -55,9 +55,11 @@ const CHANGED_LINES: &[(u8, &str)] = &[
     (5, "append.truncates = false"),
     (5, "append.truncates = entries > 0"),
     (5, "append.truncates = conflict or entries == 0"),
+    (5, "append.truncates = conflict or prevLogIndex == 0"),
+    // willemt/raft#37
+    (5, "append.truncates = conflict or entries == 0 and prevLogIndex > 0 and prevLogIndex + 1 < lastIndex"),
     (6, "append.fresh = term == termBefore"),
     (6, "append.matches = prevLogIndex <= lastIndex and log(prevLogIndex) <= prevLogTerm"),
-    (6, "append.truncates = conflict or prevLogIndex == 0"),
     (6, "append.commit = commitIndex"),
     (6, "append.commit = max(commitIndex, leaderCommit)"),
     (6, "append.commit = max(commitIndex, min(leaderCommit, lastIndex))"),
@@ -93,6 +95,8 @@ const CHANGED_LINES: &[(u8, &str)] = &[
     (7, "vote.upToDate = lastLogTerm < lastTerm or lastLogTerm == lastTerm and lastLogIndex >= lastIndex"),
     (7, "vote.upToDate = term > lastTerm or term == lastTerm and lastLogIndex >= lastIndex"),
     (7, "vote.upToDate = lastLogTerm >= termBefore and lastLogIndex >= lastIndex or lastLogTerm > lastTerm"),
+    // markwylde/liferaft#6
+    (7, "vote.upToDate = lastLogTerm >= lastTerm or lastLogIndex >= lastIndex"),
     (8, "leader.commits = 2 * copies > n"),
     (8, "leader.commits = 2 * copies > n and lastTerm == currentTerm"),
     (8, "leader.commits = 2 * copies > n and log(commitIndex + 1) == currentTerm"),
@@ -140,6 +144,35 @@ const MISTAKES: &[(u8, Kind, &str, Mistake)] = &[
     (5, AppendEntries, "overwrites a conflict, and keeps what follows", |case, hers| {
         for &entry in case.own().log.entries().iter().skip(hers.log.entries().len()) {
             hers.log.push(entry);
+        }
+    }),
+    // Hoverbear/old-raft-rs#99
+    (5, AppendEntries, "stores entries under the request's term", |case, hers| {
+        let right = hers.log;
+        let kept = case.own().log.shared_with(&right);
+        hers.log.truncate_after(kept);
+        for mut entry in right.entries().iter().copied().skip(kept as usize) {
+            entry.term = case.rpc.term as u16;
+            hers.log.push(entry);
+        }
+    }),
+    (5, AppendEntries, "keeps a conflicting entry whose term is higher", |case, hers| {
+        let log = case.own().log;
+        let index = log.shared_with(&hers.log) + 1;
+        if log.term(index) > hers.log.term(index) {
+            hers.log = log;
+        }
+    }),
+    // atomix/copycat#265, eBay/NuRaft#57
+    (6, AppendEntries, "commits unchecked entries on a heartbeat", |case, hers| {
+        if hers.reply == Some(true) && case.rpc.entries.last_index() == 0 {
+            hers.commit_index = hers.commit_index.max(case.rpc.leader_commit.min(hers.log.last_index()));
+        }
+    }),
+    // apache/ratis#289
+    (6, AppendEntries, "commits only entries of the current term", |case, hers| {
+        if hers.log.term(hers.commit_index) != hers.term {
+            hers.commit_index = case.own().commit_index;
         }
     }),
     (6, AppendEntries, "stays a candidate when it rejects", |case, hers| {

@@ -121,9 +121,10 @@ fn fits_accepted_entries(branch: Branch, own: &Replica, rpc: &Rpc) -> bool {
     let has_conflict = has_news && previous + known < last;
 
     // Figure 2 commits up to the "last new entry". Readers disagree about that if it would lower commitIndex, or if
-    // a heartbeat leaves some of her entries unchecked.
+    // a heartbeat would raise it to an entry before her last.
     let commits = leader_commit > own.commit_index;
-    if commits && (covered < own.commit_index || (carried == 0 && previous < last)) {
+    let is_unclear_heartbeat = carried == 0 && own.commit_index < previous && previous < last;
+    if commits && (covered < own.commit_index || is_unclear_heartbeat) {
         return false;
     }
 
@@ -134,30 +135,40 @@ fn fits_accepted_entries(branch: Branch, own: &Replica, rpc: &Rpc) -> bool {
             previous == last && carried > 1 && rpc.log_term < rpc.term && is_from_other
         }
         // The conflict is not at the first entry, and overwriting would leave some of hers behind.
-        (Conflict, Follower) => previous == 0 && has_conflict && known > 0 && covered < last,
-        (LateHeartbeat, Follower) => {
-            carried == 0 && previous > 0 && previous < last && own.log.last_term() == rpc.term
+        (Conflict, Follower) => {
+            let is_hers_newer = own.log.term(known + 1) > rpc.entries.term(known + 1);
+            previous == 0 && has_conflict && known > 0 && covered < last && is_hers_newer
         }
         // Her last entry is not from the previous entry's term.
-        (LateEntries, Follower) => {
-            let is_late = carried > 0 && !has_news && own.log.term(covered + 1) == rpc.term;
+        (LateHeartbeat, Follower) => {
+            let is_late = carried == 0 && previous + 1 < last && own.log.last_term() == rpc.term;
             is_late && previous > 0 && rpc.log_term < rpc.term
         }
-
-        // She has the first entry already, and commits some of the others.
-        (CommitNewEntries, Follower) => {
-            known > 0 && !has_conflict && last < leader_commit && leader_commit < covered
+        (LateEntries, Follower) => {
+            let is_late = carried > 0 && !has_news && own.log.term(covered + 1) == rpc.term;
+            is_late && previous == 0
         }
-        (CommitByHeartbeat, Follower) => carried == 0 && commits && leader_commit < last,
+
+        // She has the first entry already, and the leader has committed more than it sends.
+        (CommitNewEntries, Follower) => known > 0 && !has_conflict && has_news && covered < leader_commit,
+        // Only a leader has to wait for an entry of the current term.
+        (CommitByHeartbeat, Follower) => {
+            carried == 0
+                && commits
+                && leader_commit < last
+                && previous == last
+                && own.log.term(leader_commit) < rpc.term
+        }
+        // The heartbeat covers only what she has committed already.
         (CommitOnlyCovered, Follower) => {
             let has_leftover = covered < last && own.log.term(covered + 1) < rpc.term;
-            let commits_part = own.commit_index < covered && covered < leader_commit;
-            previous == 0 && !has_news && has_leftover && commits_part
+            carried == 0 && previous > 0 && has_leftover && commits
         }
         // Here the conflict is between the request's first entry and her last.
         (LowerLeaderCommit, Follower) => {
             let is_new_leader_behind = rpc.term > own.term && leader_commit < own.commit_index;
-            is_new_leader_behind && has_conflict && previous == last - 1
+            let is_hers_older = own.log.last_term() < rpc.entries.term(1);
+            is_new_leader_behind && has_conflict && previous == last - 1 && is_hers_older
         }
         _ => false,
     }

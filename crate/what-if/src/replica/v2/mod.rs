@@ -72,8 +72,13 @@ const fn chances_for(branch: ReplicaBranch) -> Chances {
             Chances { hold: 25, cut_off: 10, restart: 20, ..usual }
         }
 
+        // A new leader remembers its commitIndex, and sends heartbeats.
+        CommitByHeartbeat | CommitOnlyCovered => {
+            Chances { partial_batch: 50, cut_off: 20, restart: 20, heal: 70, ..usual }
+        }
+
         // The leader sends entries that the follower has already.
-        Conflict | CommitOnlyCovered => {
+        Conflict => {
             Chances { duplicate: 100, partial_batch: 60, cut_off: 30, restart: 100, heal: 100, ..usual }
         }
         CommitNewEntries => {
