@@ -54,7 +54,14 @@ pub(super) fn reasons(
         (Op::Get { .. }, Reply::Ok(Some(value))) => {
             reasons.push(freshness(case, exchange, (by, value), read.as_ref()));
         }
-        (Op::Get { .. } | Op::Put { .. } | Op::Delete { .. } | Op::CompareAndSet { .. }, _) => {}
+        (
+            Op::Get { .. }
+            | Op::Put { .. }
+            | Op::Delete { .. }
+            | Op::CompareAndSet { .. }
+            | Op::OpenSession { .. },
+            _,
+        ) => {}
     }
     reasons
 }

@@ -15,9 +15,15 @@ pub(crate) fn corrected(record: &Record, cluster: &Cluster) -> Option<String> {
             match (conflicts, from == last) {
                 (true, true) => return None,
                 // The leader may have no entries at the later indexes.
-                (true, false) => format!("{who} removes entries {from} to {last}: entry {from} conflicts with the leader's"),
-                (false, true) => format!("{who} removes entry {from}, although it does not conflict with the leader's message"),
-                (false, false) => format!("{who} removes entries {from} to {last}, although they do not conflict with the leader's message"),
+                (true, false) => format!(
+                    "{who} removes entries {from} to {last}: entry {from} conflicts with the leader's"
+                ),
+                (false, true) => format!(
+                    "{who} removes entry {from}, although it does not conflict with the leader's message"
+                ),
+                (false, false) => format!(
+                    "{who} removes entries {from} to {last}, although they do not conflict with the leader's message"
+                ),
             }
         }
         // With a rule off or a disk lost, a term can have two leaders.
@@ -25,7 +31,9 @@ pub(crate) fn corrected(record: &Record, cluster: &Cluster) -> Option<String> {
             format!("{who} ignores a message from {from}: its term already has another leader")
         }
         // The entries that filled the gap may have been sent earlier, and overtaken.
-        What::Node(Event::TooLate { from, why: Lateness::OldRefusal { .. } }) if cluster.rejects_lost_entries(record).is_none() => {
+        What::Node(Event::TooLate { from, why: Lateness::OldRefusal { .. } })
+            if cluster.rejects_lost_entries(record).is_none() =>
+        {
             format!("{who} ignores {from}'s late rejection: it is out of date")
         }
         What::Node(Event::LostQuorum { term, answered }) if answered.is_empty() => {
@@ -35,13 +43,17 @@ pub(crate) fn corrected(record: &Record, cluster: &Cluster) -> Option<String> {
             format!("{who} does not start an election: it is not a voter, or is still catching up")
         }
         // The first answer may have come from another replica.
-        What::Answered { by, how: Answered::Again, .. } => format!("{by}'s answer reaches {who}, which already has one"),
+        What::Answered { by, how: Answered::Again, .. } => {
+            format!("{by}'s answer reaches {who}, which already has one")
+        }
         _ => return None,
     })
 }
 
 fn has_rejoined(record: &Record, cluster: &Cluster) -> bool {
     cluster.incidents().iter().any(|incident| {
-        matches!(incident.what, Happened::Rejoined(_)) && record.subject == Some(incident.replica.into()) && incident.at <= record.at
+        matches!(incident.what, Happened::Rejoined(_))
+            && record.subject == Some(incident.replica.into())
+            && incident.at <= record.at
     })
 }
