@@ -125,6 +125,34 @@ test.each<[string, Result[], number | null, string[]]>([
   expect([columns.length, strays.length]).toEqual([2, 0]);
 });
 
+const inMoodle = (week: number, id: number): string =>
+  `week-${week}.zip/Dana Fox_${id}_assignsubmission_file/hw.zip/answer.json`;
+
+const inBlackboard = (week: number): string =>
+  `Week ${week}_dfox_attempt_2026-10-0${week}-10-00-00_hw.zip/answer.json`;
+
+function sheetOfTwoWeeks(own: string, other: string, roster?: Roster) {
+  const rows = rowsOf([answer(own, 'a'), answer(other, 'c', NEXT_WEEK)]);
+  return sheetOf(rows, { set: GRADED.tasks, titles: new Map(), assignments: [GRADED], roster });
+}
+
+test.each([
+  [inMoodle(6, 601), inMoodle(7, 701)],
+  [inBlackboard(6), inBlackboard(7)],
+])('a student has one row, although %s and %s name her differently', (own, other) => {
+  for (const roster of [undefined, readRoster('Name,ID\nDana Fox,dfox') as Roster]) {
+    expect(sheetOfTwoWeeks(own, other, roster)).toMatchObject({
+      students: [{ total: 1, remarks: [{ kind: 'set aside' }] }],
+      strays: [],
+    });
+  }
+});
+
+test('a namesake who has uploaded the wrong file keeps her blank row', () => {
+  const { students } = sheetOfTwoWeeks(inMoodle(6, 601), inMoodle(6, 602));
+  expect(students.map(({ total }) => total)).toEqual([1, null]);
+});
+
 test.each<[Result, number | null]>([
   [answer('right.json', 'a'), 1],
   [answer('half.json', 'a', { verdict: 'unsolved', score: 0.5 }), null],

@@ -18,6 +18,8 @@ interface Platform {
   matchBy: 'number' | 'number and name' | 'username' | 'email' | 'name';
   /** Whether the export writes "leeann" for Ann Lee. */
   joinsNames?: true;
+  /** What stays the same for a student, if each assignment's export gives her another key. */
+  acrossExports?: 'id' | 'name';
   gradebook?: GradebookFormat;
 }
 
@@ -95,6 +97,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
   Blackboard: {
     uploadsIn: blackboardUploads,
     matchBy: 'username',
+    acrossExports: 'id',
     gradebook: {
       label: 'Blackboard gradebook',
       idColumn: blackboardIdColumn,
@@ -140,6 +143,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
     uploadsIn: (files) => files.map(moodleUpload),
     // Moodle names a group's upload like a student's, with the group's number.
     matchBy: 'number and name',
+    acrossExports: 'name',
     gradebook: {
       ...PLAIN_ROSTER,
       label: 'Moodle grading worksheet',

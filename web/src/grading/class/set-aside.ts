@@ -1,9 +1,51 @@
 /** One table may hold the files of several weeks. A student's work for another week says nothing about this one. */
 import type { AssignmentName } from '../../share/assignment-id';
 import { parentOf } from '../../share/hand-in-files';
-import type { Result } from '../results';
+import type { Placed, Result } from '../results';
+import { indexBy } from './index-by';
+import { PLATFORMS } from './platforms';
 import { isForOtherAssignment } from './reasons';
 import type { Identified, Remark } from './students';
+
+/** Gives a student's files in another week's export the uploader that she is in this week's, so that she has one row. */
+export function withExportsJoined<File extends Placed>(
+  all: readonly File[],
+  graded: readonly AssignmentName[] = [],
+): readonly File[] {
+  if (graded.length === 0) return all;
+
+  const isOther = (file: File): boolean => isForOtherAssignment(file, graded);
+  const isOwn = (file: File): boolean => file.exercise !== '' && !isOther(file);
+  const uploads = [...indexBy(all, ({ uploaders }) => [uploaders[0]?.key]).values()];
+  const ownByPerson = indexBy(
+    uploads.flatMap((files) => files.find(isOwn) ?? []),
+    (file) => [personOf(file)],
+  );
+
+  const joined = new Map<File, File>();
+  for (const files of uploads) {
+    const other = files.find(isOther);
+    const person = other && personOf(other);
+    if (!person || files.some(isOwn)) continue;
+
+    const [own, ...namesakes] = ownByPerson.get(person) ?? [];
+    if (!own || namesakes.length > 0 || areNamesakes(own, other)) continue;
+    for (const file of files) joined.set(file, { ...file, uploaders: own.uploaders });
+  }
+  return all.map((file) => joined.get(file) ?? file);
+}
+
+function personOf({ uploaders: [uploader] }: Placed): string | undefined {
+  const field = uploader && PLATFORMS[uploader.platform].acrossExports;
+  return field && uploader[field] ? `${uploader.platform} ${uploader[field]}` : undefined;
+}
+
+/** Two IDs in one export are two students, and one of them has uploaded the wrong file. */
+function areNamesakes(one: Placed, other: Placed): boolean {
+  const idOf = ({ uploaders }: Placed): string => uploaders[0]!.id;
+  const exportOf = (upload: Placed): string => parentOf(upload.file.split(`_${idOf(upload)}_`)[0]!);
+  return idOf(one) !== idOf(other) && exportOf(one) === exportOf(other);
+}
 
 export function withOthersSetAside<File extends Result>(
   student: Identified<File>,

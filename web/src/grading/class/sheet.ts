@@ -32,7 +32,7 @@ import {
   type Answered,
 } from './reasons';
 import type { Roster } from './roster';
-import { withOthersSetAside } from './set-aside';
+import { withExportsJoined, withOthersSetAside } from './set-aside';
 import { identify, submitterKeysOf, type Identified, type Remark } from './students';
 import { isReceipt } from './upload-names';
 import type { AssignmentName } from '../../share/assignment-id';
@@ -160,9 +160,10 @@ function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Ro
     );
 }
 
-export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
+export function sheetOf(rows: readonly Row[], syllabus: Syllabus): Sheet {
+  const all = withExportsJoined(rows, syllabus.assignments);
   const withAllFiles = identify(
-    [...all, ...otherUploads(all, syllabus.skipped)],
+    [...all, ...otherUploads(rows, syllabus.skipped)],
     syllabus.roster,
     syllabus.chosenRows,
   );
@@ -171,7 +172,7 @@ export function sheetOf(all: readonly Row[], syllabus: Syllabus): Sheet {
     identified.flatMap(({ files }) => files),
     syllabus,
   );
-  const marks = marksForClass(all, syllabus.marks ?? new Map());
+  const marks = marksForClass(rows, syllabus.marks ?? new Map());
   const overrides = overridesIn(marks);
   const students = identified.map((student) => graded(student, columns, { ...syllabus, marks }, overrides));
   const { compare } = new Intl.Collator('en', { numeric: true });
