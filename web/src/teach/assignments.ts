@@ -17,7 +17,7 @@ import {
 } from './course-form';
 import { readSalt, writeSalt } from './salt-storage';
 import { freshSalt, isBlank, publishedSalts, salt, saltKeyOf, storedSpelling } from './salts';
-import { rememberShared, sharedVersion } from './shared-version';
+import { forgetDismissed, rememberShared, sharedVersion } from './shared-version';
 
 const PREFIX = 'raft-playground.created-assignment ';
 
@@ -143,5 +143,6 @@ export function deleteAssignment(): void {
   const id = ensureIdentity();
   writeWork(PREFIX + id, null);
   writeSalt(saltKeyOf(id), null);
+  forgetDismissed(id);
   show(newAssignment());
 }

@@ -4,7 +4,7 @@ import { COURSE_FILE_ENDING, courseFileOf } from '../share/course-link';
 import { download, fileName } from '../ui/download';
 import { salt, saltOf } from './salts';
 import { bundled, tasksSetUp } from './set-up';
-import { rememberShared, sharedVersion } from './shared-version';
+import { dismissShared, sharedVersion } from './shared-version';
 import { taskChanges } from './task-changes';
 import { ensureIdentity } from './assignments';
 
@@ -25,8 +25,7 @@ function saveEarlier(shared: Course): void {
 
 function dismiss(): void {
   // The identity of an earlier release's assignment is derived from its shared version.
-  ensureIdentity();
-  rememberShared(null);
+  dismissShared(ensureIdentity());
 }
 
 export function EditWarning() {

@@ -6,8 +6,10 @@ import { writeStorage, readStorage } from '../state/storage';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 
-function readStored(): Course | null {
-  const course = readCourseFile(readStorage(STORAGE_KEY) ?? '');
+const dismissedKey = (identity: string): string => `raft-playground.dismissed-assignment ${identity}`;
+
+function readStored(key = STORAGE_KEY): Course | null {
+  const course = readCourseFile(readStorage(key) ?? '');
   return 'place' in course ? null : course;
 }
 
@@ -16,6 +18,21 @@ export const sharedVersion = signal(readStored());
 export function rememberShared(course: Course | null): void {
   sharedVersion.value = course;
   writeStorage(STORAGE_KEY, course && courseFileOf(course));
+}
+
+/** Ends the warnings about edits. Students may still have that version, so `lastSharedVersion` keeps it. */
+export function dismissShared(identity: string): void {
+  const shared = sharedVersion.peek();
+  if (shared) writeStorage(dismissedKey(identity), courseFileOf(shared));
+  rememberShared(null);
+}
+
+export function forgetDismissed(identity: string): void {
+  writeStorage(dismissedKey(identity), null);
+}
+
+export function lastSharedVersion(identity: string | undefined): Course | null {
+  return sharedVersion.peek() ?? (identity === undefined ? null : readStored(dismissedKey(identity)));
 }
 
 if (typeof addEventListener === 'function') {

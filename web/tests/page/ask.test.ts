@@ -254,6 +254,12 @@ test('new words with a new key: the teacher is asked, the old answer waits, and 
 
   await press(teach, 'Edit Votes');
   await number.getByRole('textbox').first().fill('How many votes win among five?');
+  await press(editor, /^Update in/);
+  await press(editor, 'Share the assignment');
+
+  // Cy's link is still the one to compare with.
+  await press(teach.getByRole('region', { name: 'Changes since you shared' }), 'Dismiss');
+  await press(teach, 'Edit Votes');
   await number.getByLabel('Right answer').fill('3');
   await press(editor, /^Update in/);
   await editor.getByText('Do earlier answers to question 1 still count?').waitFor();

@@ -11,11 +11,11 @@ import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { StorageWarning } from '../../ui/storage-warning';
-import { own, title as assignmentTitle } from '../course-form';
+import { identity, own, title as assignmentTitle } from '../course-form';
 import { keysOf } from '../keys';
 import { Feedback } from '../parts';
 import { addOwn, type FeedbackMessage } from '../set-up';
-import { sharedVersion } from '../shared-version';
+import { lastSharedVersion } from '../shared-version';
 import { copyExercise, noteShared } from '../write/draft';
 import { withVersions, type Decisions } from './changed-questions';
 import { closeEditor, deleteDraft, openDraft, storageKeyOf, storeDraft, task } from './drafts';
@@ -63,7 +63,7 @@ const pending = signal<{ about: Task; question: string; decisions: Decisions } |
 
 async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | null> {
   const typed = task.peek();
-  const shared = ownTexts(sharedVersion.peek() ?? { exercises: [] }).find(
+  const shared = ownTexts(lastSharedVersion(identity.peek()) ?? { exercises: [] }).find(
     (text) => nameOf(text)?.id === typed.id,
   );
   const earlier = shared ?? own.peek().find(({ id }) => id === typed.id)?.text;
