@@ -2,8 +2,9 @@
 import type { Browser, Page } from 'playwright-core';
 import { build, type Rolldown } from 'vite';
 import { afterEach, expect, vi } from 'vitest';
+import { arrange, boxOfMessage } from '../../src/stage/messages/arrangement';
 import { grown, type Box } from '../../src/stage/draw/shapes';
-import { boxOf, pointBox } from '../../src/stage/layout/label-layout';
+import { boxOf, pointBox, touches } from '../../src/stage/layout/label-layout';
 import { tileBox } from '../../src/stage/scene/trays';
 import { BATCH_ABOVE, signScale } from '../../src/stage/messages/signs';
 import { randomVisit, type SeenMoment } from '../unit/guided-stage';
@@ -39,7 +40,12 @@ function readableIn({ scene, layout, labels }: SeenMoment): Box[] {
   return [...names, ...entries, ...cards.map((card) => grown(card, -2))];
 }
 
-const PICTURES = 40;
+function hasMessageOnText(moment: SeenMoment): boolean {
+  const boxes = readableIn(moment);
+  return arrange(moment).messages.some((message) => boxes.some((box) => touches(box, boxOfMessage(message))));
+}
+
+const PICTURES = 20;
 
 test.for([
   ['ring', 1000],
@@ -49,7 +55,8 @@ test.for([
   'in a %s with seed %i, no message changes a name, count or entry',
   async ([screen, seed], { browser }) => {
     const page = await probePage(browser);
-    const busy = (await randomVisit(screen, seed, 5)).filter(({ picture }) => picture.flights.length > 0);
+    const busy = (await randomVisit(screen, seed, 5)).filter(hasMessageOnText);
+    expect(busy.length).toBeGreaterThan(5);
     let withMessages = 0;
 
     for (let nth = 0; nth < PICTURES; nth++) {
@@ -71,7 +78,8 @@ test.for([
       ).toEqual([]);
       withMessages += Number(isDrawn);
     }
-    expect(withMessages).toBeGreaterThan(0.75 * PICTURES);
+    // In some of these pictures, every message is behind something.
+    expect(withMessages).toBeGreaterThan(PICTURES / 2);
     await page.close();
   },
 );

@@ -5,6 +5,7 @@ import { FLIGHT, KIND, REPLICA } from '../../src/engine/protocol';
 import { arrange, boxOfMessage } from '../../src/stage/messages/arrangement';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import type { FactOptions } from '../../src/stage/draw/facts';
+import { offsetsIn } from '../../src/stage/messages/frame-flights';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { messageAt, REACH, replicaAt } from '../../src/stage/input/hit';
 import { pointBox } from '../../src/stage/layout/label-layout';
@@ -97,7 +98,16 @@ describe.each(VISITS)('in a %s, with seed %i and %i replicas', (screen, seed, re
   });
 
   test.each(['paused', 'resting'] as const)('a mouse and a finger can select every %s message', (pose) => {
-    for (const moving of everyNth(pose === 'paused' ? 11 : 47)) {
+    // Runs pause on events, when new entries still lie in their slots.
+    const sendsEntries = ({ picture: { flights, now } }: StageMoment) =>
+      offsetsIn(flights).some(
+        (at) => flights[at + FLIGHT.KIND] === KIND.APPEND && flights[at + FLIGHT.SENT] === now,
+      );
+
+    for (const moving of [
+      ...moments.filter(sendsEntries).slice(0, 5),
+      ...everyNth(pose === 'paused' ? 11 : 47),
+    ]) {
       const moment = changed(moving, { pose });
       for (const { id, point } of arrange(moment).messages) {
         const when = `at ${moment.picture.now}`;
