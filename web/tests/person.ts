@@ -393,6 +393,17 @@ export class Person {
       y: sender.y - top + along(ay, cy, by) + (bx - ax) * aside,
     };
   }
+
+  /** Moves the mouse back along a link from its receiver, until it points at a message. */
+  async findsMessage(from: string, to: string): Promise<Point> {
+    for (let share = 0.9; share > 0; share -= 0.05) {
+      const point = await this.onTheWay(from, to, share);
+      await this.page.mouse.move(point.x, point.y);
+      await this.seesPictures(2);
+      if ((await this.stage.locator('[data-over="message"]').count()) > 0) return point;
+    }
+    throw new Error(`no message from ${from} to ${to}`);
+  }
 }
 
 export interface Point {

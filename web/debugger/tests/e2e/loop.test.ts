@@ -55,7 +55,7 @@ async function looksAtTheVote(she: Person): Promise<void> {
   const [, voter, candidate] = /(\d{4}) votes for (\d{4})/.exec(
     await she.page.locator('.open-bug').innerText(),
   )!;
-  const { x, y } = await she.onTheWay(`S${Number(candidate) + 1}`, `S${Number(voter) + 1}`, 0.5);
+  const { x, y } = await she.findsMessage(`S${Number(candidate) + 1}`, `S${Number(voter) + 1}`);
   await she.page.mouse.click(x, y);
   await reads(she, '.near-fields', /RequestVote.*lastLogTerm\d/s);
 }

@@ -52,7 +52,7 @@ test('the tutorial leads from a failing test to "Fixed"', async ({ visit }) => {
   await page.locator('.diagram-chart[aria-description]').waitFor();
   await she.standsStill();
   const [, voter, candidate] = /(\d{4}) votes for (\d{4})/.exec(await page.locator('.open-bug').innerText())!;
-  const { x, y } = await she.onTheWay(`S${Number(candidate) + 1}`, `S${Number(voter) + 1}`, 0.5);
+  const { x, y } = await she.findsMessage(`S${Number(candidate) + 1}`, `S${Number(voter) + 1}`);
   await page.mouse.click(x, y);
   await reads('.near-fields', 'lastLogTerm');
   await save(page, 'debug-stage', STAGE);
