@@ -24,6 +24,9 @@ test('the gallery opens, filters and navigates by keyboard, and its scenarios op
       'Figure 8: an old entry is not counted',
       'Commit old entries by counting',
       'Figure 16: how much randomness do timeouts need?',
+      // These two cite Figure 2.
+      'Commit up to the end of the log',
+      'An old answer overrides a new one',
     ]);
   await she.page.keyboard.press('ArrowDown');
   await she.page.keyboard.press('ArrowRight');

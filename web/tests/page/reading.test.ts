@@ -38,10 +38,12 @@ test('events are filtered by kind and by replica', async ({ visit }) => {
 test("an event names its rule and the rule's source: the paper or the dissertation", async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   const leaves = { at_ms: 200, do: 'remove', replica: 'S1' };
-  await she.standsAt(300, { ...ORDERLY, actions: [...ORDERLY.actions, leaves] });
+  const tooSoon = { at_ms: 210, do: 'remove', replica: 'S2' };
+  await she.standsAt(300, { ...ORDERLY, actions: [...ORDERLY.actions, leaves, tooSoon] });
   await expect
     .poll(async () => (await rows(she)).join('\n'))
-    .toMatch(/A removed leader does not count itself \(dissertation §4\.2\.2\)$/m);
+    .toMatch(/A membership change waits for the previous one to commit \(dissertation §4\.1\)$/m);
+  expect((await rows(she)).join('\n')).toMatch(/Every decision needs a majority \(§5\.2\)$/m);
 });
 
 test('hovering an event highlights its replica on the stage, and a click selects it', async ({ visit }) => {
