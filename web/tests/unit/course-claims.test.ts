@@ -16,7 +16,7 @@ test.for([
 
 test.for([
   // Figure 8 refutes each of these without its condition.
-  ['crate/exercises/06-logs-that-differ/exercise.json', "from that leader's own term"],
+  ['crate/exercises/06-logs-that-differ/exercise.json', 'commits an entry of its own term'],
   ['crate/exercises/07-surviving-entry/exercise.json', 'the leader that created it'],
   ['crate/scenarios/lossy-network.json', "its log is empty, and a majority's logs are not"],
   ['web/src/essay/text/lecture.md', 'Majorities overlap, and voters compare logs'],
