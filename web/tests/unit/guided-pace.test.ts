@@ -409,7 +409,10 @@ test('a scripted fault appears together with its sentence', async () => {
   const page = await guidedPage({ ...ORDERLY, actions: [...ORDERLY.actions, ...script] });
   const pictures = await page.watch(LONG, ({ frame }) => frame.cuts[0] !== 0);
 
-  expect(textsOf(pictures).slice(-2)).toEqual(['C1 has its answer.', 'S1 is cut off from the rest.']);
+  expect(textsOf(pictures).slice(-2)).toEqual([
+    'C1 has its answer.',
+    'S1 is cut off from the rest. S1 leads, but has no majority.',
+  ]);
 });
 
 test('between two captions, "Watch again" repeats that stretch, even after a double click', async () => {

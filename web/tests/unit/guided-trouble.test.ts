@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { beatOf } from '../../src/app/beats';
 import type { Action } from '../../src/engine/protocol';
+import { sideLabels } from '../../src/stage/draw/side-labels';
 import { leaderRow } from '../../src/state/roles';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
@@ -124,6 +125,16 @@ test.for<[RegExp, Action[]]>([
   [/S1 cannot hear S3, so it will force/, [{ do: 'cut', links: [['S3', 'S1']] }]],
   [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
   [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
+  [/S3 cannot hear S1, but four of five/, [{ do: 'cut', links: [['S1', 'S3']] }]],
+  [
+    /is cut\. S3 leads, but has no majority/,
+    [{ do: 'cut', links: ['S1', 'S2', 'S4'].map((from) => [from, 'S3']) }],
+  ],
+  [/put x=1 waits, because S1 is down/, [...each('crash', 'S1'), { ...PUT, to: 'S1' }]],
+  [
+    /no answer yet, and the network loses 60%/,
+    [{ do: 'tune', network: { loss: 0.6 } }, ...each('crash', 'S3'), PUT],
+  ],
 ])('the line says %s', async ([words, actions]) => {
   const page = await after(actions);
   expect(textsOf(await page.watch(LONG, says(words)))).toContainEqual(expect.stringMatching(words));
@@ -143,6 +154,37 @@ test.for<[string, Action[]]>([
   await page.watch(LONG, ({ text }) => text.includes(words));
 
   expect(textsOf(await page.watch(LONG / 2))).toEqual([expect.stringContaining(words)]);
+});
+
+test('a removed replica does not hide that the majority is gone', async () => {
+  const page = await after([{ do: 'remove', replica: 'S5' }]);
+  await page.watch(LONG, says(/keeps forcing/));
+  for (const action of [...each('crash', 'S1', 'S3'), PUT]) await page.run.act(action);
+  await page.watch(10_000);
+
+  expect(textsOf(await page.watch(LONG / 2))).toEqual([
+    expect.stringMatching(/no other replica reaches a majority/),
+  ]);
+});
+
+test('the votes of a win that is not told do not stand beside the leader’s entries', async () => {
+  const page = await after([{ do: 'remove', replica: 'S5' }]);
+  await page.watch(LONG, says(/keeps forcing/));
+  await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) < 0);
+  await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) >= 0);
+
+  expect(leaderRow(page.look().frame.replicas)).not.toBe(-1);
+  expect(page.look().seats).toBeUndefined();
+});
+
+test('a frozen replica does not count toward its side’s majority', async () => {
+  const page = await after([
+    { do: 'isolate', replica: 'S1' },
+    ...each('crash', 'S2'),
+    { do: 'pause', replica: 'S4' },
+  ]);
+  const verdicts = sideLabels(page.look().frame, {}).map(({ verdict }) => verdict);
+  expect(verdicts).toEqual(['No majority', 'No majority']);
 });
 
 test('a restart and catching up each get a step', async () => {
@@ -200,4 +242,5 @@ test('while a prediction is open, the status does not tell who has a majority', 
 
   (await import('../../src/state/limits')).held.value = { seed: 1, last: Infinity };
   expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads term 1.');
+  expect(page.narration.standIn.value).toBe('S3 leads term 1.');
 });

@@ -13,6 +13,7 @@ export interface Truth {
   compacted(name: string): number;
   durable(name: string): number;
   isCut(from: string, to: string): boolean;
+  isFrozen(name: string): boolean;
 }
 
 /** A pattern, and whether what it has matched is true. */
@@ -223,7 +224,7 @@ function sideClaims(truth: Truth): Claim[] {
       .map((name) => truth.of(name).configuration!.voters)
       .filter((set) => set.length > 0);
     const fits = (set: string[]) =>
-      set.length === of && up.filter((name) => set.includes(name)).length === has;
+      set.length === of && up.filter((name) => set.includes(name) && !truth.isFrozen(name)).length === has;
     const isCount = sets.length > 0 ? sets.some(fits) : has <= up.length;
     return isWalled && isCount && (verdict === 'Majority') === (2 * has > of && 2 * oldHas > oldOf);
   };

@@ -4,7 +4,7 @@
  */
 import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
-import { REPLICA, type Frame, type Settings } from '../../src/engine/protocol';
+import { NOTE, REPLICA, type Frame, type Settings } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { fieldOf } from '../../src/stage/draw/facts';
@@ -34,6 +34,7 @@ function truthOf(core: ReturnType<Instance['open']>, frame: Frame, rulesOff: str
     compacted: (name) => fieldOf(frame, names.indexOf(name), REPLICA.FIRST) - 1,
     durable: (name) => fieldOf(frame, names.indexOf(name), REPLICA.DURABLE),
     isCut: (from, to) => ((frame.cuts[names.indexOf(from)]! >> names.indexOf(to)) & 1) === 1,
+    isFrozen: (name) => fieldOf(frame, names.indexOf(name), REPLICA.NOTE) === NOTE.PAUSED,
   };
 }
 

@@ -1,6 +1,6 @@
 /** Says of each side of a partition whether it has a majority. */
 
-import { MEMBERSHIP, REPLICA } from '../../engine/protocol';
+import { MEMBERSHIP, NOTE, REPLICA } from '../../engine/protocol';
 import { isLeader, majority } from '../../state/roles';
 import { sidesOf } from '../network/partition';
 import type { Tone } from './cards';
@@ -33,8 +33,16 @@ export function sideLabels(frame: FactFrame, options: FactOptions): SideLabel[] 
     const sets = voterSets(frame, owner);
     const differs = owner !== undefined && sets.join(';') !== voterSets(frame).join(';');
     const source = differs ? `in ${namerOf(options)(owner)}'s configuration` : undefined;
-    const counts = sets.map((set) => ({ has: up.filter((row) => set.includes(row)).length, of: set.length }));
-    const share = shareText(counts, frame) + (up.length < members.length ? ' up' : '');
+
+    // A frozen replica neither votes nor confirms.
+    const running = up.filter((row) => fieldOf(frame, row, REPLICA.NOTE) !== NOTE.PAUSED);
+    const counts = sets.map((set) => ({
+      has: running.filter((row) => set.includes(row)).length,
+      of: set.length,
+    }));
+    const state = running.length < up.length ? ' running' : ' up';
+    const share = shareText(counts, frame) + (running.length < members.length ? state : '');
+
     if (counts.every(({ has, of }) => has >= majority(of))) {
       return { members, up, share, source, verdict: 'Majority', tone: 'ok' };
     }

@@ -3,7 +3,7 @@
 import type { FullSeats } from '../draw/facts';
 import type { ReadingClock } from './reading-clock';
 import type { Choices } from './step-choice';
-import type { Step } from '../steps/step';
+import { isSummary, type Step } from '../steps/step';
 
 /** In ms of real time. */
 const LINGER = 1500;
@@ -29,8 +29,9 @@ export class LingeringSeats {
     last.wasTold ||= isTold;
     if (isTold && clock.progress === 'unread') last.until = clock.now + LINGER;
 
-    // Beside the next sentence, the votes of a win would read as the copies of an entry.
-    if (last.wasTold && !isTold && !last.seats.index) return undefined;
+    // Beside the next sentence or the summary, the votes of a win would read as the copies of an entry.
+    const hasMovedOn = isSummary(current) || (last.wasTold && !isTold);
+    if (hasMovedOn && !last.seats.index) return undefined;
     return clock.now < last.until && steps.some((step) => step.id === last.id) ? last.seats : undefined;
   }
 }

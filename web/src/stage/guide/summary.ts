@@ -50,8 +50,14 @@ export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined 
 
   // A single cut link stops mattering once another replica leads, so those elections are worth telling.
   if (!disruption || disruption.cutFrom !== undefined) return undefined;
+
+  const what = `${name(disruption.replica)} keeps forcing new elections.`;
+  // `canElect` would count a removed replica, which goes by its outdated configuration.
+  const canAnotherLead = rowsOf(frame).some((row) => row !== disruption.replica && canSucceed(frame, row));
+  if (!canAnotherLead) return { what, claim: 'But no other replica reaches a majority, so every put waits.' };
+
   return {
-    what: `${name(disruption.replica)} keeps forcing new elections.`,
+    what,
     claim: disruption.isRemoved
       ? 'It was removed, but does not know that.'
       : 'It can send messages, but it hears no leader.',
@@ -103,8 +109,20 @@ function waitingRequest(frame: Frame, name: Namer): string | undefined {
   if (workingLeader(frame) < 0 && !canElect) return `${subject} waits, because ${noMajorityText(frame)}.`;
   if (request.isHeld && isDeposed(frame.replicas, to) && lacksMajority(frame, to))
     return `${subject} waits at ${name(to)}, which has no majority.`;
-  if (workingLeader(frame) < 0) return `${subject} has no answer yet.`;
+
+  // Without a retry, the client depends on the one replica that it has asked.
+  if (!request.willRetry && request.answer === undefined && to >= 0 && !isRunning(frame, to)) {
+    const state = fieldOf(frame, to, REPLICA.UP) ? 'frozen' : 'down';
+    return `${subject} waits, because ${name(to)} is ${state}.`;
+  }
+  if (workingLeader(frame) < 0) {
+    const loss = lossOf(frame);
+    return loss ? `${subject} has no answer yet, and ${loss}.` : `${subject} has no answer yet.`;
+  }
   if (request.isCutOff) return `${subject} waits, because ${asked.client} is cut off from ${name(leader)}.`;
+
+  // However late it is, a request that has found the leader needs no retry.
+  if (to === leader && request.isHeld) return undefined;
 
   // If the leader cannot get the entry to its followers, that says more than the retry does.
   const awaitsRetry = request.isOverdue && request.willRetry && mostLoss === 0 && stuck === 0;
@@ -166,11 +184,16 @@ function obstacleText(frame: Frame, name: Namer): string | undefined {
   return undefined;
 }
 
-function lossText({ situation }: Frame): string | undefined {
+function lossOf({ situation }: Frame): string | undefined {
   const { leastLoss, mostLoss } = situation!;
   if (mostLoss === 0) return undefined;
-  if (leastLoss < mostLoss) return 'Some links lose messages, so Raft must try again.';
-  return `The network loses ${Number((100 * mostLoss).toPrecision(3))}% of the messages, so Raft must try again.`;
+  if (leastLoss < mostLoss) return 'some links lose messages';
+  return `the network loses ${Number((100 * mostLoss).toPrecision(3))}% of the messages`;
+}
+
+function lossText(frame: Frame): string | undefined {
+  const loss = lossOf(frame);
+  return loss && `${capitalized(loss)}, so Raft must try again.`;
 }
 
 /** "S3 is down, but four of five are enough." */
@@ -184,10 +207,11 @@ function toleratedFault(frame: Frame, name: Namer): string | undefined {
   const frozen = members.filter((row) => !down.includes(row) && isFrozen(frame, row));
   const faults = [...are(down, 'down'), ...are(frozen, 'frozen')];
 
-  const unreached = members.filter(
-    (row) => leader >= 0 && isRunning(frame, row) && isBlocked(frame.cuts, leader, row),
-  );
+  const followers = leader < 0 ? [] : members.filter((row) => isRunning(frame, row));
+  const unreached = followers.filter((row) => isBlocked(frame.cuts, leader, row));
+  const unheard = followers.filter((row) => isBlocked(frame.cuts, row, leader));
   if (unreached.length > 0) faults.push(`${subjectOf(unreached, name)} cannot hear ${name(leader)}`);
+  else if (unheard.length > 0) faults.push(`${name(leader)} cannot hear ${subjectOf(unheard, name)}`);
   else if (frame.cuts.some((bits) => bits !== 0))
     faults.push(sidesOf(frame.cuts).length > 1 ? 'the network is partitioned' : 'not every link works');
   if (faults.length === 0) return undefined;
