@@ -3,8 +3,8 @@
 
 use crate::raft::{Node, NodeId, NodeSet, Rule};
 
-use super::Reason;
 use super::case::{Case, names};
+use super::{Law, Reason};
 
 /// The live replicas with an open link to or from a replica, including itself. A paused replica is out of reach.
 #[derive(Clone, Copy)]
@@ -43,8 +43,32 @@ impl Case<'_> {
 
     /// Whether some replica may start an election, and can collect enough votes to win it.
     pub(super) fn can_elect(self) -> bool {
-        self.nodes()
-            .any(|node| node.can_campaign() && !self.is_paused(node.id()) && self.may_collect_votes(node))
+        self.nodes().any(|node| {
+            node.can_campaign()
+                && !self.is_paused(node.id())
+                && self.may_collect_votes(node)
+                && !self.loses_as_removed(node)
+        })
+    }
+
+    /// A removed replica goes by its outdated configuration. But the voters that have stored its removal reject it,
+    /// because its log is behind theirs (§5.4.1).
+    fn loses_as_removed(self, node: &Node) -> bool {
+        let id = node.id();
+        let end = |node: &Node| (node.log().last_term(), node.log().last_index());
+
+        let mut rejecting = NodeSet::default();
+        for voter in self.nodes() {
+            if !voter.configuration().members().contains(id) && end(voter) > end(node) {
+                rejecting.insert(voter.id());
+            }
+        }
+        if rejecting.is_empty() || !Law::LeaderCompleteness.holds(self.cluster) {
+            return false;
+        }
+
+        let voters = self.reached_from(id).without(rejecting).with(self.votes_cast(node));
+        !self.suffice(node, voters)
     }
 
     /// The replicas with open links in both directions.

@@ -40,6 +40,8 @@ pub struct SituationView {
     split_term: Option<f64>,
     /// While several candidates compete: the law that explains the contest, or how a split vote ends.
     election_law: Option<&'static str>,
+    /// `Law::LeadersLogWins` holds.
+    leaders_log_wins: bool,
     /// If the frame's caption is a win: the votes that were counted.
     won_with: Option<f64>,
     /// If the frame's caption is a restart.
@@ -147,6 +149,7 @@ impl SituationView {
             stuck: trouble.stuck.0.into(),
             split_term: trouble.split_term.map(|term| number(term.0)),
             request: RequestView::newest(cluster),
+            leaders_log_wins: Law::LeadersLogWins.holds(cluster),
             least_loss: 1.0,
             ..Self::default()
         };

@@ -26,7 +26,14 @@ pub(super) const CLAIMS: &[Claim] = &[
     // `laws.rs` also tests this as a prediction.
     ("No leader can be elected: ", |said, _| {
         let stands = |id| said.node(id).is_some_and(Node::can_campaign);
-        Some(said.replicas(|id| stands(id) && reaches_quorum(said, id)).is_empty())
+        let may_win = |id: NodeId| {
+            let rejecting = said.replicas(|voter| {
+                let state = said.now(voter);
+                !state.configuration.members().contains(id) && state.log_end > said.now(id).log_end
+            });
+            !said.now(id).is_paused && is_quorum(said, id, said.group_of(id).without(rejecting))
+        };
+        Some(said.replicas(|id| stands(id) && may_win(id)).is_empty())
     }),
     ("Requests wait because no majority can talk", |said, _| {
         Some(
