@@ -104,8 +104,8 @@ export function Story() {
   const { chapter, lead, rest } = beat.value;
   // An action in the past would start another branch.
   let next = isReplaying.value ? undefined : beat.value.next;
-  // The first button comes with the sentence that asks for it.
-  if (next === 'put' && playing.value && !isSummary(line.value)) next = undefined;
+  // An action's button comes with the sentence that asks for it.
+  if (next !== 'finish' && playing.value && !isSummary(line.value)) next = undefined;
 
   const step = ownSummary.value ? line.value : { id: 'beat', at: 0, what: lead, why: rest };
   return (

@@ -119,3 +119,18 @@ test('after the introduction, the sentence explains the restarts', async ({ visi
   await story.getByRole('button', { name: 'Play freely' }).click();
   await reads(she, /restarts as a follower\. It has kept its log/);
 });
+
+test('the introduction offers a crash only with the sentence that asks for it', async ({ visit }) => {
+  const she = await visit({ isGuided: true, panels: null });
+  const story = she.page.getByRole('region', { name: 'Introduction' });
+  const crash = story.getByRole('button', { name: /^Crash/ });
+
+  await story.getByRole('button', { name: 'Put color=red' }).click();
+  await crash.click();
+  await story.getByText(/so it leads term/).waitFor();
+  const early = await crash.count();
+  expect(early).toBe(0);
+
+  await story.getByText('Crash two more').waitFor();
+  await crash.waitFor();
+});

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { beatOf } from '../../src/app/beats';
 import type { Action } from '../../src/engine/protocol';
 import { sideLabels } from '../../src/stage/draw/side-labels';
+import { stepsAt } from '../../src/stage/steps/steps';
 import { leaderRow } from '../../src/state/roles';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
@@ -130,6 +131,7 @@ test.for<[RegExp, Action[]]>([
     /is cut\. S3 leads, but has no majority/,
     [{ do: 'cut', links: ['S1', 'S2', 'S4'].map((from) => [from, 'S3']) }],
   ],
+  [/Heartbeats are so rare/, [{ do: 'tune', raft: { heartbeat_ms: 200 } }]],
   [/put x=1 waits, because S1 is down/, [...each('crash', 'S1'), { ...PUT, to: 'S1' }]],
   [
     /no answer yet, and the network loses 60%/,
@@ -162,9 +164,7 @@ test('a removed replica does not hide that the majority is gone', async () => {
   for (const action of [...each('crash', 'S1', 'S3'), PUT]) await page.run.act(action);
   await page.watch(10_000);
 
-  expect(textsOf(await page.watch(LONG / 2))).toEqual([
-    expect.stringMatching(/no other replica reaches a majority/),
-  ]);
+  expect(textsOf(await page.watch(LONG / 2))).toEqual([expect.stringMatching(/put x=1 waits, because/)]);
 });
 
 test('the votes of a win that is not told do not stand beside the leader’s entries', async () => {
@@ -212,6 +212,58 @@ test('"Watch again" does not appear in the middle of a story', async () => {
   const page = await after([...each('crash', 'S3'), PUT]);
   await page.watch(LONG, (picture) => isAnswered(picture) || page.narration.canWatchAgain.value);
   expect(isAnswered(page.look())).toBe(true);
+});
+
+/** A page on which S3 has an entry that the new leader lacks, and whose links have just been healed. */
+async function healed(): Promise<GuidedPage> {
+  const page = await after([{ do: 'isolate', replica: 'S3' }, PUT]);
+  await page.watch(31_700);
+  await page.run.act({ do: 'heal' });
+  return page;
+}
+
+test('after a heal, "Watch again" waits for the repair', async () => {
+  const page = await healed();
+  const pictures = await page.watch(LONG, () => page.narration.canWatchAgain.value);
+
+  expect(textsOf(pictures)).toContainEqual(expect.stringMatching(/S3 replaces/));
+  expect(page.narration.canWatchAgain.value).toBe(true);
+});
+
+test('a repair says that the leader’s log wins only while that law holds', async () => {
+  const page = await healed();
+  await page.watch(LONG, says(/S3 replaces/));
+  const { frame, text } = page.look();
+
+  const lawless = { ...frame, situation: { ...frame.situation!, leadersLogWins: false } };
+  expect(stepsAt(lawless, {}).map(({ claim }) => claim)).toContain('The logs disagreed at index 2.');
+  expect(text).toContain('the leader’s log wins');
+});
+
+test('an older put’s retry is not told as new', async () => {
+  const page = await after([PUT, ...each('crash', 'S3')]);
+  await page.watch(LONG, says(/voted for/));
+  await page.run.act({ ...PUT, key: 'y' });
+
+  await page.watch(LONG, says(/appends x=1/));
+  expect(page.look().text).toMatch(/appends x=1.* C1 asked for this earlier/);
+});
+
+test('without a majority, an older put’s retry does not interrupt the summary', async () => {
+  const page = await after([...each('crash', 'S1', 'S2', 'S4'), PUT]);
+  await page.watch(6000);
+  await page.run.act({ ...PUT, key: 'y' });
+
+  expect(textsOf(await page.watch(LONG / 2)).join()).not.toContain('appends x=1');
+});
+
+test('the summary does not reassure while a put is lost for good', async () => {
+  const page = await after(each('crash', 'S1'), { ...PLAY, clients: 2 });
+  await page.run.act({ ...PUT, to: 'S1' });
+  await page.run.act({ ...PUT, client: 'C2', key: 'y' });
+
+  await page.watch(LONG);
+  expect(page.look().text).toBe('S3 leads term 1. C1’s put x=1 has no answer yet.');
 });
 
 test('adding a replica ends the demonstration’s script', async () => {

@@ -3,7 +3,7 @@
  * match wins. Once a fault has settled, neither retries nor a minority's elections change the words.
  */
 
-import { NOTE, REPLICA, type Frame } from '../../engine/protocol';
+import { NOTE, REPLICA, type Frame, type Settings } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow, majority } from '../../state/roles';
 import { fieldOf, namerOf, type FactOptions, type Namer } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
@@ -20,12 +20,12 @@ const rowsOf = ({ cuts }: Frame): number[] => [...cuts.keys()];
 const termOf = (frame: Frame, row: number): number => fieldOf(frame, row, REPLICA.TERM);
 
 /** The frame must have a `situation`. */
-export function summaryOf(frame: Frame, options: FactOptions): Sentence {
+export function summaryOf(frame: Frame, options: FactOptions, raft?: Settings['raft']): Sentence {
   const name = namerOf(options);
   return (
     lastingTrouble(frame, name) ?? {
       what: whoLeads(frame, name),
-      claim: waitingRequest(frame, name) ?? stateText(frame, name),
+      claim: waitingRequest(frame, name) ?? stateText(frame, name, raft),
     }
   );
 }
@@ -51,13 +51,8 @@ export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined 
   // A single cut link stops mattering once another replica leads, so those elections are worth telling.
   if (!disruption || disruption.cutFrom !== undefined) return undefined;
 
-  const what = `${name(disruption.replica)} keeps forcing new elections.`;
-  // `canElect` would count a removed replica, which goes by its outdated configuration.
-  const canAnotherLead = rowsOf(frame).some((row) => row !== disruption.replica && canSucceed(frame, row));
-  if (!canAnotherLead) return { what, claim: 'But no other replica reaches a majority, so every put waits.' };
-
   return {
-    what,
+    what: `${name(disruption.replica)} keeps forcing new elections.`,
     claim: disruption.isRemoved
       ? 'It was removed, but does not know that.'
       : 'It can send messages, but it hears no leader.',
@@ -142,8 +137,30 @@ function noMajorityText(frame: Frame): string {
   return `no ${numberWord(needed)} ${voters.length < frame.cuts.length ? 'voters' : 'replicas'} can reach each other`;
 }
 
-const stateText = (frame: Frame, name: Namer): string | undefined =>
-  obstacleText(frame, name) ?? lossText(frame) ?? toleratedFault(frame, name) ?? routineText(frame);
+const stateText = (frame: Frame, name: Namer, raft?: Settings['raft']): string | undefined =>
+  obstacleText(frame, name) ??
+  lossText(frame) ??
+  (raft && timingText(frame, raft)) ??
+  toleratedFault(frame, name) ??
+  routineText(frame);
+
+/** A cluster with a majority can still fail its clients. "Why?" has the cause and the remedy. */
+function timingText(frame: Frame, raft: Settings['raft']): string | undefined {
+  const { answers, now } = frame;
+  const [shortest, longest] = raft.election_timeout_ms;
+
+  // An election takes one timeout, and a split vote another. A client that was served since is not stuck.
+  const stuck = answers.find(({ client, asked, outcome }, nth) => {
+    if (outcome !== '' || now - asked <= 2 * 1000 * longest) return false;
+    return answers.slice(nth).every((later) => later.client !== client || later.outcome === '');
+  });
+  if (stuck) return `${stuck.client}’s ${fitted(stuck.op)} has no answer yet.`;
+
+  // With a layout, replicas may have timeouts of their own.
+  const areHeartbeatsRare =
+    !frame.layout && voterSets(frame).flat().length > 1 && raft.heartbeat_ms >= shortest;
+  return areHeartbeatsRare ? 'Heartbeats are so rare that a follower’s timer can run out.' : undefined;
+}
 
 /** What stops the cluster, or is about to. */
 function obstacleText(frame: Frame, name: Namer): string | undefined {

@@ -33,7 +33,8 @@ function isHopeful(frame: Frame, row: number): boolean {
   const isCandidate = fieldOf(frame, row, REPLICA.ROLE) === ROLE.CANDIDATE;
   const isBeaten =
     isCandidate && leader >= 0 && fieldOf(frame, leader, REPLICA.TERM) >= fieldOf(frame, row, REPLICA.TERM);
-  return canSucceed(frame, row) && !isBeaten;
+  // A removed replica may reach a majority of its outdated configuration.
+  return canSucceed(frame, row) && frame.situation?.canElect !== false && !isBeaten;
 }
 
 export function candidateSteps(moment: Moment): Step[] {

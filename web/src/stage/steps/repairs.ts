@@ -64,7 +64,8 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
         return appended ? [{ ...common, id: `${id} appended`, what, at }] : [];
       }
       const what = `${follower} replaces its ${entriesText(removed)} with ${leader}’s.`;
-      const claim = `The logs disagreed at index ${removed[0]}, and the leader’s log wins.`;
+      const law = frame.situation?.leadersLogWins ? ', and the leader’s log wins' : '';
+      const claim = `The logs disagreed at index ${removed[0]}${law}.`;
       const story = { kind: 'replacement', id, brief };
       return [{ ...common, ...reply, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
     }

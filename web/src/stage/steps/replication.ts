@@ -37,6 +37,18 @@ function entryStory(moment: Moment, kind: EntryKind | undefined, id: string): St
   return request?.outcome === '' ? requestStory(moment, request) : { kind: 'entry', id };
 }
 
+/** Only the newest request has steps of its own. Without these words, an older one's retry would seem to be new. */
+function olderRequestText({ answers, situation }: Frame, tile: Sentence['tile']): string | undefined {
+  const newest = answers.at(-1);
+  const request = answers.findLast(
+    ({ op, outcome }) => outcome === '' && fitted(commandOf(op)) === tile?.command,
+  );
+  const isInOrder = newest?.outcome === '' && !situation?.request?.isOverdue;
+  if (!situation || !request || request === newest || isInOrder) return undefined;
+
+  return `${request.client} asked for this earlier, and has no answer yet.`;
+}
+
 /** The newest leader's last entry, on its way to the followers. */
 export function copySteps(moment: Moment): Step[] {
   const { frame, before, messages, options } = moment;
@@ -85,17 +97,18 @@ export function copySteps(moment: Moment): Step[] {
     rest: ' to its followers.',
   };
 
+  const older = olderRequestText(frame, tile);
   if (!canSucceed(frame, leader)) {
     // A lesson may ask whether this entry is committed.
     const claim =
       lacksMajority(frame, leader) && !options.choice?.layers ? 'But too few of them can answer.' : undefined;
-    const isQuiet = frame.situation?.request?.hasRetried === true;
+    const isQuiet = frame.situation?.request?.hasRetried === true || older !== undefined;
     const stuck = { ...appends, id: `${id} stuck`, claim, isQuiet };
     if (isNew) return [{ ...stuck, at: frame.now }];
     return [{ ...stuck, later: copies.length > 0 ? { ...later, isQuiet: true } : undefined }];
   }
 
-  const claim = `It commits the entry once ${neededText(frame, leader, options)} have confirmed it.`;
+  const claim = older ?? `It commits the entry once ${neededText(frame, leader, options)} have confirmed it.`;
   const { request, mostLoss = 0, stuck = 0 } = frame.situation ?? {};
   // If the entry takes long because the followers do not get it, the summary says why.
   const isHindered = request?.isOverdue === true && (mostLoss > 0 || stuck !== 0);
