@@ -15,10 +15,10 @@ const TICK_MS = 100;
 const FRAME_MS = 125;
 
 /** How long the animation rests on its last frame. */
-const REST_MS = 2500;
+const REST_MS = 4000;
 
 /** In virtual time. */
-const [PUT_MS, CRASH_MS] = [400, 500];
+const [ISOLATE_MS, PUT_MS] = [400, 410];
 
 const put = (at_ms: number, key: string, value: string) => ({
   at_ms,
@@ -31,16 +31,16 @@ const put = (at_ms: number, key: string, value: string) => ({
 });
 
 const SCENARIO = {
-  title: 'A put, a crash and an election',
+  title: 'The leader is cut off',
   seed: 6,
   // With an end, the timeline keeps one scale.
-  end_ms: 820,
+  end_ms: 1400,
   network: { ordered: true },
   actions: [
     { at_ms: 20, do: 'time_out', replica: 'S1' },
     put(150, 'x', '1'),
+    { at_ms: ISOLATE_MS, do: 'isolate', replica: 'S1' },
     put(PUT_MS, 'x', '2'),
-    { at_ms: CRASH_MS, do: 'crash', replica: 'S1' },
   ],
 };
 
@@ -84,13 +84,13 @@ test("the README's animation", async ({ visit, onTestFinished }) => {
   while (!(await says('sends put x=2'))) await playFor(TICK_MS);
 
   const frames: { path: string; ms: number }[] = [];
-  for (let hasWon = false; !hasWon;) {
-    hasWon = await says('so it leads term 2');
+  for (let isExplained = false; !isExplained;) {
+    isExplained = await says('waits at S1');
     await playFor(FRAME_MS);
 
     const path = join(folder, `${frames.length}.png`);
     await she.page.screenshot({ path, animations: 'disabled' });
-    frames.push({ path, ms: hasWon ? REST_MS : FRAME_MS });
+    frames.push({ path, ms: isExplained ? REST_MS : FRAME_MS });
   }
 
   const timed = frames.flatMap(({ path, ms }) => ['-d', String(ms), path]);
