@@ -43,7 +43,9 @@ test("an event names its rule and the rule's source: the paper or the dissertati
   await expect
     .poll(async () => (await rows(she)).join('\n'))
     .toMatch(/A membership change waits for the previous one to commit \(dissertation §4\.1\)$/m);
-  expect((await rows(she)).join('\n')).toMatch(/Every decision needs a majority \(§5\.2\)$/m);
+  await expect
+    .poll(async () => (await rows(she)).join('\n'))
+    .toMatch(/Every decision needs a majority \(§5\.2\)$/m);
 });
 
 test('hovering an event highlights its replica on the stage, and a click selects it', async ({ visit }) => {
