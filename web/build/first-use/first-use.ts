@@ -9,7 +9,10 @@ import { printCounters } from './counters';
 // Uses an instrumented core as a first visitor would, and prints the counts. `cargo xtask build` uses them to
 // choose the functions of the first load, and to hint which way branches usually go.
 
-const [file = ''] = process.argv.slice(2);
+/** The virtual time between two frames, in µs. */
+const FRAME = process.argv.includes('--few-frames') ? 500_000 : 5000;
+
+const file = process.argv.at(-1)!;
 const whole = { first: await readFile(file), rest: () => new Uint8Array() };
 const session = new Session(await loadWasm(whole), () => 0);
 
@@ -32,7 +35,7 @@ function openPage(): void {
 /** Runs for `ms` of virtual time. */
 function play(ms: number): void {
   for (const until = now + ms * 1000; now < until;) {
-    now += 5000;
+    now = Math.min(until, now + FRAME);
     request({ type: 'advance', to: now });
   }
   // The time line below the stage.

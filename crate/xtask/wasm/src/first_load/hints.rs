@@ -13,7 +13,7 @@ use walrus::ir::{
 };
 use walrus::{GlobalId, LocalId, Module, ValType};
 use wasm_encoder::{BranchHint, BranchHints, Section};
-use wasmparser::{Operator, Parser, Payload, TypeRef};
+use wasmparser::{Operator, Parser, Payload};
 
 use super::module;
 use super::profile::{self, Counts};
@@ -50,26 +50,15 @@ struct Function {
 }
 
 fn functions(module: &[u8]) -> wasmparser::Result<Vec<Function>> {
-    let (mut functions, mut number) = (Vec::new(), 0);
-    for payload in Parser::new(0).parse_all(module) {
-        match payload? {
-            Payload::ImportSection(section) => {
-                for import in section.into_imports() {
-                    number += u32::from(matches!(import?.ty, TypeRef::Func(_)));
-                }
+    let mut functions = Vec::new();
+    for (number, body) in module::bodies(module)? {
+        let mut branches = Vec::new();
+        for operator in body.get_operators_reader()?.into_iter_with_offsets() {
+            if let (Operator::If { .. } | Operator::BrIf { .. }, position) = operator? {
+                branches.push(position);
             }
-            Payload::CodeSectionEntry(body) => {
-                let mut branches = Vec::new();
-                for operator in body.get_operators_reader()?.into_iter_with_offsets() {
-                    if let (Operator::If { .. } | Operator::BrIf { .. }, position) = operator? {
-                        branches.push(position);
-                    }
-                }
-                functions.push(Function { number, start: body.range().start, branches });
-                number += 1;
-            }
-            _ => {}
         }
+        functions.push(Function { number, start: body.range().start, branches });
     }
     Ok(functions)
 }

@@ -38,8 +38,8 @@
 //! 5. **Split** the functions ([`split`]) and the constants that they read ([`constants`], [`pointers`]). In the
 //!    first file, a stub replaces each function that moved. It loads the second file if necessary and calls the
 //!    function there. So a function that the profile missed costs a request, but the result is the same.
-//! 6. **Optimise the first file** again, and sort the functions of both by name. Similar functions are then
-//!    neighbors, which helps gzip.
+//! 6. **Optimise the first file** again, and sort the functions so that similar ones are neighbors, which helps
+//!    gzip. The first file's are sorted by their code ([`order`]), and the second's by name.
 //! 7. **Add branch hints** ([`hints`]). The same script shows which way each branch usually goes. Engines that read
 //!    hints run the core faster.
 //!
@@ -60,6 +60,7 @@ pub mod copies;
 pub mod hints;
 mod module;
 pub mod optimise;
+mod order;
 mod pointers;
 pub mod profile;
 mod split;
@@ -73,12 +74,13 @@ use xtask::Outcome;
 pub fn split_core(linked: &Path, core: &Path, rest: &Path) -> Outcome {
     let pointers = pointers::in_constants(linked)?;
     optimise::before_split(core)?;
-    let used = split::functions_that_run(core, profile::first_use)?;
+    let used = split::functions_that_run(core, |file| profile::first_use(file, &[]))?;
     split::in_two(core, &used, &pointers, rest)?;
     optimise::first_file(core)?;
     optimise::second_file(rest)?;
-    // Everything that runs for each message is in the first file.
-    hints::add(core, profile::first_use)
+    // Everything that runs for each message is in the first file. Code that runs only once a frame is not worth the
+    // bytes of its hints.
+    hints::add(core, |file| profile::first_use(file, &["--few-frames"]))
 }
 
 /// Optimises a module that stays in one file, as the benches measure it.

@@ -4,12 +4,33 @@ use std::path::Path;
 
 use walrus::ir::{VisitorMut, dfs_pre_order_mut};
 use walrus::{FunctionId, Module, ModuleConfig};
+use wasmparser::{FunctionBody, Parser, Payload, TypeRef};
 
 use xtask::Outcome;
 
 /// All functions that are not imported, in their order.
 pub fn functions(module: &Module) -> Vec<FunctionId> {
     module.funcs.iter_local().map(|(id, _)| id).collect()
+}
+
+/// The code of those functions as the file has it. Each has its number among all functions, including imported ones.
+pub fn bodies(module: &[u8]) -> wasmparser::Result<Vec<(u32, FunctionBody<'_>)>> {
+    let (mut bodies, mut number) = (Vec::new(), 0);
+    for payload in Parser::new(0).parse_all(module) {
+        match payload? {
+            Payload::ImportSection(section) => {
+                for import in section.into_imports() {
+                    number += u32::from(matches!(import?.ty, TypeRef::Func(_)));
+                }
+            }
+            Payload::CodeSectionEntry(body) => {
+                bodies.push((number, body));
+                number += 1;
+            }
+            _ => {}
+        }
+    }
+    Ok(bodies)
 }
 
 pub fn read(file: &Path) -> Outcome<Module> {

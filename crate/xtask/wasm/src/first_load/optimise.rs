@@ -5,6 +5,7 @@
 
 use std::path::Path;
 
+use super::order;
 use xtask::process::run;
 use xtask::{Outcome, project};
 
@@ -58,7 +59,13 @@ pub fn before_split(wasm: &Path) -> Outcome {
 }
 
 pub fn first_file(wasm: &Path) -> Outcome {
-    wasm_opt(wasm, &[&AFTER_SPLIT[..], &OPTIMISE, &FOR_GZIP, &STRIP].concat())
+    // The file is small, so a second round takes only seconds.
+    for _ in 0..2 {
+        wasm_opt(wasm, &[&AFTER_SPLIT[..], &OPTIMISE, &["-O3"], &FOR_GZIP, &STRIP].concat())?;
+    }
+
+    order::name_functions(wasm)?;
+    wasm_opt(wasm, &[&FOR_GZIP[..], &STRIP].concat())
 }
 
 /// Nobody waits for the second file at the start, and optimising it again would take twice as long as all other steps.

@@ -67,13 +67,13 @@ pub fn counts(
 }
 
 /// Uses the core as a first visitor of the page would.
-pub fn first_use(core: &Path) -> Outcome<Counts> {
+pub fn first_use(core: &Path, options: &[&str]) -> Outcome<Counts> {
     run(
         "vite",
         &["build", "--config", "build/first-use/vite.config.ts", "--logLevel", "warn"],
         &project::web(),
     )?;
-    run_script("node_modules/.first-use/first-use.js", &[], core)
+    run_script("node_modules/.first-use/first-use.js", options, core)
 }
 
 /// Runs a script of `web` in Node on a module with counters, and reads the counts that it prints.
