@@ -62,9 +62,13 @@ async function cachesByUse() {
   // If the site went back to the active version, the waiting worker shares the active cache.
   if (previous === undefined || (await wasShown(newest))) return { active: newest };
 
-  // Releases up to 1.4 did not mark their caches, so either one may be in use.
-  if (!(await wasShown(previous))) return { active: previous };
-  return { active: previous, neverShown: newest };
+  if (await wasShown(previous)) return { active: previous, neverShown: newest };
+
+  // Releases up to 1.4 did not mark their caches, so any of them may be in use. In doubt, we do not take over.
+  for (const version of versions.slice(0, -1)) {
+    if (!(await isDamaged(version))) return { active: version };
+  }
+  return {};
 }
 
 const wasShown = async (cacheName) => (await caches.match(SHOWN, { cacheName })) !== undefined;
