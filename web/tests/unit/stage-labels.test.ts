@@ -238,3 +238,22 @@ describe('regions', () => {
     expect(singleCuts(network)).toEqual([{ from: 2, to: 4, isBothWays: true }]);
   });
 });
+
+test('a card that names an entry points at no other slot', () => {
+  const session = new Session(
+    () => instance,
+    () => 0,
+  );
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S1' },
+    { at_ms: 200, do: 'isolate', replica: 'S1' },
+    { at_ms: 200, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+    { at_ms: 200, do: 'request', client: 'C2', to: 'S1', op: 'put', key: 'y', value: '2' },
+  ];
+  const text = JSON.stringify({ clients: 2, seed: 1, actions });
+  const frame = frameOf(session.answer({ type: 'open', text, to: 260_000 }));
+
+  const { cards } = labelsOf(frame, { width: 1350, height: 540 });
+  const counts = cards.filter(({ shapes }) => /entry 2|#2/i.test(JSON.stringify(shapes)));
+  expect(counts).toMatchObject([{ hasPointer: false }]);
+});

@@ -248,8 +248,13 @@ function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): 
   const { leader, index, term, state } = commit;
   const counts = seatsOf(commit);
   if (state === 'earlier-term') {
-    if (room !== 'roomy') return { lines: [`entry ${index} is too old to count`], tone: 'warn' };
-    return { lines: [`Entry ${index} is from term ${term}`, 'Copies alone cannot commit it'], tone: 'warn' };
+    if (room !== 'roomy')
+      return { lines: [`entry ${index} is too old to count`], tone: 'warn', entry: index };
+    return {
+      lines: [`Entry ${index} is from term ${term}`, 'Copies alone cannot commit it'],
+      tone: 'warn',
+      entry: index,
+    };
   }
   if (counts.length > 1 || room !== 'roomy') {
     const lines = counts.map(
@@ -260,7 +265,7 @@ function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): 
     // Without its index, the count would seem to be about the newest entry.
     return { lines: lines.map((line) => `entry ${index} ${line}`), counts, entry: index };
   }
-  return { lines: [copiesText(commit, frame), `${name(leader)} ${knownText(commit)}`] };
+  return { lines: [copiesText(commit, frame), `${name(leader)} ${knownText(commit)}`], entry: index };
 }
 
 function leaseText(left: number): string {

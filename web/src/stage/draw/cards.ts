@@ -110,7 +110,7 @@ export interface NoteLook {
   icon?: 'check' | 'cross' | 'clock' | undefined;
   /** Drawn as a row of seats before the line with the same number. */
   counts?: Count[];
-  /** The index of the counted entry, if that is not the leader's last. */
+  /** The index of the counted entry, if the lines name it. */
   entry?: number;
   /** The replicas that have filled the seats. */
   names?: string[];

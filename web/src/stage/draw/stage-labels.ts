@@ -351,7 +351,8 @@ function cardLabel(card: StageCard, all: StageCard[], stage: ShownStage): StageL
     id: idOf(card),
     importance,
     owners,
-    hasPointer: card.kind === 'note' || card.kind === 'client',
+    // A pointer ends at any slot of the log, which need not be the entry that the card names.
+    hasPointer: (card.kind === 'note' && card.look.entry === undefined) || card.kind === 'client',
     places,
   };
 }
