@@ -13,5 +13,5 @@ test('the npm package grades a course test, and lists that command', async () =>
   await install('--global');
   const program = join(folder, IS_WINDOWS ? 'raft-playground.cmd' : 'bin/raft-playground');
   expect(await run(program, ['grade', 'simple-1', '--seeds', '2'])).toMatch(/pass/i);
-  expect(await run(program, ['help'])).toMatch(/\n {2}grade .*\n {2}serve /s);
+  expect(await run(program, ['help'])).toMatch(/\n {2}serve .*\n {2}grade /s);
 });
