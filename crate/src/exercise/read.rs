@@ -79,9 +79,8 @@ fn task(object: &mut Object<'_>, json: &Json) -> Result<(Task, Extension), BadIn
 
     let empty = Json::Object(Vec::new());
     let file = json.get("scenario").unwrap_or(&empty);
-    let (scenario, mut extension) = ExtendedScenario::from_json(file)
-        .map(Extension::split)
-        .map_err(|bad| BadInput::new(format!("exercise.{}", bad.place), bad.message.clone()))?;
+    let (scenario, mut extension) =
+        ExtendedScenario::from_json(file).map(Extension::split).map_err(|bad| bad.inside("exercise"))?;
     extension.has_no_run = has_no_run;
 
     let task = match kind.word().unwrap_or_default() {

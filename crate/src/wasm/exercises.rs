@@ -2,6 +2,7 @@
 
 use std::cell::RefCell;
 
+use serde::Serialize;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
@@ -12,6 +13,7 @@ use crate::exercise::page::{
 use crate::exercise::{AttemptCache, Refusal};
 use crate::predicate::SuggestionsView;
 use crate::puzzle::GeneratedPuzzle;
+use crate::scenario::BadInput;
 
 use super::convert::{json, object, refusal, shown};
 
@@ -61,7 +63,21 @@ pub fn list_exercises() -> Result<Vec<Ts<ExerciseSummary>>, JsValue> {
 /// What a page needs to show an exercise.
 #[wasm_bindgen]
 pub fn open_exercise(whom: &Ts<ForWhom>) -> Result<Ts<OpenExercise>, JsValue> {
-    shown(&page::open(object(whom, page::ROOT)?).map_err(refusal)?)
+    shown(&page::open(object(whom, page::ROOT)?).map_err(|bad| refusal_for_editor(&bad))?)
+}
+
+/// A refusal that also names a missing key, so that the editor can lead to its field.
+fn refusal_for_editor(bad: &BadInput) -> JsValue {
+    #[derive(Serialize)]
+    #[serde(rename_all = "camelCase")]
+    struct Refused<'a> {
+        place: &'a str,
+        message: &'a str,
+        missing_key: Option<&'static str>,
+    }
+
+    let refused = Refused { place: &bad.place, message: &bad.message, missing_key: bad.missing_key() };
+    serde_wasm_bindgen::to_value(&refused).unwrap_or(JsValue::NULL)
 }
 
 /// Checks the text of an exercise or of a single question, and returns its id.

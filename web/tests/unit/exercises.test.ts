@@ -93,7 +93,11 @@ describe('a page', () => {
   test('gets an exercise’s errors with their place', () => {
     const wrong = () => ask({ ask: 'open', exercise: '{ "id": "x" }' });
     expect(wrong).toThrow(
-      expect.objectContaining({ place: 'exercise', message: 'the key "title" is missing' }),
+      expect.objectContaining({
+        place: 'exercise',
+        message: 'the key "title" is missing',
+        missingKey: 'title',
+      }),
     );
   });
 });

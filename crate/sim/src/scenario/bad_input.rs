@@ -3,11 +3,18 @@
 use std::fmt;
 use std::ops::Deref;
 
-use serde::Serialize;
+use serde::{Serialize, Serializer};
 
 /// Why an input was refused. Boxed, because many results may hold one and should stay small.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
-pub struct BadInput(Box<Complaint>);
+#[derive(Clone, Eq)]
+pub struct BadInput(Box<Details>);
+
+#[derive(Clone, PartialEq, Eq)]
+struct Details {
+    complaint: Complaint,
+    /// The message names it too, so it is neither compared nor written out.
+    missing_key: Option<&'static str>,
+}
 
 /// Where an input was refused, and what is allowed there.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
@@ -25,7 +32,47 @@ impl BadInput {
     #[inline(never)]
     #[must_use]
     pub fn new(place: String, message: String) -> Self {
-        Self(Box::new(Complaint { place, message }))
+        Self(Box::new(Details { complaint: Complaint { place, message }, missing_key: None }))
+    }
+
+    #[inline(never)]
+    pub(crate) fn missing(place: String, key: &'static str) -> Self {
+        let mut bad = Self::new(place, format!("the key \"{key}\" is missing"));
+        bad.0.missing_key = Some(key);
+        bad
+    }
+
+    /// The key that the object at `place` lacks, if that is the error.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn missing_key(&self) -> Option<&'static str> {
+        self.0.missing_key
+    }
+
+    /// The same error, for an input that is a part of `parent`.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn inside(mut self, parent: &str) -> Self {
+        self.0.complaint.place = format!("{parent}.{}", self.place);
+        self
+    }
+}
+
+impl PartialEq for BadInput {
+    fn eq(&self, other: &Self) -> bool {
+        self.0.complaint == other.0.complaint
+    }
+}
+
+impl Serialize for BadInput {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        serializer.serialize_newtype_struct("BadInput", &self.0.complaint)
+    }
+}
+
+impl fmt::Debug for BadInput {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        out.debug_tuple("BadInput").field(&self.0.complaint).finish()
     }
 }
 
@@ -33,7 +80,7 @@ impl Deref for BadInput {
     type Target = Complaint;
 
     fn deref(&self) -> &Complaint {
-        &self.0
+        &self.0.complaint
     }
 }
 

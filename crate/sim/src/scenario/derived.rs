@@ -52,6 +52,7 @@ enum Error {
     /// The value is not one of these.
     Allowed(String),
     Message(String),
+    Missing(&'static str),
     Placed(BadInput),
 }
 
@@ -60,6 +61,7 @@ impl Error {
         match self {
             Self::Allowed(allowed) => item.refused(&allowed),
             Self::Message(message) => item.complaint(message),
+            Self::Missing(key) => BadInput::missing(item.place(), key),
             Self::Placed(bad) => bad,
         }
     }
@@ -75,6 +77,7 @@ impl fmt::Display for Error {
     fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Self::Allowed(text) | Self::Message(text) => out.write_str(text),
+            Self::Missing(key) => out.write_str(&BadInput::missing(String::new(), key).message),
             Self::Placed(bad) => bad.fmt(out),
         }
     }
@@ -107,7 +110,7 @@ impl de::Error for Error {
     }
 
     fn missing_field(key: &'static str) -> Self {
-        Self::Message(format!("the key \"{key}\" is missing"))
+        Self::Missing(key)
     }
 
     fn duplicate_field(key: &'static str) -> Self {

@@ -268,7 +268,7 @@ impl<'a> Object<'a> {
     /// If it is missing.
     #[inline(never)]
     pub fn need(&mut self, key: &'static str) -> Result<Item<'a>, BadInput> {
-        self.get(key).ok_or_else(|| self.item.complaint(format!("the key \"{key}\" is missing")))
+        self.get(key).ok_or_else(|| BadInput::missing(self.item.place(), key))
     }
 
     /// Reads the value of a key, if it is there.

@@ -13,9 +13,8 @@ export interface FieldError extends BadInput {
 }
 
 /** The core reports a missing key at its parent object. This moves the error to the key. */
-export function placed({ place, message }: BadInput): FieldError {
-  const [, missing] = /^the key "(\w+)" is missing/.exec(message) ?? [];
-  const where = missing === undefined ? place : `${place}.${missing}`;
+export function placed({ place, message, missingKey }: BadInput): FieldError {
+  const where = missingKey === undefined ? place : `${place}.${missingKey}`;
   const there = where.startsWith('exercise.') ? at(pathTo(where)) : null;
   return { place: where, message, open: there === undefined || there === '' };
 }
