@@ -193,18 +193,20 @@ fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
     Some(Reason::of(text).by(Rule::MatchNeverFalls).since(case.moment(loss)))
 }
 
-/// A leader gave up waiting for a new voter, and nobody has asked again.
-pub(super) fn never_promoted(case: Case<'_>, id: NodeId) -> Option<Reason> {
+/// The record in which a leader gave up waiting for this new voter, if nobody has asked again.
+#[inline(never)]
+pub(super) fn promotion_given_up(case: Case<'_>, id: NodeId) -> Option<usize> {
     let last = case.last(|record| match record.what {
         What::Node(Event::ChangeGivenUp { late }) => late.contains(id),
         What::Node(Event::ChangeBegun { voters, learners }) => voters.contains(id) || !learners.contains(id),
         _ => false,
     })?;
     let gave_up = matches!(case.what(last)?, What::Node(Event::ChangeGivenUp { .. }));
-    if !gave_up || !case.cluster.newest_configuration().learners.contains(id) {
-        return None;
-    }
+    (gave_up && case.cluster.newest_configuration().learners.contains(id)).then_some(last)
+}
 
+pub(super) fn never_promoted(case: Case<'_>, id: NodeId) -> Option<Reason> {
+    let last = promotion_given_up(case, id)?;
     let text = format!(
         "{id} stays a learner: it did not catch up in time, so {} gave up making it a voter. Make sure that {id} is up, reachable and fast enough, and then add it again (dissertation §4.2.1).",
         case.subject(last)?

@@ -8,7 +8,7 @@ use crate::sim::{Cluster, Trace};
 use super::case::Case;
 pub(crate) use super::lasting::Cause;
 use super::timing::Timing;
-use super::{Law, candidacy, lasting};
+use super::{Law, candidacy, lasting, unserved};
 
 #[derive(Default)]
 pub(crate) struct Trouble {
@@ -19,12 +19,16 @@ pub(crate) struct Trouble {
     pub can_elect: bool,
     /// Every candidate gives up before its votes can arrive.
     pub are_votes_too_slow: bool,
+    /// Elections can be won, but the timeouts make one after another fail.
+    pub do_elections_fail: bool,
     pub split_term: Option<Term>,
     pub disruption: Option<(NodeId, Cause)>,
     /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
     pub challengers: NodeSet,
     /// The followers that have lost entries which the leader does not send again.
     pub stuck: NodeSet,
+    /// The learners that a leader has given up making voters.
+    pub unpromoted: NodeSet,
 }
 
 impl Trouble {
@@ -53,18 +57,30 @@ impl Trouble {
             }
         }
 
+        for id in cluster.newest_configuration().learners.iter() {
+            if lasting::promotion_given_up(case, id).is_some() {
+                trouble.unpromoted.insert(id);
+            }
+        }
+
         if trouble.can_elect && leader.is_none() {
             trouble.split_term = candidacy::split(case);
-            trouble.are_votes_too_slow = !Law::RandomTimers.holds(cluster) && are_votes_too_slow(case);
+            if !Law::RandomTimers.holds(cluster) {
+                trouble.check_timeouts(case);
+            }
         }
         trouble
     }
-}
 
-// Not inlined, so that it stays out of the page's first load.
-#[inline(never)]
-fn are_votes_too_slow(case: Case<'_>) -> bool {
-    let all = case.cluster.blueprint().roster.replicas;
-    let replicas = all.iter().filter(|&id| case.is_up(id) && !case.is_paused(id)).collect();
-    Timing { cluster: case.cluster, replicas }.hopeless_elections().is_some()
+    // Not inlined, so that it stays out of the page's first load.
+    #[inline(never)]
+    fn check_timeouts(&mut self, case: Case<'_>) {
+        let all = case.cluster.blueprint().roster.replicas;
+        let replicas = all.iter().filter(|&id| case.is_up(id) && !case.is_paused(id)).collect();
+        let timing = Timing { cluster: case.cluster, replicas };
+
+        self.are_votes_too_slow = timing.hopeless_elections().is_some();
+        self.do_elections_fail = unserved::elections_keep_failing(case, replicas)
+            && (timing.slow_votes().is_some() || timing.split_votes().is_some());
+    }
 }

@@ -43,6 +43,16 @@ pub(super) fn causes(case: Case<'_>) -> Vec<Reason> {
     causes.into_iter().map(Reason::of).collect()
 }
 
+/// Whether the voters have each had about three tries since the last leader was elected.
+pub(super) fn elections_keep_failing(case: Case<'_>, running: NodeSet) -> bool {
+    let elected = case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
+    let since = case.trace.rare(case.since(elected.unwrap_or(0)));
+    let mut tries =
+        since.filter(|(_, record)| matches!(record.what, What::Node(Event::HeardNoLeader { .. })));
+
+    tries.nth(3 * running.len()).is_some()
+}
+
 #[derive(Clone, Copy)]
 struct Diagnosis<'a> {
     case: Case<'a>,
@@ -65,7 +75,7 @@ impl<'a> Diagnosis<'a> {
             return self.slow_commits(leader.id()).or_else(|| self.heavy_loss()).filter(|_| has_outage);
         }
 
-        let elections_fail = self.elections_keep_failing();
+        let elections_fail = elections_keep_failing(self.case, self.timing.replicas);
         self.unheard_followers()
             .filter(|_| has_outage)
             .or_else(|| self.timing.hopeless_elections())
@@ -87,17 +97,6 @@ impl<'a> Diagnosis<'a> {
     fn working_leader(self) -> Option<&'a Node> {
         let leader = self.case.leader()?;
         (!self.case.is_paused(leader.id()) && self.reaches_majority(leader)).then_some(leader)
-    }
-
-    /// Whether the voters have each had about three tries since the last leader was elected.
-    fn elections_keep_failing(self) -> bool {
-        let case = self.case;
-        let elected = case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
-        let since = case.trace.rare(case.since(elected.unwrap_or(0)));
-        let mut tries =
-            since.filter(|(_, record)| matches!(record.what, What::Node(Event::HeardNoLeader { .. })));
-
-        tries.nth(3 * self.timing.replicas.len()).is_some()
     }
 
     /// Whether two leaders were deposed within the last twenty timeouts.

@@ -98,6 +98,13 @@ test('a put after its leader has crashed takes at most 20 s', async () => {
   expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
 });
 
+test('so does one whose leader crashes while its copies travel', async () => {
+  const page = await after([PUT]);
+  await page.watch(LONG, says(/appends x=1/));
+  await page.run.act({ do: 'crash', replica: 'S3' });
+  expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
+});
+
 test('the introduction’s put takes at most 8 s, and no other entry’s seats interrupt it', async () => {
   const page = await guidedPage(newRun('Your first cluster', [22, 26]));
   page.narration.ownSummary.value = (frame) => ({ what: beatOf(frame).rest });

@@ -83,6 +83,37 @@ function disagreement(summary: string, why: string): string | undefined {
   return lacksMajority === (isPowerless || isHopeless) ? undefined : 'majority';
 }
 
+test.for([
+  {
+    inSummary: 'S4 stays a learner',
+    inWhy: /S4 stays a learner/,
+    scenario: {
+      replicas: 4,
+      voters: 3,
+      actions: [
+        { at_ms: 10, do: 'time_out', replica: 'S1' },
+        { at_ms: 100, do: 'crash', replica: 'S4' },
+        { at_ms: 200, do: 'add', replica: 'S4', as: 'voter' },
+        { at_ms: 4000, do: 'restart', replica: 'S4' },
+      ],
+    },
+  },
+  {
+    inSummary: 'elections keep failing',
+    inWhy: /Votes can split again and again/,
+    scenario: { replicas: 5, network: { latency_ms: [20, 20] }, raft: { election_timeout_ms: [150, 150] } },
+  },
+])('both know that $inSummary', ({ inSummary, inWhy, scenario }) => {
+  const session = new Session(load, () => 0);
+  session.answer({ type: 'open', text: JSON.stringify({ ...scenario, seed: 1 }) });
+  const summaryAt = (ms: number) =>
+    textOf(summaryOf(frameOf(session.answer({ type: 'advance', to: 1000 * ms })), {}));
+
+  expect(summaryAt(250)).not.toContain(inSummary);
+  expect(summaryAt(6000)).toContain(inSummary);
+  expect(JSON.stringify(session.answer({ type: 'explain', question: { about: 'leader' } }))).toMatch(inWhy);
+});
+
 test.for(seeds(6))('with seed %i', (seed) => {
   const moments = OPENINGS.flatMap((opening, nth) => momentsOf(seed + nth, opening));
   const findings = moments.flatMap(([summary, why]) => {

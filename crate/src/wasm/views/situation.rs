@@ -28,8 +28,12 @@ pub struct SituationView {
     can_elect: bool,
     /// Every candidate gives up before its votes can arrive.
     are_votes_too_slow: bool,
+    /// Elections can be won, but the timeouts make one after another fail.
+    do_elections_fail: bool,
     /// The followers that have lost entries which the leader does not send again.
     stuck: f64,
+    /// The learners that a leader has given up making voters.
+    unpromoted: f64,
     /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
     challengers: f64,
     /// The share of messages that the best link loses, and the worst.
@@ -146,6 +150,8 @@ impl SituationView {
             can_elect: trouble.can_elect,
             are_votes_too_slow: trouble.are_votes_too_slow,
             challengers: trouble.challengers.0.into(),
+            do_elections_fail: trouble.do_elections_fail,
+            unpromoted: trouble.unpromoted.0.into(),
             stuck: trouble.stuck.0.into(),
             split_term: trouble.split_term.map(|term| number(term.0)),
             request: RequestView::newest(cluster),

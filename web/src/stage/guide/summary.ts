@@ -33,7 +33,7 @@ export function summaryOf(frame: Frame, options: FactOptions, raft?: Settings['r
 /** A state that takes the whole line, because the elections that it causes never end. */
 export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined {
   if (!frame.situation) return undefined;
-  const { leastLoss, mostLoss, canElect, areVotesTooSlow, disruption } = frame.situation;
+  const { leastLoss, mostLoss, canElect, areVotesTooSlow, doElectionsFail, disruption } = frame.situation;
 
   if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP)))
     return { what: 'Every replica is down.' };
@@ -47,6 +47,8 @@ export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined 
       what: 'No election can be won.',
       claim: 'Every candidate gives up before its votes can arrive.',
     };
+  if (doElectionsFail)
+    return { what: 'There is no leader.', claim: 'With these timeouts, elections keep failing.' };
 
   // A single cut link stops mattering once another replica leads, so those elections are worth telling.
   if (!disruption || disruption.cutFrom !== undefined) return undefined;
@@ -121,8 +123,7 @@ function waitingRequest(frame: Frame, name: Namer): string | undefined {
 
   // If the leader cannot get the entry to its followers, that says more than the retry does.
   const awaitsRetry = request.isOverdue && request.willRetry && mostLoss === 0 && stuck === 0;
-  const retry = request.hasRetried ? 'keeps trying' : 'will try again';
-  return awaitsRetry ? `${subject} has no answer yet, so ${asked.client} ${retry}.` : undefined;
+  return awaitsRetry ? `${subject} has no answer yet, so ${asked.client} will try again.` : undefined;
 }
 
 function noMajorityText(frame: Frame): string {
@@ -142,6 +143,7 @@ const stateText = (frame: Frame, name: Namer, raft?: Settings['raft']): string |
   lossText(frame) ??
   (raft && timingText(frame, raft)) ??
   toleratedFault(frame, name) ??
+  unpromotedText(frame, name) ??
   routineText(frame);
 
 /** A cluster with a majority can still fail its clients. "Why?" has the cause and the remedy. */
@@ -244,6 +246,13 @@ function toleratedFault(frame: Frame, name: Namer): string | undefined {
 
   const purpose = leader < 0 ? ' to elect one' : '';
   return `${fault}, but ${reached} ${reachedCount(frame, best) > 1 ? 'are' : 'is'} enough${purpose}.`;
+}
+
+function unpromotedText(frame: Frame, name: Namer): string | undefined {
+  const learner = rowsOf(frame).find((row) => hasRow(frame.situation!.unpromoted, row));
+  if (learner === undefined || currentLeader(frame) < 0) return undefined;
+
+  return `${name(learner)} stays a learner, because it did not catch up in time.`;
 }
 
 function routineText(frame: Frame): string | undefined {
