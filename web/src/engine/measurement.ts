@@ -16,7 +16,10 @@ const count = (n: number): string => n.toLocaleString('en');
 
 /** "1,401 ms", "2.35 ms" */
 export function millis(ms: number): string {
-  return `${ms.toLocaleString('en', { maximumFractionDigits: ms < 10 ? 2 : 0 })} ms`;
+  // With options, each call builds a new formatter, and the chart calls this often.
+  const text =
+    ms < 10 ? ms.toLocaleString('en', { maximumFractionDigits: 2 }) : Math.round(ms).toLocaleString('en');
+  return `${text} ms`;
 }
 
 function latencyText(latency: Latency | null, { failed }: MeasuredRequests): string {

@@ -210,7 +210,12 @@ export class Queue {
     this.#core.write_flights();
     const slots = this.#tickets.slots();
     const copy = new Float64Array(slots.length * STRIDE);
-    slots.forEach((slot, nth) => copy.set(this.#written(slot), nth * STRIDE));
+
+    // A view for each of thousands of records would cost more than copying their numbers.
+    slots.forEach((slot, nth) => {
+      const from = this.#record(slot);
+      for (let field = 0; field < STRIDE; field++) copy[nth * STRIDE + field] = this.#words[from + field]!;
+    });
     return copy;
   }
 

@@ -99,8 +99,12 @@ export class Tickets {
   }
 
   /** All slots, in ascending order. */
-  slots(): number[] {
-    return [...this.#row.subarray(this.#first, this.#end), ...this.#heap].sort((a, b) => a - b);
+  slots(): Int32Array {
+    // Every frame asks, and a typed array sorts without calling a comparison.
+    const slots = new Int32Array(this.#end - this.#first + this.#heap.length);
+    slots.set(this.#heap);
+    slots.set(this.#row.subarray(this.#first, this.#end), this.#heap.length);
+    return slots.sort();
   }
 
   #precedes(slot: number, other: number): boolean {

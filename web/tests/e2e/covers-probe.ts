@@ -1,7 +1,8 @@
 /** Runs in a blank page: paints with the stage's own code, and reads the pixels. */
-import type { Box } from '../../src/stage/layout/geometry';
+import type { Box, Point } from '../../src/stage/layout/geometry';
 import { readPalette } from '../../src/stage/painter/palette';
 import type { StageMoment } from '../../src/stage/painter/picture';
+import { PixelBatch, stampOf } from '../../src/stage/painter/pixel-batch';
 import { SIGN_COUNT } from '../../src/stage/messages/signs';
 import { cellX, cellY, drawSprites } from '../../src/stage/painter/sprites';
 import { StageCanvas } from '../../src/stage/painter/stage-canvas';
@@ -28,6 +29,24 @@ export async function changes(moment: StageMoment, boxes: Box[]): Promise<boolea
     boxes,
   );
   return busy.map((pixels, nth) => pixels.some((pixel, at) => pixel !== empty[nth]![at]));
+}
+
+/** Draws squares of two pixels on a tiny canvas, batch after batch. Each picture is a list of rows. */
+export function batchPictures(batches: Point[][]): string[][] {
+  const [width, height] = [5, 3];
+  const batch = new PixelBatch({ width, height }, 2);
+  const square = stampOf(new Uint32Array(4).fill(0xff000000), 2, batch.image.width);
+
+  return batches.map((corners) => {
+    const target = new OffscreenCanvas(width, height).getContext('2d', { willReadFrequently: true })!;
+    for (const { x, y } of corners) batch.put(square, x, y);
+    batch.flush(target);
+
+    return Array.from({ length: height }, (_, row) => {
+      const pixels = new Uint32Array(target.getImageData(0, row, width, 1).data.buffer);
+      return Array.from(pixels, (pixel) => (pixel === 0 ? '.' : '#')).join('');
+    });
+  });
 }
 
 /** The width of the narrowest sign, without the rim that has the stage's color. */

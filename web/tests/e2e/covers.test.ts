@@ -6,7 +6,7 @@ import { arrange, boxOfMessage } from '../../src/stage/messages/arrangement';
 import { grown, type Box } from '../../src/stage/draw/shapes';
 import { boxOf, pointBox, touches } from '../../src/stage/layout/label-layout';
 import { tileBox } from '../../src/stage/scene/trays';
-import { BATCH_ABOVE, signScale } from '../../src/stage/messages/signs';
+import { signScale } from '../../src/stage/messages/signs';
 import { randomVisit, type SeenMoment } from '../unit/guided-stage';
 import { test } from './browser';
 import type * as Probe from './covers-probe';
@@ -84,9 +84,36 @@ test.for([
   },
 );
 
-test('every sign is at least 10 px wide, even among hundreds on a small ring', async ({ browser }) => {
+test('a batch of signs is cut at the edges, and leaves nothing for the next one', async ({ browser }) => {
   const page = await probePage(browser);
-  for (const scale of [signScale(12, 1), signScale(28, 1), signScale(40, 1), signScale(12, BATCH_ABOVE)]) {
+  const atEdges = [
+    { x: -1, y: -1 },
+    { x: 4, y: 1 },
+    { x: 9, y: 0 },
+  ];
+  const pictures = await page.evaluate(
+    (batches) => probe.batchPictures(batches),
+    [
+      atEdges,
+      [
+        { x: 1, y: 0 },
+        { x: 3, y: 2 },
+      ],
+      [],
+    ],
+  );
+
+  expect(pictures).toEqual([
+    ['#....', '....#', '....#'],
+    ['.##..', '.##..', '...##'],
+    ['.....', '.....', '.....'],
+  ]);
+  await page.close();
+});
+
+test('every sign is at least 10 px wide, even among thousands on a small ring', async ({ browser }) => {
+  const page = await probePage(browser);
+  for (const scale of [signScale(12, 1), signScale(28, 1), signScale(40, 1), signScale(12, 2000)]) {
     const width = await page.evaluate((one) => probe.narrowestSign(one), scale);
     expect(width).toBeGreaterThanOrEqual(10);
   }

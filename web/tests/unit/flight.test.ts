@@ -307,9 +307,8 @@ describe('signs', () => {
 
 describe('a pixel batch', () => {
   it('keeps only the visible pixels of a sign', () => {
-    const stamp = stampOf(Uint32Array.of(0, 0xff0000ff, 0x00ffffff, 0x80ffffff), 2);
-    expect([...stamp.x]).toEqual([1, 1]);
-    expect([...stamp.y]).toEqual([0, 1]);
+    const stamp = stampOf(Uint32Array.of(0, 0xff0000ff, 0x00ffffff, 0x80ffffff), 2, 10);
+    expect([...stamp.offsets]).toEqual([1, 11]);
   });
 
   it('blends colours by their alpha', () => {

@@ -86,7 +86,7 @@ describe('the order of messages in flight', () => {
       // These run 24,000 times, and Node's assertions are much faster than `expect`.
       equal(tickets.least, list[0]?.due ?? Infinity);
       deepEqual(
-        tickets.slots(),
+        [...tickets.slots()],
         list.map(({ slot }) => slot).sort((a, b) => a - b),
       );
     }

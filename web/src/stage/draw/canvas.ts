@@ -6,6 +6,9 @@ import type { Theme } from './theme';
 /** A group's texts are painted last, font by font: cells have two fonts each, and changing the font is slow. */
 const turnOf = (shape: Shape): number => (shape.kind === 'text' ? shape.size + (shape.bold ? 100 : 0) : 0);
 
+/** A fainter shape changes no pixel. */
+const LEAST_VISIBLE = 1 / 512;
+
 export function paint(
   context: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
   shapes: readonly Shape[],
@@ -17,6 +20,8 @@ export function paint(
   context.lineJoin = 'round';
   for (const shape of shapes.toSorted((a, b) => turnOf(a) - turnOf(b))) {
     const alpha = opacity * (shape.opacity ?? 1);
+    if (alpha < LEAST_VISIBLE) continue;
+
     if (shape.kind === 'group') {
       context.save();
       context.translate(shape.x, shape.y);

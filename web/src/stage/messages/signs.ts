@@ -33,14 +33,12 @@ export const SIGN_SIZE = { width: 18, height: 18 };
 
 /** The scale of signs, for the radius of the circles and the number of messages. At 0.84, the dot has 10 pixels. */
 export function signScale(radius: number, count: number): number {
-  if (count > BATCH_ABOVE) return 0.55;
   if (count > MANY || radius < 20) return 0.84;
   return radius < 32 ? 1 : 1.15;
 }
 
-/** With more messages than this, signs are smaller. Beyond the second number, they merge into streams. */
+/** With more messages than this, signs are smaller. */
 const MANY = 160;
-export const BATCH_ABOVE = 600;
 
 const circle = (r: number): string => `M${r} 0A${r} ${r} 0 1 1-${r} 0A${r} ${r} 0 1 1 ${r} 0Z`;
 

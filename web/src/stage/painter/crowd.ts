@@ -7,7 +7,7 @@ import { laneAt, type Layout } from '../layout/geometry';
 import { laneAngle, slotOf } from '../layout/lane-position';
 import type { PainterState, Traffic } from './picture';
 import { PixelBatch, stampOf, type Stamp } from './pixel-batch';
-import { BATCH_ABOVE, signOf, signScale } from '../messages/signs';
+import { signOf, signScale } from '../messages/signs';
 import { cellX, cellY, drawSprites, type Sprites } from './sprites';
 
 /** The number of a message's sprite. */
@@ -29,62 +29,82 @@ export function signFor(
   return signOf(kind, note, laneAngle(layout.lanes, lane, share));
 }
 
+/** More signs than this are drawn as one batch. Its cost grows with the pixels, so a denser screen needs more signs. */
+const batchAbove = (ratio: number): number => Math.min(150 * ratio ** 2, 600);
+
+/** A sprite with its corner, in device pixels. */
+interface PlacedSign {
+  sign: number;
+  left: number;
+  top: number;
+}
+
+/** Under load, many messages wait at the same end of a link. Equal signs in one place are drawn once. */
+function placeSigns(
+  messages: StagedMessage[],
+  { picture, layout, size }: PainterState,
+  cell: number,
+): PlacedSign[] {
+  const placed: PlacedSign[] = [];
+  const signsByPlace = new Map<number, number>();
+
+  for (const message of messages) {
+    const sign = signFor(message, picture, layout);
+    const left = Math.round(message.point.x * size.ratio - cell / 2);
+    const top = Math.round(message.point.y * size.ratio - cell / 2);
+
+    const place = (top << 16) + left;
+    if (signsByPlace.get(place) === sign) continue;
+
+    signsByPlace.set(place, sign);
+    placed.push({ sign, left, top });
+  }
+  return placed;
+}
+
 export class Crowd {
   readonly #context: Context;
   readonly #stamps = new Map<number, Stamp>();
   #sprites: { key: string; made: Sprites } | null = null;
   #batch: PixelBatch | null = null;
+  /** What the batch and its stamps were made for. */
+  #size: PainterState['size'] | null = null;
 
   constructor(context: Context) {
     this.#context = context;
   }
 
-  /** Very many signs replace all that is on the canvas. */
-  draw(state: PainterState, signs: StagedMessage[]): void {
+  /** Very many signs replace what is on the canvas around them. */
+  draw(state: PainterState, messages: StagedMessage[]): void {
+    const context = this.#context;
     const sprites = this.#spritesFor(state);
     const { image, cell } = sprites;
-    const batch = signs.length > BATCH_ABOVE ? this.#emptyBatch() : null;
+    const signs = placeSigns(messages, state, cell);
 
-    this.#context.resetTransform();
-    for (const message of signs) {
-      const { x, y } = message.point;
-      const sign = signFor(message, state.picture, state.layout);
-      const left = Math.round(x * state.size.ratio - cell / 2);
-      const top = Math.round(y * state.size.ratio - cell / 2);
-      if (batch) batch.put(this.#stampFor(sign, sprites), left, top);
-      else
-        this.#context.drawImage(
-          image,
-          cellX(sprites, sign),
-          cellY(sprites, sign),
-          cell,
-          cell,
-          left,
-          top,
-          cell,
-          cell,
-        );
+    if (messages.length > batchAbove(state.size.ratio)) {
+      const batch = (this.#batch ??= new PixelBatch(context.canvas, cell));
+      for (const { sign, left, top } of signs) batch.put(this.#stampFor(sign, sprites, batch), left, top);
+      batch.flush(context);
+      return;
     }
-    if (batch) this.#context.putImageData(batch.image, 0, 0);
-    this.#context.scale(state.size.ratio, state.size.ratio);
+
+    context.resetTransform();
+    for (const { sign, left, top } of signs)
+      context.drawImage(image, cellX(sprites, sign), cellY(sprites, sign), cell, cell, left, top, cell, cell);
+    context.scale(state.size.ratio, state.size.ratio);
   }
 
-  #emptyBatch(): PixelBatch {
-    const { width, height } = this.#context.canvas;
-    if (this.#batch?.image.width !== width || this.#batch.image.height !== height)
-      this.#batch = new PixelBatch(width, height);
-
-    this.#batch.clear();
-    return this.#batch;
-  }
-
-  #stampFor(sign: number, sprites: Sprites): Stamp {
+  #stampFor(sign: number, sprites: Sprites, batch: PixelBatch): Stamp {
     let stamp = this.#stamps.get(sign);
     if (!stamp) {
       const { cell } = sprites;
       const context = new OffscreenCanvas(cell, cell).getContext('2d', { willReadFrequently: true })!;
       context.drawImage(sprites.image, -cellX(sprites, sign), -cellY(sprites, sign));
-      stamp = stampOf(new Uint32Array(context.getImageData(0, 0, cell, cell).data.buffer), cell);
+      stamp = stampOf(
+        new Uint32Array(context.getImageData(0, 0, cell, cell).data.buffer),
+        cell,
+        batch.image.width,
+      );
       this.#stamps.set(sign, stamp);
     }
     return stamp;
@@ -93,10 +113,13 @@ export class Crowd {
   #spritesFor({ layout, palette, picture, size }: PainterState): Sprites {
     const scale = signScale(layout.radius, picture.flights.length / FLIGHT.STRIDE);
     const key = `${palette.bg} ${scale.toFixed(2)} ${size.ratio}`;
-    if (this.#sprites?.key !== key) {
-      this.#sprites = { key, made: drawSprites(palette, scale, size.ratio) };
+    if (this.#sprites?.key !== key || this.#size !== size) {
+      this.#size = size;
+      this.#batch = null;
       this.#stamps.clear();
     }
+
+    if (this.#sprites?.key !== key) this.#sprites = { key, made: drawSprites(palette, scale, size.ratio) };
     return this.#sprites.made;
   }
 }

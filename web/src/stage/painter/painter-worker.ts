@@ -2,14 +2,23 @@
 
 import { addTypeface } from './add-typeface';
 import { StageCanvas } from './stage-canvas';
-import type { PainterUpdate } from './picture';
+import type { PainterUpdate, Picture, PostedUpdate } from './picture';
 
 declare const fonts: FontFaceSet;
 
 let layer: StageCanvas | null = null;
+let last: Picture | undefined;
 
-onmessage = ({ data }: MessageEvent<OffscreenCanvas | PainterUpdate>) => {
+function withWholePicture({ picture, ...others }: PostedUpdate): PainterUpdate {
+  if (!picture) return others;
+
+  last = { ...last, ...picture } as Picture;
+  return { ...others, picture: last };
+}
+
+onmessage = ({ data }: MessageEvent<OffscreenCanvas | PostedUpdate>) => {
   if (data instanceof OffscreenCanvas) layer = new StageCanvas(data);
-  else if (data.typeface) void addTypeface(fonts, data.typeface).then(() => layer?.take(data));
-  else layer?.take(data);
+  else if (data.typeface)
+    void addTypeface(fonts, data.typeface).then(() => layer?.take(withWholePicture(data)));
+  else layer?.take(withWholePicture(data));
 };

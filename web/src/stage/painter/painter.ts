@@ -4,7 +4,7 @@
  */
 
 import type { StageCanvas } from './stage-canvas';
-import type { PainterUpdate } from './picture';
+import type { PainterUpdate, Picture, PostedUpdate } from './picture';
 
 export interface Painter {
   send(update: PainterUpdate): void;
@@ -16,7 +16,22 @@ export function painterFor(canvas: HTMLCanvasElement): Painter {
   const worker = new Worker(new URL('./painter-worker.ts', import.meta.url), { type: 'module' });
   const offscreen = canvas.transferControlToOffscreen();
   worker.postMessage(offscreen, [offscreen]);
-  return { send: (update) => worker.postMessage(update), end: () => worker.terminate() };
+
+  let last: Picture | undefined;
+  const send = (update: PainterUpdate): void => {
+    const { picture } = update;
+    const posted: PostedUpdate = picture ? { ...update, picture: changedParts(picture, last) } : update;
+    worker.postMessage(posted);
+    last = picture ?? last;
+  };
+  return { send, end: () => worker.terminate() };
+}
+
+/** Between two events, pictures share their records. Posting would copy those again and again. */
+function changedParts(picture: Picture, last: Picture | undefined): Partial<Picture> {
+  const parts = Object.keys({ ...last, ...picture }) as (keyof Picture)[];
+  const changed = parts.filter((part) => picture[part] !== last?.[part]);
+  return Object.fromEntries(changed.map((part) => [part, picture[part]]));
 }
 
 /** Few browsers need this, so the code is loaded only for them. Updates queue until it has loaded. */

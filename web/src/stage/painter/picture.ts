@@ -75,6 +75,9 @@ export interface PainterState extends StageMoment {
 /** A message to the drawing thread, with the parts that have changed. */
 export type PainterUpdate = Partial<PainterState> & { typeface?: ArrayBuffer };
 
+/** An update on its way to the worker. After the first picture, each has only its changed parts. */
+export type PostedUpdate = Omit<PainterUpdate, 'picture'> & { picture?: Partial<Picture> };
+
 /** The pending operations, for the names of requests. Empty if there are too many messages for names. */
 export function askedIn(frame: Frame): string[] {
   const asked: string[] = [];
