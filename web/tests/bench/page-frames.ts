@@ -29,6 +29,9 @@ const IDLE_LATENCY = 15;
  */
 const WARM_UP = 60_000;
 
+/** Where the rounds begin, in virtual ms. Each meets another phase of heartbeats and requests. */
+const MEASURED_FROM = { first: 120_000, perRound: 1370 };
+
 /** The length of a round and of one sample, in ms. */
 const LOOK = 2000;
 const PIECE = 250;
@@ -60,11 +63,11 @@ export async function frames(bench: Bench): Promise<Record<string, number>> {
     const rounds: Round[] = [];
     const ratios: number[] = [];
     for (let round = 0; round < bench.rounds; round++) {
-      const ours = await once(bench, load);
+      const ours = await once(bench, load, round);
       rounds.push(ours);
 
       if (previous) {
-        const before = await once({ ...bench, address: previous.address }, load);
+        const before = await once({ ...bench, address: previous.address }, load, round);
         ratios.push(ours.allThreads / before.allThreads);
       }
     }
@@ -111,13 +114,21 @@ async function checkHeldFrame(bench: Bench): Promise<void> {
   if (pictures > 0) throw new Error(`a held frame was drawn ${pictures} more times`);
 }
 
-async function once(bench: Bench, load: Load): Promise<Round> {
-  const page = await openWith(bench, scenario(load));
+async function once(bench: Bench, load: Load, round: number): Promise<Round> {
+  // The cost depends on which messages travel. The run pauses at its end, so two builds go on from the same moment.
+  const end_ms = MEASURED_FROM.first + round * MEASURED_FROM.perRound;
+  const page = await openWith(bench, { ...scenario(load), end_ms });
   await setSpeed(page, '100');
   while ((await clock(page)) < WARM_UP) await page.waitForTimeout(100);
   await setSpeed(page, '10');
   const underWay = await inFlight(page, load.inFlight === 0 ? IDLE_LATENCY : LATENCY);
+
+  await setSpeed(page, '100');
+  while ((await clock(page)) < end_ms) await page.waitForTimeout(100);
   await setSpeed(page, '1/20');
+  await page.getByRole('button', { name: 'Play', exact: true }).click();
+  await page.waitForTimeout(PIECE);
+
   const seen = await taskTime(page);
   await page.close();
   return { ...seen, inFlight: underWay };
