@@ -10,6 +10,7 @@ import {
 } from '../../src/grading/class/items';
 import {
   countUnusedMarks,
+  isOverride,
   latestMarks,
   withMarks,
   type Mark,
@@ -41,7 +42,13 @@ export async function readMarks(files: readonly string[] = []): Promise<Marks> {
 export function applyMarks(results: readonly Result[], marks: Marks, keepsAnswers = false): Result[] {
   const uploaders = marks.size > 0 ? uploadersOf(results) : [];
   const files = results.map((result, nth) => ({ ...result, uploaders: uploaders[nth] ?? [] }));
-  const ofClass = marksForClass(files, marks);
+
+  // A namesake's file may be in another shard, so only `merge` can tell whom else an override is for.
+  const isShard = results.some(({ shard }) => shard && shard.of > 1);
+  const ofClass = isShard ? marks : marksForClass(files, marks);
+  if (isShard && [...marks.values()].some(isOverride))
+    warn('One shard may not be able to apply every override. Pass --marks to merge too');
+
   const marked = files.map((file) => {
     const { uploaders: _, ...one } = withMarks(file, ofClass);
     return keepsAnswers ? withAnswersKept(one) : one;
