@@ -81,6 +81,17 @@ test('the feedback has answers and reasons only on request, also for a missing t
   );
 });
 
+test('the feedback tells a student of an answer that does not count, and keeps its key secret', async () => {
+  await writeFile(at('other.json'), assignmentFile(sealed({ id: 'other', title: 'Other' })));
+  const files = ['--exercise', at('other.json'), '--feedback', at('uncounted'), '--with-answers'];
+  await call(['verify', at('class/ana.json'), '--salt', SALT, '--grades', '-', ...files]);
+
+  const feedback = await readFile(at('uncounted/ana.feedback.txt'), 'utf8');
+  const [, uncounted] = feedback.split(/straggler: not counted/);
+  expect(uncounted, feedback).toContain('This task is not part of the assignment.');
+  expect(uncounted).not.toContain('Right answer');
+});
+
 test('a mark that fits no question is reported', async () => {
   const text = await readFile(at('class/marks.json'), 'utf8');
   await writeFile(at('other.json'), text.replace('"why"', '"removed"'));

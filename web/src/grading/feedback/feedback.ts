@@ -34,9 +34,10 @@ export async function feedbackWriter({ columns, most }: Sheet, title: string, so
     for (const [nth, column] of columns.entries()) {
       const cell = cells[nth] ?? undefined;
       // While the total is blank, the answer may be in a file that could not be graded.
-      if (!column.counts || (!cell && total === null)) continue;
+      if (!cell && total === null) continue;
 
-      tasks.push(await taskSection(column, cell, prepared.get(column), sources));
+      if (column.counts) tasks.push(await taskSection(column, cell, prepared.get(column), sources));
+      else if (cell && !isMissing(cell.result)) tasks.push(await uncountedSection(column, cell));
     }
 
     const outcome = total === null ? 'no total yet. Ask your teacher.' : `${total} of ${most} points`;
@@ -72,6 +73,13 @@ function notesFor({ cells, remarks, total, missing }: Student): string[] {
 
   if (total === null && missing.length > 0) notes.push(`No answer was found for: ${missing.join('; ')}`);
   return notes;
+}
+
+/** It has no right answers, because the task may belong to a homework that is still open. */
+async function uncountedSection(column: Column, cell: Cell): Promise<Section> {
+  const { heading, blocks } = await taskSection(column, cell);
+  const note = paragraph('This task is not part of the assignment.', 'note');
+  return { heading, outcome: 'not counted', blocks: [...note, ...blocks] };
 }
 
 async function taskSection(
