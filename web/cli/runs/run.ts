@@ -165,7 +165,7 @@ function inWords(outcome: Outcome): string {
     ['messages', outcome.messages],
     // The counters are of answers, and one request can get several. The measurement counts each request once.
     ...outcomeFigures(outcome.measurement),
-    ['redirects', outcome.redirected],
+    ['redirected', outcome.redirected],
     ['committed', outcome.committed],
     ...detailedFigures(outcome.measurement),
     ['invariants', held],
