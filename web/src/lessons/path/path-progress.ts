@@ -7,7 +7,7 @@ import { addressOf, type Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';
 import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/essay';
-import { hasMark, resetChapters, type Requirement } from './chapter-progress';
+import { hasMark, isMet, requirementsOf, resetChapters, type Requirement } from './chapter-progress';
 import { solvedCodeSteps } from './code-steps';
 import { resolveExercise } from '../assignment/course-exercise';
 import { doneIn, finish, isSolved, missedIn, startOver } from '../state/progress';
@@ -40,7 +40,13 @@ function counted(done: number, needed: number): ActivityProgress {
 const LEVELS = ACTIVITIES.filter(({ isLevel }) => isLevel).map(({ id }) => id);
 
 function chapterProgress(chapter: Activity): ActivityProgress {
-  return hasMark(chapter) ? doneIf(true, 'Got it right') : seenIf(chaptersRead().includes(chapter.id));
+  if (hasMark(chapter)) return doneIf(true, 'Got it right');
+
+  const isSeen = chaptersRead().includes(chapter.id);
+  const left = requirementsOf(chapter).filter((requirement) => !isMet(requirement));
+  if (left.some(({ kind }) => kind !== 'level')) return seenIf(isSeen);
+
+  return seenIf(isSeen, left.every(({ id }) => wasAssisted(id)) ? 'Assisted win' : 'Level left to win');
 }
 
 /** Where the essay has a requirement, and the title of its level or chapter. */
