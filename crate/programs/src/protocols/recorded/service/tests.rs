@@ -1,5 +1,5 @@
 //! The detectors on recordings of planted bugs, without the lines that only Raft's rules need.
-//! `RECORD=1 npx vitest run --config build/config/vitest.programs.config.ts go-service` in `web` writes them.
+//! `RECORD=1 cargo xtask test programs go-service --dev` writes them.
 
 use serde_json::Value;
 
