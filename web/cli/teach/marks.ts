@@ -10,7 +10,6 @@ import {
 } from '../../src/grading/class/items';
 import {
   countUnusedMarks,
-  isOverride,
   latestMarks,
   withMarks,
   type Mark,
@@ -18,7 +17,9 @@ import {
 } from '../../src/grading/class/marks';
 import { marksForClass } from '../../src/grading/class/mark-owners';
 import { MARKS_FILE, readMarksFile } from '../../src/grading/class/marks-file';
-import { uploadersOf } from '../../src/grading/class/uploaders';
+import { indexBy } from '../../src/grading/class/index-by';
+import { keyOfName } from '../../src/grading/class/names';
+import { uploadersOf, type Uploader } from '../../src/grading/class/uploaders';
 import type { Result } from '../../src/grading/results';
 import { kindOf } from '../../src/share/format';
 import { readText } from '../files';
@@ -38,17 +39,29 @@ export async function readMarks(files: readonly string[] = []): Promise<Marks> {
   return latestMarks(lists.flat());
 }
 
-/** `keepsAnswers`: whether all answers from before an edit count as they are. */
-export function applyMarks(results: readonly Result[], marks: Marks, keepsAnswers = false): Result[] {
+/**
+ * `keepsAnswers`: whether all answers from before an edit count as they are. `wholeClass`: the uploaders of all
+ * shards, if the results are one of them.
+ */
+export function applyMarks(
+  results: readonly Result[],
+  marks: Marks,
+  keepsAnswers = false,
+  wholeClass: readonly Uploader[] = [],
+): Result[] {
   const uploaders = marks.size > 0 ? uploadersOf(results) : [];
   const files = results.map((result, nth) => ({ ...result, uploaders: uploaders[nth] ?? [] }));
 
-  // A namesake's file may be in another shard, so only `merge` can tell whom else an override is for.
-  const isShard = results.some(({ shard }) => shard && shard.of > 1);
-  const ofClass = isShard ? marks : marksForClass(files, marks);
-  if (isShard && [...marks.values()].some(isOverride))
-    warn('One shard may not be able to apply every override. Pass --marks to merge too');
+  // An override must not spread if a namesake's file is in another shard. Only the export's names can show that.
+  const byName = indexBy(wholeClass, ({ name }) => [keyOfName(name)]);
+  const namesakes = files.flatMap((file) => {
+    const [own] = file.uploaders;
+    const sameName = own ? (byName.get(keyOfName(own.name)) ?? []) : [];
+    const other = sameName.find(({ key }) => key !== own?.key);
+    return other ? { ...file, uploaders: [other] } : [];
+  });
 
+  const ofClass = marksForClass([...files, ...namesakes], marks);
   const marked = files.map((file) => {
     const { uploaders: _, ...one } = withMarks(file, ofClass);
     return keepsAnswers ? withAnswersKept(one) : one;

@@ -10,6 +10,7 @@ import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
 import { checkAnswerKeys } from './feedback';
 import { gradeOutputOf } from './grades';
+import { uploadersOf } from '../../src/grading/class/uploaders';
 import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
 import { homeworkOf, suggestHomework } from './homework';
 import { applyMarks, readMarks } from './marks';
@@ -110,7 +111,11 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
     grades.skipped = others.map((path) => skippedFile(path, submitters));
   }
 
-  const marked = applyMarks(results, marks, grades?.acceptsOtherVersions);
+  const ofAllShards = (part && marks.size > 0 ? handedIn : []).map((file) => {
+    const gradescope = submissionAt(file, submitters);
+    return { file, tag: '', ...(gradescope && { gradescope }) };
+  });
+  const marked = applyMarks(results, marks, grades?.acceptsOtherVersions, uploadersOf(ofAllShards).flat());
   const status = await outputResults(marked, values, grades, { titles: titlesOf(course.own), marks });
   if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
     warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);

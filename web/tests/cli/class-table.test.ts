@@ -231,20 +231,29 @@ test('an override does not reach a namesake with the same answer', async () => {
   expect(remarksOf(1, 'lapsed')).toEqual([]);
 });
 
-test('the override of a single file does not reach namesakes in two shards', async () => {
-  await upload('Ana', { when: '8' }, {}, '');
-  overrule.overrideItem(cellOf(0), 'when', 1, '');
-  await clearTable();
-  await upload('Ana', { when: '8' }, {}, '101');
-  await upload('Ana', { when: '8' }, {}, '201');
+test.for([
+  { classmate: 'Ben', expected: [1, 0] },
+  { classmate: 'Ana', expected: [0, 0] },
+])(
+  'shards apply Ana’s override as the page does, with $classmate in another shard',
+  async ({ classmate, expected }) => {
+    await upload('Ana', { when: '8' }, {}, '');
+    overrule.overrideItem(cellOf(0), 'when', 1, '');
+    await clearTable();
+    await upload('Ana', { when: '8' }, {}, '101');
+    await upload(classmate, { when: '8' }, {}, '201');
 
-  const command = [...(await verifyCommand()), '--marks', at('marks.json'), '--json'];
-  for (const part of [1, 2])
-    await writeFile(at(`${part}.jsonl`), (await call([...command, '--shard', `${part}/2`])).stdout);
+    const command = [...(await verifyCommand()), '--marks', at('marks.json'), '--json'];
+    for (const part of [1, 2])
+      await writeFile(at(`${part}.jsonl`), (await call([...command, '--shard', `${part}/2`])).stdout);
 
-  expect(totals()).toEqual([0, 0]);
-  expect(await gradesOf(['merge', at('1.jsonl'), at('2.jsonl')])).toBe(await verified());
-});
+    const { stdout } = await call(['merge', at('1.jsonl'), at('2.jsonl'), '--grades', '-']);
+    expect(totals()).toEqual(expected);
+
+    const { data } = Papa.parse<{ Total: string }>(stdout, { header: true, skipEmptyLines: true });
+    expect(data.map(({ Total }) => Total)).toEqual(expected.map(String));
+  },
+);
 
 test('the later override counts, whether the answer comes in an export or by itself', async () => {
   const dropsOnly = async (...accounts: string[]): Promise<void> => {
