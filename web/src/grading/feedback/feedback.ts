@@ -37,7 +37,7 @@ export async function feedbackWriter({ columns, most }: Sheet, title: string, so
       if (!cell && total === null) continue;
 
       if (column.counts) tasks.push(await taskSection(column, cell, prepared.get(column), sources));
-      else if (cell && !isMissing(cell.result)) tasks.push(await uncountedSection(column, cell));
+      else if (cell && !isMissing(cell.result)) tasks.push(uncountedSection(column, cell));
     }
 
     const outcome = total === null ? 'no total yet. Ask your teacher.' : `${total} of ${most} points`;
@@ -75,11 +75,10 @@ function notesFor({ cells, remarks, total, missing }: Student): string[] {
   return notes;
 }
 
-/** It has no right answers, because the task may belong to a homework that is still open. */
-async function uncountedSection(column: Column, cell: Cell): Promise<Section> {
-  const { heading, blocks } = await taskSection(column, cell);
+/** It does not tell which answers are right, because the task may belong to a homework that is still open. */
+function uncountedSection({ title }: Column, { result }: Cell): Section {
   const note = paragraph('This task is not part of the assignment.', 'note');
-  return { heading, outcome: 'not counted', blocks: [...note, ...blocks] };
+  return { heading: title, outcome: 'not counted', blocks: [...note, ...paragraph(result.reason)] };
 }
 
 async function taskSection(
