@@ -8,6 +8,7 @@ import {
   resetChapters,
   storeMark,
 } from '../../src/lessons/path/chapter-progress';
+import { progressOf } from '../../src/lessons/path/path-progress';
 import { choicesToShow } from '../../src/lessons/rules/choices';
 import { puzzlesLeftIn, recordPuzzle } from '../../src/puzzles/closing';
 import { branchesOf, ideasOf } from '../../src/replica/branches';
@@ -113,6 +114,21 @@ test('the cases and puzzles decide chapters 4 to 8, and an optional level does n
   recordPuzzle('log', { question: 'possible', possible: true, reason: null }, true);
   recordPuzzle('log', { question: 'possible', possible: false, reason: 'log_matching' }, true);
   expect(marked()).toEqual(['log', 'commit']);
+});
+
+test('a chapter that lacks only its level says so', () => {
+  const chapter = CORE.find(({ id }) => id === 'log')!;
+  storeMarks();
+  markChapterRead(chapter.id);
+  expect(progressOf(chapter).label).toBe('Seen');
+
+  for (const branch of branchesOf(ideasOf(5))) recordCase(branch);
+  recordPuzzle('log', { question: 'possible', possible: true, reason: null }, true);
+  recordPuzzle('log', { question: 'possible', possible: false, reason: 'log_matching' }, true);
+  expect(progressOf(chapter).label).toBe('Level left to win');
+
+  for (const { id } of chapter.levels!) markWon(id, true);
+  expect(progressOf(chapter).label).toBe('Assisted win');
 });
 
 test('no fixed answer solves a closing puzzle, however often it is right', () => {
