@@ -2,8 +2,8 @@
 //!
 //! Every frame asks, so a healthy cluster must cost neither a search of the trace nor any text.
 
-use crate::raft::{Node, NodeId, NodeSet, Term};
-use crate::sim::{Cluster, Trace};
+use crate::raft::{Event, Node, NodeId, NodeSet, Term};
+use crate::sim::{Cluster, Trace, What};
 
 use super::case::Case;
 pub(crate) use super::lasting::Cause;
@@ -65,9 +65,12 @@ impl Trouble {
 
         if trouble.can_elect && leader.is_none() {
             trouble.split_term = candidacy::split(case);
-            if !Law::RandomTimers.holds(cluster) {
-                trouble.check_timeouts(case);
-            }
+        }
+
+        let has_working_leader =
+            leader.is_some_and(|id| trouble.with_majority.contains(id) && !case.is_paused(id));
+        if trouble.can_elect && !has_working_leader && !Law::RandomTimers.holds(cluster) {
+            trouble.check_timeouts(case);
         }
         trouble
     }
@@ -79,8 +82,35 @@ impl Trouble {
         let replicas = all.iter().filter(|&id| case.is_up(id) && !case.is_paused(id)).collect();
         let timing = Timing { cluster: case.cluster, replicas };
 
-        self.are_votes_too_slow = timing.hopeless_elections().is_some();
+        self.are_votes_too_slow =
+            case.cluster.newest_leader().is_none() && timing.hopeless_elections().is_some();
         self.do_elections_fail = unserved::elections_keep_failing(case, replicas)
+            && self.have_winnable_elections_failed(case)
             && (timing.slow_votes().is_some() || timing.split_votes().is_some());
+    }
+
+    /// Whether the replicas that reach a majority have each tried about twice. Before the last fault or repair, an
+    /// election may have failed for another reason than its timeouts.
+    fn have_winnable_elections_failed(&self, case: Case<'_>) -> bool {
+        let changed = case.last(|record| {
+            matches!(
+                record.what,
+                What::Node(Event::BecameLeader { .. })
+                    | What::Crashed { .. }
+                    | What::Restarted { .. }
+                    | What::Link { .. }
+                    | What::CutOff { .. }
+                    | What::HealedAll
+                    | What::TimersSet { .. }
+                    | What::Tuned { .. }
+            )
+        });
+
+        let since = case.trace.rare(case.since(changed.unwrap_or(0)));
+        let mut tries = since.filter(|&(number, record)| {
+            matches!(record.what, What::Node(Event::HeardNoLeader { .. }))
+                && case.subject(number).is_some_and(|id| self.with_majority.contains(id))
+        });
+        tries.nth(2 * self.with_majority.len()).is_some()
     }
 }

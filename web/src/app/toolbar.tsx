@@ -41,7 +41,7 @@ const FaultsForm = onDemand(
 
 export function Toolbar() {
   const hasControls = hasRunControls.value;
-  const regions = useComputed(() => settings.value?.layout?.regions.length ?? 0).value;
+  const status = useComputed(networkStatus).value;
   const whole = useComputed(() => !changedFrame.value || cutCount(changedFrame.value) === 0).value;
   const limits = forbids.value;
   const noPut = limits?.kinds('request');
@@ -99,7 +99,7 @@ export function Toolbar() {
           look=""
           groups={network}
           Form={hasControls ? NetworkForm : undefined}
-          status={regions > 0 ? plural(regions, 'region') : undefined}
+          status={status}
         >
           {hasControls ? null : <Icon name="network" />}
         </Menu>
@@ -109,6 +109,15 @@ export function Toolbar() {
       {can('explain') && !embedded && <Standing />}
     </>
   );
+}
+
+function networkStatus(): string | undefined {
+  const regions = settings.value?.layout?.regions.length ?? 0;
+  if (regions > 0) return plural(regions, 'region');
+
+  // Unlike a cut link, loss leaves no lasting mark on the stage.
+  const loss = hasRunControls.value ? (settings.value?.network.loss ?? 0) : 0;
+  return loss > 0 ? `${Number((100 * loss).toPrecision(3))}% loss` : undefined;
 }
 
 function LoadMenu() {

@@ -45,3 +45,9 @@ test('a lesson has neither Load nor Faults', async ({ visit }) => {
   await she.toolbar.getByRole('button', { name: 'Network' }).waitFor();
   await expect.poll(() => she.toolbar.getByRole('button', { name: /^(Load|Faults)$/ }).count()).toBe(0);
 });
+
+test('the Network button shows that messages get lost', async ({ visit }) => {
+  const she = await visit();
+  await she.standsAt(200, { ...ORDERLY, network: { loss: 0.3 } });
+  await she.toolbar.getByText('30% loss').waitFor();
+});

@@ -114,6 +114,32 @@ test.for([
   expect(JSON.stringify(session.answer({ type: 'explain', question: { about: 'leader' } }))).toMatch(inWhy);
 });
 
+const at = (at_ms: number, fault: string, replica: string) => ({ at_ms, do: fault, replica });
+
+test.for<[string, boolean, object[]]>([
+  ['beside an old leader', true, [at(100, 'isolate', 'S1')]],
+  ['of a minority', false, [at(100, 'isolate', 'S3'), at(2800, 'crash', 'S1'), { at_ms: 2900, do: 'heal' }]],
+  [
+    'before a majority is back',
+    false,
+    [at(100, 'crash', 'S1'), at(100, 'crash', 'S2'), at(2900, 'restart', 'S2')],
+  ],
+  ['with lost votes', false, [at(100, 'crash', 'S1'), { at_ms: 100, do: 'tune', network: { loss: 0.9 } }]],
+])('timeouts are blamed for failed elections %s: %s', ([, isBlamed, faults]) => {
+  const session = new Session(load, () => 0);
+  const scenario = {
+    ...newRun('Equal timeouts', [20, 20]),
+    replicas: 3,
+    raft: { election_timeout_ms: [150, 150] },
+    actions: [at(1, 'time_out', 'S1'), ...faults],
+  };
+  session.answer({ type: 'open', text: JSON.stringify(scenario) });
+
+  const frame = frameOf(session.answer({ type: 'advance', to: 2_910_000 }));
+  expect(frame.situation?.canElect).toBe(true);
+  expect(textOf(summaryOf(frame, {})).includes('keep failing')).toBe(isBlamed);
+});
+
 test.for(seeds(6))('with seed %i', (seed) => {
   const moments = OPENINGS.flatMap((opening, nth) => momentsOf(seed + nth, opening));
   const findings = moments.flatMap(([summary, why]) => {

@@ -47,8 +47,9 @@ export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined 
       what: 'No election can be won.',
       claim: 'Every candidate gives up before its votes can arrive.',
     };
-  if (doElectionsFail)
-    return { what: 'There is no leader.', claim: 'With these timeouts, elections keep failing.' };
+  // Lost votes fail elections too, and then the summary names the loss.
+  if (doElectionsFail && mostLoss === 0)
+    return { what: whoLeads(frame, name), claim: 'With these timeouts, elections keep failing.' };
 
   // A single cut link stops mattering once another replica leads, so those elections are worth telling.
   if (!disruption || disruption.cutFrom !== undefined) return undefined;
@@ -171,8 +172,12 @@ function obstacleText(frame: Frame, name: Namer): string | undefined {
   const rows = rowsOf(frame);
 
   if (leader >= 0 && lacksMajority(frame, leader)) return `${name(leader)} reaches ${tooFew(frame, leader)}.`;
-  if (leader >= 0 && isFrozen(frame, leader))
-    return canElect ? 'The others can elect a new leader.' : 'Without it, no leader can be elected.';
+  if (leader >= 0 && isFrozen(frame, leader)) {
+    if (!canElect) return 'Without it, no leader can be elected.';
+
+    const loss = lossOf(frame);
+    return loss ? `The others need a new leader, but ${loss}.` : 'The others can elect a new leader.';
+  }
   if (leader < 0 && !canElect) return `${capitalized(noMajorityText(frame))}.`;
   if (disruption?.cutFrom !== undefined)
     return `${name(disruption.replica)} cannot hear ${name(disruption.cutFrom)}, so it forces new elections.`;
@@ -249,10 +254,11 @@ function toleratedFault(frame: Frame, name: Namer): string | undefined {
 }
 
 function unpromotedText(frame: Frame, name: Namer): string | undefined {
-  const learner = rowsOf(frame).find((row) => hasRow(frame.situation!.unpromoted, row));
-  if (learner === undefined || currentLeader(frame) < 0) return undefined;
+  const learners = rowsOf(frame).filter((row) => hasRow(frame.situation!.unpromoted, row));
+  if (learners.length === 0 || currentLeader(frame) < 0) return undefined;
 
-  return `${name(learner)} stays a learner, because it did not catch up in time.`;
+  const state = learners.length > 1 ? 'stay learners, because they' : 'stays a learner, because it';
+  return `${subjectOf(learners, name)} ${state} did not catch up in time.`;
 }
 
 function routineText(frame: Frame): string | undefined {
