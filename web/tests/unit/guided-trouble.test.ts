@@ -2,6 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { beatOf } from '../../src/app/beats';
 import type { Action } from '../../src/engine/protocol';
+import { cardContents } from '../../src/stage/draw/card-contents';
 import { sideLabels } from '../../src/stage/draw/side-labels';
 import { stepsAt } from '../../src/stage/steps/steps';
 import { leaderRow } from '../../src/state/roles';
@@ -130,6 +131,13 @@ test.for<[RegExp, Action[]]>([
     [...each('crash', 'S3'), ...each('time_out', 'S1', 'S2', 'S4', 'S5')],
   ],
   [/^S3 leads, but is frozen\. The others can elect/, [{ do: 'pause', replica: 'S3' }]],
+  [
+    /is frozen\..* loses 80%/,
+    [
+      { do: 'tune', network: { loss: 0.8 } },
+      { do: 'pause', replica: 'S3' },
+    ],
+  ],
   [/S1 cannot hear S3, so it will force/, [{ do: 'cut', links: [['S3', 'S1']] }]],
   [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
   [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
@@ -184,6 +192,21 @@ test('the votes of a win that is not told do not stand beside the leader’s ent
   expect(page.look().seats).toBeUndefined();
 });
 
+test('a held win counts votes, and leaves out that its voters denied the loser', async () => {
+  const page = await after(each('crash', 'S3'), { ...PLAY, replicas: 9 });
+  await page.run.act({ do: 'time_out', replica: 'S1' });
+  await page.run.ask({ type: 'advance', to: page.look().frame.now + 10_000 });
+  await page.run.act({ do: 'time_out', replica: 'S5' });
+  await page.watch(LONG, says(/voted for S1/));
+
+  const { frame, step } = page.look();
+  expect(step?.seats?.text).toBe('5 of 9 votes');
+  expect(JSON.stringify(cardContents(frame, 'roomy', {}, true))).toContain('already voted');
+  expect(JSON.stringify(cardContents(frame, 'roomy', { fullSeats: step?.seats }, true))).not.toContain(
+    'already voted',
+  );
+});
+
 test('a frozen replica does not count toward its side’s majority', async () => {
   const page = await after([
     { do: 'isolate', replica: 'S1' },
@@ -192,6 +215,18 @@ test('a frozen replica does not count toward its side’s majority', async () =>
   ]);
   const verdicts = sideLabels(page.look().frame, {}).map(({ verdict }) => verdict);
   expect(verdicts).toEqual(['No majority', 'No majority']);
+});
+
+test('a scenario’s crash is told, even between an answer and the next request', async () => {
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S3' },
+    { at_ms: 200, ...PUT, to: 'S3' },
+    { at_ms: 270, do: 'crash', replica: 'S3' },
+    { at_ms: 275, ...PUT },
+  ];
+  const page = await guidedPage({ ...newRun('Script', [20, 20]), actions });
+  const texts = textsOf(await page.watch(LONG, ({ frame }) => frame.now > 400_000));
+  expect(texts).toContain('S3 crashes.');
 });
 
 test('a restart and catching up each get a step', async () => {

@@ -191,6 +191,9 @@ function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, o
   const byReason = new Map<string, string[]>();
   for (const denial of facts.denials) {
     if (denial.voter !== row) continue;
+    // Beside a win, a red card at each of the winner's voters would stand out more than the win.
+    if (denial.reason === 'voted' && options.fullSeats?.row === read(row, REPLICA.VOTED_FOR)) continue;
+
     const reason = room !== 'roomy' && denial.reason === 'log' ? 'log is behind' : reasonText(denial, name);
     byReason.set(reason, [...(byReason.get(reason) ?? []), name(denial.candidate)]);
   }

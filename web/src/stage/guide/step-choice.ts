@@ -88,6 +88,10 @@ export function mustWait(reader: Reader, choices: Choices): boolean {
 function wouldPassUntold(next: Step, current: Step): boolean {
   if (next.isDecisive || isSummary(current)) return true;
 
+  // A frame has only its latest event, so the next one would hide a scenario's fault for good.
+  const isFault = next.event?.kind === 'fault' || next.event?.kind === 'network';
+  if (isFault && current.story) return true;
+
   // While a step goes on, time is slow. An action has no story, and the reader wants to see its effect at once.
   if (current.goesOn || !current.story) return false;
 

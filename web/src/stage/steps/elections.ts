@@ -170,7 +170,7 @@ export function winSteps(moment: Moment): Step[] {
       fieldOf(frame, row, REPLICA.VOTED_FOR) === leader && fieldOf(frame, row, REPLICA.TERM) === term;
     return hasVoted && !messages.some(({ kind, from }) => kind === KIND.VOTE && from === row);
   });
-  const filled = filledBy(voters, leader, moment);
+  const filled = filledBy(voters, leader, moment, 'votes');
   if (!filled) return [];
 
   const name = namerOf(options)(leader);

@@ -104,7 +104,12 @@ export function neededText(frame: Frame, row: number, { rulesOff }: FactOptions)
 }
 
 /** The seats that these replicas have filled for a leader, a sentence's subject ("Three of five"), and the rule. */
-export function filledBy(rows: number[], leader: number, { frame, before, options }: Moment) {
+export function filledBy(
+  rows: number[],
+  leader: number,
+  { frame, before, options }: Moment,
+  by: 'copies' | 'votes' = 'copies',
+) {
   // Committing a joint configuration replaces it, so the voters that decided are those of the frame before.
   const sets = voterSets(before?.mechanisms?.voters?.[2 * leader] ? before : frame, leader);
   const counted = (voters: number[]): number => voters.filter((row) => rows.includes(row)).length;
@@ -122,7 +127,11 @@ export function filledBy(rows: number[], leader: number, { frame, before, option
   }
 
   const of = sets[0]!.length;
-  const text = `${names.length} of ${of}${isMajority ? ': a majority' : ''}`;
+  let text = `${names.length} of ${of}`;
+  // The seats stand beside the leader's log, where votes would seem to count an entry's copies.
+  if (by === 'votes') text += of === 1 ? ' vote' : ' votes';
+  else if (isMajority) text += ': a majority';
+
   const claim = isMajority && frame.cuts.length > 1 ? 'A majority is enough.' : undefined;
   return { seats: { row: leader, names, text }, who: capitalized(share(names.length, of)), claim };
 }
