@@ -1,4 +1,5 @@
 import { resolve } from 'node:path';
+import { uploadersOf } from '../../src/grading/class/uploaders';
 import { readMetadata, submissionAt } from '../../src/grading/class/gradescope-metadata';
 import { skippedFile } from '../../src/grading/class/sheet';
 import { identifiersOf, unjudged, unread, type Result } from '../../src/grading/results';
@@ -10,7 +11,6 @@ import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
 import { checkAnswerKeys } from './feedback';
 import { gradeOutputOf } from './grades';
-import { uploadersOf } from '../../src/grading/class/uploaders';
 import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
 import { homeworkOf, suggestHomework } from './homework';
 import { applyMarks, readMarks } from './marks';

@@ -5,7 +5,7 @@ import { Icon } from '../ui/icons';
 import { Loading } from '../ui/loading';
 import { Menu, type MenuFormProps } from '../ui/menu';
 import { onDemand } from '../ui/on-demand';
-import { plural } from '../ui/format';
+import { lossPercent, plural } from '../ui/format';
 import { fetched } from '../state/parts';
 import { editRegions } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
@@ -117,7 +117,7 @@ function networkStatus(): string | undefined {
 
   // Unlike a cut link, loss leaves no lasting mark on the stage.
   const loss = hasRunControls.value ? (settings.value?.network.loss ?? 0) : 0;
-  return loss > 0 ? `${Number((100 * loss).toPrecision(3))}% loss` : undefined;
+  return loss > 0 ? `${lossPercent(loss)} loss` : undefined;
 }
 
 function LoadMenu() {

@@ -17,8 +17,7 @@ const count = (n: number): string => n.toLocaleString('en');
 /** "1,401 ms", "2.35 ms" */
 export function millis(ms: number): string {
   // With options, each call builds a new formatter, and the chart calls this often.
-  const text =
-    ms < 10 ? ms.toLocaleString('en', { maximumFractionDigits: 2 }) : Math.round(ms).toLocaleString('en');
+  const text = ms < 10 ? ms.toLocaleString('en', { maximumFractionDigits: 2 }) : count(Math.round(ms));
   return `${text} ms`;
 }
 

@@ -63,3 +63,6 @@ export const withoutMicroseconds = (text: string): string => text.replace(/(\d\.
 
 /** Replaces half of a surrogate pair, which a cut or a paste can leave behind, and which the core refuses. */
 export const wellFormed = (text: string): string => text.replace(/\p{Surrogate}/gu, '\ufffd');
+
+/** A share of lost messages: "30%", "0.125%". */
+export const lossPercent = (share: number): string => `${Number((100 * share).toPrecision(3))}%`;

@@ -99,7 +99,7 @@ test('a put after its leader has crashed takes at most 20 s', async () => {
   expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
 });
 
-test('so does one whose leader crashes while its copies travel', async () => {
+test('a put whose leader crashes while its copies travel takes at most 20 s', async () => {
   const page = await after([PUT]);
   await page.watch(LONG, says(/appends x=1/));
   await page.run.act({ do: 'crash', replica: 'S3' });

@@ -75,7 +75,7 @@ function notesFor({ cells, remarks, total, missing }: Student): string[] {
   return notes;
 }
 
-/** It does not tell which answers are right, because the task may belong to a homework that is still open. */
+/** Leaves out which answers are right, because the task may belong to a homework that is still open. */
 function uncountedSection({ title }: Column, { result }: Cell): Section {
   const note = paragraph('This task is not part of the assignment.', 'note');
   return { heading: title, outcome: 'not counted', blocks: [...note, ...paragraph(result.reason)] };

@@ -88,12 +88,15 @@ export function mustWait(reader: Reader, choices: Choices): boolean {
 function wouldPassUntold(next: Step, current: Step): boolean {
   if (next.isDecisive || isSummary(current)) return true;
 
+  // An action has no story, and the reader wants to see its effect at once.
+  if (!current.story) return false;
+
   // A frame has only its latest event, so the next one would hide a scenario's fault for good.
   const isFault = next.event?.kind === 'fault' || next.event?.kind === 'network';
-  if (isFault && current.story) return true;
+  if (isFault) return true;
 
-  // While a step goes on, time is slow. An action has no story, and the reader wants to see its effect at once.
-  if (current.goesOn || !current.story) return false;
+  // While a step goes on, time is slow.
+  if (current.goesOn) return false;
 
   const changesPicture = next.goesOn === true || next.event !== undefined;
   return changesPicture && current.story.kind !== next.story?.kind;

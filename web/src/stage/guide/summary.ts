@@ -5,6 +5,7 @@
 
 import { NOTE, REPLICA, type Frame, type Settings } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow, majority } from '../../state/roles';
+import { lossPercent } from '../../ui/format';
 import { fieldOf, namerOf, type FactOptions, type Namer } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
 import { isBlocked, sidesOf } from '../network/partition';
@@ -212,7 +213,7 @@ function lossOf({ situation }: Frame): string | undefined {
   const { leastLoss, mostLoss } = situation!;
   if (mostLoss === 0) return undefined;
   if (leastLoss < mostLoss) return 'some links lose messages';
-  return `the network loses ${Number((100 * mostLoss).toPrecision(3))}% of the messages`;
+  return `the network loses ${lossPercent(mostLoss)} of the messages`;
 }
 
 function lossText(frame: Frame): string | undefined {

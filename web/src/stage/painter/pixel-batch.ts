@@ -24,7 +24,7 @@ export function stampOf(pixels: Uint32Array, side: number, batchWidth: number): 
 
 const NO_AREA = { left: Infinity, top: Infinity, right: 0, bottom: 0 };
 
-/** It has a margin of one sign around the canvas, so that no single pixel needs a check of its bounds. */
+/** The image has a margin of one sign around the canvas, so that no single pixel needs a check of its bounds. */
 export class PixelBatch {
   readonly image: ImageData;
   readonly #pixels: Uint32Array;
