@@ -21,6 +21,10 @@ pub fn command(program: impl AsRef<OsStr>, folder: &Path) -> Command {
     command.current_dir(folder).env("PATH", search_path()).stdin(Stdio::null());
     // The user's GOROOT may belong to another Go than the one that the set-up has chosen.
     command.env_remove("GOROOT");
+    // A relative folder would be another one for a program that starts elsewhere.
+    if std::env::var_os("CARGO_TARGET_DIR").is_some() {
+        command.env("CARGO_TARGET_DIR", project::target());
+    }
     // On macOS the temporary folder is behind a link, so a test would know it by another path than its child process.
     if cfg!(target_os = "macos")
         && let Ok(temporary) = std::env::temp_dir().canonicalize()

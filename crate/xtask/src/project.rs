@@ -1,13 +1,53 @@
 //! The project's folders.
 
-use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::{Command, exit};
+use std::sync::LazyLock;
+use std::{env, fs};
+
+use tinyjson::JsonValue;
 
 use crate::Outcome;
 
+/// The folders that Cargo decides. No path is compiled in, because Cargo does not compile again after a move.
+#[derive(Debug)]
+struct Workspace {
+    root: PathBuf,
+    target: PathBuf,
+}
+
+static WORKSPACE: LazyLock<Workspace> = LazyLock::new(|| {
+    Workspace::around(Path::new(".")).unwrap_or_else(|reason| {
+        eprintln!("{reason}");
+        exit(1)
+    })
+});
+
+impl Workspace {
+    /// Asks Cargo, which also knows its variables and its configuration files.
+    fn around(folder: &Path) -> Outcome<Self> {
+        let mut cargo = Command::new(env::var_os("CARGO").unwrap_or_else(|| "cargo".into()));
+        cargo.current_dir(folder).args(["metadata", "--no-deps", "--format-version", "1"]);
+
+        let answer = cargo.output().map_err(|error| format!("cannot run `cargo metadata`: {error}"))?;
+        if !answer.status.success() {
+            return Err(format!("`cargo metadata` failed: {}", String::from_utf8_lossy(&answer.stderr)));
+        }
+
+        let Ok(JsonValue::Object(metadata)) = String::from_utf8_lossy(&answer.stdout).parse() else {
+            return Err("`cargo metadata` did not print a JSON object".to_owned());
+        };
+        let path = |key: &str| match metadata.get(key) {
+            Some(JsonValue::String(path)) => Ok(PathBuf::from(path)),
+            _ => Err(format!("`cargo metadata` did not print {key}")),
+        };
+        Ok(Self { root: path("workspace_root")?, target: path("target_directory")? })
+    }
+}
+
+/// The checkout in which the command was typed.
 pub fn root() -> PathBuf {
-    let xtask = PathBuf::from(env!("CARGO_MANIFEST_DIR"));
-    xtask.ancestors().nth(2).expect("xtask lies two folders below the top").to_owned()
+    WORKSPACE.root.clone()
 }
 
 pub fn web() -> PathBuf {
@@ -21,11 +61,7 @@ pub fn dist() -> PathBuf {
 
 /// Where cargo puts what it builds.
 pub fn target() -> PathBuf {
-    match std::env::var_os("CARGO_TARGET_DIR") {
-        // Cargo resolves a relative path from where it was started, which is our working directory too.
-        Some(folder) => std::path::absolute(&folder).unwrap_or_else(|_| folder.into()),
-        None => root().join("target"),
-    }
+    WORKSPACE.target.clone()
 }
 
 /// The project's own copies of command-line tools.
@@ -74,4 +110,30 @@ pub fn remove_folder(folder: &Path) -> Outcome {
         return Ok(());
     }
     fs::remove_dir_all(folder).map_err(|error| format!("cannot remove {}: {error}", folder.display()))
+}
+
+#[cfg(test)]
+mod tests {
+    use std::{env, fs, process};
+
+    use super::{Workspace, remove_folder, write};
+
+    #[test]
+    fn the_folders_follow_a_moved_checkout_and_the_configuration_above_it() {
+        let home = env::temp_dir().join(format!("xtask-workspace-{}", process::id()));
+        let (unpacked, moved) = (home.join("Downloads"), home.join("my code"));
+        let manifest = "[package]\nname = \"a\"\nedition = \"2024\"\n[workspace]\n";
+        write(&unpacked.join("Cargo.toml"), manifest).unwrap();
+        write(&unpacked.join("src/lib.rs"), "").unwrap();
+        write(&home.join(".cargo/config.toml"), "[build]\ntarget-dir = \"built\"\n").unwrap();
+        fs::rename(&unpacked, &moved).unwrap();
+
+        let found = Workspace::around(&moved.join("src")).unwrap();
+        assert_eq!(found.root.canonicalize().unwrap(), moved.canonicalize().unwrap());
+
+        // For Cargo, this variable comes before the configuration.
+        let target = env::var_os("CARGO_TARGET_DIR").unwrap_or_else(|| "built".into());
+        assert!(found.target.ends_with(target), "{found:?}");
+        remove_folder(&home).unwrap();
+    }
 }
