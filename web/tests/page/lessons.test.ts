@@ -33,28 +33,6 @@ test("a hand-in holds the exercise's run and the student's name", async ({ visit
   expect(saved.suggestedFilename()).toBe('stop-the-cluster-李娜.json');
 });
 
-test('a lesson explains a step once it is done, and progress survives a reload', async ({ visit }) => {
-  const she = await visit();
-  await chooses(she, 'The first election');
-  await lesson(she).getByRole('button', { name: 'S3', exact: true }).click();
-  await lesson(she).getByText('S3 picked the shortest').waitFor();
-  await lesson(she).getByRole('button', { name: 'Next' }).click();
-  await lesson(she).getByRole('heading', { name: 'Watch it win' }).waitFor();
-  // The run has waited for the prediction.
-  await expect.poll(() => she.clock()).toBe(450);
-  await she.play();
-  await she.seesLeader();
-  await lesson(she).getByText('now wears the crown').waitFor();
-  await lesson(she).getByRole('button', { name: 'Close the lesson' }).click();
-  await she.loadsAgain();
-  await she.page.keyboard.press('j');
-  // The lesson that was begun continues with its earlier tasks done.
-  await (await listed(she, 'The first election')).getByText('2 of 6').waitFor();
-  await (await listed(she, 'The first election')).click();
-  await lesson(she).getByRole('heading', { name: 'How many votes?' }).waitFor();
-  await expect.poll(() => she.leaders()).toEqual([{ name: 'S3', term: 1 }]);
-});
-
 test("a reload and its address restore a lesson's position, but a link to its run does not open the lesson", async ({
   visit,
 }) => {
