@@ -102,7 +102,8 @@ fn cargo_build(package: &str, options: &[&str]) -> Outcome {
     let folder = project::root().join("crate/benches").join(package);
     let target = build_folder();
     let build = ["build", "--quiet", "--locked", "--target-dir", &target.to_string_lossy()];
-    process::run("cargo", &[&build, options].concat(), &folder)
+    // A native bench does not want the user's flags either: its figures are compared with ours.
+    process::finish(crate::build::wasm_command("cargo", &folder).args(build).args(options))
 }
 
 /// Builds a package of `crate/benches`, and returns the path of one of its programs.

@@ -1,15 +1,16 @@
-//! Checks what xtask cannot install, before a long build starts.
+//! Checks Rust and Node, before a long build starts.
 //!
 //! Cargo has already checked Rust's version, and the linker has linked this program.
 
-use super::{WASM_TARGET, has_wasm_target, node_version};
+use super::{WASM_TARGET, has_wasm_target, node_version, wasm_target};
 use crate::Outcome;
 use crate::process::find;
 
 const OLDEST_NODE: (u32, u32) = (20, 19);
 
 struct Machine {
-    node: Option<(u32, u32)>,
+    /// Node's version, or why it does not run. None if it is not on the PATH.
+    node: Option<Outcome<(u32, u32)>>,
     has_npm: bool,
     can_compile_wasm: bool,
 }
@@ -17,22 +18,26 @@ struct Machine {
 /// Names everything that is missing, so that one round of installing is enough.
 pub fn check() -> Outcome {
     let problems = problems(&Machine {
-        node: node_version(),
+        node: find("node").map(|_| node_version()),
         has_npm: find("npm").is_some(),
         can_compile_wasm: has_wasm_target() || find("rustup").is_some(),
     });
-    if problems.is_empty() { Ok(()) } else { Err(problems.join("\n")) }
+    if !problems.is_empty() {
+        return Err(problems.join("\n"));
+    }
+    wasm_target()
 }
 
 fn problems(machine: &Machine) -> Vec<String> {
     let mut problems = Vec::new();
     let remedy = "Install Node 26: https://nodejs.org/en/download";
-    match machine.node {
+    match &machine.node {
         None => problems.push(format!("Node is missing. {remedy}")),
-        Some((major, minor)) if !runs_vite((major, minor)) => {
+        Some(Err(reason)) => problems.push(format!("Node is installed, but does not run: {reason}")),
+        Some(Ok((major, minor))) if !runs_vite((*major, *minor)) => {
             problems.push(format!("Node {major}.{minor} cannot build the page. {remedy}"));
         }
-        Some(_) => {}
+        Some(Ok(_)) => {}
     }
     if !machine.has_npm {
         problems.push("npm is missing. It comes with Node, or as your system's package npm.".to_owned());
@@ -62,9 +67,17 @@ mod tests {
     }
 
     #[test]
+    fn a_node_that_cannot_be_started_is_not_called_missing() {
+        let node = Some(Err("Exec format error".to_owned()));
+        let found = problems(&Machine { node, has_npm: true, can_compile_wasm: true });
+        assert_eq!(found, ["Node is installed, but does not run: Exec format error"]);
+    }
+
+    #[test]
     fn only_a_node_that_runs_vite_is_accepted() {
-        let accepts =
-            |node| problems(&Machine { node: Some(node), has_npm: true, can_compile_wasm: true }).is_empty();
+        let accepts = |node| {
+            problems(&Machine { node: Some(Ok(node)), has_npm: true, can_compile_wasm: true }).is_empty()
+        };
         assert_eq!([(20, 19), (22, 12), (26, 0)].map(accepts), [true; 3]);
         assert_eq!([(18, 20), (20, 18), (21, 7), (22, 11)].map(accepts), [false; 4]);
     }
