@@ -48,7 +48,7 @@ jobs:
           HOME: /root
       # Only this branch goes to Pages. A release's zip may be hosted anywhere.
       - id: site
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
         if: github.ref == 'refs/heads/main' && github.event.repository.has_pages
       - run: cargo xtask package ${{ vars.WITHOUT_LAB && '--without-lab' || '' }}
         env:

@@ -1,5 +1,5 @@
 # Publishing does not wait for these tests.
-name: Test on macOS and Windows
+name: Test on macOS and Windows, and with other Rusts
 
 on:
   push:
@@ -37,3 +37,21 @@ jobs:
           # Windows' default has a short name (RUNNER~1), so tests would know one folder by two paths.
           TEMP: ${{ runner.temp }}
           TMP: ${{ runner.temp }}
+
+  # The README's commands must work with the oldest Rust that it names, and with the newest.
+  rust:
+    if: github.event_name != 'push' || !github.event.repository.fork
+    strategy:
+      fail-fast: false
+      matrix:
+        rust: ['1.88', stable]
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+        with:
+          rust: ${{ matrix.rust }}
+      - run: cargo xtask test --quick

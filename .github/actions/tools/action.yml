@@ -1,14 +1,21 @@
 name: Install Rust and Node
 description: Installs the two prerequisites. xtask gets every other tool.
 
+inputs:
+  rust:
+    description: The Rust toolchain
+    # A newer Rust brings new lints and changes the size of the first load, which would break a teacher's fork.
+    default: 1.95.0
+
 runs:
   using: composite
   steps:
-    # A newer Rust brings new lints and changes the size of the first load, which would break a teacher's fork.
     - run: |
-        rustup toolchain install 1.95.0 --profile minimal --component clippy,rustfmt --no-self-update
-        rustup default 1.95.0
+        rustup toolchain install "$TOOLCHAIN" --profile minimal --component clippy,rustfmt --no-self-update
+        rustup default "$TOOLCHAIN"
       shell: bash
+      env:
+        TOOLCHAIN: ${{ inputs.rust }}
     # The oldest Node that we support.
     - uses: actions/setup-node@v6
       with:
