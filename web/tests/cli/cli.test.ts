@@ -7,6 +7,7 @@ import type { History, LinearizabilityReport } from '../../src/engine/protocol';
 import { CLI, call } from '../command-line';
 import { programCall } from '../../cli/shell';
 import { COMMANDS } from '../../cli/commands';
+import { skipWithout } from '../system';
 
 const scenarios = fileURLToPath(new URL('../../../crate/scenarios/', import.meta.url));
 
@@ -52,8 +53,8 @@ test('trace exits quietly when its pipe closes', async () => {
   expect(await stderr).toBe('');
 });
 
-// Only Linux has a device that is always full.
-test.runIf(process.platform === 'linux')('a full disk is reported with exit status 2', () => {
+test('a full disk is reported with exit status 2', ({ skip }) => {
+  skipWithout('device that is always full', skip);
   for (const command of ['run', 'trace']) {
     const line = `"${process.execPath}" "${CLI}" ${command} - > /dev/full`;
     const { status, stderr } = spawnSync('sh', ['-c', line], { input: '{"replicas": 1}', encoding: 'utf8' });

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { BUILT } from '../built-files';
+import { skipWithout } from '../system';
 
 // Each start is four processes and an election, which takes long on a busy machine.
 vi.setConfig({ testTimeout: 600_000 });
@@ -18,7 +19,8 @@ beforeEach(() => {
 
   // The examples import the module from ../dist, but the build under test may be elsewhere.
   cpSync('examples', join(folder, 'examples'), { recursive: true });
-  symlinkSync(BUILT, join(folder, 'dist'), 'dir');
+  // Unlike a symbolic link, a junction needs no privilege on Windows. Other systems ignore the type.
+  symlinkSync(BUILT, join(folder, 'dist'), 'junction');
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
@@ -113,7 +115,8 @@ test('a long log of one key shrinks to a snapshot, from which replicas restart a
   expect(type(['kill S1', 'get gate', 'get city']).stdout).toMatch(/^Three.*"C".*"Bern"/s);
 });
 
-test('the replica starts through a symbolic link', () => {
+test('the replica starts through a symbolic link', ({ skip }) => {
+  skipWithout('symbolic links', skip);
   const link = join(folder, '3700kvstore');
   symlinkSync(join(folder, 'examples/udp-replica.mjs'), link);
 

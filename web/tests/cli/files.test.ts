@@ -10,6 +10,7 @@ import { unjudged } from '../../src/grading/results';
 import { randomBelow, seeds } from '../unit/random';
 import { inEmptyFolders, write } from './scratch';
 import { cli, CONTROL, expectRefusal } from './outputs';
+import { skipWithout } from '../system';
 
 inEmptyFolders();
 
@@ -28,7 +29,8 @@ describe('an output', () => {
     ['gradescope export.zip', 'a zip file'],
   ])('is refused in "%s"', expectRefusal);
 
-  test('is refused under another name of an input, and if two options name it', async () => {
+  test('is refused under another name of an input, and if two options name it', async ({ skip }) => {
+    skipWithout('symbolic links', skip);
     write({ 'salt.txt': 'pepper', 'ada.json': '{}' });
     linkSync('salt.txt', 'hard.csv');
     symlinkSync('salt.txt', 'soft.csv');

@@ -2,6 +2,7 @@ import fs from 'node:fs';
 import { expect, test, vi } from 'vitest';
 import { writeText } from '../../cli/files';
 import { inEmptyFolders, write } from './scratch';
+import { skipWithout } from '../system';
 
 inEmptyFolders();
 
@@ -20,7 +21,8 @@ test('a full disk leaves the earlier file, and nothing else', async () => {
   expect(fs.readdirSync('.')).toEqual(['grades.csv']);
 });
 
-test.skipIf(process.platform === 'win32')('the folder is synced once the file has its new name', async () => {
+test('the folder is synced once the file has its new name', async ({ skip }) => {
+  skipWithout('way to sync a folder', skip);
   const synced: string[] = [];
   const spy = vi.spyOn(fs, 'fsyncSync').mockImplementation((descriptor) => {
     if (fs.fstatSync(descriptor).isDirectory()) synced.push(...fs.readdirSync('.'));
@@ -31,7 +33,8 @@ test.skipIf(process.platform === 'win32')('the folder is synced once the file ha
   expect(synced).toEqual(['grades.csv']);
 });
 
-test('links and permissions stay, even if the link leads to no file yet', async () => {
+test('links and permissions stay, even if the link leads to no file yet', async ({ skip }) => {
+  skipWithout('symbolic links', skip);
   fs.mkdirSync('links');
   fs.symlinkSync('../grades.csv', 'links/out.csv');
   await writeText('links/out.csv', 'earlier');

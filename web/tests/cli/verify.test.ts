@@ -12,6 +12,7 @@ import type { Result } from '../../src/grading/results';
 import { courseFileOf } from '../../src/share/course-link';
 import { CLI, type Ended, call } from '../command-line';
 import { stating, zipOf } from '../zips';
+import { skipWithout } from '../system';
 
 const ran = (program: string, args: string[], env = {}): Promise<Ended> =>
   new Promise((end) =>
@@ -111,7 +112,8 @@ describe('verify', () => {
     expect(bob).toContain(`"'=bob, `);
   });
 
-  test.runIf(process.platform === 'linux')('prints the results even if a write fails', async () => {
+  test('prints the results even if a write fails', async ({ skip }) => {
+    skipWithout('device that is always full', skip);
     const ada = join(handIns, 'ada.json');
     const printed = (await called('verify', ada, '--json')).stdout;
     // /dev/full can be opened, but writes fail.
@@ -134,7 +136,10 @@ describe('verify', () => {
     });
   });
 
-  test('finds hand-ins through links and with any case of extension; finding none is not success', async () => {
+  test('finds hand-ins through links and with any case of extension; finding none is not success', async ({
+    skip,
+  }) => {
+    skipWithout('symbolic links', skip);
     const odd = join(folder, 'odd');
     await mkdir(odd);
     const nothing = await called('verify', odd);

@@ -11,6 +11,7 @@ import { asGradescope, checkFiles, outputResults } from '../../cli/teach/results
 import { NoText } from '../../src/engine/decoded';
 import { unjudged, unread, type Result } from '../../src/grading/results';
 import { isJudged } from '../../src/share/hand-in-files';
+import { skipWithout } from '../system';
 
 const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...unjudged(file, ''),
@@ -38,7 +39,8 @@ beforeEach(() => {
 });
 
 describe('in a folder', () => {
-  test('an unreadable subfolder is reported, and does not block the rest', async () => {
+  test('an unreadable subfolder is reported, and does not block the rest', async ({ skip }) => {
+    skipWithout('file names that are not UTF-8', skip);
     const week = join(folder, 'week');
     await mkdir(week);
     // A name that is not UTF-8, as in old archives: Node decodes it to a path that does not exist.

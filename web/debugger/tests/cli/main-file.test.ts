@@ -11,6 +11,7 @@ import { mainFileOf } from '../../runtimes/project/main-file';
 import { basename, dirname, join } from '../../runtimes/project/paths';
 import { submittedProgram } from '../../cli/project/program';
 import { filesOf, submissionsIn } from '../../cli/project/submissions';
+import { skipWithout } from '../../../tests/system';
 
 inEmptyFolders();
 
@@ -127,7 +128,8 @@ test('paths in a project behave as in Node', () => {
   }
 });
 
-test.skipIf(process.platform === 'win32')('follows a launcher that is a link', async () => {
+test('follows a launcher that is a link', async ({ skip }) => {
+  skipWithout('symbolic links', skip);
   write({ 'class/ann/src/node.py': RAFT, 'class/ann/main.py': OLD });
   symlinkSync('src/node.py', 'class/ann/3700kvstore');
   expect((await firstProgram()).ran).toEqual(['src/node.py']);

@@ -6,8 +6,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { IS_WINDOWS, PATIENTLY, watchProcesses, writeProgram } from '../../../tests/scripts';
+import { PATIENTLY, watchProcesses, writeProgram } from '../../../tests/scripts';
 import { BUILT } from '../../../tests/built-files';
+import { skipWithout } from '../../../tests/system';
 
 const cli = fileURLToPath(new URL('cli.mjs', BUILT));
 if (!existsSync(cli)) throw new Error('the command line is not built: run `cargo xtask build` first');
@@ -88,8 +89,8 @@ test('a program that a script has started ends with the script', async () => {
   await expect.poll(() => counts.running, PATIENTLY).toBe(0);
 });
 
-// On Windows, Node cannot send Ctrl+C.
-test.skipIf(IS_WINDOWS)('Ctrl+C ends the programs that scripts have started', async () => {
+test('Ctrl+C ends the programs that scripts have started', async ({ skip }) => {
+  skipWithout('way to send Ctrl+C from Node', skip);
   const { counts, code } = await watchProcesses();
   const script = writeProgram(join(folder, 'silent'), code);
   const patient = join(folder, 'patient.json');

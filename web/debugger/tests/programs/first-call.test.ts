@@ -11,6 +11,7 @@ import { writeLab } from './lab-folders';
 import { CLI } from './open-lab';
 import { writeRawNode } from './rawnode-folders';
 import { runCli } from './run-cli';
+import { skipWithout } from '../../../tests/system';
 
 const top = mkdtempSync(join(tmpdir(), 'raft-first-'));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -58,7 +59,8 @@ test('grade --virtual takes its program without --, and names it', () => {
   expect(cli('grade test.json replica.js --virtual', 'short').stdout).toMatch(/\nGraded replica\.js\.\n$/);
 });
 
-test.skipIf(process.platform === 'win32')('Ctrl+C says how far a search without a bug got', async () => {
+test('Ctrl+C says how far a search without a bug got', async ({ skip }) => {
+  skipWithout('way to send Ctrl+C from Node', skip);
   write('long', 'replica.js', CORRECT);
   const child = spawn(process.execPath, [CLI, 'search', 'long', '--seeds', '100000'], { cwd: top });
   // It says which file it starts.

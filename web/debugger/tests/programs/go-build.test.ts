@@ -8,6 +8,7 @@ import { afterAll, expect, test } from 'vitest';
 import { writeLab, type Edit, type Year } from './lab-folders';
 import { CLI } from './open-lab';
 import { runCli } from './run-cli';
+import { skipWithout } from '../../../tests/system';
 
 const cwd = fs.mkdtempSync(join(tmpdir(), 'raft-go-build-'));
 afterAll(() => fs.rmSync(cwd, { recursive: true }));
@@ -85,7 +86,10 @@ test('a copy with a Chinese name builds, with a go.mod in each folder, files for
   });
 });
 
-test('a Raft that is linked into a lab builds, and an assignment through a pointer has its line', () => {
+test('a Raft that is linked into a lab builds, and an assignment through a pointer has its line', ({
+  skip,
+}) => {
+  skipWithout('symbolic links', skip);
   const cut: Edit = ['\tfor nth, entry :=', '\tcut(&rf.log, args.Index+1-rf.base)\n$&'];
   const helper = 'func cut(log *[]Entry, n int) {\n\tif *log = (*log)[:n]; n < 0 {\n\t\treturn\n\t}\n}\n\n';
   const raft = write('linked', 2022, cut, ['type disk struct', `${helper}$&`]);
@@ -213,7 +217,10 @@ test('a service is told where its Raft is', () => {
   expect(status).toBe(2);
 });
 
-test('a file that cannot be read costs only its own row, and a syntax error is the compiler’s', () => {
+test('a file that cannot be read costs only its own row, and a syntax error is the compiler’s', ({
+  skip,
+}) => {
+  skipWithout('symbolic links', skip);
   for (const name of ['dangling', 'unrelated'])
     write(name, 2025, ['return rf.term, rf.role', 'return rf.term rf.role']);
   fs.symlinkSync('missing', at('dangling/src/raft1/util.go'));
@@ -225,23 +232,21 @@ test('a file that cannot be read costs only its own row, and a syntax error is t
   expect(rows[2]).toMatch(/^unrelated +does not compile +raft1\/raft\.go:\d+:\d+: syntax error/);
 });
 
-test.skipIf(process.platform === 'win32')(
-  'Ctrl+C ends the running Go, and leaves no temporary folder',
-  async () => {
-    write('stopped', 2025);
-    // This Go says through a pipe that it has started, and holds that pipe open for as long as it lives.
-    add({ 'bin/go': `#!/bin/sh\nexec >'${at('pipe')}'\necho started\nexec sleep 600\n` });
-    fs.chmodSync(at('bin/go'), 0o755);
-    fs.mkdirSync(at('tmp'));
-    spawnSync('mkfifo', [at('pipe')]);
-    const env = { ...process.env, TMPDIR: at('tmp'), PATH: [at('bin'), process.env['PATH']].join(delimiter) };
-    const child = spawn(process.execPath, [CLI, 'search', '--', 'stopped'], { cwd, env });
-    const pipe = fs.createReadStream(at('pipe'));
-    const ends = Promise.all([once(child, 'exit'), once(pipe, 'end')]);
-    await once(pipe, 'data');
-    expect(fs.readdirSync(at('tmp'))).toHaveLength(1);
-    child.kill('SIGINT');
-    expect((await ends)[0][0]).toBe(130);
-    expect(fs.readdirSync(at('tmp'))).toEqual([]);
-  },
-);
+test('Ctrl+C ends the running Go, and leaves no temporary folder', async ({ skip }) => {
+  skipWithout('way to send Ctrl+C from Node', skip);
+  write('stopped', 2025);
+  // This Go says through a pipe that it has started, and holds that pipe open for as long as it lives.
+  add({ 'bin/go': `#!/bin/sh\nexec >'${at('pipe')}'\necho started\nexec sleep 600\n` });
+  fs.chmodSync(at('bin/go'), 0o755);
+  fs.mkdirSync(at('tmp'));
+  spawnSync('mkfifo', [at('pipe')]);
+  const env = { ...process.env, TMPDIR: at('tmp'), PATH: [at('bin'), process.env['PATH']].join(delimiter) };
+  const child = spawn(process.execPath, [CLI, 'search', '--', 'stopped'], { cwd, env });
+  const pipe = fs.createReadStream(at('pipe'));
+  const ends = Promise.all([once(child, 'exit'), once(pipe, 'end')]);
+  await once(pipe, 'data');
+  expect(fs.readdirSync(at('tmp'))).toHaveLength(1);
+  child.kill('SIGINT');
+  expect((await ends)[0][0]).toBe(130);
+  expect(fs.readdirSync(at('tmp'))).toEqual([]);
+});

@@ -8,6 +8,7 @@ import { instrumenterOf } from '../../cli/go/instrumenter';
 import { findGo } from '../../cli/go/toolchain';
 import { Workspace } from '../../cli/go/workspace';
 import type { PackageRequest, PreparedPackage } from '../../runtimes/go/instrument';
+import { skipWithout } from '../../../tests/system';
 
 const prepare = (sources: Record<string, string>, more?: Partial<PackageRequest>): Promise<PreparedPackage> =>
   Workspace.with(async (workspace) => {
@@ -124,28 +125,25 @@ func Make(
   });
 });
 
-// Other systems have their cache where no variable moves it.
-test.runIf(process.platform === 'linux')(
-  'the program is built once, and again if it is damaged',
-  async () => {
-    const cache = mkdtempSync(join(tmpdir(), 'raft-cache-'));
-    // Go's own cache must stay where it is.
-    const GOCACHE = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
-    vi.stubEnv('GOCACHE', GOCACHE).stubEnv('XDG_CACHE_HOME', cache);
-    onTestFinished(() => {
-      vi.unstubAllEnvs();
-      rmSync(cache, { recursive: true });
-    });
-    const cached = async () => {
-      expect((await prepare({ 'raft.go': raftWith('') })).make?.fits).toBe(true);
-      const [name, ...more] = readdirSync(join(cache, 'raft-playground'));
-      expect(more).toEqual([]);
-      const path = join(cache, 'raft-playground', name!);
-      return { path, file: statSync(path).ino, size: statSync(path).size };
-    };
-    const first = await cached();
-    expect(await cached()).toEqual(first);
-    writeFileSync(first.path, '');
-    expect((await cached()).size).toBe(first.size);
-  },
-);
+test('the program is built once, and again if it is damaged', async ({ skip }) => {
+  skipWithout('cache folder that XDG_CACHE_HOME moves', skip);
+  const cache = mkdtempSync(join(tmpdir(), 'raft-cache-'));
+  // Go's own cache must stay where it is.
+  const GOCACHE = execFileSync('go', ['env', 'GOCACHE'], { encoding: 'utf8' }).trim();
+  vi.stubEnv('GOCACHE', GOCACHE).stubEnv('XDG_CACHE_HOME', cache);
+  onTestFinished(() => {
+    vi.unstubAllEnvs();
+    rmSync(cache, { recursive: true });
+  });
+  const cached = async () => {
+    expect((await prepare({ 'raft.go': raftWith('') })).make?.fits).toBe(true);
+    const [name, ...more] = readdirSync(join(cache, 'raft-playground'));
+    expect(more).toEqual([]);
+    const path = join(cache, 'raft-playground', name!);
+    return { path, file: statSync(path).ino, size: statSync(path).size };
+  };
+  const first = await cached();
+  expect(await cached()).toEqual(first);
+  writeFileSync(first.path, '');
+  expect((await cached()).size).toBe(first.size);
+});

@@ -14,6 +14,7 @@ import { freshCache } from '../fresh-cache';
 import { expectConsistentOutput } from './contradictions';
 import { BUGS } from './lab-folders';
 import { writeTestedLab } from './tested-lab';
+import { skipWithout } from '../../../tests/system';
 
 const CLI = fileURLToPath(new URL('../../../dist/cli.mjs', import.meta.url));
 const top = mkdtempSync(join(tmpdir(), 'raft-go-test-'));
@@ -164,12 +165,10 @@ test("a saved run has every line of the test's message", async () => {
   );
 });
 
-test.skipIf(process.platform === 'win32')(
-  'Ctrl+C prints the results so far, and leaves nothing behind',
-  async () => {
-    const { stdout, status } = await run([raft, '--run', 'Panic|Busy', '--count', '100000'], 'A test failed');
-    expect(status).toBe(130);
-    expect(stdout).toMatch(/FAIL .* TestOtherPanic .* not run\n +UNFINISHED .* TestBusyClients3D /);
-    expect(readdirSync(temporary)).toEqual([]);
-  },
-);
+test('Ctrl+C prints the results so far, and leaves nothing behind', async ({ skip }) => {
+  skipWithout('way to send Ctrl+C from Node', skip);
+  const { stdout, status } = await run([raft, '--run', 'Panic|Busy', '--count', '100000'], 'A test failed');
+  expect(status).toBe(130);
+  expect(stdout).toMatch(/FAIL .* TestOtherPanic .* not run\n +UNFINISHED .* TestBusyClients3D /);
+  expect(readdirSync(temporary)).toEqual([]);
+});

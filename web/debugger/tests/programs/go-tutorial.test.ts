@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { blocksIn, quoted, TUTORIAL, unpackLab } from '../tutorial/go-tutorial';
+import { skipWithout } from '../../../tests/system';
 
 /** Moves a line's values below it, as a narrow terminal does. */
 const noteBelow = (_: string, margin: string, code: string, note: string): string =>
@@ -34,7 +35,8 @@ function record(outputs: string[], open: string): void {
 
 const withoutTimes = (output: string): string => output.replace(/\[ *[\d.]+s\]/g, '');
 
-test("the tutorial's commands print what it quotes, and its edit fixes the test", () => {
+test("the tutorial's commands print what it quotes, and its edit fixes the test", ({ skip }) => {
+  skipWithout('symbolic links', skip);
   const { argumentsOf, cwd, env } = unpackLab();
   const run = (command: string) =>
     spawnSync(process.execPath, argumentsOf(command), { cwd, env, encoding: 'utf8' });

@@ -8,6 +8,7 @@ import { OLDEST } from '../../cli/go/versions';
 import { simulatedLibrary } from '../../runtimes/go/sim/library';
 import { BUGS, writeLab } from './lab-folders';
 import { ask, callWith, pretend } from './other-go';
+import { skipWithout } from '../../../tests/system';
 
 const cwd = fs.mkdtempSync(join(tmpdir(), 'raft-oldest-go-'));
 afterAll(() => fs.rmSync(cwd, { recursive: true, maxRetries: 5 }));
@@ -16,7 +17,10 @@ writeLab(join(cwd, 'lab'), 2026, BUGS.twoVotes.edit);
 const oldest = process.env['OLDEST_GO'];
 if (oldest === undefined) throw new Error(`Set OLDEST_GO to the go of Go 1.${OLDEST}`);
 
-test('Go 1.23 switches to the oldest supported Go on the PATH, says so first, and finds the bug', () => {
+test('Go 1.23 switches to the oldest supported Go on the PATH, says so first, and finds the bug', ({
+  skip,
+}) => {
+  skipWithout('symbolic links', skip);
   const name = ask(oldest, 'GOVERSION');
   expect(name).toMatch(`go1.${OLDEST}.`);
   const bin = pretend(cwd, 'go1.23.5');

@@ -12,6 +12,7 @@ import { programFile } from '../../../src/share/shared-program';
 import { CLI } from './open-lab';
 import { runCli } from './run-cli';
 import { edited } from './wrong-solutions';
+import { skipWithout } from '../../../tests/system';
 
 const cwd = mkdtempSync(join(tmpdir(), 'raft-search-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
@@ -84,7 +85,8 @@ test('two bugs are both reported, and a file that holds one tells it from the ot
   });
 });
 
-test.skipIf(process.platform === 'win32')('Ctrl+C prints the bugs so far', async () => {
+test('Ctrl+C prints the bugs so far', async ({ skip }) => {
+  skipWithout('way to send Ctrl+C from Node', skip);
   const child = spawn(process.execPath, [CLI, 'search', '--seeds', '1000000', '--', 'reads.js'], { cwd });
   child.stderr.once('data', () => child.kill('SIGINT'));
   const [stdout, [status]] = await Promise.all([
@@ -295,7 +297,8 @@ test('"all" stands for the 17 tests, and a program that never ran earns no tier'
   expect(stdout).not.toMatch(/bonus|full|partial|older grader/);
 });
 
-test.skipIf(process.platform === 'win32')('a file that is not executable is told chmod +x', () => {
+test('a file that is not executable is told chmod +x', ({ skip }) => {
+  skipWithout('permission to execute a file', skip);
   write('kvstore', '#!/bin/sh\n');
   expect(cli('grade simple-1 -- ./kvstore').stderr).toContain('Run:\n  chmod +x ./kvstore\n');
   expect(cli('grade simple-1 -- kvstore').stderr).toContain(

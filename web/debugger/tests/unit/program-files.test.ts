@@ -7,6 +7,7 @@ import { programAt } from '../../cli/programs/read-program';
 import { gatherFolder } from '../../runtimes/gather';
 import { decodedSource } from '../../runtimes/python/source';
 import { zipOf } from '../../../tests/zips';
+import { skipWithout } from '../../../tests/system';
 
 type Files = Record<string, string | Buffer<ArrayBuffer>>;
 
@@ -62,7 +63,8 @@ test('env is a package unless it is a virtual environment', async () => {
   }
 });
 
-test('a linked main file imports from beside its target', async () => {
+test('a linked main file imports from beside its target', async ({ skip }) => {
+  skipWithout('symbolic links', skip);
   const files = { 'src/node.py': 'import log', 'src/log.py': '', 'src/raft.js': '' };
   const root = folderOf(files, { kvstore: 'src/node.py', js: 'src/raft.js', 'src/up': '..' });
   expect(await read(root, 'kvstore')).toEqual(['kvstore', ['kvstore', 'log.py'], []]);
@@ -71,7 +73,8 @@ test('a linked main file imports from beside its target', async () => {
   expect((await read(root))[0]).toBe('src/node.py');
 });
 
-test('an odd file blocks the program only if it is imported', async () => {
+test('an odd file blocks the program only if it is imported', async ({ skip }) => {
+  skipWithout('symbolic links', skip);
   const files = (imports: string) => ({
     'main.py': `from raft import (\n  ${imports},\n)  # not old`,
     'raft/log.py': '',

@@ -8,6 +8,7 @@ import { commandForBug, summaryText } from '../../cli/search/summary';
 import { programCall } from '../../../cli/shell';
 import { Terminal } from '../../../cli/terminal';
 import type { ProgramBug, ProgramResult, SearchPlan } from '../../grading/search-program';
+import { skipWithout } from '../../../tests/system';
 
 const home = mkdtempSync(join(tmpdir(), 'raft-summary-'));
 afterAll(() => {
@@ -38,14 +39,16 @@ test('the summary has a line for each bug, with its places and what it takes', (
   ]);
 });
 
-test.skipIf(process.platform === 'win32')('the hint repeats the search, but writes no file again', () => {
+test('the hint repeats the search, but writes no file again', ({ skip }) => {
+  skipWithout('Unix shell', skip);
   const values = { seeds: '40', ignore: ['Two votes', 'tick'], verbose: true, out: 'bug.json', bug: '2' };
   expect(commandForBug(3, "Ann's 实验", values)).toBe(
     `${programCall()} search "Ann's 实验" --seeds 40 --ignore "Two votes" --ignore tick --verbose --bug 3`,
   );
 });
 
-test.skipIf(process.platform !== 'linux')('a kept result is only used for the same code and plan', () => {
+test('a kept result is only used for the same code and plan', ({ skip }) => {
+  skipWithout('cache folder that XDG_CACHE_HOME moves', skip);
   vi.stubEnv('XDG_CACHE_HOME', home);
   const keyOf = (code: string, seeds: number) =>
     searchKey(
