@@ -2,6 +2,7 @@
 export const MANUAL_TOPICS = {
   home: 'index.html',
   about: 'about.html',
+  install: 'install.html',
   page: 'page.html',
   branches: 'page.html#control-time',
   inspector: 'page.html#see-the-state',

@@ -42,6 +42,7 @@ export function ComingWithGo() {
           install it.
         </p>
       )}
+      <ManualLink topic="install" text="Installing, also in PowerShell" />
       <ManualLink topic="go" text="How the search tests Go code" />
     </div>
   );
