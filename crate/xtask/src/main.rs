@@ -30,6 +30,7 @@ cargo xtask <command>
   serve [--release] [--no-build]
                        make a quick build, and serve it with its npm package on http://localhost:8080.
                        --release serves the fully optimized site, --no-build the last one built
+  serve --dev          serve the page without the debugger, and reload it after each edit to TypeScript
   build [--dev]        write the fully optimized site to web/dist. --dev writes an unoptimized one there
   package [--without-lab]
                        build, then write the site, its zip, the npm package and checksums to

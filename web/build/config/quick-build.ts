@@ -3,7 +3,7 @@ import type { Plugin } from 'vite';
 
 export const IS_QUICK = process.env['RAFT_PLAYGROUND_QUICK'] !== undefined;
 
-/** The first `cargo xtask serve` shows such a page until it has compiled the debugger. */
+/** A site without the debugger: for the quick tests, for `npm run dev`, and until the first `serve` has compiled it. */
 export const IS_EARLY = process.env['RAFT_PLAYGROUND_EARLY'] !== undefined;
 
 const OWN_FOLDER = process.env['RAFT_PLAYGROUND_QUICK_SITE'];

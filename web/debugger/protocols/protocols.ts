@@ -1,7 +1,7 @@
 /**
  * Picks the descriptor of a protocol. This file is the only one of the page that knows all of them.
  *
- * To add a protocol, first write its Rust, as `crate/CONTRIBUTING.md` says. Then, with paths from `web/debugger`:
+ * To add a protocol, first write its Rust, as `../ARCHITECTURE.md` says. Then, with paths from `web/debugger`:
  *
  * 1. Write `protocols/NAME/descriptor.ts`, and add it to `ALL` below. Put it before `COURSE`, which claims every
  *    program that is left.

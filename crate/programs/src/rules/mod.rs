@@ -5,7 +5,7 @@
 //! - A *lead* is a step that departs from Figure 2, and may be harmless. It is no bug.
 //!
 //! A false accusation is worse than a miss. So a rule is off unless all that it needs is seen, and each rule lets the
-//! safe departures from Figure 2 pass. `CONTRIBUTING.md` says how to add one.
+//! safe departures from Figure 2 pass. `web/debugger/ARCHITECTURE.md` says how to add one.
 
 pub mod bugs;
 pub mod clients;

@@ -1,4 +1,4 @@
-//! What the search, the page and the command line ask of a protocol. `CONTRIBUTING.md` says how to add one.
+//! What the search, the page and the command line ask of a protocol. `web/debugger/ARCHITECTURE.md` says how to add one.
 
 use std::collections::BTreeMap;
 
