@@ -106,92 +106,31 @@ fn packed_records_are_typed_arrays_of_a_record_for_each_replica() {
     assert_eq!(cuts.to_vec(), [0b10, 0b11101, 0b10, 0b10, 0b10]);
 }
 
+/// The build generates the views' types, so no test lists their fields. A type's `null` is only true if the core
+/// serializes `None` that way.
 #[wasm_bindgen_test]
-fn a_replica_view_shows_its_state_with_null_for_none() {
+fn a_view_has_null_for_none() {
     let mut page = Page::leader_crash();
-    let types = "name: string, up: boolean, role: string, term: number, votedFor: null, leader: null, \
-                 commitIndex: number, lastApplied: number, lastIndex: number, lastTerm: number, durable: object, \
-                 unsynced: number, votes: array, progress: array, store: array, storeSize: number, \
-                 handsOverTo: null, snapshot: null, configuration: object, sessions: array, reads: array, \
-                 leaseUntil: null, host: array";
-    assert_eq!(shape(&page.get("replica", &["S1".into()])), types);
+    assert_eq!(get(&page.get("replica", &["S1".into()]), "votedFor"), JsValue::NULL);
+
     page.run_until(400_000.0);
     let leader = page.get("replica", &["S1".into()]);
-    assert_eq!(shape(&leader), types.replacen("null", "string", 2), "it hands over to nobody");
-    assert_eq!(
-        shape(&get(&leader, "configuration")),
-        "voters: array, learners: array, outgoing: array, index: number, committed: boolean"
-    );
-    assert_eq!(
-        shape(&get(&leader, "durable")),
-        "term: number, votedFor: string, lastIndex: number, snapshot: null"
-    );
-    let progress: Array = get(&leader, "progress").unchecked_into();
-    assert_eq!(
-        shape(&progress.get(0)),
-        "replica: string, nextIndex: number, matchIndex: number, inFlight: number, state: string"
-    );
+    assert_eq!(get(&leader, "votedFor"), "S1");
+
     let store: Array = get(&leader, "store").unchecked_into();
-    assert!(Array::is_array(&store.get(0)));
     assert_eq!(get(&store.get(0), "0"), "x", "a pair is a list of key and value");
 }
 
 #[wasm_bindgen_test]
-fn messages_entries_and_answers_have_their_fields() {
-    let mut page = Page::leader_crash();
-    page.run_until(185_000.0);
-    let slot = *page.queue.values().next().expect("something is in flight");
-    let message = page.get("message", &[slot.into()]);
-    assert_eq!(
-        shape(&message),
-        "id: number, from: string, to: string, name: string, sent: number, due: number, fields: array"
-    );
-    assert_eq!(
-        shape(&page.get("entry", &["S1".into(), 1.into()])),
-        "index: number, term: number, text: string, short: undefined, on: array"
-    );
-    assert_eq!(page.get("entry", &["S1".into(), 99.into()]), JsValue::UNDEFINED);
-
-    let answers = |page: &Page| page.get("answers", &[5.into()]).unchecked_into::<Array>();
-    let waiting = "number: number, client: string, op: string, outcome: string, value: null, from: null, asked: number, \
-                   answered: null";
-    assert_eq!(shape(&answers(&page).get(0)), waiting);
-    page.run_until(1_900_000.0);
-    let answered = "number: number, client: string, op: string, outcome: string, value: string, from: string, asked: number, \
-                    answered: number";
-    let shapes: Vec<String> = answers(&page).iter().map(|answer| shape(&answer)).collect();
-    assert!(shapes.iter().any(|shape| shape == answered), "a get is answered with a value: {shapes:?}");
-}
-
-#[wasm_bindgen_test]
-fn an_event_has_only_the_fields_that_it_knows() {
+fn what_does_not_exist_is_undefined() {
     let mut page = Page::leader_crash();
     assert_eq!(page.get("caption", &[]), JsValue::UNDEFINED);
+
     page.run_until(1_000_000.0);
     assert!(page.get("caption", &[]).is_object());
-    let events: Array = page.get("events", &[500.into()]).unchecked_into();
-    let least = "number: number, at: number, subject: string, kind: string, text: string";
-    let mut keys: Vec<String> = Vec::new();
-    for event in events.iter() {
-        let shape = shape(&event);
-        assert!(shape.starts_with(least), "{shape}");
-        keys.extend(shape[least.len()..].split(", ").map(str::to_owned));
-    }
-    keys.sort_unstable();
-    keys.dedup();
-    assert_eq!(
-        keys,
-        [
-            "",
-            "entries: array",
-            "explained: boolean",
-            "message: number",
-            "peer: string",
-            "reason: string",
-            "rule: string",
-            "section: string"
-        ]
-    );
+    assert!(page.get("entry", &["S1".into(), 1.into()]).is_object());
+    assert_eq!(page.get("entry", &["S1".into(), 99.into()]), JsValue::UNDEFINED);
+    assert_eq!(page.get("violation", &[]), JsValue::UNDEFINED);
 }
 
 #[wasm_bindgen_test]
@@ -229,25 +168,12 @@ fn declared(section: &str) -> String {
 }
 
 #[wasm_bindgen_test]
-fn settings_counters_and_no_violation() {
+fn each_section_of_the_settings_has_its_declared_keys() {
     let page = Page::leader_crash();
     let settings = page.get("settings", &[]);
-    assert_eq!(
-        shape(&settings),
-        "title: string, about: string, replicas: number, voters: null, clients: number, most: object, seed: number, \
-         raft: object, network: object, disk: object, own_disks: array, asking: object, workload: object, \
-         rules: array, end_ms: null, warnings: array"
-    );
-    assert_eq!(shape(&get(&settings, "most")), "replicas: number, clients: number");
     for section in ["raft", "network", "disk", "asking", "workload"] {
         assert_eq!(shape(&get(&settings, section)), declared(section));
     }
-    assert_eq!(
-        shape(&page.get("counters", &[])),
-        "processed: number, messages: number, requests: number, ok: number, failed: number, redirected: number, \
-         committed: number"
-    );
-    assert_eq!(page.get("violation", &[]), JsValue::UNDEFINED);
     assert_eq!(page.actions(), 10);
 }
 
