@@ -1,4 +1,4 @@
-/** The page. Only the stage is part of the first load; everything around it follows once the cluster runs. */
+/** The page. The stage comes first, and everything around it follows once the cluster runs. */
 import { useSignalEffect } from '@preact/signals';
 import { Header } from './app/header';
 import { inStory } from './app/opening';

@@ -1,5 +1,7 @@
 import { readFileSync } from 'node:fs';
-import { expect } from 'vitest';
+import { gzipSync } from 'node:zlib';
+import { expect, inject } from 'vitest';
+import { BUILT } from '../built-files';
 import { test } from './browser';
 
 const COURSE_TEST = readFileSync(
@@ -29,6 +31,38 @@ test('under any path, five replicas elect a leader without a click, with the clo
   const before = await she.clock();
   await she.untilClock(before + 5);
   await expect.poll(() => she.counter('Messages')).toBeGreaterThan(0);
+});
+
+/** In bytes after gzip: what a first visit may load before the page is usable. */
+const FIRST_LOAD_BUDGET = 400_000;
+
+function gzippedSize(address: string): number {
+  const path = address.slice(inject('pageAddress').length) || 'index.html';
+  return gzipSync(readFileSync(new URL(path, BUILT)), { level: 9 }).length;
+}
+
+test('a first visit can use the page after loading no more than the budget', async ({ visit, annotate }) => {
+  const fetched = new Set<string>();
+  const she = await visit({
+    panels: null,
+    painted: true,
+    before: (page) => Promise.resolve(page.on('request', (request) => fetched.add(request.url()))),
+  });
+
+  const firstButton = she.page.getByRole('button', { name: 'Put color=red' });
+  await firstButton.waitFor();
+  await expect.poll(() => [...fetched].join()).toContain('painter');
+  await expect.poll(() => [...fetched].join()).toContain('.woff2');
+
+  const sizes = [...fetched].map((address) => ({ address, bytes: gzippedSize(address) }));
+  const total = sizes.reduce((sum, { bytes }) => sum + bytes, 0);
+  await annotate(`The first load is ${total} bytes`);
+  expect(total, JSON.stringify(sizes, null, 1)).toBeLessThanOrEqual(FIRST_LOAD_BUDGET);
+
+  // No further file arrives, so the button must work with those that were counted.
+  await she.page.route('**', () => {});
+  await firstButton.click();
+  await she.page.getByText('Every log has color=red').waitFor();
 });
 
 test('the rest of the core is fetched when it is first needed', async ({ visit }) => {

@@ -86,8 +86,6 @@ pub(super) fn longest_timeout(cluster: &Cluster, time: Micros) -> Micros {
     longest_own_timeout(cluster, time)
 }
 
-// A separate function, to keep it out of the page's first load.
-#[inline(never)]
 fn longest_own_timeout(cluster: &Cluster, time: Micros) -> Micros {
     let replicas = cluster.blueprint().roster.replicas;
     replicas.iter().map(|id| cluster.election_timeout_of(id, time).1).max().unwrap_or_default()

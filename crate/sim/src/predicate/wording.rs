@@ -115,8 +115,7 @@ impl Quote {
         }
     }
 
-    /// Whether the record's sentence contains the words. Not inlined, which keeps the table out of the first load.
-    #[inline(never)]
+    /// Whether the record's sentence contains the words.
     pub fn is_in(&self, record: &Record, cluster: &Cluster) -> bool {
         let has_words = |sentence: String| sentence.to_ascii_lowercase().contains(&self.words);
         if !self.skips_current && corrected(record, cluster).is_some_and(has_words) {

@@ -330,8 +330,6 @@ impl Scripted {
         })
     }
 
-    // A separate function, to keep it out of the page's first load.
-    #[inline(never)]
     fn of_host(name: Item<'_>, keys: &mut Keys<'_, '_>, at: Micros) -> Result<Self, BadInput> {
         match HostFault::read(name.word().unwrap_or_default(), keys)? {
             None => Err(refuse_name(name, &[ClusterAction::NAMES, HostFault::NAMES].concat())),

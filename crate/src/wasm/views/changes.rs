@@ -4,8 +4,6 @@ use crate::raft::{Configuration, Log, LogIndex, NodeSet, Payload};
 use crate::sim::Cluster;
 
 /// "add S4", "promote S4", "joint +S4 −S1". Lists the voters if the previous configuration is compacted.
-// Not inlined: a first visit has no such entry, so this stays out of the first load.
-#[inline(never)]
 pub(super) fn label(new: Configuration, log: &Log, index: LogIndex, cluster: &Cluster) -> String {
     let mut parts = Vec::new();
     let mut name = |prefix: &str, replicas: NodeSet| {

@@ -2,16 +2,12 @@
 //!
 //! wasm-bindgen's own command comes with a test runner and a web server, so we compile only its library.
 
-use std::collections::BTreeMap;
 use std::path::Path;
 
-use walrus::Module;
 use wasm_bindgen_cli_support::Bindgen;
 use xtask::{Outcome, project};
 
 use crate::first_load::copies;
-
-const HASH_DIGITS: usize = 16;
 
 /// The split and a developer's stack traces need the functions' names. They take megabytes.
 #[derive(Clone, Copy, PartialEq)]
@@ -22,7 +18,7 @@ pub enum Names {
 
 /// Writes the module to a folder, with an ES module for the web around it.
 pub fn generate(linked: &Path, folder: &Path, names: Names) -> Outcome {
-    let renamed = Bindgen::new()
+    Bindgen::new()
         .input_path(linked)
         .typescript(true)
         // Every caller passes the module, and a user's bundler would look for the default file.
@@ -40,33 +36,9 @@ pub fn generate(linked: &Path, folder: &Path, names: Names) -> Outcome {
             }
             // Every build gains from this, and here it saves reading and writing the module again.
             copies::replace_in(output.wasm_mut());
-            let renamed = shorten_imports(output.wasm_mut());
-            output.emit(folder).map(|()| renamed)
+            output.emit(folder)
         })
-        .map_err(|error| format!("cannot generate the bindings of {}: {error:#}", linked.display()))?;
-
-    let file = folder.join(linked.file_name().unwrap_or_default()).with_extension("js");
-    let mut script = project::read(&file)?;
-    for (long, short) in renamed {
-        script = script.replace(&long, &short);
-    }
-    project::write(&file, script)
-}
-
-/// wasm-bindgen ends an import's name with a hash, which gzip cannot compress. A number is just as unique. Returns the new
-/// names by the old ones.
-fn shorten_imports(module: &mut Module) -> BTreeMap<String, String> {
-    let mut renamed = BTreeMap::new();
-    for import in module.imports.iter_mut() {
-        let Some((start, hash)) = import.name.rsplit_once('_') else { continue };
-        if hash.len() != HASH_DIGITS || !hash.bytes().all(|digit| digit.is_ascii_hexdigit()) {
-            continue;
-        }
-
-        let short = format!("{start}_{}", renamed.len());
-        import.name = renamed.entry(import.name.clone()).or_insert(short).clone();
-    }
-    renamed
+        .map_err(|error| format!("cannot generate the bindings of {}: {error:#}", linked.display()))
 }
 
 /// The generated JavaScript calls `loadRestOfCore` as a global. Two copies of the core in one program would overwrite

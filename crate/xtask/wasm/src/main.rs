@@ -10,7 +10,7 @@ use std::path::Path;
 use std::process::ExitCode;
 
 use bindings::Names;
-use first_load::{budget, hints, optimise, profile};
+use first_load::{hints, optimise, profile};
 use xtask::{CORE, DEBUGGER, Outcome, REST, project};
 
 /// A WebAssembly module with nothing in it: the magic number and the version.
@@ -28,7 +28,6 @@ fn main() -> ExitCode {
         ("debugger-quick", [linked, folder]) => bindings::generate(linked, folder, Names::Drop),
         ("debugger-dev" | "bindings", [linked, folder]) => bindings::generate(linked, folder, Names::Keep),
         ("bench", [ours, peer]) => for_bench("ours", ours).and_then(|()| for_bench("peer", peer)),
-        ("budget", [site]) => budget::check(site),
         _ => Err("only `cargo xtask` calls this program".to_owned()),
     };
     if let Err(reason) = outcome {

@@ -32,7 +32,7 @@ macro_rules! declare {
         /// How many settings there are.
         pub const COUNT: usize = [$($(stringify!($key)),+),+].len();
 
-        /// The label and the notes of each. This is a `const`, not a `static`, to keep it out of the first load.
+        /// The label and the notes of each.
         pub const WORDS: &[Words; COUNT] = &[$($(declare!(@words $($label $words)?)),+),+];
 
         /// Every setting, in the order of files.
@@ -92,8 +92,6 @@ macro_rules! declare {
 
         impl<'a> SettingStructs<'a> {
             /// Where each setting's value is stored, in the order of [`ROWS`].
-            // Inlined, it would add 0.5 kB to the first load.
-            #[inline(never)]
             pub fn places(self) -> Places<'a> {
                 let structs = self;
                 [$($(declare!(@place structs $($($place).+),*)),+),+]

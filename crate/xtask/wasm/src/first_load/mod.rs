@@ -2,7 +2,7 @@
 //!
 //! This text is for readers who know Rust and web pages, but not the format of WebAssembly.
 //!
-//! A visitor waits for the *first load*: the page, its scripts, and the core. A first visit runs only a small
+//! A visitor waits for the *first load*: the page, its scripts, its font and the core. A first visit runs only a small
 //! part of the core's functions. So the build writes the core as two files:
 //!
 //! - `raft_playground_bg.wasm` has the functions that a first visit runs.
@@ -38,12 +38,12 @@
 //! 5. **Split** the functions ([`split`]) and the constants that they read ([`constants`], [`pointers`]). In the
 //!    first file, a stub replaces each function that moved. It loads the second file if necessary and calls the
 //!    function there. So a function that the profile missed costs a request, but the result is the same.
-//! 6. **Optimise the first file** again, and sort the functions so that similar ones are neighbors, which helps
-//!    gzip. The first file's are sorted by their code ([`order`]), and the second's by name.
+//! 6. **Optimise the first file** again, and sort both files' functions by name. Similar ones are then neighbors,
+//!    which helps gzip.
 //! 7. **Add branch hints** ([`hints`]). The same script shows which way each branch usually goes. Engines that read
 //!    hints run the core faster.
 //!
-//! In the tests, [`budget`] checks the size of the first load. Steps 2 to 7 take longer than compiling,
+//! `web/tests/e2e/loads.test.ts` checks the size of the first load. Steps 2 to 7 take longer than compiling,
 //! so the build skips them if their input has not changed. [`module`] has what several steps share.
 //!
 //! # Why not an existing tool
@@ -54,13 +54,11 @@
 //! - Binaryen's `wasm-split` uses a profile too, but leaves all constants in the first file, and the npm package
 //!   that provides our wasm-opt does not include it.
 
-pub mod budget;
 mod constants;
 pub mod copies;
 pub mod hints;
 mod module;
 pub mod optimise;
-mod order;
 mod pointers;
 pub mod profile;
 mod split;

@@ -5,7 +5,6 @@
 
 use std::path::Path;
 
-use super::order;
 use xtask::process::run;
 use xtask::{Outcome, project};
 
@@ -63,9 +62,7 @@ pub fn first_file(wasm: &Path) -> Outcome {
     for _ in 0..2 {
         wasm_opt(wasm, &[&AFTER_SPLIT[..], &OPTIMISE, &["-O3"], &FOR_GZIP, &STRIP].concat())?;
     }
-
-    order::name_functions(wasm)?;
-    wasm_opt(wasm, &[&FOR_GZIP[..], &STRIP].concat())
+    Ok(())
 }
 
 /// Nobody waits for the second file at the start, and optimising it again would take twice as long as all other steps.
