@@ -46,7 +46,7 @@ cargo xtask <command>
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
                        run all benches, or those named: work length page program search mistakes check go-test explore grade
-                       linearizability quick puzzles what-if replica compare show slow-places.
+                       linearizability quick puzzles what-if replica compare show slow-places cluster.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
                        instead of 3. FOLDER is a checkout of RaftScope to compare the page with
   search --seeds A..B [--rule NAME] [--defence NAME] [--faults A,B] [--invariant NAME]

@@ -20,6 +20,7 @@ export default defineConfig({
   resolve: { alias: [{ find: /^\.\/files$/, replacement: './inlined-files' }] },
   build: {
     lib: { entry: 'src/library/index.ts', formats: ['es'], fileName: () => 'raft-playground.mjs' },
+    rolldownOptions: { output: { codeSplitting: false } },
     target: 'es2022',
     minify: false,
     emptyOutDir: false,

@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 
 /** `cli` and the folders of `src`, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
 export const LAYERS = [
-  ...['workers', 'engine', 'library', 'sources', 'share', 'grading', 'cli'],
+  ...['workers', 'engine', 'sources', 'share', 'library', 'grading', 'cli'],
   ...['state', 'ui', 'site', 'stage', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'replica'],
   ...['lessons', 'search', 'teach', 'app', 'embed', 'essay', 'main'],
 ];

@@ -1,8 +1,11 @@
 /**
- * Raft Playground as a library, for Node and browsers: `import { Replica, checkLinearizable } from
+ * Raft Playground as a library, for Node and browsers: `import { Cluster, checkLinearizable } from
  * './raft-playground.mjs'`. The module is in the built site beside the two files of the core, which it loads on
  * import.
  */
+export { Unavailable } from './client';
+export type { Client, RequestOptions } from './client';
+export { Cluster } from './cluster';
 export { compare } from './compare';
 export type * from './compare';
 export { Exam } from './exam';

@@ -1,6 +1,7 @@
 import { isOutOfMemory, tooLongText } from '../engine/out-of-memory';
 import type { Measurement } from '../engine/pkg/raft_playground.js';
 import { Queue } from '../engine/queue';
+import { checkDuration } from './arguments';
 import { core } from './core';
 import { Refused, refusing } from './refused';
 
@@ -25,9 +26,6 @@ export interface MeasuredRun {
 
 const DEFAULT_END_MS = 10_000;
 
-/** One day. */
-const MAX_END_MS = 86_400_000;
-
 /**
  * Runs a scenario (an object or its JSON) on the built-in Raft, and measures it. Throws a `Refused` if the scenario
  * or an option is invalid.
@@ -38,9 +36,7 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
   if (unknown !== undefined) {
     throw new Refused({ place: `options.${unknown}`, message: 'unknown key: expected seed or until_ms' });
   }
-  if (untilMs !== undefined && !(Number.isFinite(untilMs) && untilMs >= 0 && untilMs <= MAX_END_MS)) {
-    throw new Refused({ place: 'options.until_ms', message: `expected a number from 0 to ${MAX_END_MS}` });
-  }
+  if (untilMs !== undefined) checkDuration(untilMs, 'options.until_ms');
 
   const text = typeof scenario === 'object' ? JSON.stringify(scenario) : scenario;
   if (typeof text !== 'string')

@@ -1,27 +1,15 @@
 import first from '../../../crate/scenarios/first-election.json?raw';
+import { newRun } from '../engine/new-run';
+
+export { newRun };
 
 /** The bundled scenario that an embed opens if its address names no run. */
 export const FIRST_SCENARIO = first;
 
-/** A run that the page makes by itself behaves like a real deployment. Files keep the format's defaults. */
-export function newRun(title: string, latency_ms: [number, number]) {
-  return {
-    title,
-    replicas: 5,
-    clients: 1,
-    seed: 1,
-    revision: 3,
-    network: { latency_ms, ordered: true },
-    asking: { retry_ms: 300, sessions: true },
-    // A beginner's first put should be one request and one log entry.
-    start_with_sessions: true,
-  };
-}
-
 /** The scenario that Play opens. It sends the first scenario's requests, until the reader acts. */
 export const FREE_PLAY = JSON.stringify({
   ...(JSON.parse(first) as object),
-  ...newRun('Free play', [12, 22]),
+  ...newRun('Free play'),
   about: 'Five replicas elect a leader (§5.2). Each put reaches a majority before it is answered (§5.3).',
 });
 

@@ -10,7 +10,9 @@ export default defineConfig({
     copyPublicDir: false,
     minify: false,
     rolldownOptions: {
-      input: ['learn-work', 'run-work', 'measure', 'run-page'].map((name) => `tests/bench/${name}.ts`),
+      input: ['learn-work', 'run-work', 'measure', 'run-page', 'cluster'].map(
+        (name) => `tests/bench/${name}.ts`,
+      ),
     },
   },
 });

@@ -11,8 +11,15 @@ import { expect, onTestFinished, test } from 'vitest';
 import { folder, install, run, unzipSite } from './installed';
 
 const MANUAL = readFileSync('docs/library.md', 'utf8');
-const EXAMPLE = /```html\n(.*?)```/s.exec(MANUAL)![1]!;
-const FROM_PACKAGE = EXAMPLE.replace("'./raft-playground.mjs'", "'raft-playground'");
+const README = readFileSync('../README.md', 'utf8');
+
+const REPLICAS = readFileSync('examples/three-replicas.mjs', 'utf8')
+  .replace('../dist/', './')
+  .replace('console.log(', "document.querySelector('pre').append('\\n', ");
+
+/** The manual's page, which uses `Cluster`, followed by the example of `Replica`. */
+const EXAMPLE = /```html\n(.*?)```/s.exec(MANUAL)![1]!.replace('</script>', `${REPLICAS}</script>`);
+const FROM_PACKAGE = EXAMPLE.replaceAll("'./raft-playground.mjs'", "'raft-playground'");
 const SCRIPT = /(?<=<script type="module")>(.*)(?=<\/script>)/s;
 
 const write = (name: string, text: string): void => writeFileSync(join(folder, name), text);
@@ -38,8 +45,9 @@ async function expectExampleAt(address: string): Promise<void> {
   page.setDefaultTimeout(300_000);
   const failed = new Promise<never>((_, reject) => page.on('pageerror', reject));
   const printed = page.goto(address).then(() => page.locator('pre:not(:empty)').innerText());
-  const lines = (await Promise.race([printed, failed])).trim().split('\n');
+  const [value, ...lines] = (await Promise.race([printed, failed])).trim().split('\n');
 
+  expect(value).toBe('1');
   expect(JSON.parse(lines[0]!)).toMatchObject({ type: 'ok', dst: '00C1' });
   const roles = lines.slice(1).map((line) => (JSON.parse(line) as { role: string }).role);
   expect(roles.sort()).toEqual(['follower', 'follower', 'leader']);
@@ -75,11 +83,11 @@ test('the example runs with esbuild', async () => {
   await expectExampleAt(await served('.'));
 });
 
-test("the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
+test("the README's and the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
   await newProject();
   write('history.json', '{ "operations": [] }');
-  const scripts = MANUAL.match(/(?<=```js\n).*?(?=```)/gs)!;
-  expect(scripts).toHaveLength(3);
+  const scripts = (README + MANUAL).match(/(?<=```js\n).*?(?=```)/gs)!;
+  expect(scripts).toHaveLength(5);
 
   for (const script of scripts) {
     write('main.mjs', script);

@@ -235,6 +235,12 @@ describe('the npm package', () => {
     await expect(run(process.execPath, [copy])).rejects.toThrow('usage: node udp-replica.mjs');
   });
 
+  test('has exercises that run in place', async () => {
+    await install();
+    const printed = await run(process.execPath, ['node_modules/raft-playground/examples/timeout.mjs']);
+    expect(printed).toContain('outcome is unknown');
+  });
+
   test('is a module with types', async () => {
     await install();
     writeFileSync(

@@ -1,6 +1,7 @@
 //! `cargo xtask bench`: measures speed and memory, and prints each figure beside its goal.
 
 mod check;
+mod cluster;
 mod compare;
 mod explore;
 mod go_test;
@@ -36,9 +37,10 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 18] = [
+const BENCHES: [Bench; 19] = [
     ("work", work::run),
     ("length", length::run),
+    ("cluster", cluster::run),
     ("page", page::run),
     ("program", program::run),
     ("search", search::run),

@@ -1,0 +1,35 @@
+/** Checks of what programs pass, whatever the types say. Each throws a `Refused`. */
+import { Refused } from './refused';
+
+/** One day. */
+const MAX_DURATION_MS = 86_400_000;
+
+export function checkDuration(ms: number, place: string): void {
+  if (Number.isFinite(ms) && ms >= 0 && ms <= MAX_DURATION_MS) return;
+  throw new Refused({ place, message: `expected a number from 0 to ${MAX_DURATION_MS}` });
+}
+
+export function checkText(text: unknown, place: string, adviceIfEmpty: string): void {
+  if (typeof text !== 'string') throw new Refused({ place, message: 'expected a string' });
+  if (text === '') throw new Refused({ place, message: `it is empty: ${adviceIfEmpty}` });
+}
+
+/** False for an array, a map or a promise, whose contents JSON would not keep. */
+export function isObject(value: unknown): value is object {
+  return Object.prototype.toString.call(value) === '[object Object]';
+}
+
+export function checkObject(value: unknown, place: string): void {
+  if (!isObject(value)) throw new Refused({ place, message: 'expected an object' });
+}
+
+/** An object as JSON keeps it. Keys that are `undefined` are gone, and the caller's later changes do not reach it. */
+export function jsonCopy<T extends object>(value: T, place: string): T {
+  checkObject(value, place);
+
+  try {
+    return JSON.parse(JSON.stringify(value)) as T;
+  } catch (thrown) {
+    throw new Refused({ place, message: `it cannot be written as JSON: ${String(thrown)}` });
+  }
+}

@@ -1,0 +1,111 @@
+import type { Op } from '../engine/protocol';
+import { checkDuration, checkObject, checkText } from './arguments';
+import type { Driver } from './driver';
+import { Refused } from './refused';
+
+export interface RequestOptions {
+  /** Asks only this replica, once. By default, the client looks for the leader and retries. */
+  to?: string;
+  /** In virtual time. The default is 10,000. */
+  timeout_ms?: number;
+}
+
+/**
+ * A client of a `Cluster`. Keys and values are strings of 1 to 10,000 bytes, and a key that is not set is `null`.
+ * A call rejects with a `Refused` if an argument is invalid, and with an `Unavailable` if the cluster does not serve it.
+ */
+export interface Client {
+  /** `C1`, `C2` and so on. */
+  readonly name: string;
+  get(key: string, options?: RequestOptions): Promise<string | null>;
+  put(key: string, value: string, options?: RequestOptions): Promise<void>;
+  delete(key: string, options?: RequestOptions): Promise<void>;
+  /** Sets the key only if its value is `expect`, and returns whether it did. */
+  compareAndSet(
+    key: string,
+    expect: string | null,
+    value: string,
+    options?: RequestOptions,
+  ): Promise<boolean>;
+}
+
+/** The cluster did not serve a call. */
+export class Unavailable extends Error {
+  override readonly name = 'Unavailable';
+  /** "fail": the request never takes effect. "unknown": it may have taken effect, or may still do so. */
+  readonly outcome: 'fail' | 'unknown';
+
+  constructor(message: string, outcome: 'fail' | 'unknown') {
+    super(message);
+    this.outcome = outcome;
+  }
+}
+
+export const DEFAULT_TIMEOUT_MS = 10_000;
+
+export function clientOf(driver: Driver, name: string): Client {
+  return {
+    name,
+
+    async get(key, options) {
+      const { value } = await request(driver, name, { op: 'get', key }, options);
+      // The store answers with an empty value if the key is not set.
+      return value || null;
+    },
+
+    async put(key, value, options) {
+      checkText(value, 'value', 'to remove a key, call delete');
+      await request(driver, name, { op: 'put', key, value }, options);
+    },
+
+    async delete(key, options) {
+      await request(driver, name, { op: 'delete', key }, options);
+    },
+
+    async compareAndSet(key, expect, value, options) {
+      if (expect !== null) checkText(expect, 'expect', 'for a key that is not set, pass null');
+      checkText(value, 'value', 'to remove a key, call delete');
+
+      const op: Op = { op: 'compare_and_set', key, expect: expect ?? '', value };
+      const { outcome } = await request(driver, name, op, options);
+      return outcome === 'ok';
+    },
+  };
+}
+
+/** Sends a request, and returns its answer if the store has executed it. */
+async function request(driver: Driver, client: string, op: Op, options: RequestOptions = {}) {
+  checkText(op.key, 'key', 'a key needs at least one character');
+  const { to, timeoutMs } = readOptions(options);
+
+  // The rejection takes a turn. Otherwise a loop that catches it would block everything, even a test's timeout.
+  if (driver.hasEnded) await driver.wait(0);
+
+  const number = driver.act({ do: 'request', client, to, ...op });
+  await driver.wait(timeoutMs, { request: number });
+
+  const answer = driver.read((run) => run.answer(number)!);
+  if (answer.outcome === 'ok' || answer.outcome === 'fail') return answer;
+
+  const what = `${client}'s ${op.op} of ${JSON.stringify(op.key)}`;
+  switch (answer.outcome) {
+    case 'redirect':
+      throw new Unavailable(`${what} failed: ${to} redirected it to another replica`, 'fail');
+    case 'expired':
+      throw new Unavailable(`${what} may have taken effect, but its session has expired`, 'unknown');
+    case '':
+      throw new Unavailable(`${what} got no answer in ${timeoutMs} ms, and may still take effect`, 'unknown');
+  }
+}
+
+function readOptions(options: RequestOptions): { to: string; timeoutMs: number } {
+  checkObject(options, 'options');
+  const { to = 'leader', timeout_ms: timeoutMs = DEFAULT_TIMEOUT_MS, ...others } = options;
+
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) {
+    throw new Refused({ place: `options.${unknown}`, message: 'unknown key: expected to or timeout_ms' });
+  }
+  checkDuration(timeoutMs, 'options.timeout_ms');
+  return { to, timeoutMs };
+}

@@ -1,0 +1,194 @@
+import { newRun } from '../engine/new-run';
+import type { History } from '../engine/pkg/raft_playground.js';
+import { REPLICA, ROLE, type Action } from '../engine/protocol';
+import { fragmentOf, readLink } from '../share/link';
+import type { SharedRun } from '../share/shared-run';
+import { checkDuration, isObject, jsonCopy } from './arguments';
+import { clientOf, DEFAULT_TIMEOUT_MS, Unavailable, type Client } from './client';
+import { Driver } from './driver';
+import { Refused } from './refused';
+import { withTimeStopped } from './turns';
+
+/**
+ * A simulated Raft cluster with a key-value store, on the same engine as the page.
+ *
+ * Virtual time passes only while the program waits, so the same program and seed give the same run. That no longer
+ * holds if one task awaits a real timer or a file while another waits for the cluster.
+ *
+ * The run ends if it breaks an invariant, or reaches `end_ms`, one day or 10 million events. Calls then fail with an
+ * `Error` that says why, but `history` and `link` still work.
+ */
+export class Cluster {
+  /** `S1`, `S2` and so on. */
+  readonly replicas: readonly string[];
+  readonly clients: readonly Client[];
+  readonly #scenario: string;
+  readonly #driver: Driver;
+  /** When `leader` last returned, in µs. */
+  #leaderFoundAt = -1;
+
+  /**
+   * Takes a scenario's keys. The defaults are free play's: five replicas, and one client with retries and a session.
+   * Throws a `Refused` if a key is unknown or its value is invalid.
+   */
+  constructor(scenario: object = {}) {
+    this.#scenario = JSON.stringify(withDefaults(jsonCopy(scenario, 'scenario')));
+    this.#driver = new Driver(this.#scenario);
+
+    const { replicas, clients } = this.#driver.read((run) => run.settings());
+    this.replicas = Object.freeze(names('S', replicas));
+    this.clients = Object.freeze(names('C', clients).map((name) => clientOf(this.#driver, name)));
+  }
+
+  /** The virtual time, in ms. */
+  get now(): number {
+    return this.#driver.now / 1000;
+  }
+
+  /** The hash of the trace so far. Equal runs have equal hashes. */
+  get hash(): string {
+    return this.#driver.read((run) => run.hash());
+  }
+
+  /** Stops a replica, which loses everything that is not durable. */
+  crash(replica: string): void {
+    this.act({ do: 'crash', replica });
+  }
+
+  restart(replica: string): void {
+    this.act({ do: 'restart', replica });
+  }
+
+  /** Cuts these replicas off from the others, instead of any earlier partition. Clients still reach every replica. */
+  partition(side: readonly string[]): void {
+    const given: unknown = side;
+    if (!Array.isArray(given)) throw new Refused({ place: 'side', message: 'expected an array of replicas' });
+
+    const others = this.replicas.filter((replica) => !side.includes(replica));
+    if (side.length === 0 || others.length === 0) {
+      throw new Refused({ place: 'side', message: 'expected some of the replicas, but not all' });
+    }
+    this.act({ do: 'partition', groups: [[...side], others] });
+  }
+
+  /** Heals all links. */
+  heal(): void {
+    this.act({ do: 'heal' });
+  }
+
+  /** Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid. */
+  act(action: Action): void {
+    this.#driver.act(jsonCopy(action, 'action'));
+  }
+
+  /** Waits in virtual time. */
+  async sleep(ms: number): Promise<void> {
+    checkDuration(ms, 'ms');
+    await this.#driver.wait(ms);
+  }
+
+  /**
+   * The leader of the highest term. A leader that is cut off counts until another is elected. Waits up to 10 s for
+   * one, and then rejects with an `Unavailable`.
+   */
+  async leader(): Promise<string> {
+    // A loop that polls for another leader would never end if no time passed.
+    if (this.#leaderFoundAt === this.#driver.now) await this.#driver.wait(1);
+
+    let leader: string | undefined;
+    const isReached = () => {
+      leader = this.#currentLeader();
+      return leader !== undefined;
+    };
+    await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
+
+    if (leader === undefined) throw new Unavailable(`no leader after ${DEFAULT_TIMEOUT_MS} ms`, 'fail');
+    this.#leaderFoundAt = this.#driver.now;
+    return leader;
+  }
+
+  /** All requests and answers so far, for `checkLinearizable`. */
+  history(): History {
+    return this.#driver.read((run) => run.history());
+  }
+
+  /**
+   * An address that opens this run, at this moment, in the playground at `site`. Rejects with a `Refused` if the run
+   * is too long for a link, which holds about 4,000 requests.
+   */
+  async link(site: string): Promise<string> {
+    const page = pageAt(site);
+
+    const { title, seed } = this.#driver.read((run) => run.settings());
+    const { processed } = this.#driver.read((run) => run.counters());
+    const shared: SharedRun = {
+      scenario: { text: this.#scenario, name: title },
+      seed,
+      actions: [...this.#driver.actions],
+      moment: { now: this.#driver.now, processed, hash: this.hash },
+      view: {},
+    };
+
+    const fragment = await withTimeStopped(() => checkedFragmentOf(shared));
+    return new URL(fragment, page).href;
+  }
+
+  #currentLeader(): string | undefined {
+    const packed = this.#driver.read((run) => run.replicas());
+    let leader: string | undefined;
+    let highestTerm = -1;
+
+    for (const [nth, replica] of this.replicas.entries()) {
+      const fields = packed.subarray(nth * REPLICA.STRIDE);
+      const term = fields[REPLICA.TERM]!;
+      if (fields[REPLICA.UP] === 1 && fields[REPLICA.ROLE] === ROLE.LEADER && term > highestTerm) {
+        leader = replica;
+        highestTerm = term;
+      }
+    }
+    return leader;
+  }
+}
+
+function names(letter: string, count: number): string[] {
+  return Array.from({ length: count }, (_, nth) => `${letter}${nth + 1}`);
+}
+
+function withDefaults(scenario: object): object {
+  const merged: Record<string, unknown> = newRun('Your program’s run');
+
+  for (const [key, value] of Object.entries(scenario) as [string, unknown][]) {
+    // With one of these keys, the core would read the scenario as a test file.
+    if (key === 'lifetime' || key === 'requests') {
+      throw new Refused({
+        place: 'scenario',
+        message: `unknown key "${key}": only CS 3700 test files have it`,
+      });
+    }
+
+    // A section such as `network` keeps the defaults of its other keys.
+    const usual = merged[key];
+    merged[key] = isObject(usual) && isObject(value) ? { ...usual, ...value } : value;
+  }
+  return merged;
+}
+
+function pageAt(site: string): URL {
+  try {
+    const page = new URL(site);
+    // "localhost:8080" is a valid address too, with the protocol "localhost:".
+    if (page.protocol === 'http:' || page.protocol === 'https:') return page;
+  } catch {
+    // It is refused below.
+  }
+  throw new Refused({ place: 'site', message: 'expected an address such as http://localhost:8080/' });
+}
+
+/** Reads the link as the page will, so that nobody gets a link that does not open. */
+async function checkedFragmentOf(run: SharedRun): Promise<string> {
+  const fragment = await fragmentOf(run);
+  const read = await readLink(fragment);
+  if (!('place' in read)) return fragment;
+
+  throw new Refused({ place: 'run', message: `it is too long for a link: ${read.place} ${read.message}` });
+}

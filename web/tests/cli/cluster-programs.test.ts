@@ -1,0 +1,94 @@
+/** Whole programs that use `Cluster`, each in its own process, which must end by itself. */
+import { execFileSync } from 'node:child_process';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { BUILT } from '../built-files';
+import { inEmptyFolders } from './scratch';
+
+inEmptyFolders();
+
+const read = (path: string): string => readFileSync(new URL(`../../${path}`, import.meta.url), 'utf8');
+
+function run(source: string, nodeOptions: string[] = [], args: string[] = []): string {
+  const built = JSON.stringify(new URL('raft-playground.mjs', BUILT).href);
+  const program = source.replace(/'(raft-playground|\.\.\/dist\/raft-playground\.mjs)'/, () => built);
+  writeFileSync('main.mjs', program);
+  return execFileSync(process.execPath, [...nodeOptions, 'main.mjs', ...args], {
+    encoding: 'utf8',
+    timeout: 120_000,
+  });
+}
+
+test.for(['../README.md', 'docs/library.md'])(
+  'the first example of %s prints the value and a link',
+  (path) => {
+    const [example] = /(?<=```js\n).*?(?=```)/s.exec(read(path))!;
+    expect(run(example)).toMatch(/^1\nhttp:\/\/localhost:8080\/#1\.[\w-]+\n$/);
+  },
+);
+
+test('each exercise shows what its question asks about', () => {
+  expect(run(read('examples/lost-update.mjs'))).toMatch(
+    /^getThenPut: the total is [12]\d, .* is linearizable\ncompareAndSet: the total is 30, .* is linearizable\n$/,
+  );
+  expect(run(read('examples/timeout.mjs'))).toBe("The put's outcome is unknown.\nThe order is paid.\n");
+  expect(run(read('examples/sessions.mjs'), [], ['http://localhost:8080/'])).toMatch(
+    /^Sessions off: [1-9]\d* of 50 .*\nhttp:.*#1\..*\nSessions on: 0 of 50 .*\n$/,
+  );
+});
+
+test('a cluster works in `node --test`, with mocked timers', () => {
+  const source = `
+    import assert from 'node:assert';
+    import { test } from 'node:test';
+    import { Cluster } from 'raft-playground';
+
+    test('a put', async ({ mock }) => {
+      mock.timers.enable();
+      const cluster = new Cluster();
+      await cluster.clients[0].put('x', '1');
+      assert.equal(await cluster.clients[0].get('x'), '1');
+      assert.match(await cluster.link('http://localhost:8080/'), /#1/);
+    });`;
+  expect(run(source, ['--test', '--test-reporter=tap'])).toContain('# pass 1\n# fail 0');
+});
+
+/** 32 MB. */
+const LITTLE_MEMORY = ['--wasm-max-mem-pages=512', '--expose-gc'];
+
+/** Fills 50 clusters with more than 1 MB each. */
+const fillClusters = (afterEach: string): string => `
+  import { Cluster } from 'raft-playground';
+
+  const held = [];
+  try {
+    for (let count = 0; count < 50; count++) {
+      const cluster = new Cluster({ replicas: 1 });
+      const puts = Array.from({ length: 50 }, () => cluster.clients[0].put('x', 'x'.repeat(10_000)));
+      await Promise.all(puts);
+      ${afterEach};
+      gc();
+      await new Promise(setImmediate);
+    }
+    console.log('done');
+  } catch (error) {
+    console.log(error.message);
+  }`;
+
+test('clusters that nobody holds free their memory, and others get an error when it runs out', () => {
+  expect(run(fillClusters(''), LITTLE_MEMORY)).toBe('done\n');
+  expect(run(fillClusters('held.push(cluster)'), LITTLE_MEMORY)).toMatch(
+    /^the run is too long: memory ran out/,
+  );
+});
+
+test('a run that exhausts memory rejects all waiting and later calls', () => {
+  const source = `
+    import { Cluster } from 'raft-playground';
+
+    const cluster = new Cluster({ workload: { rate: 1000 } });
+    const results = await Promise.allSettled([cluster.sleep(1e7), cluster.sleep(2e7)]);
+    results.push(...(await Promise.allSettled([cluster.clients[0].get('x'), cluster.link('http://localhost/')])));
+    for (const { reason } of results) console.log(reason.message);`;
+  expect(run(source, ['--wasm-max-mem-pages=256'])).toMatch(/^(the run is too long: memory ran out.*\n){4}$/);
+});

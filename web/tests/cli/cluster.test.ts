@@ -1,0 +1,240 @@
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { Session } from '../../src/engine/session';
+import type * as Library from '../../src/library/index';
+import { readLink } from '../../src/share/link';
+import { BUILT } from '../built-files';
+import { racingClients } from '../cluster-program';
+import { realCore } from '../unit/real-core';
+
+const library = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
+const { Cluster, Refused, Unavailable, checkLinearizable } = library;
+
+const SITE = 'http://localhost:8080/';
+const SEEDS = Array.from({ length: Number(process.env['SEQUENCES'] ?? 30) }, (_, nth) => nth + 1);
+
+function start(scenario: object = {}) {
+  const cluster = new Cluster(scenario);
+  return { cluster, client: cluster.clients[0]! };
+}
+
+const session = new Session(await realCore());
+
+/** The hash that the page's engine reaches with a cluster's link. */
+async function replayedHash(cluster: Library.Cluster): Promise<string> {
+  const run = await readLink(new URL(await cluster.link(SITE)).hash);
+  if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
+
+  const { scenario, seed, actions, moment } = run;
+  session.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
+  const reply = session.answer({ type: 'go', processed: moment.processed });
+  if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
+  return reply.frame.hash;
+}
+
+test('a program and a seed give one hash, also beside other clusters, and its link replays to it', async () => {
+  const seeds = SEEDS.slice(0, SEEDS.length / 3);
+  const together = await Promise.all(seeds.map((seed) => racingClients(library, seed)));
+  expect(new Set(together.map(({ hash }) => hash)).size).toBe(seeds.length);
+
+  for (const [nth, seed] of seeds.entries()) {
+    const alone = await racingClients(library, seed);
+    expect(alone.hash, `seed ${seed}`).toBe(together[nth]!.hash);
+    expect(await replayedHash(alone), `seed ${seed}`).toBe(alone.hash);
+  }
+});
+
+async function seedsNotLinearizable(settings: object): Promise<number[]> {
+  const failing = [];
+  for (const seed of SEEDS) {
+    const cluster = await racingClients(library, seed, settings);
+    if (checkLinearizable(cluster.history()).verdict !== 'linearizable') failing.push(seed);
+  }
+  return failing;
+}
+
+test('with the defaults every history is linearizable, and without sessions some are not', async () => {
+  expect(await seedsNotLinearizable({})).toEqual([]);
+  expect(await seedsNotLinearizable({ asking: { sessions: false } })).not.toEqual([]);
+});
+
+test.for([
+  {},
+  { start_with_sessions: false },
+  { workload: { rate: 500 } },
+  { actions: [{ at_ms: 0, do: 'request', client: 'C1', to: 'leader', op: 'get', key: 'other' }] },
+])('each call gets its own answer, with %j', async (scenario) => {
+  const { cluster, client } = start(scenario);
+  const key = ' "键"\n';
+
+  expect(await client.compareAndSet(key, null, 'a')).toBe(true);
+  expect(await client.compareAndSet(key, null, 'b')).toBe(false);
+  expect(await client.get(key)).toBe('a');
+  await client.delete(key);
+  expect(await client.get(key)).toBeNull();
+
+  const keys = Array.from({ length: 50 }, (_, nth) => `key ${nth}`);
+  await Promise.all(keys.map((one) => client.put(one, `value of ${one}`)));
+  expect(await Promise.all(keys.map((one) => client.get(one)))).toEqual(keys.map((one) => `value of ${one}`));
+  expect(await replayedHash(cluster)).toBe(cluster.hash);
+});
+
+test('a follower fails a request, and a timeout leaves its outcome unknown', async () => {
+  const { cluster, client } = start({ replicas: 3 });
+  const leader = await cluster.leader();
+  const followers = cluster.replicas.filter((replica) => replica !== leader);
+  await expect(client.put('x', 'never', { to: followers[0]! })).rejects.toMatchObject({ outcome: 'fail' });
+  expect(await client.get('x', { to: leader })).toBeNull();
+
+  for (const replica of followers) cluster.crash(replica);
+  const before = cluster.now;
+  await expect(client.put('x', 'late', { timeout_ms: 500 })).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(cluster.now - before).toBeCloseTo(500, 1);
+
+  for (const replica of followers) cluster.restart(replica);
+  await cluster.sleep(3000);
+  expect(await client.get('x')).toBe('late');
+
+  for (const replica of cluster.replicas) cluster.crash(replica);
+  await expect(cluster.leader()).rejects.toThrow(Unavailable);
+});
+
+test('a request whose session has expired is unknown, and the next one opens a new session', async () => {
+  const { cluster, client } = start({ clients: 2, start_with_sessions: false, asking: { sessions_kept: 1 } });
+  await client.put('x', '1');
+  await cluster.clients[1]!.put('x', '2');
+
+  await expect(client.compareAndSet('x', '2', '3')).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(await client.get('x')).toBe('2');
+});
+
+test('loops that poll let time pass', async () => {
+  const { cluster } = start();
+  const old = await cluster.leader();
+  cluster.partition([old]);
+  while ((await cluster.leader()) === old);
+
+  const end = cluster.now + 0.1;
+  while (cluster.now < end) await cluster.sleep(0);
+  expect(await cluster.leader()).not.toBe(old);
+});
+
+test('no time passes during promise reactions or `link`, and fake timers change nothing', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const { cluster } = start();
+  const sleeping = cluster.sleep(1000);
+
+  await cluster.sleep(100);
+  for (let nth = 0; nth < 1000; nth++) await Promise.resolve();
+  await cluster.link(SITE);
+  expect(cluster.now).toBe(100);
+
+  await sleeping;
+  expect(cluster.now).toBe(1000);
+});
+
+test('a broken invariant rejects all waiting and later calls, and the link still opens', async () => {
+  const { cluster, client } = start({ rules_off: ['MajorityOfVoters', 'VoteOncePerTerm'] });
+  cluster.act({ do: 'align_timers' });
+
+  const broken = /^the run ended at [\d.]+ ms, because it broke the invariant /;
+  const calls = [cluster.sleep(5000), client.put('x', '1')];
+  await Promise.all(calls.map((call) => expect(call).rejects.toThrow(broken)));
+  await expect(client.get('x')).rejects.toThrow(broken);
+  await expect(cluster.leader()).rejects.toThrow(broken);
+  expect(() => cluster.heal()).toThrow(broken);
+
+  expect(cluster.history().operations).toHaveLength(1);
+  expect(await replayedHash(cluster)).toBe(cluster.hash);
+});
+
+const COURSE = { requests: 10, mix: 0.5, start_wait_ms: 0, lifetime_ms: 5000, max_packets: 50 };
+const SLOW_TIMERS = { election_timeout_ms: [60_000, 60_000], heartbeat_ms: 30_000 };
+
+test.for([
+  ['end_ms', { end_ms: 1000 }],
+  ['max_packets', { workload: { course: COURSE } }],
+  ['one day', { replicas: 1, raft: SLOW_TIMERS }],
+] as const)('a run ends at its limit: %s', async ([limit, scenario]) => {
+  const { cluster, client } = start(scenario);
+  await cluster.sleep(1);
+  await expect(cluster.sleep(86_400_000)).rejects.toThrow(limit);
+  await expect(client.get('x')).rejects.toThrow(limit);
+});
+
+test('a sleep may last until the end', async () => {
+  const { cluster } = start({ end_ms: 500, actions: [{ at_ms: 500, do: 'heal' }] });
+  await cluster.sleep(500);
+  expect(cluster.now).toBe(500);
+});
+
+const cyclic: Record<string, unknown> = {};
+cyclic['self'] = cyclic;
+
+test.for<[unknown, string]>([
+  [null, 'scenario'],
+  ['{}', 'scenario'],
+  [[], 'scenario'],
+  [cyclic, 'scenario'],
+  [{ seed: 1n }, 'scenario'],
+  [{ seed: NaN }, 'scenario.seed'],
+  [{ replica: 3 }, 'scenario'],
+  [{ replicas: 22 }, 'scenario.replicas'],
+  [{ network: 5 }, 'scenario.network'],
+  [{ network: { los: 1 } }, 'scenario.network'],
+  [{ requests: 100 }, 'scenario'],
+])('an invalid scenario is refused with its place: %#', ([scenario, place]) => {
+  expect(() => new Cluster(scenario as object)).toThrow(expect.objectContaining({ name: 'Refused', place }));
+});
+
+test('a key that is undefined keeps its default', async () => {
+  const clusters = [new Cluster(), new Cluster({ revision: undefined, network: { ordered: undefined } })];
+  const [usual, other] = await Promise.all(clusters.map((cluster) => cluster.link(SITE)));
+  expect(other).toBe(usual);
+});
+
+test('invalid arguments are refused, and change neither the run nor its link', async () => {
+  const { cluster, client } = start();
+  await client.put('x', '1');
+  const link = await cluster.link(SITE);
+
+  const calls = [
+    () => client.get(''),
+    () => client.get(undefined as never),
+    () => client.get('\ud800'),
+    () => client.put('x', ''),
+    () => client.put('x', 1 as never),
+    () => client.put('x', 'x'.repeat(10_001)),
+    () => client.compareAndSet('x', '', '2'),
+    () => client.compareAndSet('x', undefined as never, '2'),
+    () => client.get('x', 'S1' as never),
+    () => client.get('x', { to: 'S6' }),
+    () => client.get('x', { timeout: 1 } as never),
+    () => client.get('x', { timeout_ms: Infinity }),
+    () => cluster.sleep(-1),
+    () => cluster.sleep('1' as never),
+    () => cluster.crash('C1'),
+    () => cluster.restart(Promise.resolve('S1') as never),
+    () => cluster.partition('S1' as never),
+    () => cluster.partition([]),
+    () => cluster.partition(['S1', 'S6']),
+    () => cluster.partition(cluster.replicas),
+    () => cluster.act(null as never),
+    () => cluster.act({ do: 'explode' } as never),
+    () => cluster.act({ do: 'heal', at_ms: 5000 } as never),
+    () => cluster.act({ do: 'drop', message: 1 }),
+    () => cluster.link('localhost:8080'),
+    () => cluster.link(undefined as never),
+  ];
+  for (const call of calls) await expect(async () => call(), String(call)).rejects.toThrow(Refused);
+  expect(await cluster.link(SITE)).toBe(link);
+});
+
+test('a link holds 3,000 requests, and a run that is too long for one is refused', async () => {
+  const { cluster, client } = start({ replicas: 1 });
+  for (let nth = 0; nth < 3000; nth++) await client.put('x', String(nth));
+  expect(await replayedHash(cluster)).toBe(cluster.hash);
+
+  for (let nth = 0; nth < 5000; nth++) await client.put('x', String(nth));
+  await expect(cluster.link(SITE)).rejects.toThrow(/^run: it is too long for a link/);
+});
