@@ -11,6 +11,7 @@ export function checkDuration(ms: number, place: string): void {
 
 export function checkText(text: unknown, place: string, adviceIfEmpty: string): void {
   if (typeof text !== 'string') throw new Refused({ place, message: 'expected a string' });
+  if (/\p{Surrogate}/u.test(text)) throw new Refused({ place, message: 'it has half of a surrogate pair' });
   if (text === '') throw new Refused({ place, message: `it is empty: ${adviceIfEmpty}` });
 }
 

@@ -34,11 +34,11 @@ async function replayedHash(cluster: Library.Cluster): Promise<string> {
 test('a program and a seed give one hash, also beside other clusters, and its link replays to it', async () => {
   const seeds = SEEDS.slice(0, SEEDS.length / 3);
   const together = await Promise.all(seeds.map((seed) => racingClients(library, seed)));
-  expect(new Set(together.map(({ hash }) => hash)).size).toBe(seeds.length);
+  expect(new Set(together.map(({ cluster }) => cluster.hash)).size).toBe(seeds.length);
 
   for (const [nth, seed] of seeds.entries()) {
-    const alone = await racingClients(library, seed);
-    expect(alone.hash, `seed ${seed}`).toBe(together[nth]!.hash);
+    const { cluster: alone } = await racingClients(library, seed);
+    expect(alone.hash, `seed ${seed}`).toBe(together[nth]!.cluster.hash);
     expect(await replayedHash(alone), `seed ${seed}`).toBe(alone.hash);
   }
 });
@@ -46,8 +46,9 @@ test('a program and a seed give one hash, also beside other clusters, and its li
 async function seedsNotLinearizable(settings: object): Promise<number[]> {
   const failing = [];
   for (const seed of SEEDS) {
-    const cluster = await racingClients(library, seed, settings);
-    if (checkLinearizable(cluster.history()).verdict !== 'linearizable') failing.push(seed);
+    const { cluster, observed } = await racingClients(library, seed, settings);
+    const verdicts = [cluster.history(), observed].map((history) => checkLinearizable(history).verdict);
+    if (verdicts.some((verdict) => verdict !== 'linearizable')) failing.push(seed);
   }
   return failing;
 }
@@ -64,7 +65,7 @@ test.for([
   { actions: [{ at_ms: 0, do: 'request', client: 'C1', to: 'leader', op: 'get', key: 'other' }] },
 ])('each call gets its own answer, with %j', async (scenario) => {
   const { cluster, client } = start(scenario);
-  const key = ' "键"\n';
+  const key = ' "键😀"\n';
 
   expect(await client.compareAndSet(key, null, 'a')).toBe(true);
   expect(await client.compareAndSet(key, null, 'b')).toBe(false);
@@ -226,7 +227,8 @@ test('invalid arguments are refused, and change neither the run nor its link', a
     () => cluster.link('localhost:8080'),
     () => cluster.link(undefined as never),
   ];
-  for (const call of calls) await expect(async () => call(), String(call)).rejects.toThrow(Refused);
+  for (const call of calls)
+    await expect(Promise.resolve().then<unknown>(call), String(call)).rejects.toThrow(Refused);
   expect(await cluster.link(SITE)).toBe(link);
 });
 

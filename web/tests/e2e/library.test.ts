@@ -19,13 +19,13 @@ test('a program has the same hash in a browser as in Node, and its link opens th
   const inBrowser = await page.evaluate<{ hash: string; link: string }[]>(`(async () => {
     const library = await import('${site}raft-playground.mjs');
     return Promise.all(${JSON.stringify(SEEDS)}.map(async (seed) => {
-      const cluster = await (${racingClients.toString()})(library, seed);
+      const { cluster } = await (${racingClients.toString()})(library, seed);
       return { hash: cluster.hash, link: await cluster.link('${site}') };
     }));
   })()`);
 
   for (const [nth, seed] of SEEDS.entries()) {
-    const inNode = await racingClients(library, seed);
+    const { cluster: inNode } = await racingClients(library, seed);
     expect(inBrowser[nth]!.hash, `seed ${seed}`).toBe(inNode.hash);
   }
 
