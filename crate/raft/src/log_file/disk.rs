@@ -4,9 +4,11 @@ use std::fmt::Debug;
 use std::fs::{self, File};
 use std::io::{self, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
+use std::sync::Arc;
+use std::sync::atomic::Ordering;
 
 use super::error::LogFileError;
-use super::lock::{Lock, is_replaced};
+use super::lock::{Lock, Shared, is_replaced};
 
 /// One path, a temporary path beside it, and at most one open file.
 pub(super) trait Disk: Debug {
@@ -28,6 +30,9 @@ pub(super) trait Disk: Debug {
 
     /// Whether the open file is known to be no longer the one at the path.
     fn is_replaced(&mut self) -> io::Result<bool>;
+
+    /// What this process's handles on the path share.
+    fn shared(&self) -> Arc<Shared>;
 }
 
 #[derive(Debug)]
@@ -35,7 +40,9 @@ pub(super) struct FileSystem {
     path: PathBuf,
     temporary: PathBuf,
     file: Option<File>,
-    _lock: Lock,
+    lock: Lock,
+    /// The shared count of replacements, after our own last one.
+    replacements: u64,
 }
 
 impl FileSystem {
@@ -46,7 +53,7 @@ impl FileSystem {
 
         // Not `.lock`, which a host may be using for a lock of its own.
         let lock = Lock::acquire(with_suffix(&path, ".in-use"))?;
-        Ok(Self { temporary: with_suffix(&path, ".new"), path, file: None, _lock: lock })
+        Ok(Self { temporary: with_suffix(&path, ".new"), path, file: None, lock, replacements: 0 })
     }
 
     fn file(&mut self) -> io::Result<&mut File> {
@@ -83,7 +90,9 @@ impl Disk for FileSystem {
     }
 
     fn rename(&mut self) -> io::Result<()> {
-        fs::rename(&self.temporary, &self.path)
+        fs::rename(&self.temporary, &self.path)?;
+        self.replacements = self.lock.shared.replacements.fetch_add(1, Ordering::Relaxed) + 1;
+        Ok(())
     }
 
     fn sync_folder(&mut self) -> io::Result<()> {
@@ -95,10 +104,14 @@ impl Disk for FileSystem {
     }
 
     fn is_replaced(&mut self) -> io::Result<bool> {
-        match &self.file {
-            Some(file) => is_replaced(file, &self.path),
-            None => Ok(false),
-        }
+        let Some(file) = &self.file else { return Ok(false) };
+
+        let is_opened_again = self.lock.shared.replacements.load(Ordering::Relaxed) != self.replacements;
+        Ok(is_opened_again || is_replaced(file, &self.path)?)
+    }
+
+    fn shared(&self) -> Arc<Shared> {
+        Arc::clone(&self.lock.shared)
     }
 }
 

@@ -7,7 +7,8 @@ use std::collections::BTreeMap;
 use std::fs::{self, File};
 use std::io;
 use std::path::{Path, PathBuf};
-use std::sync::{Mutex, PoisonError};
+use std::sync::atomic::AtomicU64;
+use std::sync::{Arc, Mutex, PoisonError};
 
 // The standard library locks files only from Rust 1.89 on.
 use fs4::{FileExt, TryLockError};
@@ -20,12 +21,23 @@ static HELD: Mutex<BTreeMap<PathBuf, Held>> = Mutex::new(BTreeMap::new());
 struct Held {
     file: File,
     handles: usize,
+    shared: Arc<Shared>,
+}
+
+/// Keeps this process's handles on one log file from losing each other's writes.
+#[derive(Debug, Default)]
+pub(super) struct Shared {
+    /// Held for the whole of each call. Otherwise one handle could append after another has read the file to replace it.
+    pub mutex: Mutex<()>,
+    /// How often the handles have replaced the file. Only Unix would tell us.
+    pub replacements: AtomicU64,
 }
 
 /// One handle on a lock, which ends when the last one is dropped.
 #[derive(Debug)]
 pub(super) struct Lock {
     path: PathBuf,
+    pub shared: Arc<Shared>,
 }
 
 impl Lock {
@@ -40,9 +52,11 @@ impl Lock {
             }
             held.handles += 1;
         } else {
-            all.insert(path.clone(), Held { file: open_locked(&path)?, handles: 1 });
+            all.insert(path.clone(), Held { file: open_locked(&path)?, handles: 1, shared: Arc::default() });
         }
-        Ok(Self { path })
+
+        let shared = Arc::clone(&all[&path].shared);
+        Ok(Self { path, shared })
     }
 }
 
@@ -61,16 +75,23 @@ impl Drop for Lock {
 }
 
 fn open_locked(path: &Path) -> Result<File, LogFileError> {
+    let named =
+        |error: io::Error| io::Error::new(error.kind(), format!("cannot lock {}: {error}", path.display()));
+
     loop {
-        let file = File::options().write(true).create(true).truncate(false).open(path)?;
+        // Another user's crash may have left the file, and most systems lock it without write access. If reading fails
+        // too, report the first error: in a read-only folder, the second would say that the file is missing.
+        let writable = File::options().write(true).create(true).truncate(false).open(path);
+        let file = writable.or_else(|error| File::open(path).map_err(|_| named(error)))?;
+
         match FileExt::try_lock(&file) {
             Ok(()) => {}
             Err(TryLockError::WouldBlock) => return Err(LogFileError::Locked),
-            Err(TryLockError::Error(error)) => return Err(error.into()),
+            Err(TryLockError::Error(error)) => return Err(named(error).into()),
         }
 
         // The last owner may have removed the file after we opened it. Nobody else would see a lock on that one.
-        if !is_replaced(&file, path)? {
+        if !is_replaced(&file, path).map_err(named)? {
             return Ok(file);
         }
     }

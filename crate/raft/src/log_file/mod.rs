@@ -78,7 +78,8 @@ impl NodeOptions {
 /// Owns one replica's file, for as long as its node runs. It stays on the node's thread.
 ///
 /// It locks the file until it is dropped or its process ends. Meanwhile, every start from another process fails with
-/// [`LogFileError::Locked`]. If the same process opens the file again on Unix, the first `LogFile` fails at its next call.
+/// [`LogFileError::Locked`]. If the same process opens the file again, the new `LogFile` has every write that the
+/// first one acknowledged, and all later calls of the first one fail.
 ///
 /// Beside the file, it uses two others, whose names end in `.new` and `.in-use`. The second one holds the lock, so do not
 /// delete it. After a crash, it does no harm. Release 1.4 neither takes nor checks the lock.
@@ -105,7 +106,7 @@ impl LogFile {
         options: &NodeOptions,
         now: Micros,
     ) -> Result<(Self, Node), LogFileError> {
-        let file = Self::create_on(file_system(path.as_ref())?, options, None)?;
+        let file = exclusively(file_system(path.as_ref())?, |disk| Self::create_on(disk, options, None))?;
         Ok(file.with_node(options, now))
     }
 
@@ -122,7 +123,9 @@ impl LogFile {
         invitation: Invitation,
         now: Micros,
     ) -> Result<(Self, Node), LogFileError> {
-        let file = Self::create_on(file_system(path.as_ref())?, options, Some(invitation))?;
+        let file = exclusively(file_system(path.as_ref())?, |disk| {
+            Self::create_on(disk, options, Some(invitation))
+        })?;
         Ok(file.with_node(options, now))
     }
 
@@ -137,7 +140,7 @@ impl LogFile {
         options: &NodeOptions,
         now: Micros,
     ) -> Result<(Self, Node), LogFileError> {
-        let file = Self::open_on(existing_file(path.as_ref())?, options)?;
+        let file = exclusively(existing_file(path.as_ref())?, |disk| Self::open_on(disk, options))?;
         Ok(file.with_node(options, now))
     }
 
@@ -150,7 +153,7 @@ impl LogFile {
     /// If the file is missing, if [`recover`] refuses it, or if its writes' IDs show that one was repeated. It is then
     /// left as it was. Also if it cannot be read or written.
     pub fn convert(path: impl AsRef<Path>, options: &NodeOptions) -> Result<(), LogFileError> {
-        Self::convert_on(existing_file(path.as_ref())?, options).map(drop)
+        exclusively(existing_file(path.as_ref())?, |disk| Self::convert_on(disk, options)).map(drop)
     }
 
     /// Appends the node's next writes, which are durable when this returns. Each call syncs twice, so pass several
@@ -208,6 +211,9 @@ impl LogFile {
         if self.is_stopped {
             return Err(LogFileError::Stopped);
         }
+
+        let shared = self.disk.shared();
+        let _guard = shared.mutex.lock();
 
         self.is_stopped = true;
         change(self.disk.as_mut(), &mut self.contents)?;
@@ -295,6 +301,13 @@ fn existing_file(path: &Path) -> Result<Box<dyn Disk>, LogFileError> {
         Err(LogFileError::Io(error)) if error.kind() == ErrorKind::NotFound => Err(LogFileError::Missing),
         result => result,
     }
+}
+
+/// Runs `start` while this process's other handles on the file wait.
+fn exclusively<T>(disk: Box<dyn Disk>, start: impl FnOnce(Box<dyn Disk>) -> T) -> T {
+    let shared = disk.shared();
+    let _guard = shared.mutex.lock();
+    start(disk)
 }
 
 /// Replaces the file atomically, so that a crash leaves either the old or the new one.

@@ -4,10 +4,12 @@ use std::cell::RefCell;
 use std::collections::BTreeSet;
 use std::io;
 use std::rc::Rc;
+use std::sync::Arc;
 
 use oorandom::Rand32;
 
 use crate::log_file::disk::Disk;
+use crate::log_file::lock::Shared;
 
 const SECTOR: usize = 512;
 
@@ -158,6 +160,10 @@ impl Disk for FailingDisk {
                 state.durably_named = state.named;
             }
         })
+    }
+
+    fn shared(&self) -> Arc<Shared> {
+        Arc::default()
     }
 
     fn is_replaced(&mut self) -> io::Result<bool> {

@@ -205,6 +205,44 @@ fn a_file_that_was_opened_again_or_deleted_acknowledges_nothing_more() {
 }
 
 #[test]
+fn opening_the_file_on_another_thread_loses_no_acknowledged_write() {
+    let scratch = Scratch::new("second-thread");
+    let mut file = scratch.create();
+    let mut acknowledged = 2_000;
+    file.append(&(1..=acknowledged).map(|id| write(id, 1_000)).collect::<Vec<_>>()).unwrap();
+
+    std::thread::scope(|scope| {
+        let second = scope.spawn(|| scratch.last_index());
+        while !second.is_finished() && file.append(&[write(acknowledged + 1, 1)]).is_ok() {
+            acknowledged += 1;
+        }
+    });
+    assert_eq!(scratch.last_index(), acknowledged);
+}
+
+/// Not even root can open a folder for writing, or follow a link to itself.
+#[cfg(unix)]
+#[test]
+fn a_lock_file_that_is_not_writable_is_locked_read_only_or_named_in_the_error() {
+    let scratch = Scratch::new("left-lock");
+    let lock_file = scratch.0.with_extension("in-use");
+    drop(scratch.create());
+
+    fs::create_dir(&lock_file).unwrap();
+    let other_owner = fs::File::open(&lock_file).unwrap();
+    fs4::FileExt::try_lock(&other_owner).unwrap();
+    assert!(matches!(scratch.open(&options(0)), Err(LogFileError::Locked)));
+    fs4::FileExt::unlock(&other_owner).unwrap();
+    assert_eq!(scratch.last_index(), 0);
+    fs::remove_dir(&lock_file).unwrap();
+
+    std::os::unix::fs::symlink(&lock_file, &lock_file).unwrap();
+    let error = scratch.open(&options(0)).unwrap_err().to_string();
+    assert!(error.contains("left-lock.in-use"), "{error}");
+    fs::remove_file(&lock_file).expect("a lock file that we never held is still there");
+}
+
+#[test]
 fn an_earlier_file_opens_only_after_its_conversion() {
     let scratch = Scratch::new("convert");
     let (settings, rules) = (Settings::default(), Rules::default());
