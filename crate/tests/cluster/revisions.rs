@@ -71,6 +71,25 @@ fn requests_that_were_held_back_are_answered_after_the_outage() {
 }
 
 #[test]
+fn a_follower_that_is_down_gets_no_copies_of_a_large_batch_from_revision_4_on() {
+    let next_index = |revision: u8| {
+        let scenario = json!({
+            "replicas": 3, "revision": revision, "first_leader": "S1",
+            "actions": [
+                { "at_ms": 400, "do": "crash", "replica": "S3" },
+                { "at_ms": 500, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "1".repeat(1_000) },
+            ],
+        });
+        let played = play(&scenario, 1_000);
+        let leader = played.cluster().replicas()[0].node().unwrap();
+        leader.progress(NodeId(2)).unwrap().next.0
+    };
+
+    // The put is entry 2. Only a leader that goes back to it sends it again.
+    assert_eq!([next_index(3), next_index(4)], [2, 3]);
+}
+
+#[test]
 fn a_far_follower_catches_up_after_one_snapshot() {
     let installs_and_lag = |revision: u8| {
         let mut scenario: Value =
@@ -89,6 +108,8 @@ fn a_far_follower_catches_up_after_one_snapshot() {
     let (installs, behind) = installs_and_lag(2);
     assert!(installs == 0 && behind > 2_000, "{installs} snapshots, {behind} behind");
 
-    let (installs, behind) = installs_and_lag(3);
-    assert!(installs == 1 && behind < 100, "{installs} snapshots, {behind} behind");
+    for revision in [3, 4] {
+        let (installs, behind) = installs_and_lag(revision);
+        assert!(installs == 1 && behind < 100, "revision {revision}: {installs} snapshots, {behind} behind");
+    }
 }

@@ -10,7 +10,7 @@ export function newRun(title: string, latency_ms: [number, number]) {
     replicas: 5,
     clients: 1,
     seed: 1,
-    revision: 3,
+    revision: 4,
     network: { latency_ms, ordered: true },
     asking: { retry_ms: 300, sessions: true },
     // A beginner's first put should be one request and one log entry.
@@ -25,9 +25,9 @@ export const FREE_PLAY = JSON.stringify({
   about: 'Five replicas elect a leader (§5.2). Each put reaches a majority before it is answered (§5.3).',
 });
 
-/** Whether a scenario is free play, also if it was saved with the revision before. */
+/** Whether a scenario is free play, also if it was saved with an earlier revision. */
 export function isFreePlay(text: string | null): boolean {
-  return text?.replace('"revision":2,', '"revision":3,') === FREE_PLAY;
+  return text?.replace(/"revision":[23],/, '"revision":4,') === FREE_PLAY;
 }
 
 /** Whether a scenario's script only demonstrates Play. It still does after the reader has changed the cluster. */

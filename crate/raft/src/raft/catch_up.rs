@@ -3,15 +3,27 @@
 //! New entries arrive while a snapshot is being sent, and again while those entries are. A leader that discarded them
 //! would have to send snapshot after snapshot. So it keeps them in memory, as that follower's [`Backlog`].
 //!
-//! A follower whose link is slower than the load never catches up. Its backlog ends at [`MAX_BACKLOG_BYTES`].
+//! A follower whose link is slower than the load never catches up. Its backlog ends at [`Limits::backlog_bytes`].
 
 use super::log::Log;
 use super::node::Node;
+use super::progress::Progress;
 use super::types::{LogIndex, Micros, NodeId};
 
-/// The most that a backlog may hold. All backlogs end at the same entry and share their memory, so this is also the
-/// limit for all of them together.
-const MAX_BACKLOG_BYTES: u64 = 64 << 20;
+/// What a leader spends on a follower that is behind. These are not settings, so a host cannot change them.
+#[derive(Clone, Debug)]
+pub(super) struct Limits {
+    /// The most that a backlog may hold. All backlogs end at the same entry and share their memory, so this is also the
+    /// limit for all of them together.
+    pub backlog_bytes: u64,
+    /// After more timeouts in a row than this, a follower must answer before it gets a snapshot.
+    pub silences_before_snapshot: u8,
+    /// The largest batch or chunk that is sent again without asking: see `flow_control`.
+    pub small_message_bytes: usize,
+}
+
+pub(super) const LIMITS: Limits =
+    Limits { backlog_bytes: 64 << 20, silences_before_snapshot: 0, small_message_bytes: 1_000 };
 
 /// What an entry counts besides its command, so that empty commands reach the limit too.
 const BYTES_PER_ENTRY: u64 = 64;
@@ -33,22 +45,18 @@ impl Node {
     /// Whether to hold a snapshot back until this follower answers. We keep no backlog for a follower that may be down,
     /// so a snapshot could be out of date by the time it returns.
     pub(super) fn must_answer_before_snapshot(&self, follower: NodeId) -> bool {
-        self.progress[follower.index()].silences > 0 && !self.replays_earlier_release
+        self.progress[follower.index()].silences > self.limits.silences_before_snapshot
     }
 
     /// A heartbeat names index 0 once we have compacted the follower's last entry. The answer then says 0, but is not late.
     #[cold]
     pub(super) fn answers_heartbeat_without_entry(&self, follower: NodeId, index: LogIndex) -> bool {
         let is_compacted = self.progress[follower.index()].matched < self.log.base();
-        index == LogIndex::ZERO && is_compacted && !self.replays_earlier_release
+        index == LogIndex::ZERO && is_compacted
     }
 
     /// Starts to keep the entries after our latest snapshot for a follower.
     pub(super) fn start_backlog(&mut self, follower: NodeId) {
-        if self.replays_earlier_release {
-            return;
-        }
-
         self.backlogs.retain(|backlog| backlog.follower != follower);
         self.backlogs.push(Backlog { follower, after: self.log.snapshot_index(), bytes: 0 });
     }
@@ -71,7 +79,7 @@ impl Node {
 
             let added = size_of_entries(&self.log, self.log.snapshot_index(), last_index);
             let bytes = bytes + added - size_of_entries(&self.log, after, stored);
-            if bytes <= MAX_BACKLOG_BYTES {
+            if bytes <= self.limits.backlog_bytes {
                 self.backlogs.push(Backlog { follower, after: stored, bytes });
             }
         }
@@ -91,17 +99,20 @@ impl Node {
         // Sending a few entries is much cheaper than sending a snapshot, so they stay until the next compaction.
         for progress in &self.progress {
             let match_index = progress.match_index_after_snapshot();
-            let is_responsive = progress.heard.after(self.min_election_timeout()) > now;
-            if !is_responsive || match_index == LogIndex::ZERO {
+            if !self.is_responsive(now, progress) || match_index == LogIndex::ZERO {
                 continue;
             }
 
-            if self.is_within_window(match_index, last_index) || self.earlier_release_keeps_entries(progress)
-            {
+            if self.is_within_window(match_index, last_index) {
                 discardable = discardable.min(match_index);
             }
         }
         discardable
+    }
+
+    /// Whether a follower has acknowledged something within the last election timeout.
+    pub(super) fn is_responsive(&self, now: Micros, progress: &Progress) -> bool {
+        progress.heard.after(self.min_election_timeout()) > now
     }
 
     /// Whether all entries after `match_index`, up to `last_index`, can be in flight at once.

@@ -1,31 +1,54 @@
-//! How leaders sent snapshots up to release 1.4, which saved runs need to replay. This is not part of the algorithm.
+//! How leaders behaved in earlier releases, which saved runs need to replay. This is not part of the algorithm.
 //!
-//! Such a leader keeps no backlog, and does not wait for an answer before it sends a snapshot. A follower that is far
-//! away or far behind may then never catch up.
+//! Up to 1.5, a leader resends every unanswered message, however large it is. Up to 1.4, it also keeps no backlog, and
+//! does not wait for an answer before it sends a snapshot. A slow or far follower may then never catch up.
 
 use super::node::Node;
 use super::progress::{Pace, Progress};
-use super::types::{Micros, NodeId};
+use super::types::{LogIndex, Micros, NodeId};
 
 impl Node {
-    /// Only for the simulation, before the node's first step.
+    /// Behaves as in release 1.5. Only for the simulation, before the node's first step.
+    #[doc(hidden)]
+    pub const fn replay_release_1_5(&mut self) {
+        self.limits.small_message_bytes = usize::MAX;
+    }
+
+    /// Behaves as up to release 1.4. Only for the simulation, before the node's first step.
     #[doc(hidden)]
     pub const fn replay_earlier_release(&mut self) {
+        self.replay_release_1_5();
+        self.limits.backlog_bytes = 0;
+        self.limits.silences_before_snapshot = u8::MAX;
         self.replays_earlier_release = true;
     }
 
-    /// Such a leader keeps a responsive follower's entries without a limit, but only until the snapshot has arrived.
-    pub(super) const fn earlier_release_keeps_entries(&self, progress: &Progress) -> bool {
-        self.replays_earlier_release && matches!(progress.pace, Pace::Snapshot { .. })
+    /// Up to 1.4, a leader keeps a responsive follower's entries without a limit, but only until the snapshot has arrived.
+    pub(super) fn earlier_release_discards_through(&self, now: Micros, discardable: LogIndex) -> LogIndex {
+        if !self.replays_earlier_release {
+            return discardable;
+        }
+
+        self.progress
+            .iter()
+            .filter(|progress| {
+                matches!(progress.pace, Pace::Snapshot { .. }) && self.is_responsive(now, progress)
+            })
+            .map(Progress::match_index_after_snapshot)
+            .fold(discardable, LogIndex::min)
     }
 
-    /// Such a leader switches to its latest snapshot if the first chunk is unanswered for an election timeout.
+    /// Up to 1.4, a leader switches to its latest snapshot if the first chunk is unanswered for an election timeout.
     pub(super) fn earlier_release_switches_snapshot(&self, now: Micros, to: NodeId) -> bool {
         let progress = &self.progress[to.index()];
-        let is_unresponsive = progress.heard.after(self.min_election_timeout()) <= now;
 
         self.replays_earlier_release
-            && is_unresponsive
+            && !self.is_responsive(now, progress)
             && matches!(progress.pace, Pace::Snapshot { offset: 0, .. })
+    }
+
+    /// Up to 1.4, a leader reports the answer to a heartbeat without an entry as late.
+    pub(super) const fn earlier_release_reports_heartbeat(&self) -> bool {
+        self.replays_earlier_release
     }
 }

@@ -31,12 +31,19 @@ impl Node {
                 continue;
             }
 
-            // Entries that were not acknowledged in time count as lost, and the follower goes back to being probed.
             let timeout = self.response_timeout(to);
-            let progress = &mut self.progress[to.index()];
-            if progress.has_timed_out(now, timeout) {
-                progress.record_timeout();
+            if self.progress[to.index()].has_timed_out(now, timeout) {
+                self.progress[to.index()].record_timeout();
                 any_timed_out = true;
+
+                // Large entries may still be on their way, so ask before sending them again.
+                if self.has_large_entries_in_flight(to) {
+                    self.ask_about_entries(now, to, effects);
+                    continue;
+                }
+
+                // Small ones count as lost, and the follower goes back to being probed.
+                self.progress[to.index()].give_up_on_messages();
                 if self.postpone_thrifty_retry(now, to, timeout) {
                     continue;
                 }
@@ -44,7 +51,14 @@ impl Node {
 
             match self.progress[to.index()].pace {
                 Pace::Probe { .. } => self.replicate(now, to, effects),
-                Pace::Replicate { .. } if self.has_withheld_entries(to) => self.replicate(now, to, effects),
+                Pace::Replicate { .. } if self.has_withheld_entries(to) || self.loss_of(to).is_some() => {
+                    self.replicate(now, to, effects);
+
+                    // Flow control may have had no batch to send yet.
+                    if self.progress[to.index()].due <= now {
+                        self.send_heartbeat(now, to, effects);
+                    }
+                }
                 Pace::Replicate { .. } => self.send_heartbeat(now, to, effects),
                 Pace::Snapshot { .. } => self.resend_snapshot_chunk(now, to, effects),
             }

@@ -158,7 +158,7 @@ impl Node {
     }
 
     /// Starts a new round, to which all messages belong from now on.
-    fn advance_round(&mut self, now: Micros) {
+    pub(super) fn advance_round(&mut self, now: Micros) {
         let round = self.reads.round.next();
         self.reads.round = round;
         self.progress[self.id.index()].round = round;

@@ -83,7 +83,8 @@ impl Node {
 
         // The disk drops all covered entries. In memory, a leader keeps those that its followers still need.
         self.update_backlogs(last_index);
-        let discard_through = self.last_discardable_index(now, last_index);
+        let discardable = self.last_discardable_index(now, last_index);
+        let discard_through = self.earlier_release_discards_through(now, discardable);
         self.membership.prepare_compaction(&self.log, discard_through);
         self.log.compact(Rc::clone(&snapshot), discard_through);
 
@@ -273,11 +274,16 @@ impl Node {
 
     /// Sends the chunk that a follower needs next.
     fn send_snapshot_chunk(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+        self.send_snapshot_bytes(now, to, self.settings.snapshot_chunk, effects);
+    }
+
+    /// Sends one InstallSnapshot RPC with up to `max_bytes` bytes.
+    fn send_snapshot_bytes(&mut self, now: Micros, to: NodeId, max_bytes: usize, effects: &mut impl Effects) {
         let progress = &mut self.progress[to.index()];
         let Pace::Snapshot { snapshot, offset } = &progress.pace else { return };
 
         let remaining = snapshot.state.get(*offset as usize..).unwrap_or_default();
-        let chunk = &remaining[..remaining.len().min(self.settings.snapshot_chunk)];
+        let chunk = &remaining[..remaining.len().min(max_bytes)];
         let request = Message::InstallSnapshot {
             term: self.current_term,
             last_index: snapshot.last_index,
@@ -289,9 +295,9 @@ impl Node {
         };
         effects.send(to, request, None);
 
-        // The chunk serves as a heartbeat. But it has no round, so reads and leases may need a real one as well.
+        // The chunk serves as a heartbeat. But it has no round, so reads, leases and flow control may need a real one too.
         progress.due = now.after(self.settings.heartbeat);
-        if self.needs_round_from(now, to) {
+        if self.needs_round_from(now, to) || self.may_report_old_loss(to) {
             self.send_heartbeat(now, to, effects);
         }
     }
@@ -303,7 +309,19 @@ impl Node {
             self.switch_to_latest_snapshot(now, to);
         }
 
-        self.send_snapshot_chunk(now, to, effects);
+        // A large chunk may still be on its way. An empty one asks how many bytes the follower has.
+        if self.has_large_chunk_in_flight(to) {
+            self.send_snapshot_bytes(now, to, 0, effects);
+        } else {
+            self.send_snapshot_chunk(now, to, effects);
+        }
+    }
+
+    fn has_large_chunk_in_flight(&self, to: NodeId) -> bool {
+        let Pace::Snapshot { snapshot, offset } = &self.progress[to.index()].pace else { return false };
+
+        let remaining = snapshot.state.len().saturating_sub(*offset as usize);
+        self.is_large(remaining.min(self.settings.snapshot_chunk))
     }
 
     /// Handles the response to an InstallSnapshot for the snapshot that ends at `last_index`.
@@ -357,9 +375,20 @@ impl Node {
             return;
         }
 
-        // Only a response to the chunk in flight matters, and only if it asks for a different chunk.
-        if offset != *offset_in_flight || bytes_received == offset {
+        // Only a response to the chunk in flight matters.
+        if offset != *offset_in_flight {
             effects.tell(stale_response);
+            return;
+        }
+
+        // The follower still lacks that chunk. Send a large one again, unless we have done so since we asked.
+        if bytes_received == offset {
+            if self.has_large_chunk_in_flight(from) && !self.may_report_old_loss(from) {
+                self.record_loss(now, from);
+                self.send_snapshot_chunk(now, from, effects);
+            } else {
+                effects.tell(stale_response);
+            }
             return;
         }
 

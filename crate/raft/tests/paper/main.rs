@@ -30,6 +30,7 @@ mod section_5_3;
 mod section_5_3_flow;
 mod section_5_3_repair;
 mod section_5_4;
+mod slow_link;
 mod small_network;
 mod snapshots;
 mod thrift;

@@ -13,7 +13,8 @@ use crate::raft::{
     self, Invitation, InvitationRequest, LogIndex, Micros, Node, Payload, Role, Roster, Rules, Term,
 };
 use crate::scenario::{
-    self, BadInput, GREATEST_INTEGER, GraderVersion, Item, Json, NetworkSettings, Object, plain, written,
+    self, BadInput, GREATEST_INTEGER, GraderVersion, Item, Json, NetworkSettings, Object, Revision, plain,
+    written,
 };
 use crate::sim::{
     Asking, Blueprint, Body, ClientId, Disk, Network, Post, Record, Replica, ReplicaContext, RequestId,
@@ -149,6 +150,14 @@ impl Member {
             writes: Vec::new(),
             records: Vec::new(),
         })
+    }
+
+    /// Behaves as in this revision of the simulation, so that saved runs replay. Call it before any input.
+    #[doc(hidden)]
+    #[must_use]
+    pub const fn with_revision(mut self, revision: Revision) -> Self {
+        self.replica.set_revision(revision);
+        self
     }
 
     /// A replica's first message, which tells the course that it is running.

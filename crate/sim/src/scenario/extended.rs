@@ -51,6 +51,8 @@ pub enum Revision {
     V2,
     /// A follower that is far away or far behind catches up after one snapshot.
     V3,
+    /// A leader sends a large batch or chunk again only if it is missing.
+    V4,
 }
 
 /// An action of any kind, and its time.
@@ -111,10 +113,11 @@ impl ExtendedScenario {
         object.set(&mut scenario.defences, "defences_off", defences)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
         if let Some(item) = object.get("revision") {
-            scenario.revision = match item.whole(1, 3)? {
+            scenario.revision = match item.whole(1, 4)? {
                 1 => Revision::V1,
                 2 => Revision::V2,
-                _ => Revision::V3,
+                3 => Revision::V3,
+                _ => Revision::V4,
             };
         }
         scenario.layout = layout::read(&mut object, scenario.base.cast(), &mut scenario.base.warnings)?;
@@ -217,6 +220,7 @@ impl ExtendedScenario {
             Revision::V1 => {}
             Revision::V2 => keys.push(("revision", "2".into())),
             Revision::V3 => keys.push(("revision", "3".into())),
+            Revision::V4 => keys.push(("revision", "4".into())),
         }
         if !self.layout.is_empty() {
             keys.extend(layout::write(&self.layout));

@@ -13,6 +13,7 @@ use super::backlog::Backlog;
 use super::disk::Disk;
 use super::host::{Host, HostEffects};
 use super::post::Post;
+use crate::scenario::Revision;
 use crate::trace::record::{Record, What};
 
 /// The settings with which a cluster's replicas start and restart.
@@ -72,8 +73,8 @@ pub struct Replica {
     own_timeout: Option<(Micros, Micros)>,
     /// The last entry on its disk that it knew to be committed when it crashed.
     commit_at_crash: (LogIndex, Option<Term>),
-    /// Whether its nodes send snapshots as they did before revision 3.
-    replays_earlier_release: bool,
+    /// The revision that its nodes follow. Outside a simulation there is none, and all corrections apply.
+    revision: Option<Revision>,
 }
 
 /// What a replica needs during an event but does not own.
@@ -133,7 +134,7 @@ impl Replica {
             down_since: None,
             own_timeout: None,
             commit_at_crash: (LogIndex::ZERO, None),
-            replays_earlier_release: false,
+            revision: None,
         };
         replica.start(blueprint, now);
         replica
@@ -158,17 +159,23 @@ impl Replica {
         if let Some(invitation) = self.invitation {
             node = node.joining(invitation);
         }
-        if self.replays_earlier_release {
-            node.replay_earlier_release();
-        }
         self.node = Some(node);
+        self.apply_revision();
     }
 
     /// Must be called before the first event, and lasts through restarts.
-    pub(super) const fn replay_earlier_release(&mut self) {
-        self.replays_earlier_release = true;
-        if let Some(node) = &mut self.node {
-            node.replay_earlier_release();
+    pub(crate) const fn set_revision(&mut self, revision: Revision) {
+        self.revision = Some(revision);
+        self.apply_revision();
+    }
+
+    const fn apply_revision(&mut self) {
+        let Some(node) = &mut self.node else { return };
+
+        match self.revision {
+            Some(Revision::V1 | Revision::V2) => node.replay_earlier_release(),
+            Some(Revision::V3) => node.replay_release_1_5(),
+            Some(Revision::V4) | None => {}
         }
     }
 

@@ -183,7 +183,10 @@ impl Server {
         // The essay's figures leave out the no-op too.
         let settings = Settings { no_op: false, ..Settings::default() };
         let (id, roster) = (NodeId(replica as u8), Roster::of(size as u8));
-        let node = Node::new(id, roster, settings, rules, 1, Default::default(), Micros::ZERO);
+        let mut node = Node::new(id, roster, settings, rules, 1, Default::default(), Micros::ZERO);
+
+        // Stored games must replay, however long their logs are.
+        node.replay_release_1_5();
 
         let mut store = Store::default();
         store.add_initial_session(RETRY_MARK.session, 0);

@@ -7,7 +7,7 @@ use crate::engine::message::Names;
 use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
 use crate::engine::processes::Native;
 use crate::raft::{Micros, NodeId};
-use crate::scenario::{Json, written};
+use crate::scenario::{Json, Revision, written};
 
 use super::adapter::ms;
 
@@ -84,7 +84,10 @@ impl Ours {
 impl Native for Ours {
     fn start(&mut self, now: Micros, seed: u32, records: bool) {
         self.options["durable"] = json!(self.durable);
-        self.member = Member::new(&self.options.to_string(), seed.into(), ms(now)).ok();
+        let member = Member::new(&self.options.to_string(), seed.into(), ms(now)).ok();
+
+        // Stored runs and submissions name no revision, and must get the same messages as before.
+        self.member = member.map(|member| member.with_revision(Revision::V3));
         self.has_greeted = false;
         self.shown = records.then(Vec::new);
     }
