@@ -302,7 +302,7 @@ impl Node {
         }
     }
 
-    /// Resends a chunk that was not acknowledged within a heartbeat interval.
+    /// Resends or asks about a chunk that was not acknowledged within a heartbeat interval.
     pub(super) fn resend_snapshot_chunk(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
         // Stay with this snapshot, even if we have a newer one. A far follower's answer may still be on its way.
         if self.earlier_release_switches_snapshot(now, to) {
