@@ -72,7 +72,13 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         Some(Cause::Vote(voter)) => vote::decided(case, voter, number),
         Some(Cause::Lateness(who, from, why)) => match case.cluster.rejects_lost_entries(&record) {
             Some(matched) => answer.because(host::lost_entries(case, (who, from), matched, number)),
-            None => answer.because([late::reason(case, number, (who, from), why)]),
+            None => {
+                let counted = match why {
+                    Lateness::NoCandidate { term } => vote::counted(case, from, who, term),
+                    _ => None,
+                };
+                answer.because(counted).because([late::reason(case, number, (who, from), why)])
+            }
         },
         Some(Cause::Commit(id, index)) => {
             // The entry's present state no longer explains why it was held back.

@@ -1,11 +1,12 @@
 //! Explains the result of a get that went through the log.
 
-use crate::kv::{Command, Effect, Op, Text};
+use crate::kv::{Command, Op, Text};
 use crate::raft::{LogIndex, NodeId, Payload};
-use crate::sim::{Exchange, Reply, What};
+use crate::sim::{Exchange, Reply};
 
 use super::Reason;
 use super::case::Case;
+use super::effect::is_done_in_session;
 
 /// A get's result depends on its position in the log, not on who asked first.
 pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<Reason> {
@@ -51,10 +52,7 @@ fn last_to_take_effect(
     writes: impl Iterator<Item = Write>,
     base: LogIndex,
 ) -> Option<(Write, Text)> {
-    let is_done = |write: &Write| {
-        let done = |what| matches!(what, What::InSession { effect: Effect::Done(..), index } if index == write.index);
-        !write.in_session || case.last(|record| done(record.what)).is_some()
-    };
+    let is_done = |write: &Write| !write.in_session || is_done_in_session(case, write.index);
     let depends = |write: &Write| match write.op {
         Op::CompareAndSet { .. } => true,
         Op::Put { .. } | Op::Delete { .. } | Op::Get { .. } | Op::OpenSession { .. } => false,

@@ -224,11 +224,11 @@ pub(super) fn meaning(case: Case<'_>, incident: &Incident) -> Vec<Reason> {
             "A jump back makes a leader's lease last longer. A jump ahead ends a follower's promise not to vote early (MonotonicClock is off).",
         ],
         Happened::Wiped if !on(Defence::RefuseEmptyDisk) => {
-            &[forgets, forgets_vote, "It starts anyway, because RefuseEmptyDisk is off."]
+            &[forgets, forgets_vote, "It started anyway, because RefuseEmptyDisk is off."]
         }
         Happened::Corrupted(_) | Happened::Truncated { .. } if !on(Defence::RefuseDamagedLog) => &[
             forgets,
-            "It mistakes the corruption for a torn write and continues, because RefuseDamagedLog is off.",
+            "It mistook the corruption for a torn write and continued, because RefuseDamagedLog is off.",
         ],
         Happened::Wiped | Happened::Corrupted(_) | Happened::Truncated { .. } | Happened::Refused(_) => {
             &[forgets, "So the replica stays down, which the others see as a crash.", REPLACE]

@@ -7,37 +7,37 @@ use super::Reason;
 use super::case::Case;
 use super::leadership::ends_leadership;
 
-/// Compares what the message is about with the current state.
+/// Compares what the message is about with the state in which it arrived.
 pub(super) fn reason(case: Case<'_>, number: usize, (who, from): (NodeId, NodeId), why: Lateness) -> Reason {
     let text = match why {
         Lateness::NoCandidate { term } => {
-            format!("{from} answers in term {term}, but {who} is no longer a candidate.")
+            format!("{from} answered in term {term}, but {who} was no longer a candidate.")
         }
         Lateness::NoPreCandidate { asked } => {
-            format!("{from} says whether {who} would win term {asked}, but that pre-vote is over.")
+            format!("{from} said whether {who} would win term {asked}, but that pre-vote was over.")
         }
         Lateness::OldAnswer { theirs, mine } => {
-            format!("{from} answers a message from term {theirs}, but {who} is in term {mine}.")
+            format!("{from} answered a message from term {theirs}, but {who} was in term {mine}.")
         }
         Lateness::OldRequest { theirs, mine } => {
-            format!("{from} sent it in term {theirs}, and {who} is in term {mine}.")
+            format!("{from} sent it in term {theirs}, and {who} was in term {mine}.")
         }
         Lateness::NoLeader { deposed: true } if !was_deposed(case, who, number) => {
-            return Reason::of(format!("{who} no longer leads."));
+            return Reason::of(format!("{who} no longer led."));
         }
-        Lateness::NoLeader { deposed: true } => format!("A later term has deposed {who}."),
-        Lateness::NoLeader { deposed: false } => format!("{who} no longer leads this term."),
-        Lateness::NoMember => format!("{from} is no longer a member."),
+        Lateness::NoLeader { deposed: true } => format!("A later term had deposed {who}."),
+        Lateness::NoLeader { deposed: false } => format!("{who} no longer led that term."),
+        Lateness::NoMember => format!("{from} was no longer a member."),
         Lateness::Overtaken { index, matched } => format!(
-            "{from} acknowledges entries up to {index}, but has already confirmed those up to {matched}."
+            "{from} acknowledged entries up to {index}, but had already confirmed those up to {matched}."
         ),
         Lateness::OldRefusal { previous } => {
             format!(
-                "{from} rejects the entries after {previous}, but {who} has already moved on from that point."
+                "{from} rejected the entries after {previous}, but {who} had already moved on from that point."
             )
         }
         Lateness::OldPart { index } => {
-            format!("{from} repeats its answer to a chunk of the snapshot up to entry {index}.")
+            format!("{from} repeated its answer to a chunk of the snapshot up to entry {index}.")
         }
     };
     Reason { rule: case.describe(number).rule, ..Reason::of(text) }

@@ -137,7 +137,7 @@ impl Law {
                 condition: disks_are_intact,
             },
             Self::LeadersLogWins => &Row {
-                sentence: "The leader's log wins: a follower that accepts an entry removes any other entry at that index",
+                sentence: "The leader's log wins: a follower removes an entry that conflicts with the leader's, and all that follow it",
                 section: "§5.3",
                 needs: LOG_SAFETY,
                 condition: disks_are_intact,
@@ -163,7 +163,7 @@ impl Law {
                 },
             },
             Self::ConfirmedReads => &Row {
-                sentence: "A get is up to date if its leader has committed an entry of its own term, and a majority answers a heartbeat that was sent after the get arrived",
+                sentence: "A get is up to date if its leader has committed an entry of its own term, a majority answers a heartbeat that was sent after the get arrived, and the leader has applied its log up to the read index",
                 section: "dissertation §6.4",
                 needs: &[
                     Rule::ReadAfterOwnCommit,

@@ -326,7 +326,7 @@ fn verdict_for_none(case: Case<'_>) -> String {
         return match first.role() {
             Role::Candidate => {
                 format!(
-                    "There is no leader yet: {id} is a candidate in term {} and has {votes} votes.",
+                    "There is no leader yet: {id} is a candidate in term {}, and has votes from {votes}.",
                     first.term()
                 )
             }

@@ -186,7 +186,7 @@ impl<'a> Leadership<'a> {
         // A leader that never heard of the next one is still its predecessor.
         let text = match (case.what(end)?, end < self.next) {
             (What::Crashed { .. }, true) => format!("Earlier, {who} was the leader until it crashed."),
-            (_, true) => format!("Earlier, {who} was the leader: {}{by}", description.text),
+            (_, true) => format!("{}{by}", description.text),
             (What::Node(Event::BecameFollower { .. }), false) => {
                 format!("Earlier, {who} was the leader, and found out only later: {}{by}", description.text)
             }

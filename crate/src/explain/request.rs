@@ -194,12 +194,24 @@ fn gave_way(
     Some(Reason::of(text).since(case.moment(number)))
 }
 
+/// "C1's put x=3".
+fn name(Exchange { client, op, .. }: &Exchange) -> String {
+    match **op {
+        Op::OpenSession { .. } => format!("{client}'s request for a session"),
+        _ => format!("{client}'s {op}"),
+    }
+}
+
 fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeId, &Reply)) -> Answer {
-    let Exchange { client, op, asked, .. } = exchange;
-    let took = Micros(at.0 - asked.0);
+    let took = Micros(at.0 - exchange.asked.0);
+    let result = match reply {
+        Reply::Ok(Some(value)) if value.as_str().is_empty() => "not set".to_owned(),
+        Reply::Ok(Some(value)) => format!("\"{value}\""),
+        _ => reply.name().to_owned(),
+    };
     let answer = Answer::of(format!(
-        "{by} answered {client}'s {op}: {}, at {at} ms, {took} ms after the request.",
-        reply.name()
+        "{by} answered {}: {result}, at {at} ms, {took} ms after the request.",
+        name(exchange)
     ));
     let last = case.any_before(case.trace.len(), |record| {
         let Some((id, _)) = exchange.last_request() else { return false };
@@ -229,7 +241,7 @@ fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answe
         ))
         .because(opening(case, *client));
     };
-    let what = format!("{client}'s {op}");
+    let what = name(exchange);
     if exchange.is_held_back() {
         return Answer::of(format!(
             "{what} was redirected again and again. {client} holds it back until another of its requests gets through."

@@ -6,7 +6,7 @@ use crate::sim::{Exchange, Record, Reply, What};
 
 use super::case::{Case, event_of};
 use super::found::found;
-use super::{Law, Moment, Reason};
+use super::{Law, Moment, Reason, effect};
 
 /// A get that bypassed the log.
 struct Read {
@@ -26,7 +26,8 @@ pub(super) fn reasons(
     (by, reply): (NodeId, &Reply),
     arrival: Option<Moment>,
 ) -> Vec<Reason> {
-    let mut reasons = Vec::new();
+    let mut reasons =
+        Vec::from_iter(effect::twice(case, exchange).or_else(|| effect::reversed(case, exchange)));
     let mut read = None;
     let index = exchange.entry;
 
@@ -48,11 +49,19 @@ pub(super) fn reasons(
     }
 
     match (&*exchange.op, reply) {
+        (Op::CompareAndSet { key, expect, .. }, Reply::Fail) if expect.as_str().is_empty() => {
+            reasons.push(Reason::of(format!("It expected that {key} was not set, but {key} had a value.")));
+        }
         (Op::CompareAndSet { key, expect, .. }, Reply::Fail) => {
             reasons.push(Reason::of(format!("When it was applied, {key} was not \"{expect}\".")));
         }
         (Op::Get { .. }, Reply::Ok(Some(value))) => {
-            reasons.push(freshness(case, exchange, (by, value), read.as_ref()));
+            let read_at = read.as_ref().map_or(index, |read| read.index);
+            match effect::read_repeat(case, exchange, read_at) {
+                // The replica was up to date, and yet an old value came back.
+                Some(repeat) => reasons.insert(0, repeat),
+                None => reasons.push(freshness(case, exchange, (by, value), read.as_ref())),
+            }
         }
         (
             Op::Get { .. }

@@ -119,7 +119,7 @@ pub(super) fn decided(case: Case<'_>, voter: NodeId, decision: usize) -> Answer 
         }
         Event::VoteGranted { to, term } => answer
             .because([granted(case, voter, to, term, decision)])
-            .because(what_became_of_it(case, voter, to, term, decision)),
+            .because(counted(case, voter, to, term).or_else(|| what_became_of_it(case, voter, to, term, decision))),
         Event::PreVoteGranted { to, term } if case.rules().on(Rule::CandidateLogUpToDate) => answer.because([Reason::of(format!(
             "{voter} knew of no active leader, and {to}'s log was not behind its own. A pre-vote does not bind {voter} in term {term}."
         ))
@@ -156,7 +156,41 @@ fn granted(case: Case<'_>, voter: NodeId, to: NodeId, term: Term, decision: usiz
     Reason::of(text).by(Rule::CandidateLogUpToDate).since(case.moment(decision))
 }
 
-/// Whether a vote has arrived.
+/// The reason that a candidate counted a vote. Other copies of it may be lost, ignored or in flight.
+pub(super) fn counted(case: Case<'_>, voter: NodeId, candidate: NodeId, term: Term) -> Option<Reason> {
+    let is_vote = |message: &&MessageSummary| {
+        (message.from, message.to) == (voter.into(), candidate.into())
+            && Ballot::Vote(term).was_answer(message)
+    };
+    // A vote that counts leaves no record, unless it decides the election.
+    let was_ignored = |vote: &MessageSummary| {
+        let ignores = |what| {
+            matches!(
+                what,
+                What::Ended { .. }
+                    | What::Node(
+                        Event::TooLate { .. }
+                            | Event::VoteNotCounted { .. }
+                            | Event::BecameFollower { .. }
+                            | Event::Impossible { .. }
+                    )
+            )
+        };
+        case.last(|record| record.message == Some(vote.id) && ignores(record.what)).is_some()
+    };
+    let mut votes = case.cluster.past_messages().between(Micros::ZERO, Micros::NEVER).filter(is_vote);
+    votes.find(|vote| !was_ignored(vote))?;
+
+    let win = case.last_of(
+        candidate,
+        |event| matches!(*event, Event::BecameLeader { term: won, votes } if won == term && votes.contains(voter)),
+    );
+    let and_won = if win.is_some() { ", and won" } else { "" };
+    let text = format!("{candidate} counted {voter}'s vote in term {term}{and_won}.");
+    Some(Reason::of(text).since(win.and_then(|win| case.moment(win))))
+}
+
+/// Where a vote is that has not been counted.
 fn what_became_of_it(
     case: Case<'_>,
     voter: NodeId,
@@ -227,7 +261,11 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
             vec![case.entered(voter, mine, decision, Micros::NEVER).and_then(|number| case.moment(number))],
         ),
         VoteRefusal::AlreadyVoted { candidate, term } => (
-            format!("{voter} has one vote in term {term}, and {candidate} has it."),
+            if candidate == voter {
+                format!("{voter} already voted for itself in term {term}.")
+            } else {
+                format!("{voter} already voted for {candidate} in term {term}.")
+            },
             vec![before(
                 &|event| matches!(event, Event::VoteGranted { to, term: of } if (*to, *of) == (candidate, term)),
                 voter,
@@ -235,17 +273,17 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         ),
         VoteRefusal::LogBehind { theirs, mine } if theirs >= mine => (
             format!(
-                "{voter} rejoined with an empty disk, so it votes as if it had all entries that were committed by then. {to} lacks at least one of them."
+                "{voter} rejoined with an empty disk, so it voted as if it had all entries that were committed by then. {to} lacked at least one of them."
             ),
             vec![wrote(to, theirs)],
         ),
         VoteRefusal::LogBehind { theirs: (Term::ZERO, _), mine } => (
-            format!("{to}'s log is empty, and {voter}'s ends with entry {} of term {}.", mine.1, mine.0),
+            format!("{to}'s log was empty, and {voter}'s ended with entry {} of term {}.", mine.1, mine.0),
             vec![wrote(voter, mine)],
         ),
         VoteRefusal::LogBehind { theirs, mine } => (
             format!(
-                "{to}'s log ends with entry {} of term {}, {voter}'s with entry {} of term {}: the later term is more up to date, or the longer log if the terms are equal.",
+                "{to}'s log ended with entry {} of term {}, {voter}'s with entry {} of term {}: the later term is more up to date, or the longer log if the terms are equal.",
                 theirs.1, theirs.0, mine.1, mine.0
             ),
             vec![wrote(voter, mine), wrote(to, theirs)],
@@ -269,7 +307,7 @@ fn refused(case: Case<'_>, voter: NodeId, to: NodeId, why: VoteRefusal, decision
         }
         VoteRefusal::LeaderHeard { until } => (
             format!(
-                "{voter} has promised not to vote before {until} ms, because a leader may be serving reads under its lease."
+                "{voter} had promised not to vote before {until} ms, because a leader might be serving reads under its lease."
             ),
             vec![knew_leader()],
         ),

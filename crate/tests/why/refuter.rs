@@ -102,7 +102,7 @@ impl Refuter {
     }
 
     /// Checks a replica that has read a message and not rejected it.
-    fn check_receiver(&mut self, node: &Node, message: &Message) {
+    fn check_receiver(&mut self, node: &Node, message: &Message, records: &[Record]) {
         let is_later = self.before.get(&node.id()).is_some_and(|&(term, _)| term < message.term());
         if is_later
             && !matches!(
@@ -114,6 +114,10 @@ impl Refuter {
         }
 
         if let Message::AppendEntries { previous_index, entries, .. } = message {
+            if records.iter().any(|record| matches!(record.what, What::Node(Event::Truncated { .. }))) {
+                let end = previous_index.0 + entries.len() as u64;
+                self.require(Law::LeadersLogWins, node.log().last_index().0 == end);
+            }
             for (index, entry) in (previous_index.next().0..).map(LogIndex).zip(entries.as_slice()) {
                 self.require(
                     Law::LeadersLogWins,
@@ -165,7 +169,7 @@ impl Watcher for Refuter {
             && let Some(node) = node_at(to)
             && !records.iter().any(stops_message)
         {
-            self.check_receiver(node, &message);
+            self.check_receiver(node, &message, records);
         }
 
         for (_, envelope) in cluster.post().fresh() {

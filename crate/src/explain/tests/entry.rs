@@ -146,7 +146,7 @@ fn followers_remove_an_entry_that_conflicts_with_the_leaders() {
     let run = after(450, &of_the_menu("rules/commit-only-current-term"));
     run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &[
         "Entry 1 of term 1, put x=1, is not committed: the leader has a different entry there.",
-        "S5 leads term 2, and its entry there is from term 2. The leader's log wins: a follower that accepts an entry removes any other entry at that index (§5.3). [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2",
+        "S5 leads term 2, and its entry there is from term 2. The leader's log wins: a follower removes an entry that conflicts with the leader's, and all that follow it (§5.3). [TruncateOnlyOnConflict, §5.3] <- 430.000 S5 appends put x=2 at 1, term 2",
         "It is on 2 of 5: S1 and S2.",
         "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
     ]);
@@ -158,7 +158,7 @@ fn an_entry_that_the_leader_lacks_is_removed_once_it_writes_there() {
     let run = after(350, &of_the_menu("rules/commit-only-current-term"));
     run.says(r#"{ "about": "entry", "replica": "S1", "index": 1 }"#, &[
         "Entry 1 of term 1, put x=1, is not committed: the leader does not have it.",
-        "S5 leads term 2, and its log ends at entry 0. The leader's log wins: a follower that accepts an entry removes any other entry at that index (§5.3). [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with votes from S3, S4, S5",
+        "S5 leads term 2, and its log ends at entry 0. The leader's log wins: a follower removes an entry that conflicts with the leader's, and all that follow it (§5.3). [TruncateOnlyOnConflict, §5.3] <- 350.000 S5 wins term 2 with votes from S3, S4, S5",
         "It is on 2 of 5: S1 and S2.",
         "S1 has been down since 300.000 ms. <- 300.000 S1 crashes",
     ]);
@@ -174,7 +174,7 @@ fn explains_an_entry_that_the_replica_removed() {
     );
     run.says(r#"{ "about": "entry", "replica": "S1", "index": 3 }"#, &[
         "S1 holds no entry 3: its log ends at entry 2.",
-        "S1 removes entries 2 to 3: entry 2 conflicts with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3: entry 2 conflicts with the leader's",
+        "S1 removed entries 2 to 3: entry 2 conflicted with the leader's. [TruncateOnlyOnConflict, §5.3] <- 760.000 S1 removes entries 2 to 3: entry 2 conflicts with the leader's",
         "Nor does the leader, S2: its log ends at entry 2.",
     ]);
 }
@@ -186,7 +186,7 @@ fn explains_an_entry_lost_in_a_crash() {
         460,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms_of": { "S3": 40 } }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 300, "do": "request", "client": "C1", "to": "S1", "op": "put", "key": "x", "value": "3" }, { "at_ms": 345, "do": "crash", "replica": "S3" }, { "at_ms": 350, "do": "cut", "links": [["S1", "S3"]] }, { "at_ms": 400, "do": "restart", "replica": "S3" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["S3 holds no entry 2: its log ends at entry 1.", "S3 crashes and loses a write that was not durable. <- 345.000 S3 crashes and loses a write that was not durable", "The link from S1 to S3 is cut. <- 350.000 The link from S1 to S3 is cut"]);
+    run.says(r#"{ "about": "entry", "replica": "S3", "index": 2 }"#, &["S3 holds no entry 2: its log ends at entry 1.", "S3 crashed and lost a write that was not durable. <- 345.000 S3 crashes and loses a write that was not durable", "The link from S1 to S3 is cut. <- 350.000 The link from S1 to S3 is cut"]);
 }
 
 #[test]
@@ -241,7 +241,7 @@ fn a_joint_configuration_needs_a_majority_of_both_sets_of_voters() {
         305,
         r#"{ "replicas": 5, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "voters": ["S1", "S2", "S3"], "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 180, "do": "configure", "voters": ["S3", "S4", "S5"], "learners": [] }, { "at_ms": 265, "do": "crash", "replica": "S4" }, { "at_ms": 265, "do": "crash", "replica": "S5" }] }"#,
     );
-    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S1, S2, S3 and S3, S4, S5 jointly, is not committed: as far as S1 knows it is on 3 of 3 old and 1 of 3 new voters.", "S1 counts S1, S2 and S3: 3 of 3 old and 1 of 3 new voters. It needs 2 old and 2 new ones. [MajorityOfVoters, §5.2]", "S4 has been down since 265.000 ms. <- 265.000 S4 crashes", "S5 has been down since 265.000 ms. <- 265.000 S5 crashes"]);
+    run.says(r#"{ "about": "entry", "index": 3 }"#, &["Entry 3 of term 1, configuration S1, S2, S3 and S3, S4, S5 jointly, is not committed: as far as S1 knows it is on 3 of 3 old voters and 1 of 3 new ones.", "S1 counts S1, S2 and S3: 3 of 3 old voters and 1 of 3 new ones. It needs 2 old and 2 new ones. [MajorityOfVoters, §5.2]", "S4 has been down since 265.000 ms. <- 265.000 S4 crashes", "S5 has been down since 265.000 ms. <- 265.000 S5 crashes"]);
 }
 
 #[test]

@@ -54,14 +54,14 @@ fn a_leader_just_answered_by_a_majority_steps_down_one_check_later() {
 fn explains_a_previous_leadership_that_ended_after_the_election() {
     // §5.1
     let run = after(1400, &of_the_menu("minority-leader"));
-    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 2, since 521.662 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 521.662 S3 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but S3 could not hear it: S1, S2 are cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "Earlier, S1 was the leader, and found out only later: S1 steps down: term 2 has begun. [StepDownOnHigherTerm, §5.1] <- 1,293.346 S1 steps down: term 2 has begun"]);
+    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 2, since 521.662 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 521.662 S3 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but S3 could not hear it: S1, S2 were cut off from the rest. <- 320.000 S1, S2 are cut off from the rest", "Earlier, S1 was the leader, and found out only later: S1 stepped down: term 2 had begun. [StepDownOnHigherTerm, §5.1] <- 1,293.346 S1 steps down: term 2 has begun"]);
 }
 
 #[test]
 fn names_who_started_the_term_that_deposed_the_previous_leader() {
     // §5.1: S5 was cut off, and comes back with a later term.
     let run = after(2500, &of_the_menu("returning-replica"));
-    run.says(r#"{ "about": "leader" }"#, &["S4 leads term 8, since 1,793.559 ms.", "It won term 8 with votes from S2, S3 and S4: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 1,793.559 S4 wins term 8 with votes from S2, S3, S4", "Earlier, S1 was the leader: S1 steps down: term 6 has begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6"]);
+    run.says(r#"{ "about": "leader" }"#, &["S4 leads term 8, since 1,793.559 ms.", "It won term 8 with votes from S2, S3 and S4: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 1,793.559 S4 wins term 8 with votes from S2, S3, S4", "S1 stepped down: term 6 had begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6"]);
 }
 
 #[test]
@@ -69,7 +69,7 @@ fn names_who_deposed_the_last_leader_even_while_nobody_leads() {
     // §5.1
     let run = after(1600, &of_the_menu("returning-replica"));
     run.says(r#"{ "about": "leader" }"#, &[
-        "There is no leader yet: S5 is a candidate in term 7 and has 1 of 5 votes.",
+        "There is no leader yet: S5 is a candidate in term 7, and has votes from 1 of 5.",
         "S5 is a candidate in term 7 with votes from S5: 1 of 5. It needs 3; without them it tries again at 1,793.758 ms. [MajorityOfVoters, §5.2] <- 1,593.626 S5 starts an election in term 7",
         "S1 would get the request at 1,606.653 ms.",
         "S2 would get the request at 1,605.761 ms.",
@@ -77,7 +77,7 @@ fn names_who_deposed_the_last_leader_even_while_nobody_leads() {
         "S4 would get the request at 1,609.311 ms.",
         "Of the replicas that reach a majority, only S1, S2, S3 and S4 can win with the current logs. S5 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
         "S4 starts an election at 1,764.284 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
-        "Earlier, S1 was the leader: S1 steps down: term 6 has begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6",
+        "S1 stepped down: term 6 had begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6",
     ]);
 }
 
@@ -85,7 +85,7 @@ fn names_who_deposed_the_last_leader_even_while_nobody_leads() {
 fn names_the_replica_that_handed_over() {
     // Dissertation §3.10
     let run = after(700, &of_the_menu("leadership-transfer"));
-    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 2, since 557.882 ms.", "It won term 2 with votes from S2, S3 and S4: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 557.882 S3 wins term 2 with votes from S2, S3, S4", "Earlier, S1 was the leader, and transferred leadership to S3. <- 500.000 S1 begins to hand over to S3", "Earlier, S1 was the leader: S1 steps down: term 2 has begun. [StepDownOnHigherTerm, §5.1] <- 539.570 S1 steps down: term 2 has begun"]);
+    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 2, since 557.882 ms.", "It won term 2 with votes from S2, S3 and S4: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 557.882 S3 wins term 2 with votes from S2, S3, S4", "Earlier, S1 was the leader, and transferred leadership to S3. <- 500.000 S1 begins to hand over to S3", "S1 stepped down: term 2 had begun. [StepDownOnHigherTerm, §5.1] <- 539.570 S1 steps down: term 2 has begun"]);
 }
 
 #[test]
@@ -121,7 +121,7 @@ fn an_older_leader_has_not_heard_of_the_newer_one() {
     run.says(r#"{ "about": "leader" }"#, &[
         "S2 leads term 2, since 340.000 ms.",
         "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 340.000 S2 wins term 2 with votes from S2, S3",
-        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 200.000 S1 is cut off from the rest",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 was cut off from the rest. <- 200.000 S1 is cut off from the rest",
         "S1 thinks it still leads term 1: it steps down as soon as it hears of term 2. [StepDownOnHigherTerm, §5.1]",
     ]);
 }
@@ -187,7 +187,7 @@ fn nobody_is_up() {
 fn the_links_let_nobody_reach_a_majority() {
     // §5.2
     let run = led(3, 300, r#"{ "at_ms": 20, "do": "partition", "groups": [["S1"], ["S2"], ["S3"]] }"#);
-    run.says(r#"{ "about": "leader" }"#, &["No leader can be elected: no replica reaches enough voters; a majority is 2.", "Because of cut links, S1, S2 and S3 do not reach a majority. [MajorityOfVoters, §5.2] <- 20.000 S2 is cut off from the rest", "S1 is a candidate in term 1 with votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S1's RequestVote to S2 is blocked by a cut link. <- 60.000 S1's RequestVote to S2 is blocked by a cut link", "S1's RequestVote to S3 is blocked by a cut link. <- 60.000 S1's RequestVote to S3 is blocked by a cut link", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
+    run.says(r#"{ "about": "leader" }"#, &["No leader can be elected: no replica reaches enough voters; a majority is 2.", "Because of cut links, S1, S2 and S3 do not reach a majority. [MajorityOfVoters, §5.2] <- 20.000 S2 is cut off from the rest", "S1 is a candidate in term 1 with votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S1's RequestVote to S2 was blocked by a cut link. <- 60.000 S1's RequestVote to S2 is blocked by a cut link", "S1's RequestVote to S3 was blocked by a cut link. <- 60.000 S1's RequestVote to S3 is blocked by a cut link", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
 }
 
 #[test]
@@ -205,7 +205,7 @@ fn a_candidate_lists_the_outstanding_votes() {
         75,
         r#"{ "at_ms": 20, "do": "crash", "replica": "S5" }, { "at_ms": 10, "do": "cut", "links": [["S1", "S4"]] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S1 is a candidate in term 1 and has 1 of 5 votes.", "S5 has been down since 20.000 ms. <- 20.000 S5 crashes", "S1 is a candidate in term 1 with votes from S1: 1 of 5. It needs 3; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S2's answer would arrive at 90.000 ms.", "S3's answer would arrive at 90.000 ms.", "S1's RequestVote to S4 is blocked by a cut link. <- 60.000 S1's RequestVote to S4 is blocked by a cut link", "S2 starts an election at 1,696.408 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
+    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S1 is a candidate in term 1, and has votes from 1 of 5.", "S5 has been down since 20.000 ms. <- 20.000 S5 crashes", "S1 is a candidate in term 1 with votes from S1: 1 of 5. It needs 3; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S2's answer would arrive at 90.000 ms.", "S3's answer would arrive at 90.000 ms.", "S1's RequestVote to S4 was blocked by a cut link. <- 60.000 S1's RequestVote to S4 is blocked by a cut link", "S2 starts an election at 1,696.408 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
 }
 
 #[test]
@@ -243,7 +243,7 @@ fn a_pre_candidate_lists_who_would_not_vote_for_it() {
         "There is no leader yet: S3 asks whether it would win term 2, and 1 of 3 would vote for it.",
         "S1 has been down since 500.000 ms. <- 500.000 S1 crashes",
         "S3 asks whether it would win term 2, and has pre-votes from S3: 1 of 3. It needs 2; without them it tries again at 3,049.599 ms. [MajorityOfVoters, §5.2] <- 505.000 S3 asks whether it would win term 2",
-        "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader",
+        "S2 would not vote for S3: S2 had heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader",
         "Of the replicas that reach a majority, only S2 can win with the current logs. S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
         "S2 asks for pre-votes at 2,968.345 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
         "Earlier, S1 was the leader until it crashed. <- 500.000 S1 crashes",
@@ -257,7 +257,7 @@ fn a_candidates_own_vote_counts_when_it_is_durable() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "disk": { "sync_ms": 30 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S1 is a candidate in term 1 and has 0 of 3 votes.", "S1 is a candidate in term 1 with votes from nobody: 0 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S1's own vote counts when it is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S1 asks S2 when its own vote is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S1 asks S3 when its own vote is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
+    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S1 is a candidate in term 1, and has votes from 0 of 3.", "S1 is a candidate in term 1 with votes from nobody: 0 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S1's own vote counts when it is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S1 asks S2 when its own vote is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S1 asks S3 when its own vote is durable, at 80.000 ms. [PersistBeforeReply, Figure 2]", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]"]);
 }
 
 /// §5.6: a broadcast has to take far less than an election timeout.
@@ -290,7 +290,7 @@ fn disk_waits_shorter_than_an_election_timeout_do_not_explain_a_lost_leader() {
     run.says(r#"{ "about": "leader" }"#, &[
         "S2 leads term 2, since 4,141.484 ms.",
         "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 4,141.484 S2 wins term 2 with votes from S2, S3",
-        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 3,000.000 S1 is cut off from the rest",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 was cut off from the rest. <- 3,000.000 S1 is cut off from the rest",
         "S1 thinks it still leads term 1: it steps down as soon as it hears of term 2, except through a vote request, which it may reject. [StepDownOnHigherTerm, §5.1]",
     ]);
 }
@@ -309,7 +309,7 @@ fn the_disk_wait_that_deposed_a_leader_is_named_even_after_it_crashed() {
 #[test]
 fn names_the_one_disk_wait_that_deposed_the_leader() {
     let run = always_writing(39, 1200, 4100, "");
-    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 4, since 4,072.988 ms.", "It won term 4 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 4,072.988 S3 wins term 4 with votes from S2, S3", "Earlier, S1 was the leader, but was silent: S1 waits for its disk until 2,202.319 ms and cannot send or receive. <- 1,002.319 S1 waits for its disk until 2,202.319 ms and cannot send or receive", "Earlier, S1 was the leader: S1 steps down: term 2 has begun. S2 had started it. [StepDownOnHigherTerm, §5.1] <- 3,402.319 S1 steps down: term 2 has begun <- 2,192.352 S2 starts an election in term 2"]);
+    run.says(r#"{ "about": "leader" }"#, &["S3 leads term 4, since 4,072.988 ms.", "It won term 4 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 4,072.988 S3 wins term 4 with votes from S2, S3", "Earlier, S1 was the leader, but was silent: S1 waited for its disk until 2,202.319 ms and could not send or receive. <- 1,002.319 S1 waits for its disk until 2,202.319 ms and cannot send or receive", "S1 stepped down: term 2 had begun. S2 had started it. [StepDownOnHigherTerm, §5.1] <- 3,402.319 S1 steps down: term 2 has begun <- 2,192.352 S2 starts an election in term 2"]);
 }
 
 /// S1 leads with CheckQuorum. From 1,000 ms on, each write blocks the two others for `sync` ms.
@@ -328,7 +328,7 @@ fn with_slow_followers(sync: u64, millis: u64, action: &str) -> Asked {
 fn followers_disk_waits_explain_why_nobody_answered_the_leader() {
     // Dissertation §6.2
     let run = with_slow_followers(1200, 2100, "");
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S3's, runs out at 2,563.861 ms.", "S3 starts an election at 2,563.861 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader, but S2 did not answer it: S2 waits for its disk until 2,216.290 ms and cannot send or receive. <- 1,016.290 S2 waits for its disk until 2,216.290 ms and cannot send or receive", "Earlier, S1 was the leader, but S3 did not answer it: S3 waits for its disk until 2,210.036 ms and cannot send or receive. <- 1,010.036 S3 waits for its disk until 2,210.036 ms and cannot send or receive", "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1. <- 2,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1"]);
+    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S3's, runs out at 2,563.861 ms.", "S3 starts an election at 2,563.861 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader, but S2 did not answer it: S2 waits for its disk until 2,216.290 ms and cannot send or receive. <- 1,016.290 S2 waits for its disk until 2,216.290 ms and cannot send or receive", "Earlier, S1 was the leader, but S3 did not answer it: S3 waits for its disk until 2,210.036 ms and cannot send or receive. <- 1,010.036 S3 waits for its disk until 2,210.036 ms and cannot send or receive", "S1 stepped down in term 1, because no majority answered it in time. <- 2,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1"]);
     // The same holds once there is a new leader.
     let why = with_slow_followers(1200, 4700, "").answer(r#"{ "about": "leader" }"#);
     assert!(why.verdict.contains("leads term 2"), "{why:?}");
@@ -339,7 +339,7 @@ fn followers_disk_waits_explain_why_nobody_answered_the_leader() {
 #[test]
 fn disk_waits_that_left_time_to_answer_do_not_explain_silence() {
     let run = with_slow_followers(300, 3600, r#", { "at_ms": 2000, "do": "isolate", "replica": "S1" }"#);
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S2's, runs out at 3,937.926 ms.", "Because of cut links, S1 does not reach a majority. [MajorityOfVoters, §5.2] <- 2,000.000 S1 is cut off from the rest", "S2 starts an election at 3,937.926 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1. <- 3,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1"]);
+    run.says(r#"{ "about": "leader" }"#, &["There is no leader: the next election timer, S2's, runs out at 3,937.926 ms.", "Because of cut links, S1 does not reach a majority. [MajorityOfVoters, §5.2] <- 2,000.000 S1 is cut off from the rest", "S2 starts an election at 3,937.926 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "S1 stepped down in term 1, because no majority answered it in time. <- 3,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1"]);
 }
 
 #[test]
@@ -382,7 +382,7 @@ fn two_leaders_in_one_term_are_blamed_on_a_rule_that_is_off() {
         "S2 leads term 2, since 440.000 ms, but cannot reach a majority.",
         "It reaches only S2 (1 of 3), and needs 2 to commit anything; without CheckQuorum it keeps acting as leader. [MajorityOfVoters, §5.2] <- 490.000 S2 is cut off from the rest",
         "It won term 2 with votes from S2 and S3: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 440.000 S2 wins term 2 with votes from S2, S3",
-        "Earlier, S1 was the leader, but S2 could not hear it: S1 is cut off from the rest. <- 300.000 S1 is cut off from the rest",
+        "Earlier, S1 was the leader, but S2 could not hear it: S1 was cut off from the rest. <- 300.000 S1 is cut off from the rest",
         "S1 also leads term 2, because a rule is switched off (StepDownOnHigherTerm).",
     ]);
 }

@@ -31,7 +31,7 @@ fn a_lost_message_is_explained_by_network_loss() {
         r#"{ "replicas": 2, "seed": 1, "network": { "latency_ms": [20, 20], "loss": 1 }, "raft": { "election_timeout_ms": [1500, 3000] }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
     run.says(r#"{ "about": "message", "message": 1 }"#, &[
-        "64.600 ms: S1's RequestVote to S2 is lost.",
+        "64.600 ms: S1's RequestVote to S2 was lost.",
         "The network loses some messages. The seed decides which. <- 64.600 S1's RequestVote to S2 is lost",
     ]);
 }
@@ -40,13 +40,13 @@ fn a_lost_message_is_explained_by_network_loss() {
 fn a_blocked_message_names_who_cut_the_link() {
     let run =
         led(3, 80, r#"{ "at_ms": 55, "do": "isolate", "replica": "S2" }, { "at_ms": 75, "do": "heal" }"#);
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote to S2 is blocked by a cut link.", "The link from S1 to S2 was cut when it was sent or when it was due. <- 55.000 S2 is cut off from the rest <- 70.000 S1's RequestVote to S2 is blocked by a cut link"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote to S2 was blocked by a cut link.", "The link from S1 to S2 was cut when it was sent or when it was due. <- 55.000 S2 is cut off from the rest <- 70.000 S1's RequestVote to S2 is blocked by a cut link"]);
 }
 
 #[test]
 fn a_message_to_a_crashed_replica_names_the_crash() {
     let run = led(3, 80, r#"{ "at_ms": 55, "do": "crash", "replica": "S2" }"#);
-    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote finds S2 down.", "S2 was down when it arrived. Messages to a crashed replica are dropped. <- 55.000 S2 crashes <- 70.000 S1's RequestVote finds S2 down"]);
+    run.says(r#"{ "about": "message", "message": 1 }"#, &["70.000 ms: S1's RequestVote found S2 down.", "S2 was down when it arrived. Messages to a crashed replica are dropped. <- 55.000 S2 crashes <- 70.000 S1's RequestVote finds S2 down"]);
 }
 
 #[test]
@@ -55,7 +55,7 @@ fn a_message_that_was_dropped_was_dropped_by_hand() {
     run.says(
         r#"{ "about": "message", "message": 1 }"#,
         &[
-            "55.000 ms: S1's RequestVote to S2 is dropped.",
+            "55.000 ms: S1's RequestVote to S2 was dropped.",
             "It was dropped manually. <- 55.000 S1's RequestVote to S2 is dropped",
         ],
     );
@@ -69,9 +69,9 @@ fn a_delivered_message_shows_its_result() {
         r#"{ "about": "message", "message": 1 }"#,
         &[
             "It arrived at 70.000 ms.",
-            "S2 enters term 1. <- 70.000 S2 enters term 1",
-            "S2 votes for S1 in term 1. <- 70.000 S2 votes for S1 in term 1",
-            "S2's vote for S1 in term 1 is durable. <- 70.000 S2's vote for S1 in term 1 is durable",
+            "S2 entered term 1. <- 70.000 S2 enters term 1",
+            "S2 voted for S1 in term 1. <- 70.000 S2 votes for S1 in term 1",
+            "S2's vote for S1 in term 1 was durable. <- 70.000 S2's vote for S1 in term 1 is durable",
         ],
     );
 }

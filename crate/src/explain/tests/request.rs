@@ -154,7 +154,7 @@ fn a_request_waits_while_the_leader_hands_over() {
 fn a_request_waits_while_the_leader_is_silent() {
     // Dissertation §6.2
     let run = after(1000, &of_the_menu("check-quorum"));
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red is waiting at S1, which does not know of a leader to redirect it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but S5 could not hear it: S1, S2 are cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1, S2. <- 574.378 S1 steps down in term 1: no majority answered within an election timeout, only S1, S2", "C1 sends each request once and follows redirects."]);
+    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put color=red is waiting at S1, which does not know of a leader to redirect it to.", "The link from S5 to S1 is cut. <- 420.000 S1, S2 are cut off from the rest", "S5 leads term 2, since 676.034 ms.", "It won term 2 with votes from S3, S4 and S5: a majority of the voters at the time. [MajorityOfVoters, §5.2] <- 676.034 S5 wins term 2 with votes from S3, S4, S5", "Earlier, S1 was the leader, but S5 could not hear it: S1, S2 were cut off from the rest. <- 420.000 S1, S2 are cut off from the rest", "S1 stepped down in term 1, because no majority answered it in time. <- 574.378 S1 steps down in term 1: no majority answered within an election timeout, only S1, S2", "C1 sends each request once and follows redirects."]);
 }
 
 #[test]
@@ -211,7 +211,7 @@ fn a_crash_loses_pending_requests() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 will not answer the last request for C1's put x=3.",
-            "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
+            "S1 crashed. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
@@ -229,7 +229,7 @@ fn a_request_that_finds_its_replica_down_is_lost() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S1 will not answer the last request for C1's put x=3.",
-            "C1's request finds S1 down. <- 220.000 C1's request finds S1 down",
+            "C1's request found S1 down. <- 220.000 C1's request finds S1 down",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
@@ -246,9 +246,9 @@ fn a_client_retries_after_its_timeout() {
         r#"{ "about": "request", "client": "C1" }"#,
         &[
             "S2 will not answer the last request for C1's put x=3.",
-            "C1's request finds S2 down. <- 270.000 C1's request finds S2 down",
+            "C1's request found S2 down. <- 270.000 C1's request finds S2 down",
             "C1 retries at 350.000 ms if no answer comes.",
-            "C1 gets no answer and retries. <- 250.000 C1 gets no answer and retries",
+            "C1 got no answer and retried. <- 250.000 C1 gets no answer and retries",
         ],
     );
 }
@@ -264,7 +264,7 @@ fn a_request_waits_for_its_session() {
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
             "C1's put x=1 has been queued since 200.000 ms: C1 is waiting for its session to be opened.",
-            "S2 has answered C1's open a session: the answer would arrive at 240.000 ms. [ApplyOnce, §8]",
+            "S2 has answered C1's request for a session: the answer would arrive at 240.000 ms. [ApplyOnce, §8]",
         ],
     );
 }
@@ -329,7 +329,7 @@ fn a_get_names_the_put_it_read_and_later_puts_in_the_log() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's get x: ok, at 250.000 ms, 80.000 ms after the request.",
+            "S1 answered C1's get x: \"3\", at 250.000 ms, 80.000 ms after the request.",
             "It went through the log: S1 appended it as entry 4, and applied it once that was committed. <- 250.000 S1's answer reaches C1: ok",
             "It is in the log at index 4, after put x=3 at 2, which it read, and before put x=4 at 5.",
             "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
@@ -338,7 +338,7 @@ fn a_get_names_the_put_it_read_and_later_puts_in_the_log() {
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
-            "S1 answered C1's get y: ok, at 240.000 ms, 80.000 ms after the request.",
+            "S1 answered C1's get y: not set, at 240.000 ms, 80.000 ms after the request.",
             "It went through the log: S1 appended it as entry 3, and applied it once that was committed. <- 240.000 S1's answer reaches C1: ok",
             "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
         ],
@@ -376,7 +376,7 @@ fn another_request_of_the_same_client_does_not_explain_this_one() {
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
             "S1 will not answer the last request for C1's put x=3.",
-            "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
+            "S1 crashed. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
@@ -384,7 +384,7 @@ fn another_request_of_the_same_client_does_not_explain_this_one() {
         r#"{ "about": "request", "client": "C1", "number": 1 }"#,
         &[
             "S1 will not answer the last request for C1's get y.",
-            "C1's request to S1 is dropped. <- 210.000 C1's request to S1 is dropped",
+            "C1's request to S1 was dropped. <- 210.000 C1's request to S1 is dropped",
             "C1 does not retry elsewhere: the request was for this replica only.",
         ],
     );
@@ -408,7 +408,7 @@ fn a_get_did_not_find_a_put_that_was_repeated() {
     run.says(
         r#"{ "about": "request", "client": "C2" }"#,
         &[
-            "S1 answered C2's get x: ok, at 800.000 ms, 80.000 ms after the request.",
+            "S1 answered C2's get x: \"4\", at 800.000 ms, 80.000 ms after the request.",
             "It went through the log: S1 appended it as entry 9, and applied it once that was committed. <- 800.000 S1's answer reaches C2: ok",
             "It is in the log at index 9, after put x=4 at 7, which it read.",
             "The value was not stale: S1 had applied all entries that were committed before C2 asked.",
@@ -428,7 +428,7 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
            { "at_ms": 220, "do": "request", "client": "C1", "to": "S1", "op": "get", "key": "x" }"#,
     );
     run.says(r#"{ "about": "request", "client": "C2" }"#, &[
-        "S1 answered C2's get x: ok, at 290.000 ms, 80.000 ms after the request.",
+        "S1 answered C2's get x: \"3\", at 290.000 ms, 80.000 ms after the request.",
         "It went through the log: S1 appended it as entry 4, and applied it once that was committed. <- 290.000 S1's answer reaches C2: ok",
         "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5.",
         "The value was not stale: S1 had applied all entries that were committed before C2 asked.",
@@ -436,7 +436,7 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's get x: ok, at 320.000 ms, 100.000 ms after the request.",
+            "S1 answered C1's get x: \"5\", at 320.000 ms, 100.000 ms after the request.",
             "It went through the log: S1 appended it as entry 6, and applied it once that was committed. <- 320.000 S1's answer reaches C1: ok",
             "It is in the log at index 6, after compare-and-set x: 3→5 at 5, which it read.",
             "The value was not stale: S1 had applied all entries that were committed before C1 asked.",

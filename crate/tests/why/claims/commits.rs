@@ -3,6 +3,7 @@
 use raft_playground::raft::{LogIndex, Node, NodeId, NodeSet, Rule, Term};
 
 use super::{Claim, Said};
+use crate::pattern::find;
 use crate::witness::State;
 
 pub(super) const CLAIMS: &[Claim] = &[
@@ -21,10 +22,34 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("is not committed: it is on # of", |said, found| Some(count(said, holders(said)?) == found.numbers[0])),
     ("It is on # of ", |said, found| Some(count(said, holders(said)?) == found.numbers[0])),
+    ("Two different entries have index # and term #: ", |said, found| {
+        let (index, term) = (LogIndex(found.numbers[0]), Term(found.numbers[1]));
+        let (first, second) = said.text.split_once(": ")?.1.split_once(", but ")?;
+
+        let mut entries = Vec::new();
+        for part in [first, second] {
+            for id in find("& stored", part)?.list.iter() {
+                let entry = said.cluster.replica(id)?.entry_ever(index, term)?;
+                entries.push(part.contains(&entry.text()).then_some(entry)?);
+            }
+        }
+        Some(entries.first() != entries.last())
+    }),
+    ("Term # was won more than once", |said, found| {
+        let wins = |step: usize| {
+            let leads = |state: &State| state.leads() && state.term == found.numbers[0];
+            !said.replicas(|id| leads(said.after(step, id)) && !leads(said.before(step, id))).is_empty()
+        };
+        Some((1..=said.last_step()).filter(|&step| wins(step)).count() > 1)
+    }),
+    ("$ * its entry as committed", |said, found| {
+        let index = said.elsewhere("Two different entries have index #")?.numbers[0];
+        Some((said.now(found.ids[0]).commit < index) == said.text.contains("does not"))
+    }),
     ("$ created it as leader of term #, but", |said, found| {
         let end = said.cited(0)?;
         let before = said.before(end, found.ids[0]);
-        let has_crashed = said.text.contains("crashed") == said.moments[0].text.contains("crashes");
+        let has_crashed = said.text.contains("crashed") == said.moments[0].text.contains("crashed");
         Some(before.leads() && before.term == entry(said)?.1.0 && has_crashed)
     }),
     ("so it committed along with an entry from term #", |said, found| {

@@ -19,10 +19,6 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(said.since(said.cited(0)?, found.ids[0], |state| state.is_paused))
     }),
     ("The link from $ to $ is cut.", |said, found| {
-        // A record of a cut has the same words, but says nothing about the present.
-        if !said.text.starts_with("The link") || lost_quorum(said).is_some() {
-            return Some(true);
-        }
         Some(stays_cut(said, said.cited(0)?, found.ids[0], found.ids[1]))
     }),
     ("$ is not catching up: its link from the leader, $, is cut", |said, found| {
@@ -73,7 +69,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         let (step, how) = said.witness.message(message).end?;
         Some(how == Outcome::Delivered && said.time(step) == found.numbers[0])
     }),
-    ("$ crashes", |said, found| {
+    ("$ crashed", |said, found| {
         let (Some((leader, end)), Some(crash)) = (lost_quorum(said), said.cited(0)) else {
             return Some(true);
         };

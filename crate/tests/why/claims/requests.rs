@@ -3,8 +3,8 @@
 use std::rc::Rc;
 
 use raft_playground::explain::Question;
-use raft_playground::kv::Effect;
-use raft_playground::raft::{Assurance, Event, NodeId};
+use raft_playground::kv::{Effect, Op};
+use raft_playground::raft::{Assurance, Event, LogIndex, NodeId, Rule};
 use raft_playground::sim::{Answered, Body, ClientId, Reply, RequestId, What};
 
 use super::{Claim, Said};
@@ -25,6 +25,37 @@ pub(super) const CLAIMS: &[Claim] = &[
         let applies = said.before(answer.step, found.ids[0]).commit < index
             && index <= said.after(answer.step, found.ids[0]).commit;
         Some(applies && entry_in(answer) == Some(index) && !is_repeated(said, answer))
+    }),
+    ("first as entry # and last as entry #, because", |said, found| {
+        let first = author(said, found.numbers[0])?;
+        let requests: Vec<&Sent> = said.witness.messages.iter().filter(|sent| has_op(sent, first)).collect();
+        let has_session = matches!(requests.first()?.envelope.body, Body::Request { mark: Some(_), .. });
+        Some(
+            found.numbers[0] < found.numbers[1]
+                && Rc::ptr_eq(first, author(said, found.numbers[1])?)
+                && said.text.contains(&first.to_string())
+                && requests.len() > 1
+                && has_session != said.text.contains("without a session")
+                && (!has_session || !said.cluster.blueprint().rules.on(Rule::ApplyOnce)),
+        )
+    }),
+    (
+        "(entry #) was sent before *(entry #), but took effect after it. The two requests overlapped, so either",
+        |said, found| {
+            let exchange = |index| {
+                let op = author(said, index)?;
+                said.cluster.clients().history().iter_from(0).find(|exchange| Rc::ptr_eq(&exchange.op, op))
+            };
+            let (earlier, later) = (exchange(found.numbers[0])?, exchange(found.numbers[1])?);
+            let overlap = earlier.asked < later.asked && later.asked <= earlier.answer.as_ref()?.0;
+            Some(overlap && found.numbers[0] > found.numbers[1] && earlier.op.key() == later.op.key())
+        },
+    ),
+    ("It expected that * was not set, but", |said, _| {
+        Some(matches!(final_answer(said)?.envelope.body, Body::Answer { reply: Reply::Fail, .. }))
+    }),
+    ("It is in the log at index #, ", |said, found| {
+        Some(entry_in(final_answer(said)?) == Some(found.numbers[0]))
     }),
     ("Entry # repeated an earlier command, so $ gave", |said, _| {
         Some(is_repeated(said, final_answer(said)?))
@@ -106,7 +137,7 @@ pub(super) const CLAIMS: &[Claim] = &[
             Body::Answer { reply: Reply::SessionExpired, .. }
         ))
     }),
-    ("C# gets no answer and retries.", |said, _| {
+    ("C# got no answer and retried.", |said, _| {
         let Some(record) = said.cited_record(0) else { return Some(true) };
         let What::OutOfPatience { id } = record.what else { return None };
         Some(is_own(said, request(said, id)?))
@@ -124,13 +155,37 @@ pub(super) const CLAIMS: &[Claim] = &[
                 && had_arrived(said, found.ids[0], step),
         )
     }),
-    ("$ crashes* It lost its pending requests", |said, found| {
+    ("$ crashed* It lost its pending requests", |said, found| {
         Some(had_arrived(said, found.ids[0], said.cited(0)?))
     }),
     ("$ * It cannot tell which pending requests", |said, found| {
         Some(had_arrived(said, found.ids[0], said.cited(0)?))
     }),
 ];
+
+/// The operation whose request became the committed entry at an index.
+fn author<'a>(said: &'a Said<'_>, index: u64) -> Option<&'a Rc<Op>> {
+    let term = said.witness.checker.committed_term(LogIndex(index))?;
+    let answer = said.witness.messages.iter().find(|sent| entry_in(sent) == Some(index));
+    let asked = if let Some(Body::Answer { id, .. }) = answer.map(|sent| &sent.envelope.body) {
+        request(said, *id)?
+    } else {
+        // The leader never answered. It wrote the entry for the last such request that it had read.
+        let is_written = |what| matches!(what, What::Node(Event::Appended { last, term: of, .. }) if last.0 >= index && of == term);
+        let &(record, step) = said.witness.records.iter().find(|(record, _)| is_written(record.what))?;
+        let entry = said.cluster.replicas().iter().find_map(|one| one.entry_ever(LogIndex(index), term))?;
+        said.witness.messages.iter().rfind(|sent| {
+            let is_equal = matches!(&sent.envelope.body, Body::Request { op, .. } if entry.text().contains(&op.to_string()));
+            is_equal && Some(sent.envelope.to) == record.subject && sent.was_read_by(step)
+        })?
+    };
+    let Body::Request { op, .. } = &asked.envelope.body else { return None };
+    Some(op)
+}
+
+fn has_op(sent: &Sent, wanted: &Rc<Op>) -> bool {
+    matches!(&sent.envelope.body, Body::Request { op, .. } if Rc::ptr_eq(op, wanted))
+}
 
 fn request<'a>(said: &'a Said<'_>, wanted: RequestId) -> Option<&'a Sent> {
     said.witness
@@ -143,7 +198,7 @@ fn request<'a>(said: &'a Said<'_>, wanted: RequestId) -> Option<&'a Sent> {
 fn is_own(said: &Said<'_>, sent: &Sent) -> bool {
     let Body::Request { op, .. } = &sent.envelope.body else { return false };
     if said.answer.verdict.contains("waiting for its session") {
-        return matches!(**op, raft_playground::kv::Op::OpenSession { .. });
+        return matches!(**op, Op::OpenSession { .. });
     }
 
     if let Question::Request { number: Some(number), .. } = said.question {

@@ -81,7 +81,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         };
         Some(said.after(won, found.ids[0]).leads() && !(won + 1..timer(said)?.fired).any(has_winner))
     }),
-    ("$'s election timer is forced to expire.", |said, found| {
+    ("$'s election timer was forced to expire.", |said, found| {
         // Unless the replica was blocked, a forced timeout takes effect at once, and nothing resets the timer before.
         let id = found.ids[0];
         let Some(forced) = said.cited(0) else { return Some(true) };

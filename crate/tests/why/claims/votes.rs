@@ -2,9 +2,10 @@
 
 use raft_playground::explain::Question;
 use raft_playground::raft::{Message, NodeId, Role, Rule};
-use raft_playground::sim::{Body, Kind};
+use raft_playground::sim::{Body, Kind, Outcome};
 
 use super::{Claim, Said};
+use crate::pattern::find;
 use crate::witness::Sent;
 
 pub(super) const CLAIMS: &[Claim] = &[
@@ -45,7 +46,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     ("$ had voted for another candidate in term #", |said, found| {
         let earlier = said.after(said.cited(0)?, found.ids[0]);
-        Some(earlier.term == found.numbers[0] && earlier.vote? != said.elsewhere("votes for $")?.ids[0])
+        Some(earlier.term == found.numbers[0] && earlier.vote? != said.elsewhere("voted for $")?.ids[0])
     }),
     ("$ has not started an election yet, so", |said, found| {
         Some(last_candidacy(said, found.ids[0]).is_none())
@@ -62,12 +63,26 @@ pub(super) const CLAIMS: &[Claim] = &[
             && said.after(entered, voter).term >= found.numbers[1];
         Some(request.links(found.ids[0], voter) && request.term() == found.numbers[0] && enters)
     }),
-    ("$ has one vote in term #, and $ has it", |said, found| {
+    ("$ already voted for * in term #", |said, found| {
         let state = said.after(said.cited(0)?, found.ids[0]);
-        Some(state.term == found.numbers[0] && state.vote == Some(found.ids[1]))
+        let candidate = find("voted for $", said.text).map_or(found.ids[0], |other| other.ids[0]);
+        Some(state.term == found.numbers[0] && state.vote == Some(candidate))
     }),
-    ("$'s log is empty, and $'s ends", |said, found| is_behind(said, found.ids[0], found.ids[1])),
-    ("$'s log ends with entry # of term #, $'s with", |said, found| {
+    ("$ counted $'s vote in term #", |said, found| {
+        let [candidate, voter] = found.ids[..] else { return None };
+        let is_in_term = |step, role| {
+            said.after(step, candidate).role == Some(role)
+                && said.after(step, candidate).term == found.numbers[0]
+        };
+        let was_counted = said.messages(voter, candidate).any(|sent| {
+            matches!(sent.envelope.body, Body::Raft(Message::Vote { granted: true, term }) if term.0 == found.numbers[0])
+                && matches!(sent.end, Some((step, Outcome::Delivered)) if said.before(step, candidate).role == Some(Role::Candidate))
+        });
+        let has_won = (0..=said.last_step()).any(|step| is_in_term(step, Role::Leader));
+        Some(was_counted && (has_won || !said.text.contains("and won")))
+    }),
+    ("$'s log was empty, and $'s ended", |said, found| is_behind(said, found.ids[0], found.ids[1])),
+    ("$'s log ended with entry # of term #, $'s with", |said, found| {
         is_behind(said, found.ids[0], found.ids[1])
     }),
     ("$ was acting as leader, so it rejected", |said, found| {
@@ -77,9 +92,9 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(said.message_in(said.cited(0)?)?.links(found.ids[1], found.ids[0]))
     }),
     ("$ may have heard from a leader before its restart", |said, _| {
-        Some(said.moments[0].text.contains("restarts"))
+        Some(said.moments[0].text.contains("restarted"))
     }),
-    ("$ has promised not to vote before", |said, found| {
+    ("$ had promised not to vote before", |said, found| {
         Some((said.cited(0)?..said.last_cited()?).all(|step| said.after(step, found.ids[0]).role.is_some()))
     }),
     ("& ha* already voted in term #", |said, found| {
@@ -92,16 +107,14 @@ pub(super) const CLAIMS: &[Claim] = &[
         }
         Some(true)
     }),
-    ("$ rejects the vote request from $", |said, found| is_of_last_election(said, found.ids[1])),
+    ("$ rejected the vote request from $", |said, found| is_of_last_election(said, found.ids[1])),
     ("$ would not vote for $", |said, found| is_of_last_election(said, found.ids[1])),
     ("$'s RequestVote *", |said, found| is_of_last_election(said, found.ids[0])),
     ("$'s PreVote *", |said, found| is_of_last_election(said, found.ids[0])),
     ("$'s pre-vote *$", |said, found| is_of_last_election(said, found.ids[1])),
-    ("$'s vote to $ is", |said, found| {
-        match crate::pattern::find("ms: $ votes for $ in term #", &said.answer.verdict) {
-            Some(vote) => Some(said.message_in(said.cited(0)?)?.term() == vote.numbers[0]),
-            None => is_of_last_election(said, found.ids[1]),
-        }
+    ("$'s vote to $ was", |said, found| match find("ms: $ voted for $ in term #", &said.answer.verdict) {
+        Some(vote) => Some(said.message_in(said.cited(0)?)?.term() == vote.numbers[0]),
+        None => is_of_last_election(said, found.ids[1]),
     }),
 ];
 
