@@ -350,7 +350,7 @@ test('long lines in an answer to “Why?” stay inside the panel', async ({ vis
   const she = await visit();
   await she.standsAt(100, ORDERLY);
   await she.page.keyboard.press('w');
-  const moment = she.inspector.getByRole('button', { name: /wins term \d+ with votes from/ });
+  const moment = she.inspector.getByRole('button', { name: /won term \d+ with votes from/ });
   const [panel, link] = [await she.inspector.boundingBox(), await moment.boundingBox()];
   expect(link!.x + link!.width).toBeLessThan(panel!.x + panel!.width);
 });

@@ -40,7 +40,7 @@ test('explains why there is no leader, and since when there is one', async ({ vi
   const she = await visit();
   await she.standsAt(5, { ...ORDERLY, actions: [] });
   await she.page.keyboard.press('w');
-  await says(she, /^There is no leader: the next election timer, S\d's, runs out at [\d.]+ ms\.$/);
+  await says(she, /^There is no leader: the next election timer, S\d's, runs out at \d+ ms\.$/);
   await she.play();
   await she.seesLeader();
   // The answer stays fixed while the run plays.
@@ -48,7 +48,7 @@ test('explains why there is no leader, and since when there is one', async ({ vi
   await she.inspector.getByRole('button', { name: 'Ask again' }).click();
   await says(she, /^S\d leads/);
   await she.pause();
-  await says(she, /^S\d leads term \d+, since [\d.]+ ms\.$/);
+  await says(she, /^S\d leads term \d+, since \d+ ms\.$/);
 });
 
 test('explains why an entry on a majority is not committed, with the rule and a link to the moment', async ({
@@ -69,7 +69,7 @@ test('explains why an entry on a majority is not committed, with the rule and a 
   await she.inspector.getByText('CommitOnlyCurrentTerm').waitFor();
 
   const link = she.inspector.getByRole('button', {
-    name: /^720\.000 S1 does not commit entry 1 by counting/,
+    name: /^720 ms S1 did not commit entry 1 by counting/,
   });
   await link.click();
   await expect.poll(() => she.clock()).toBe(720);
@@ -78,12 +78,27 @@ test('explains why an entry on a majority is not committed, with the rule and a 
   await expect.poll(() => she.clock()).toBe(735);
 });
 
+test('shows three reasons, and the others after "More"', async ({ visit }) => {
+  const she = await visit();
+  const actions = ['S3', 'S4', 'S5'].map((replica) => ({ at_ms: 1, do: 'crash', replica }));
+  await she.standsAt(60, { ...FIGURE_8, actions: [...actions, FIGURE_8.actions[0]] });
+  await she.page.keyboard.press('1');
+  await she.inspector.getByRole('button', { name: 'What is it waiting for?' }).click();
+
+  const reasons = she.inspector.getByRole('list', { name: 'Reasons' }).getByRole('listitem');
+  await expect.poll(() => reasons.count()).toBe(3);
+  await she.inspector.getByRole('button', { name: 'More' }).click();
+  await she.inspector.getByText('S5 has been down since 1 ms.').waitFor();
+  await she.inspector.getByRole('button', { name: 'Less' }).click();
+  await expect.poll(() => reasons.count()).toBe(3);
+});
+
 test('explains why a replica refused its vote', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(590, FIGURE_8);
   await she.page.keyboard.press('3');
   await she.inspector.getByRole('button', { name: 'How did it vote?' }).click();
-  await says(she, /^550\.000 ms: S3 rejects the vote request from S1: S3 has voted for S5 in term 2\.$/);
+  await says(she, /^550 ms: S3 rejected the vote request from S1: S3 had voted for S5 in term 2\.$/);
   await she.inspector.getByText('may vote only once per term (§5.2)').waitFor();
 });
 
@@ -99,10 +114,10 @@ test('a click on the event explains why a leader stepped down, even while anothe
 }) => {
   const she = await visit(WITH_EVENTS);
   await asksWhyS1SteppedDown(she);
-  await says(she, /^[\d.]+ ms: S1 steps down: term 2 has begun\.$/);
+  await says(she, /^[\d.]+ ms: S1 stepped down: term 2 had begun\.$/);
   await she.inspector.getByText('Earlier, S1 was the leader, and transferred leadership to S3.').waitFor();
   await she.events.getByText('S3 wins term 2').click();
-  await says(she, /^[\d.]+ ms: S3 wins term 2/);
+  await says(she, /^[\d.]+ ms: S3 won term 2/);
   // The click also selects the event's subject.
   await she.page.keyboard.press('Escape');
   await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toContain('S3');
@@ -113,7 +128,7 @@ test('closing an answer that replaced the event list brings the list back', asyn
   await she.standsAt(300, ORDERLY);
   await she.picks('View', 'Events');
   await she.events.getByText('S1 wins term 1').click();
-  await says(she, /S1 wins term 1/);
+  await says(she, /S1 won term 1/);
   await she.page.getByRole('button', { name: 'Close the answer' }).click();
   await she.events.getByText('S1 wins term 1').waitFor();
 });
@@ -121,9 +136,9 @@ test('closing an answer that replaced the event list brings the list back', asyn
 test('an answer about an event closes when the run takes another branch', async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   await asksWhyS1SteppedDown(she);
-  await she.inspector.getByRole('button', { name: /S1 begins to hand over to S3$/ }).click();
+  await she.inspector.getByRole('button', { name: /S1 began to hand over to S3$/ }).click();
   await expect.poll(() => she.clock()).toBe(120);
-  await says(she, /S1 steps down/);
+  await says(she, /S1 stepped down/);
   await she.page.keyboard.press('c');
   await expect.poll(() => she.inspector.getByRole('heading', { level: 2 }).innerText()).toMatch(/^S1/);
 });
@@ -133,7 +148,7 @@ test('explains why a client gets no answer', async ({ visit }) => {
   await she.standsAt(450, FIGURE_8);
   await she.client.getByRole('button', { name: 'Why?' }).first().click();
   await says(she, /^S1 will not answer the last request for C1's put x=1\.$/);
-  await she.inspector.getByText('S1 crashes. It lost its pending requests.').waitFor();
+  await she.inspector.getByText('S1 crashed. It lost its pending requests.').waitFor();
 });
 
 test("a replica's question can be asked directly on the stage", async ({ visit }) => {
@@ -144,5 +159,5 @@ test("a replica's question can be asked directly on the stage", async ({ visit }
   await says(she, /^S3 is waiting /);
   await she.clicks('S3', 'right');
   await she.page.getByRole('menuitem', { name: 'How did it vote?' }).click();
-  await says(she, /S3 has voted for S5 in term 2\.$/);
+  await says(she, /S3 had voted for S5 in term 2\.$/);
 });

@@ -1,18 +1,22 @@
 /** An explanation: a one-sentence answer, its reasons, and links to the moments behind them. */
-import { effect, useSignalEffect } from '@preact/signals';
+import { effect, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Question, Reason } from '../../engine/protocol';
+import type { Explanation, Question, Reason } from '../../engine/protocol';
 import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
-import { count, exactMs } from '../../ui/format';
+import { count } from '../../ui/format';
 import { room, view } from '../view';
 import { answer, follow, held, syncAnswer, wanted } from './answer';
+import { timesOf, type Times } from './times';
 import css from './why.css?inline';
 import { ruleSentence } from '../../engine/rule-sentences';
 import { embedded } from '../../state/storage';
 
 adopt(css);
+
+/** Further reasons are behind "More". */
+const FIRST_REASONS = 3;
 
 export function Why({ of }: { of: Question }) {
   const head = useRef<HTMLElement>(null);
@@ -37,20 +41,34 @@ export function Why({ of }: { of: Question }) {
         </div>
         <h2>{wordsOf(of)}</h2>
       </header>
-      {now ? (
-        <>
-          <p class="why-verdict" role="status">
-            {now.explanation.verdict}
-          </p>
-          <Asked at={now.at} />
-          <ul class="why-reasons" aria-label="Reasons">
-            {now.explanation.reasons.map((reason) => (
-              <Because key={reason.text} reason={reason} />
-            ))}
-          </ul>
-        </>
-      ) : null}
+      {now ? <Answer key={JSON.stringify(of)} {...now} /> : null}
     </div>
+  );
+}
+
+function Answer({ at, explanation }: { at: number; explanation: Explanation }) {
+  const isWhole = useSignal(false);
+  const { verdict, reasons } = explanation;
+  const shown = isWhole.value ? reasons : reasons.slice(0, FIRST_REASONS);
+  const times = timesOf(explanation, at);
+
+  return (
+    <>
+      <p class="why-verdict" role="status">
+        {times.shorten(verdict)}
+      </p>
+      <Asked at={at} times={times} />
+      <ul class="why-reasons" aria-label="Reasons">
+        {shown.map((reason) => (
+          <Because key={reason.text} reason={reason} times={times} />
+        ))}
+      </ul>
+      {reasons.length > FIRST_REASONS && (
+        <button class="go why-more" onClick={() => (isWhole.value = !isWhole.value)}>
+          {isWhole.value ? 'Less' : 'More'}
+        </button>
+      )}
+    </>
   );
 }
 
@@ -79,10 +97,10 @@ function closeWithAnotherBranch({ about }: Question): () => void {
   });
 }
 
-function Asked({ at }: { at: number }) {
+function Asked({ at, times }: { at: number; times: Times }) {
   return (
     <p class="why-asked">
-      at <span class="mono">{exactMs(at)} ms</span>
+      at <span class="mono">{times.format(at)} ms</span>
       {held.value ? (
         <>
           {' '}
@@ -105,10 +123,16 @@ function Asked({ at }: { at: number }) {
   );
 }
 
-function Because({ reason: { text, rule, section, reason, moments } }: { reason: Reason }) {
+function Because({
+  reason: { text, rule, section, reason, moments },
+  times,
+}: {
+  reason: Reason;
+  times: Times;
+}) {
   return (
     <li>
-      <p>{text}</p>
+      <p>{times.shorten(text)}</p>
       {rule ? (
         <details class="why-rule">
           <summary>{ruleSentence({ rule, section })}</summary>
@@ -117,7 +141,8 @@ function Because({ reason: { text, rule, section, reason, moments } }: { reason:
       ) : null}
       {moments.map(({ at, event, text: what }) => (
         <button key={event} class="go why-moment" onClick={() => follow(at)}>
-          <span class="mono">{exactMs(at)}</span> {text.startsWith(what) ? 'ms' : what}
+          <span class="mono">{times.format(at)} ms</span>
+          {text.startsWith(what) ? null : ` ${times.shorten(what)}`}
         </button>
       ))}
     </li>
