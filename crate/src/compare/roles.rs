@@ -152,3 +152,26 @@ impl Roles {
         Ok(follower)
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::raft::Micros;
+    use crate::sim::faults::HostFault;
+
+    #[test]
+    fn every_host_fault_has_an_aspect() {
+        for name in HostFault::NAMES {
+            let action = Json::parse(&format!(r#"{{"do": "{name}"}}"#)).expect("it is JSON");
+            let step = Step {
+                index: 0,
+                at: Micros::ZERO,
+                action,
+                leader: None,
+                is_by_role: true,
+                has_regions: false,
+            };
+            assert!(aspect_of(&step).is_some(), "add {name} to `aspect_of`");
+        }
+    }
+}

@@ -125,19 +125,7 @@ impl IncidentView {
     pub(super) fn between(from: Micros, to: Micros, cluster: &Cluster) -> Vec<Self> {
         let seen = cluster.incidents().iter().filter(|incident| incident.at <= to && from <= incident.until);
         seen.filter_map(|incident| {
-            let label = match incident.what {
-                Happened::Paused => "paused",
-                Happened::ClockRuns(Rate::RIGHT) => "clock normal",
-                Happened::ClockRuns(rate) if rate > Rate::RIGHT => "clock fast",
-                Happened::ClockRuns(_) => "clock slow",
-                Happened::ClockJumped(_) => "clock jumps",
-                Happened::Wiped => "disk wiped",
-                Happened::Corrupted(_) => "entry damaged",
-                Happened::BackedUp { .. } => "backup",
-                Happened::Restored { .. } => "disk restored",
-                Happened::Rejoined(_) => "new disk",
-                _ => return None,
-            };
+            let label = incident.what.label()?;
             let (from, to, text) =
                 (time(incident.at), time(incident.until), incident.text(cluster.defences()));
             Some(Self { replica: incident.replica.0, from, to, label, text })

@@ -73,17 +73,61 @@ pub enum Happened {
     Rejoined(Invitation),
 }
 
+/// What a replica loses of its durable state.
+enum Loss {
+    Nothing,
+    Entries,
+    Disk,
+}
+
+// These matches have no wildcard, so that the compiler asks about a new variant. Other crates cannot do that.
 impl Happened {
     /// Whether the replica has lost entries that were durable.
     #[must_use]
     pub const fn loses_entries(self) -> bool {
-        matches!(self, Self::Truncated { .. }) || self.replaces_disk()
+        !matches!(self.loss(), Loss::Nothing)
     }
 
     /// Whether the replica has lost its term and its vote too.
     #[must_use]
     pub const fn replaces_disk(self) -> bool {
-        matches!(self, Self::Wiped | Self::Restored { .. } | Self::Rejoined(_))
+        matches!(self.loss(), Loss::Disk)
+    }
+
+    const fn loss(self) -> Loss {
+        match self {
+            Self::Wiped | Self::Restored { .. } | Self::Rejoined(_) => Loss::Disk,
+            Self::Truncated { .. } => Loss::Entries,
+            Self::Paused
+            | Self::Resumed { .. }
+            | Self::ClockRuns(_)
+            | Self::ClockJumped(_)
+            | Self::Corrupted(_)
+            | Self::Refused(_)
+            | Self::BackedUp { .. }
+            | Self::NoEffect(_) => Loss::Nothing,
+        }
+    }
+
+    /// Its label in the diagram, if it is drawn there.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn label(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Paused => "paused",
+            Self::ClockRuns(Rate::RIGHT) => "clock normal",
+            Self::ClockRuns(rate) if rate > Rate::RIGHT => "clock fast",
+            Self::ClockRuns(_) => "clock slow",
+            Self::ClockJumped(_) => "clock jumps",
+            Self::Wiped => "disk wiped",
+            Self::Corrupted(_) => "entry damaged",
+            Self::BackedUp { .. } => "backup",
+            Self::Restored { .. } => "disk restored",
+            Self::Rejoined(_) => "new disk",
+            Self::Resumed { .. } | Self::Truncated { .. } | Self::Refused(_) | Self::NoEffect(_) => {
+                return None;
+            }
+        })
     }
 }
 
