@@ -4,7 +4,7 @@
 // Question: Raft works correctly in every run. Why are some histories not linearizable, and how do sessions help?
 import { Cluster, checkLinearizable } from '../dist/raft-playground.mjs';
 
-const SEEDS = 50;
+const SEEDS = 20;
 const site = process.argv[2];
 
 async function run(seed, sessions) {

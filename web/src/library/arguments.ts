@@ -15,6 +15,12 @@ export function checkText(text: unknown, place: string, adviceIfEmpty: string): 
   if (text === '') throw new Refused({ place, message: `it is empty: ${adviceIfEmpty}` });
 }
 
+/** The core checks whether the replica exists. It only sees JSON, in which a promise is `{}`. */
+export function checkReplica(name: unknown, place: string): void {
+  if (name instanceof Promise) throw new Refused({ place, message: 'it is a promise: await it first' });
+  checkText(name, place, 'pass a name such as "S1"');
+}
+
 /** False for an array, a map or a promise, whose contents JSON would not keep. */
 export function isObject(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]';

@@ -1,10 +1,13 @@
 import type { Op } from '../engine/protocol';
-import { checkDuration, checkObject, checkText } from './arguments';
+import { checkDuration, checkObject, checkReplica, checkText } from './arguments';
 import type { Driver } from './driver';
 import { Refused } from './refused';
 
 export interface RequestOptions {
-  /** Asks only this replica, once. By default, the client looks for the leader and retries. */
+  /**
+   * Asks only this replica, once. A follower fails the request, but keeps it waiting while it knows no leader.
+   * By default, the client looks for the leader and retries.
+   */
   to?: string;
   /** In virtual time. The default is 10,000. */
   timeout_ms?: number;
@@ -13,6 +16,7 @@ export interface RequestOptions {
 /**
  * A client of a `Cluster`. Keys and values are strings of 1 to 10,000 bytes, and a key that is not set is `null`.
  * A call rejects with a `Refused` if an argument is invalid, and with an `Unavailable` if the cluster does not serve it.
+ * Calls that overlap can take effect in any order, even those of one client.
  */
 export interface Client {
   /** `C1`, `C2` and so on. */
@@ -106,6 +110,7 @@ function readOptions(options: RequestOptions): { to: string; timeoutMs: number }
   if (unknown !== undefined) {
     throw new Refused({ place: `options.${unknown}`, message: 'unknown key: expected to or timeout_ms' });
   }
+  checkReplica(to, 'options.to');
   checkDuration(timeoutMs, 'options.timeout_ms');
   return { to, timeoutMs };
 }

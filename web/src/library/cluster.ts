@@ -3,7 +3,7 @@ import type { History } from '../engine/pkg/raft_playground.js';
 import { REPLICA, ROLE, type Action } from '../engine/protocol';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
-import { checkDuration, isObject, jsonCopy } from './arguments';
+import { checkDuration, checkReplica, isObject, jsonCopy } from './arguments';
 import { clientOf, DEFAULT_TIMEOUT_MS, Unavailable, type Client } from './client';
 import { Driver } from './driver';
 import { Refused } from './refused';
@@ -16,7 +16,7 @@ import { withTimeStopped } from './turns';
  * holds if one task awaits a real timer or a file while another waits for the cluster.
  *
  * The run ends if it breaks an invariant, or reaches `end_ms`, one day or 10 million events. Calls then fail with an
- * `Error` that says why, but `history` and `link` still work.
+ * `Error` that says why, but `history` still works, and so does `link` if the run fits.
  */
 export class Cluster {
   /** `S1`, `S2` and so on. */
@@ -52,10 +52,12 @@ export class Cluster {
 
   /** Stops a replica, which loses everything that is not durable. */
   crash(replica: string): void {
+    checkReplica(replica, 'replica');
     this.act({ do: 'crash', replica });
   }
 
   restart(replica: string): void {
+    checkReplica(replica, 'replica');
     this.act({ do: 'restart', replica });
   }
 
@@ -63,6 +65,7 @@ export class Cluster {
   partition(side: readonly string[]): void {
     const given: unknown = side;
     if (!Array.isArray(given)) throw new Refused({ place: 'side', message: 'expected an array of replicas' });
+    for (const [nth, replica] of side.entries()) checkReplica(replica, `side[${nth}]`);
 
     const others = this.replicas.filter((replica) => !side.includes(replica));
     if (side.length === 0 || others.length === 0) {
@@ -114,7 +117,7 @@ export class Cluster {
 
   /**
    * An address that opens this run, at this moment, in the playground at `site`. Rejects with a `Refused` if the run
-   * is too long for a link, which holds about 4,000 requests.
+   * is too long for a link, which holds 2 million events and about 4,000 short requests (under 1,000 with UUIDs).
    */
   async link(site: string): Promise<string> {
     const page = pageAt(site);

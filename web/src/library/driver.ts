@@ -146,7 +146,7 @@ export class Driver {
     const waiting = waiters.length;
     if (waiting === 0) return;
 
-    this.#wakeSatisfied();
+    if (!this.hasEnded) this.#wakeSatisfied();
     for (let left = EVENTS_PER_TURN; left > 0 && waiters.length === waiting; left--) {
       const ended = this.#endError();
       if (ended) {

@@ -33,7 +33,7 @@ test('each exercise shows what its question asks about', () => {
   );
   expect(run(read('examples/timeout.mjs'))).toBe("The put's outcome is unknown.\nThe order is paid.\n");
   expect(run(read('examples/sessions.mjs'), [], ['http://localhost:8080/'])).toMatch(
-    /^Sessions off: [1-9]\d* of 50 .*\nhttp:.*#1\..*\nSessions on: 0 of 50 .*\n$/,
+    /^Sessions off: [1-9]\d* of 20 .*\nhttp:.*#1\..*\nSessions on: 0 of 20 .*\n$/,
   );
 });
 
@@ -53,33 +53,29 @@ test('a cluster works in `node --test`, with mocked timers', () => {
   expect(run(source, ['--test', '--test-reporter=tap'])).toContain('# pass 1\n# fail 0');
 });
 
-/** 32 MB. */
-const LITTLE_MEMORY = ['--wasm-max-mem-pages=512', '--expose-gc'];
-
-/** Fills 50 clusters with more than 1 MB each. */
-const fillClusters = (afterEach: string): string => `
-  import { Cluster } from 'raft-playground';
-
-  const held = [];
-  try {
-    for (let count = 0; count < 50; count++) {
-      const cluster = new Cluster({ replicas: 1 });
-      const puts = Array.from({ length: 50 }, () => cluster.clients[0].put('x', 'x'.repeat(10_000)));
-      await Promise.all(puts);
-      ${afterEach};
-      gc();
-      await new Promise(setImmediate);
-    }
-    console.log('done');
-  } catch (error) {
-    console.log(error.message);
-  }`;
+/** 12 MB. */
+const LITTLE_MEMORY = '--wasm-max-mem-pages=192';
 
 test('clusters that nobody holds free their memory, and others get an error when it runs out', () => {
-  expect(run(fillClusters(''), LITTLE_MEMORY)).toBe('done\n');
-  expect(run(fillClusters('held.push(cluster)'), LITTLE_MEMORY)).toMatch(
-    /^the run is too long: memory ran out/,
-  );
+  const source = `
+    import { Cluster } from 'raft-playground';
+
+    // Each cluster takes more than 1 MB.
+    async function fillClusters(held) {
+      for (let count = 0; count < 12; count++) {
+        const cluster = new Cluster({ replicas: 1 });
+        const puts = Array.from({ length: 50 }, () => cluster.clients[0].put('x', 'x'.repeat(10_000)));
+        await Promise.all(puts);
+        held?.push(cluster);
+        gc();
+        await new Promise(setImmediate);
+      }
+      console.log('done');
+    }
+
+    await fillClusters();
+    await fillClusters([]).catch((error) => console.log(error.message));`;
+  expect(run(source, [LITTLE_MEMORY, '--expose-gc'])).toMatch(/^done\nthe run is too long: memory ran out/);
 });
 
 test('a run that exhausts memory rejects all waiting and later calls', () => {
@@ -90,5 +86,5 @@ test('a run that exhausts memory rejects all waiting and later calls', () => {
     const results = await Promise.allSettled([cluster.sleep(1e7), cluster.sleep(2e7)]);
     results.push(...(await Promise.allSettled([cluster.clients[0].get('x'), cluster.link('http://localhost/')])));
     for (const { reason } of results) console.log(reason.message);`;
-  expect(run(source, ['--wasm-max-mem-pages=256'])).toMatch(/^(the run is too long: memory ran out.*\n){4}$/);
+  expect(run(source, [LITTLE_MEMORY])).toMatch(/^(the run is too long: memory ran out.*\n){4}$/);
 });

@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Session } from '../../src/engine/session';
 import type * as Library from '../../src/library/index';
@@ -31,31 +32,49 @@ async function replayedHash(cluster: Library.Cluster): Promise<string> {
   return reply.frame.hash;
 }
 
+/** Two tests look at these runs, which were made one after the other. */
+const usualRuns = new Map<number, Awaited<ReturnType<typeof racingClients>>>();
+
+async function usualRun(seed: number) {
+  if (!usualRuns.has(seed)) usualRuns.set(seed, await racingClients(library, seed));
+  return usualRuns.get(seed)!;
+}
+
 test('a program and a seed give one hash, also beside other clusters, and its link replays to it', async () => {
   const seeds = SEEDS.slice(0, SEEDS.length / 3);
   const together = await Promise.all(seeds.map((seed) => racingClients(library, seed)));
   expect(new Set(together.map(({ cluster }) => cluster.hash)).size).toBe(seeds.length);
 
   for (const [nth, seed] of seeds.entries()) {
-    const { cluster: alone } = await racingClients(library, seed);
+    const { cluster: alone } = await usualRun(seed);
     expect(alone.hash, `seed ${seed}`).toBe(together[nth]!.cluster.hash);
     expect(await replayedHash(alone), `seed ${seed}`).toBe(alone.hash);
   }
 });
 
-async function seedsNotLinearizable(settings: object): Promise<number[]> {
-  const failing = [];
+// If free play's defaults change, `Cluster` must keep the old ones for this revision.
+test('a program that sets `revision` keeps its run across releases', async () => {
+  const { cluster, client } = start({ revision: 3 });
+  await client.put('x', '1');
+  cluster.crash(await cluster.leader());
+  await client.get('x');
+  expect(cluster.hash).toBe('d4a5b7db2744b6fc');
+});
+
+async function firstSeedNotLinearizable(runOf: typeof usualRun): Promise<number | undefined> {
   for (const seed of SEEDS) {
-    const { cluster, observed } = await racingClients(library, seed, settings);
+    const { cluster, observed } = await runOf(seed);
     const verdicts = [cluster.history(), observed].map((history) => checkLinearizable(history).verdict);
-    if (verdicts.some((verdict) => verdict !== 'linearizable')) failing.push(seed);
+    if (verdicts.some((verdict) => verdict !== 'linearizable')) return seed;
   }
-  return failing;
+  return undefined;
 }
 
 test('with the defaults every history is linearizable, and without sessions some are not', async () => {
-  expect(await seedsNotLinearizable({})).toEqual([]);
-  expect(await seedsNotLinearizable({ asking: { sessions: false } })).not.toEqual([]);
+  const withoutSessions = (seed: number) => racingClients(library, seed, { asking: { sessions: false } });
+
+  expect(await firstSeedNotLinearizable(usualRun)).toBeUndefined();
+  expect(await firstSeedNotLinearizable(withoutSessions)).toBeDefined();
 });
 
 test.for([
@@ -97,6 +116,13 @@ test('a follower fails a request, and a timeout leaves its outcome unknown', asy
 
   for (const replica of cluster.replicas) cluster.crash(replica);
   await expect(cluster.leader()).rejects.toThrow(Unavailable);
+});
+
+test('a follower that knows no leader keeps a request waiting', async () => {
+  const { cluster, client } = start();
+  cluster.partition(['S1']);
+  const put = client.put('x', '1', { to: 'S1', timeout_ms: 500 });
+  await expect(put).rejects.toMatchObject({ outcome: 'unknown' });
 });
 
 test('a request whose session has expired is unknown, and the next one opens a new session', async () => {
@@ -161,6 +187,7 @@ test.for([
   await cluster.sleep(1);
   await expect(cluster.sleep(86_400_000)).rejects.toThrow(limit);
   await expect(client.get('x')).rejects.toThrow(limit);
+  await expect(cluster.leader()).rejects.toThrow(limit);
 });
 
 test('a sleep may last until the end', async () => {
@@ -232,11 +259,24 @@ test('invalid arguments are refused, and change neither the run nor its link', a
   expect(await cluster.link(SITE)).toBe(link);
 });
 
+test('a forgotten `await` is named', async () => {
+  const { cluster, client } = start();
+  const leader = Promise.resolve('S1') as never;
+
+  expect(() => cluster.crash(leader)).toThrow('replica: it is a promise');
+  expect(() => cluster.restart(leader)).toThrow('replica: it is a promise');
+  expect(() => cluster.partition(['S2', leader])).toThrow('side[1]: it is a promise');
+  await expect(client.get('x', { to: leader })).rejects.toThrow('options.to: it is a promise');
+});
+
 test('a link holds 3,000 requests, and a run that is too long for one is refused', async () => {
   const { cluster, client } = start({ replicas: 1 });
   for (let nth = 0; nth < 3000; nth++) await client.put('x', String(nth));
   expect(await replayedHash(cluster)).toBe(cluster.hash);
 
-  for (let nth = 0; nth < 5000; nth++) await client.put('x', String(nth));
+  // These values cannot be compressed.
+  for (let nth = 0; nth < 10; nth++) {
+    await client.put('x', createHash('shake256', { outputLength: 5000 }).update(String(nth)).digest('hex'));
+  }
   await expect(cluster.link(SITE)).rejects.toThrow(/^run: it is too long for a link/);
 });
