@@ -79,7 +79,7 @@ impl NodeOptions {
 ///
 /// It locks the file until it is dropped or its process ends. Meanwhile, every start from another process fails with
 /// [`LogFileError::Locked`]. If the same process opens the file again, the new `LogFile` has every write that the
-/// first one acknowledged, and all later calls of the first one fail.
+/// first one acknowledged, and the first one acknowledges no more.
 ///
 /// Beside the file, it uses two others, whose names end in `.new` and `.in-use`. The second one holds the lock, so do not
 /// delete it. After a crash, it does no harm. Release 1.4 neither takes nor checks the lock.
@@ -298,7 +298,9 @@ fn file_system(path: &Path) -> Result<Box<dyn Disk>, LogFileError> {
 /// Without its folder, a file cannot be locked, but the caller needs to know that it is missing.
 fn existing_file(path: &Path) -> Result<Box<dyn Disk>, LogFileError> {
     match file_system(path) {
-        Err(LogFileError::Io(error)) if error.kind() == ErrorKind::NotFound => Err(LogFileError::Missing),
+        Err(LogFileError::Io(error)) if error.kind() == ErrorKind::NotFound && !path.exists() => {
+            Err(LogFileError::Missing)
+        }
         result => result,
     }
 }

@@ -220,7 +220,7 @@ fn opening_the_file_on_another_thread_loses_no_acknowledged_write() {
     assert_eq!(scratch.last_index(), acknowledged);
 }
 
-/// Not even root can open a folder for writing, or follow a link to itself.
+/// Not even root can open a folder for writing, or follow a link to itself or into a missing folder.
 #[cfg(unix)]
 #[test]
 fn a_lock_file_that_is_not_writable_is_locked_read_only_or_named_in_the_error() {
@@ -236,10 +236,12 @@ fn a_lock_file_that_is_not_writable_is_locked_read_only_or_named_in_the_error() 
     assert_eq!(scratch.last_index(), 0);
     fs::remove_dir(&lock_file).unwrap();
 
-    std::os::unix::fs::symlink(&lock_file, &lock_file).unwrap();
-    let error = scratch.open(&options(0)).unwrap_err().to_string();
-    assert!(error.contains("left-lock.in-use"), "{error}");
-    fs::remove_file(&lock_file).expect("a lock file that we never held is still there");
+    for target in [lock_file.clone(), scratch.0.with_extension("missing").join("lock")] {
+        std::os::unix::fs::symlink(target, &lock_file).unwrap();
+        let error = scratch.open(&options(0)).unwrap_err().to_string();
+        assert!(error.contains("left-lock.in-use"), "{error}");
+        fs::remove_file(&lock_file).expect("a lock file that we never held is still there");
+    }
 }
 
 #[test]
