@@ -3,7 +3,8 @@
 //! On such a link, an unanswered message is often only late, and a copy would delay everything behind it. So after a
 //! timeout, the leader asks with an empty message, and sends a large one again only if the answer shows that it is missing.
 //!
-//! A missing batch may mean that the link's queue was full. So the leader then leaves time between its large batches.
+//! A missing batch may mean that the link's queue was full, and a whole window at once would overflow it again. So the
+//! leader then leaves a gap between its large batches.
 
 use super::effect::Effects;
 use super::log::{Entries, Entry};
@@ -84,6 +85,9 @@ impl Node {
         }
 
         if loss.has_waited {
+            // If the answer came before the gap ended, the link needs no more time than that. A longer gap would keep us
+            // at one batch in each round trip for long after a single loss.
+            loss.gap = loss.gap.min(Micros(now.0.saturating_sub(progress.sent.0)));
             loss.gap.0 -= loss.gap.0.div_ceil(GAP_DIVISOR);
             loss.has_waited = false;
         }

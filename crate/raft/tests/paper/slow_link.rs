@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use oorandom::Rand64;
 use playground_raft::raft::{
-    Effect, Input, Message, Micros, Node, NodeId, Payload, ReadId, ReadWay, Roster, Rules, Settings,
+    Effect, Entry, Input, Message, Micros, Node, NodeId, Payload, ReadId, ReadWay, Roster, Rules, Settings,
 };
 
 use super::messages::s;
@@ -35,6 +35,7 @@ struct Conditions {
     /// The time from sending a full batch to its answer.
     round_trip: u64,
     has_reads: bool,
+    thrifty: bool,
     /// The large messages that the link loses after S3 has returned, counted from 1.
     lost: &'static [u64],
 }
@@ -63,6 +64,7 @@ impl Conditions {
         let interval = (on_link.max(in_window) * 100 / one_of(&[5, 10, 20, 33])).max(200);
 
         let has_reads = one_of(&[0, 1]) == 1;
+        let thrifty = one_of(&[0, 0, 0, 1]) == 1;
         let conditions = Self {
             megabits,
             latency,
@@ -73,6 +75,7 @@ impl Conditions {
             interval,
             round_trip,
             has_reads,
+            thrifty,
             lost: &[],
         };
         let arrives_in_time = latency + largest * 8 / megabits < Settings::default().election_timeout_least.0;
@@ -87,16 +90,32 @@ impl Conditions {
 }
 
 /// The size of a message. Encoding it would take most of the test's time.
-fn size(message: &Message, command: u64) -> u64 {
+fn size(message: &Message) -> u64 {
     match message {
-        Message::AppendEntries { entries, .. } => PER_MESSAGE + entries.len() as u64 * (command + PER_ENTRY),
+        Message::AppendEntries { entries, .. } => {
+            PER_MESSAGE + entries.as_slice().iter().map(size_of_entry).sum::<u64>()
+        }
         Message::InstallSnapshot { data, .. } => PER_MESSAGE + data.len() as u64,
         _ => PER_MESSAGE,
     }
 }
 
-/// Runs until S3 has caught up. Returns the large messages since its return, as a multiple of what it lacked.
-fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<f64> {
+fn size_of_entry(entry: &Entry) -> u64 {
+    match &entry.payload {
+        Payload::Command(command) => PER_ENTRY + command.len() as u64,
+        Payload::Internal(_) => PER_ENTRY,
+    }
+}
+
+/// What it took from the return of S3 until it had caught up.
+struct Cost {
+    time: u64,
+    /// The large messages, as a multiple of what it lacked.
+    multiple: f64,
+}
+
+/// Runs until S3 has caught up.
+fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<Cost> {
     let &Conditions {
         megabits,
         latency,
@@ -107,11 +126,13 @@ fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<f
         interval,
         round_trip,
         has_reads,
+        thrifty,
         lost,
     } = conditions;
     let settings = Settings {
         pre_vote: true,
         check_quorum: true,
+        thrifty,
         snapshot_chunk: chunk as usize,
         ..Settings::default()
     };
@@ -161,7 +182,7 @@ fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<f
                         inputs.push_back((id, Input::Persisted(write.id)));
                     }
                     Effect::Send { to, message, .. } => {
-                        let bytes = size(&message, command);
+                        let bytes = size(&message);
                         let delivery = (to, Input::Message { from: id, message });
                         let queued = u64::saturating_sub(link_is_free_at, now) * megabits / 8;
                         if to == s(3) && now >= AWAY.end && bytes > PER_MESSAGE + 1_000 {
@@ -186,11 +207,12 @@ fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<f
             }
         }
 
-        // Even a follower that keeps up lacks what is on its way.
+        // Even a follower that keeps up lacks what is on its way, and what a thrifty leader withholds.
+        let withheld = if thrifty { settings.max_batch as u64 } else { 0 };
         let behind = nodes[0].log().last_index().0 - nodes[2].log().last_index().0;
-        if now >= AWAY.end && behind <= round_trip / interval {
+        if now >= AWAY.end && behind <= round_trip / interval + withheld {
             lacked += behind * (PER_ENTRY + command);
-            return Some(sent as f64 / lacked.max(1) as f64);
+            return Some(Cost { time: now - AWAY.end, multiple: sent as f64 / lacked.max(1) as f64 });
         }
 
         let timers = nodes.iter().map(|node| node.deadline().0);
@@ -207,7 +229,7 @@ fn links(count: usize) -> impl Iterator<Item = (u64, Conditions)> {
 fn violations(count: usize, of_release_1_5: Option<NodeId>) -> Vec<String> {
     let mut violations = Vec::new();
     for (seed, conditions) in links(count) {
-        let multiple = catch_up(&conditions, of_release_1_5);
+        let multiple = catch_up(&conditions, of_release_1_5).map(|cost| cost.multiple);
         if multiple.is_none_or(|multiple| multiple > 2.0) {
             violations.push(format!("seed {seed}: {multiple:.2?} {conditions:?}"));
         }
@@ -234,11 +256,33 @@ fn a_far_follower_gets_a_lost_chunk_again_only_once() {
         interval: 100_000,
         round_trip: 220_000,
         has_reads: false,
+        thrifty: false,
         lost: &[1, 4, 5, 13],
     };
 
-    let chunks = 10.0 * catch_up(&conditions, None).expect("it catches up");
+    let chunks = 10.0 * catch_up(&conditions, None).expect("it catches up").multiple;
     assert_eq!(chunks.round(), 14.0);
+}
+
+#[test]
+fn after_a_loss_a_fast_link_soon_carries_a_whole_window_again() {
+    let conditions = Conditions {
+        megabits: 100,
+        latency: 10_000,
+        queue: u64::MAX,
+        command: 10_000,
+        chunk: 4_096,
+        state: 0,
+        interval: 60_000,
+        round_trip: 21_000,
+        has_reads: false,
+        thrifty: false,
+        lost: &[],
+    };
+
+    // S3 has missed 50 batches, and more follow.
+    let round_trips = catch_up(&conditions, None).expect("it catches up").time / conditions.round_trip;
+    assert!(round_trips < 35, "{round_trips} round trips");
 }
 
 #[test]
