@@ -3,10 +3,10 @@ import { autograder, DEFAULT_MINUTES, questionNotes, zipOf } from '../grading/au
 import { DEFAULT_POINTS, idsOfTasks, ownTexts } from '../share/course';
 import { spellingsOf } from '../share/salt-spellings';
 import { download, fileName } from '../ui/download';
+import { choicesFor } from './grading-choices';
 import { saltOf } from './salts';
 import { courseSetUp, feedback } from './set-up';
-import { visibility } from './visibility';
-import { nameOfAssignment } from '../share/assignment-id';
+import { identityOf, nameOfAssignment } from '../share/assignment-id';
 
 async function readSiteFile(name: string): Promise<Uint8Array> {
   const response = await fetch(new URL(name, location.href)).catch(() => null);
@@ -29,7 +29,7 @@ export async function saveAutograder(): Promise<void> {
     points: DEFAULT_POINTS,
     ...(course.points && { pointsByTask: course.points }),
     minutes: DEFAULT_MINUTES,
-    visibility: visibility.value,
+    visibility: choicesFor(identityOf(course)).visibility,
   };
   feedback.value = { text: 'Packing the autograder…', good: true };
   try {

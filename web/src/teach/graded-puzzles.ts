@@ -8,7 +8,8 @@ import type {
 import type { Row } from '../grading/class/sheet';
 import { puzzleAnswersIn } from '../lessons/answers/puzzles';
 import { examine } from '../lessons/exercise/examiner';
-import { course, judgedWith, textOfHandIn } from './hand-ins';
+import { course } from './graded-assignment';
+import { judgedWith, textOfHandIn } from './hand-ins';
 import { storedSpelling } from './salts';
 import { textOfExercise } from './sheet-state';
 

@@ -12,8 +12,6 @@ import { filesOfDrop, filesOfInput } from '../panels/dropped';
 import {
   cancel,
   clear,
-  course,
-  isReadyHomework,
   judge,
   judgedWith,
   lacksSalt,
@@ -23,7 +21,6 @@ import {
   preparing,
   progress,
   regradeAfterEdits,
-  results,
   rows,
   salt,
   allUseAnotherSalt,
@@ -32,7 +29,8 @@ import {
   wrong,
   wrongSalt,
 } from './hand-ins';
-import { showsAnswers } from './grading-choices';
+import { course, isReadyHomework, results, setUpCourse } from './graded-assignment';
+import { choices, choose } from './grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
 import { view, type View } from './marking/queue';
 import { SaveMarksButton } from './marking/status';
@@ -40,7 +38,7 @@ import { OtherAssignments } from './other-assignments';
 import { FilePicker, GRADING_FILES } from './parts';
 import { RosterPart } from './roster-part';
 import { SaltField } from './salt-field';
-import { canExport, exportFiles, exportSheet, setUpCourse } from './sheet-state';
+import { canExport, exportFiles, exportSheet } from './sheet-state';
 import { SheetTable } from './sheet-table';
 import { Table } from './table';
 
@@ -148,7 +146,7 @@ export function HandIns() {
               Files as CSV
             </button>
             <FeedbackButton />
-            <Switch on={showsAnswers.value} set={(on) => (showsAnswers.value = on)}>
+            <Switch on={choices.value.showsAnswers} set={(on) => choose({ showsAnswers: on })}>
               With answers and reasons
             </Switch>
           </div>

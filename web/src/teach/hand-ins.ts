@@ -13,8 +13,9 @@ import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
-import { courseFilesIn, type DroppedCourse } from './course-files';
-import { countsLatest, forgetAccepted, showsAnswers } from './grading-choices';
+import { courseFilesIn } from './course-files';
+import { course, gradedIdentity, isReadyHomework, results } from './graded-assignment';
+import { forgetTableChoices } from './grading-choices';
 import { judgeAll } from './judges';
 import { linkedExercises } from './linked-exercises';
 import { oldMarksAmong } from './marking/old-marks';
@@ -34,8 +35,6 @@ const TABLE_UPDATE_MS = 250;
 const READ_BATCH = 100;
 const PROGRESS_STEP = 20;
 
-/** Without the teacher's marks, which `rows` have. */
-export const results = signal<readonly Result[]>([]);
 export const skippedFiles = signal<readonly Result[]>([]);
 const unmarkedRows = computed(() => rowsOf(results.value));
 
@@ -56,9 +55,6 @@ export const progress = signal<{ done: number; all: number } | null>(null);
 export const preparing = signal<string | null>(null);
 /** The number of hand-ins left unjudged after a cancel. */
 export const notJudged = signal(0);
-/** The hand-ins' course, if its file was dropped too, or if it is a ready homework. */
-export const course = signal<DroppedCourse | null>(null);
-export const isReadyHomework = computed(() => course.value?.file === null);
 /** Custom exercises dropped with the hand-ins, by id. */
 export const own = signal<ReadonlyMap<string, string>>(new Map());
 /** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
@@ -67,9 +63,6 @@ export const linked = signal<ReadonlyMap<string, string>>(new Map());
 export const marksRead = signal<readonly Mark[]>([]);
 /** Errors about the dropped files. */
 export const wrong = signal<readonly string[]>([]);
-
-export const gradedIdentity = (): string | undefined =>
-  course.value ? identityOf(course.value) : knownIdentity();
 
 /** The salt that was typed, or stored for the dropped course, and the assignment that was being graded then. */
 const typed = signal<{ text: string; identity: string | undefined } | null>(null);
@@ -397,9 +390,7 @@ export function clear(): void {
   submitters = new Map();
   batch(() => {
     setRoster('');
-    forgetAccepted();
-    countsLatest.value = false;
-    showsAnswers.value = false;
+    forgetTableChoices();
     results.value = [];
     skippedFiles.value = [];
     notJudged.value = 0;

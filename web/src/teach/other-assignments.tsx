@@ -2,7 +2,8 @@
 import { computed } from '@preact/signals';
 import { isDerived } from '../share/assignment-id';
 import { plural } from '../ui/format';
-import { chooseOwn, chooseReady, gradedIdentity, isReadyHomework, judge, results } from './hand-ins';
+import { gradedIdentity, isReadyHomework, results } from './graded-assignment';
+import { chooseOwn, chooseReady, judge } from './hand-ins';
 import { assignmentsAmong, type NamedAssignment } from './named-assignments';
 import { isComplete } from './sheet-state';
 

@@ -5,12 +5,12 @@ import { hasOrderedConflict, hasWorseAnswerCounted, type Student } from '../grad
 import { nameOfSubmitter, needsAcceptance, type Remark } from '../grading/class/students';
 import { Switch } from '../ui/fields';
 import { count } from '../ui/format';
-import { countsLatest, isAccepted, setAccepted } from './grading-choices';
+import { choices, choose, chooseRow, isAccepted, setAccepted } from './grading-choices';
 import { KeepAllButton } from './marking/class-answers';
 import { OfferedMarks, offeredMarks } from './marking/offered-marks';
 import { classQuestions } from './marking/overrule';
 import { hasMarking, MarkingRemarks } from './marking/status';
-import { chooseRow, chosenRows, roster } from './roster-state';
+import { roster } from './roster-state';
 import { isComplete, sheet } from './sheet-state';
 
 const HEADINGS: [Remark['kind'], string][] = [
@@ -37,7 +37,7 @@ export function Remarks() {
   const hasAny =
     hasMarking() ||
     offeredMarks.value.length > 0 ||
-    chosenRows.value.size > 0 ||
+    choices.value.rows.size > 0 ||
     students.some(({ remarks }) => remarks.length > 0);
   if (!isComplete.value || !hasAny) return null;
   return (
@@ -118,8 +118,10 @@ function KeepChoices() {
 }
 
 function ConflictChoice({ students }: { students: readonly Student[] }) {
+  const { countsLatest } = choices.value;
+
   // The assignment's own rule may have settled them all.
-  const unsettled = countsLatest.value ? students : students.filter(hasWorseAnswerCounted);
+  const unsettled = countsLatest ? students : students.filter(hasWorseAnswerCounted);
   if (unsettled.length === 0) return null;
 
   if (!unsettled.some(hasOrderedConflict)) {
@@ -132,7 +134,7 @@ function ConflictChoice({ students }: { students: readonly Student[] }) {
   }
   return (
     <li>
-      <Switch on={countsLatest.value} set={(on) => (countsLatest.value = on)}>
+      <Switch on={countsLatest} set={(on) => choose({ countsLatest: on })}>
         Count the latest upload instead of the worse answer
       </Switch>
     </li>
@@ -173,7 +175,7 @@ function RowChoice({ student }: { student: Student }) {
 
 function ChosenMatches() {
   const matches = sheet.value.students.flatMap(({ name, submitters }) =>
-    submitters.filter(({ key }) => chosenRows.value.has(key)).map((submitter) => ({ name, submitter })),
+    submitters.filter(({ key }) => choices.value.rows.has(key)).map((submitter) => ({ name, submitter })),
   );
   if (matches.length === 0) return null;
   return (

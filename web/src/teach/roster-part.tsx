@@ -6,9 +6,11 @@ import { filesOfInput } from '../panels/dropped';
 import { count, plural } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { Select } from '../ui/select';
-import { results, wrong } from './hand-ins';
+import { results } from './graded-assignment';
+import { choose } from './grading-choices';
+import { wrong } from './hand-ins';
 import { FilePicker } from './parts';
-import { chosenColumn, roster, rosterError, rosterSource, setRoster, takeRoster } from './roster-state';
+import { roster, rosterError, rosterSource, setRoster, takeRoster } from './roster-state';
 import { assignmentTitle, canExport, exportGradebook, gradebook, gradeColumn } from './sheet-state';
 
 export function RosterPart() {
@@ -102,7 +104,7 @@ function ColumnChoice({ of }: { of: Roster }) {
       label="Column"
       value={chosen ? String(chosen.index) : ''}
       options={chosen ? options : [['', 'Choose one…'], ...options]}
-      set={(value) => (chosenColumn.value = columns.find(({ index }) => String(index) === value) ?? null)}
+      set={(value) => choose({ column: columns.find(({ index }) => String(index) === value) ?? null })}
     />
   );
 }

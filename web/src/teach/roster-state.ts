@@ -1,11 +1,10 @@
-/** The roster on the page, and the teacher's decisions about it. None of this is stored. */
+/** The roster on the page. It is not stored. */
 import { batch, computed, signal } from '@preact/signals';
 import { tooLarge } from '../engine/decoded';
-import type { GradeColumn } from '../grading/class/gradebook';
-import type { ChosenRows } from '../grading/class/matching';
 import { decodeRoster, MAX_ROSTER_BYTES, readRoster } from '../grading/class/roster';
 import { uploadersOf } from '../grading/class/uploaders';
 import type { Dropped } from '../panels/dropped';
+import { forgetChoices } from './grading-choices';
 
 /** The file's name is null for a pasted list. */
 export const rosterSource = signal<{ file: string | null; text: string }>({ file: null, text: '' });
@@ -17,23 +16,11 @@ const read = computed(() =>
 export const roster = computed(() => (read.value && 'rows' in read.value ? read.value : null));
 export const rosterError = computed(() => (read.value && 'place' in read.value ? read.value : null));
 
-export const chosenRows = signal<ChosenRows>(new Map());
-export const chosenColumn = signal<GradeColumn | null>(null);
-
 export function setRoster(text: string, file: string | null = null): void {
   batch(() => {
     rosterSource.value = { file, text };
-    chosenRows.value = new Map();
-    chosenColumn.value = null;
+    forgetChoices('rows', 'column');
   });
-}
-
-/** Null takes the decision back. */
-export function chooseRow(submitter: string, row: number | null): void {
-  const rows = new Map(chosenRows.value);
-  if (row === null) rows.delete(submitter);
-  else rows.set(submitter, row);
-  chosenRows.value = rows;
 }
 
 /** A table in a folder, or with an uploader in its name, is a student's file. */

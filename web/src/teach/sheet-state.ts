@@ -7,12 +7,10 @@ import { STEPS } from '../grading/steps';
 import { generatedSetOf } from '../share/generated-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../share/course';
 import { download } from '../ui/download';
-import { counts, title } from './course-form';
-import { countsLatest, forgetAccepted, isAccepted } from './grading-choices';
+import { course, gradedIdentity, results, setUpCourse } from './graded-assignment';
+import { choices, choose, forgetChoices, isAccepted, isColumnTaken } from './grading-choices';
 import {
-  course,
   currentMarks,
-  gradedIdentity,
   isOutdated,
   judgedWith,
   linked,
@@ -20,12 +18,11 @@ import {
   own,
   preparing,
   progress,
-  results,
   rows,
   salt,
   skippedFiles,
 } from './hand-ins';
-import { chosenColumn, chosenRows, roster, rosterSource } from './roster-state';
+import { roster, rosterSource } from './roster-state';
 import { bundled, tasksSetUp } from './set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
@@ -37,20 +34,8 @@ export const canExport = computed(
   () => isComplete.value && results.value.length > 0 && judgedWith.value === salt.value,
 );
 
-/** The course in the form, if no other was dropped and some hand-in belongs to it, or none is judged yet. */
-export const setUpCourse = computed(() => {
-  if (course.value !== null) return null;
-  const tasks = tasksSetUp(bundled.value);
-  const ids = idsOfTasks(tasks);
-  const isMeant =
-    results.value.length === 0
-      ? ids.length > 0
-      : results.value.some(({ exercise }) => ids.includes(exercise));
-  return isMeant ? { ...tasks, title: title.value.trim() || 'untitled', counts: counts.value } : null;
-});
-
-// The teacher accepted certain totals, and another assignment would give others.
-computed(() => JSON.stringify(course.value ?? tasksSetUp(bundled.value))).subscribe(forgetAccepted);
+// The teacher accepted certain totals, and an edit would give others.
+computed(() => JSON.stringify(course.value ?? tasksSetUp(bundled.value))).subscribe(() => forgetChoices('accepted'));
 
 /** The texts of the exercises and steps that are known here. Later ones replace earlier ones of the same id. */
 export const knownTexts = computed(() => [
@@ -76,6 +61,10 @@ const titles = computed(() => {
   });
   return new Map([...bundled.value, ...puzzles, ...STEPS, ...named].map(({ id, title }) => [id, title]));
 });
+
+// Other choices must not rebuild a large table.
+const chosenRows = computed(() => choices.value.rows);
+const countsLatest = computed(() => choices.value.countsLatest);
 
 export const sheet = computed(() => {
   const tasks = course.value ?? setUpCourse.value;
@@ -106,10 +95,13 @@ export function exportFiles(): void {
 
 export const assignmentTitle = computed(() => (course.value ?? setUpCourse.value)?.title ?? '');
 
-export const gradeColumn = computed(
-  () =>
-    chosenColumn.value ?? (roster.value && columnFor(roster.value, assignmentTitle.value, sheet.value.most)),
-);
+export const gradeColumn = computed(() => {
+  if (choices.value.column) return choices.value.column;
+
+  // The loaded gradebook predates the import of another assignment's grades, so their column still looks unused.
+  const likely = roster.value && columnFor(roster.value, assignmentTitle.value, sheet.value.most);
+  return likely && isColumnTaken(likely) ? null : likely;
+});
 
 /** The roster with the grades, once everything is graded and its column is known. */
 export const gradebook = computed(() => {
@@ -118,6 +110,9 @@ export const gradebook = computed(() => {
 });
 
 export function exportGradebook(): void {
+  if (!gradebook.value) return;
+
   const stem = rosterSource.value.file?.replace(/\.\w+$/, '') ?? 'roster';
-  if (gradebook.value) download(`${stem}-graded.csv`, 'text/csv', gradebook.value.text);
+  download(`${stem}-graded.csv`, 'text/csv', gradebook.value.text);
+  if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
 }

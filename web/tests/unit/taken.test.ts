@@ -7,6 +7,7 @@ import { askExercise } from '../../src/engine/ask-exercise';
 import { courseFileOf } from '../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../src/panels/dropped';
 import * as courseForm from '../../src/teach/course-form';
+import * as graded from '../../src/teach/graded-assignment';
 import * as handIns from '../../src/teach/hand-ins';
 import * as salts from '../../src/teach/salts';
 import { zipOf } from '../zips';
@@ -66,7 +67,7 @@ const dropped = (files: Record<string, string>): Dropped[] =>
   Object.entries(files).map(([name, text]) => ({ name, file: new File([text], name) }));
 const take = (files: Record<string, string>): Promise<void> =>
   handIns.take({ files: dropped(files), skipped: [], unread: [] });
-const verdicts = (): string[] => handIns.results.value.map(({ file, verdict }) => `${file}: ${verdict}`);
+const verdicts = (): string[] => graded.results.value.map(({ file, verdict }) => `${file}: ${verdict}`);
 
 describe('hand-ins are judged', () => {
   test('by the dropped course, not by the one being set up', async () => {
@@ -150,7 +151,7 @@ describe('hand-ins are judged', () => {
           exercises: [{ text: exercise(5) }],
         }),
       });
-      expect([handIns.course.value?.key, handIns.wrongSalt.value]).toEqual([key, null]);
+      expect([graded.course.value?.key, handIns.wrongSalt.value]).toEqual([key, null]);
     }
   });
 
@@ -216,7 +217,7 @@ describe('hand-ins are judged', () => {
   test('separately if two files share a name, and once if they are identical', async () => {
     const [ada, bob] = [handIn('two-leaders'), handIn('two-leaders', 'bob')];
     for (const text of [ada, bob, ada, bob]) await take({ 'two-leaders.json': text });
-    expect(handIns.results.value.map(({ file, tag }) => [file, tag])).toEqual([
+    expect(graded.results.value.map(({ file, tag }) => [file, tag])).toEqual([
       ['two-leaders.json', 'ada'],
       ['two-leaders.json (2)', 'bob'],
     ]);
@@ -229,7 +230,7 @@ describe('hand-ins are judged', () => {
     };
     const text = handIn('two-leaders');
     await take(Object.fromEntries([1, 2, 3, 4, 5].map((nth) => [`${nth}.json`, text])));
-    expect(handIns.results.value.length + handIns.notJudged.value).toBe(5);
+    expect(graded.results.value.length + handIns.notJudged.value).toBe(5);
     expect(handIns.notJudged.value).toBeGreaterThan(1);
     judging.onJudge = () => undefined;
     await handIns.judge();

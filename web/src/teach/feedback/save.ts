@@ -11,7 +11,7 @@ import { isLocalAddress } from '../../share/local-address';
 import { spellingsOf } from '../../share/salt-spellings';
 import { download, fileName } from '../../ui/download';
 import { keyOfCourse } from '../graded-puzzles';
-import { showsAnswers } from '../grading-choices';
+import { choices } from '../grading-choices';
 import { judgedWith, linked, textOfHandIn } from '../hand-ins';
 import { linkOf } from '../set-up';
 import { assignmentTitle, sheet, textOfExercise } from '../sheet-state';
@@ -61,7 +61,7 @@ async function sourcesOnPage(core: Core): Promise<Sources> {
 
   return {
     core,
-    showsAnswers: showsAnswers.peek(),
+    showsAnswers: choices.peek().showsAnswers,
     salts: spellingsOf(judgedWith.peek() ?? ''),
     keyFor: (task) => (linked.peek().has(task) ? '' : key),
     textOfTask: textOfExercise,
