@@ -30,12 +30,17 @@ async function threadCalls(reportProgress: () => void) {
   };
 }
 
-function judge(text: string, salts: Spellings, own: readonly string[]): Promise<Omit<Result, 'file'>> {
+function judge(
+  text: string,
+  salts: Spellings,
+  own: readonly string[],
+  earlier: readonly string[] = [],
+): Promise<Omit<Result, 'file'>> {
   if (isCode(text)) return judgeCodeInSandbox(text, salts[0], own);
 
   return judgedWithAny(
     salts,
-    (salt) => judge_hand_in({ hand_in: text, salt, own: withoutSteps(own) }),
+    (salt) => judge_hand_in({ hand_in: text, salt, own: withoutSteps(own), earlier }),
     ({ verdict }) => verdict === 'wrong-seed',
   );
 }

@@ -226,7 +226,7 @@ fn submit(exercise: &Exercise, work: Vec<(String, Json)>) -> Result<(f64, Scored
     let text = submission(exercise, &course.key, &Student::default(), &Json::Object(work), "solution")
         .map_err(|bad| bad.message.clone())?;
 
-    let scored = ScoredJudgement::of(&|_| Some(exercise.clone()), &[], &text, course);
+    let scored = ScoredJudgement::of(&|_| Some(exercise.clone()), &[], &[], &text, course);
     if !matches!(scored.judgement.verdict, HandInVerdict::Solved | HandInVerdict::Unsolved) {
         return Err(scored.judgement.reason);
     }

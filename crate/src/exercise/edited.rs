@@ -1,13 +1,58 @@
 //! Decides whether an answer still counts after the teacher has edited its exercise.
 //!
-//! The grader has only the new version, so it replays the answer there. The result counts unless the edit may have
-//! lowered it. In that case the verdict is `OtherVersion`, which leaves the student's total blank.
-//! A task with a teacher's questions then still reports each of them, so that an edit of one leaves the others counting.
+//! The grader replays the answer on the new version. The result counts unless the edit may have lowered it. In that case
+//! the verdict is `OtherVersion`, which leaves the student's total blank.
+//!
+//! A task with a teacher's questions reports each of them, so that an edit of one leaves the others counting. Its
+//! assignment also keeps its earlier versions, which grade whatever the new one cannot.
 
-use super::Task;
-use super::assignment::{Judged, Stop};
+use crate::scenario::Json;
+
+use super::assignment::{Course, Judged, Stop};
 use super::hand_in::Envelope;
+use super::sheet::grade::GradedItem;
 use super::verdict::{HandInVerdict, not_met};
+use super::{Exercise, Task};
+
+/// An earlier version of a task.
+pub(super) struct Earlier {
+    /// Among all of the assignment's earlier tasks, which are listed oldest first.
+    pub position: usize,
+    pub exercise: Exercise,
+}
+
+impl Earlier {
+    /// Newest first, because the last text with a question has its corrected key. A damaged text grades nothing.
+    pub fn versions_of(current: &Exercise, texts: &[String]) -> Vec<Self> {
+        if current.versions.extension.sheet.asks.is_empty() {
+            return Vec::new();
+        }
+
+        let read = |(position, text): (usize, &String)| {
+            let exercise = Exercise::read(text).ok()?;
+            (exercise.id == current.id).then_some(Self { position, exercise })
+        };
+        texts.iter().enumerate().rev().filter_map(read).collect()
+    }
+}
+
+/// Grades the answer to a changed question by the version that the student saw, if that was kept.
+pub(super) fn grade_as_asked(
+    item: &mut GradedItem,
+    versions: &[Earlier],
+    course: Course<'_>,
+    submission: &Json,
+) -> Result<(), Stop> {
+    for Earlier { position, exercise } in versions {
+        let sheet = &exercise.versions.extension.sheet;
+        if let Some(graded) = sheet.grade_if_asked(&exercise.id, course, &item.id, submission)? {
+            // A question is worth the same to the whole class.
+            *item = GradedItem { points: item.points, earlier: Some(*position), ..graded };
+            break;
+        }
+    }
+    Ok(())
+}
 
 /// Fails if the edit may have cost the student points.
 pub(super) fn check(task: &Task, envelope: &Envelope, judged: &Judged) -> Result<(), Stop> {

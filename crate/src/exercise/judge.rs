@@ -8,7 +8,7 @@ use crate::sim::{Action, Timed};
 
 use super::Exercise;
 use super::assignment::{Course, Judged, Stop, seed_of};
-use super::edited;
+use super::edited::{self, Earlier};
 use super::engine::engine;
 use super::hand_in::{Envelope, LONGEST_HAND_IN, Work, newer_format};
 use super::idle::share_earned;
@@ -18,7 +18,7 @@ use super::question::SingleQuestion;
 use super::replica_set::ReplicaSet;
 use super::salt::{CourseKey, Salt};
 use super::sheet::answers;
-use super::sheet::grade::{GradedItem, points_earned, shortfall};
+use super::sheet::grade::{GradedItem, GradedKind, points_earned, shortfall};
 use super::verdict::{HandInVerdict, PartJudged, not_met};
 
 /// The result of judging a hand-in.
@@ -84,30 +84,33 @@ enum Version {
     Edited,
     /// Edited, and the same run now meets fewer parts of the goal.
     OtherGoal,
+    /// Edited, and the run was judged by the earlier task at this position.
+    Earlier(usize),
 }
 
 /// Judges the text of a hand-in, for a course with this salt. `known` looks up an exercise by id.
 #[must_use]
 pub fn judge(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, salt: &Salt) -> Judgement {
-    ScoredJudgement::of(known, &[], text, Course { key: salt.course_key(), salt: Some(salt) }).judgement
+    ScoredJudgement::of(known, &[], &[], text, Course { key: salt.course_key(), salt: Some(salt) }).judgement
 }
 
 /// Judges a hand-in on a student's page, which has the course key but not the salt. Settings are tried on the
 /// practice seeds. Predictions reveal the right answers, which the student can see in the run anyway.
 #[must_use]
 pub fn judge_with_key(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, key: CourseKey) -> Judgement {
-    ScoredJudgement::of(known, &[], text, Course { key, salt: None }).judgement
+    ScoredJudgement::of(known, &[], &[], text, Course { key, salt: None }).judgement
 }
 
 impl ScoredJudgement {
     pub(super) fn of(
         known: &dyn Fn(&str) -> Option<Exercise>,
         questions: &[SingleQuestion],
+        earlier: &[String],
         text: &str,
         course: Course<'_>,
     ) -> Self {
         let mut judgement = Judgement::empty();
-        match judgement.fill(known, questions, text, course) {
+        match judgement.fill(known, questions, earlier, text, course) {
             Ok(Extras { part_scores, edited, items }) => Self { judgement, part_scores, edited, items },
             Err(Stop(verdict, reason)) => Self {
                 judgement: Judgement { verdict, reason, score: 0.0, ..judgement },
@@ -139,6 +142,7 @@ impl Judgement {
         &mut self,
         known: &dyn Fn(&str) -> Option<Exercise>,
         questions: &[SingleQuestion],
+        earlier: &[String],
         text: &str,
         course: Course<'_>,
     ) -> Result<Extras, Stop> {
@@ -176,23 +180,53 @@ impl Judgement {
         self.kind = exercise.task.kind();
         if exercise.versions.include(&envelope.version, envelope.unordered.as_deref()) {
             self.replay(exercise, &envelope, &json, course, Version::Same)?;
-            let items = self.grade_questions(exercise, &envelope, &json, course, Version::Same)?;
+            let items = self.grade_questions(exercise, &[], &envelope, &json, course, Version::Same)?;
             return Ok(Extras { items, ..Extras::default() });
         }
 
-        let version = self.replay(exercise, &envelope, &json, course, Version::Edited).map_err(|stop| {
+        let earlier = Earlier::versions_of(exercise, earlier);
+        let version = self.replay_edited(exercise, &earlier, &envelope, &json, course).map_err(|stop| {
             self.actions = 0;
             self.sequence.clear();
             edited::excuse(&exercise.task, stop)
         })?;
-        let items = self.grade_questions(exercise, &envelope, &json, course, version)?;
+        let items = self.grade_questions(exercise, &earlier, &envelope, &json, course, version)?;
         Ok(Extras { edited: true, items, ..Extras::default() })
+    }
+
+    /// Judges the run by the newest version in which it holds.
+    fn replay_edited(
+        &mut self,
+        exercise: &Exercise,
+        earlier: &[Earlier],
+        envelope: &Envelope,
+        json: &Json,
+        course: Course<'_>,
+    ) -> Result<Version, Stop> {
+        let unplayed = self.clone();
+        let outcome = self.replay(exercise, envelope, json, course, Version::Edited);
+        if matches!(outcome, Ok(Version::Edited)) {
+            return outcome;
+        }
+
+        // Every run would meet a version without a goal.
+        let has_goal = |one: &Exercise| one.versions.extension.sheet.has_goal();
+        for old in earlier.iter().filter(|old| has_goal(&old.exercise) || !has_goal(exercise)) {
+            let mut replayed = unplayed.clone();
+            let version = replayed.replay(&old.exercise, envelope, json, course, Version::Edited);
+            if matches!(version, Ok(Version::Edited)) {
+                *self = replayed;
+                return Ok(Version::Earlier(old.position));
+            }
+        }
+        outcome
     }
 
     /// Adds the teacher's questions to the verdict on the goal.
     fn grade_questions(
         &mut self,
         exercise: &Exercise,
+        earlier: &[Earlier],
         envelope: &Envelope,
         json: &Json,
         course: Course<'_>,
@@ -209,9 +243,16 @@ impl Judgement {
         let changed: Vec<_> = sheet.asks.iter().filter(is_changed).collect();
 
         let trace = envelope.trace.as_deref().unwrap_or_default();
-        let goal = sheet.goal_item(&self.parts, self.score, trace, matches!(version, Version::OtherGoal));
+        let mut goal = sheet.goal_item(&self.parts, self.score, trace, matches!(version, Version::OtherGoal));
+        if let Version::Earlier(position) = version {
+            goal.earlier = Some(position);
+        }
+
         let mut items = sheet.grade(&exercise.id, course, &answers, &changed, goal)?;
         for item in &mut items {
+            if item.changed && item.kind != GradedKind::Goal {
+                edited::grade_as_asked(item, earlier, course, json)?;
+            }
             if let Some(version) = answers::answered_version(&item.id, json) {
                 item.add_to_digests(version);
             }
@@ -229,10 +270,10 @@ impl Judgement {
         }
 
         self.score = points_earned(&items) / items.iter().map(|item| item.points).sum::<f64>();
-        if let Some(reason) = shortfall(&items) {
-            self.verdict = HandInVerdict::Unsolved;
-            self.reason = reason;
-        }
+        (self.verdict, self.reason) = match shortfall(&items) {
+            Some(reason) => (HandInVerdict::Unsolved, reason),
+            None => (HandInVerdict::Solved, String::new()),
+        };
         Ok(items)
     }
 
@@ -262,7 +303,7 @@ impl Judgement {
         let assignment = exercise.assign(course, &envelope.student);
         let judged = assignment.judge(&work, &mut self.events)?;
         match version {
-            Version::Edited | Version::OtherGoal => {
+            Version::Edited | Version::OtherGoal | Version::Earlier(_) => {
                 if let Err(stop) = edited::check(&exercise.task, envelope, &judged) {
                     // In the same run, the teacher's questions still mean the same.
                     let has_questions = !exercise.versions.extension.sheet.asks.is_empty();

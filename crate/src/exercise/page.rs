@@ -94,6 +94,10 @@ pub struct ToJudge {
     #[serde(default)]
     #[cfg_attr(target_arch = "wasm32", tsify(type = "readonly string[]"))]
     own: Vec<String>,
+    /// The texts of those exercises before the teacher's edits, oldest first.
+    #[serde(default)]
+    #[cfg_attr(target_arch = "wasm32", tsify(type = "readonly string[]"))]
+    earlier: Vec<String>,
 }
 
 /// The secret salt of a course.
@@ -261,7 +265,9 @@ pub(crate) fn hand_in(whom: ForWhom, done: &Json) -> Result<String, BadInput> {
     submission(&exercise, &key, &student, done, ROOT)
 }
 
-pub(crate) fn judged(ToJudge { hand_in, salt, key, own }: &ToJudge) -> Result<ScoredJudgement, BadInput> {
+pub(crate) fn judged(
+    ToJudge { hand_in, salt, key, own, earlier }: &ToJudge,
+) -> Result<ScoredJudgement, BadInput> {
     let key = key.as_deref().map(CourseKey::read).transpose()?;
     let (mut exercises, mut questions) = (Vec::new(), Vec::new());
     for text in own.iter().take(MAX_OWN) {
@@ -278,7 +284,7 @@ pub(crate) fn judged(ToJudge { hand_in, salt, key, own }: &ToJudge) -> Result<Sc
         Some(key) => Course { key, salt: None },
         None => Course { key: salt.course_key(), salt: Some(&salt) },
     };
-    Ok(ScoredJudgement::of(&known, &questions, hand_in, course))
+    Ok(ScoredJudgement::of(&known, &questions, earlier, hand_in, course))
 }
 
 impl Salted {

@@ -26,7 +26,13 @@ export async function exercises(
   files: readonly string[],
   salt: string,
   homework?: Course,
-): Promise<{ own: string[]; salts: Spellings; pointsByTask?: Points; assignment?: AssignmentSummary }> {
+): Promise<{
+  own: string[];
+  earlier: string[];
+  salts: Spellings;
+  pointsByTask?: Points;
+  assignment?: AssignmentSummary;
+}> {
   const read = await Promise.all(files.map((file) => exercisesIn(file, salt)));
   if (homework) read.push({ file: homework.title, texts: [], points: pointsIn(homework), course: homework });
 
@@ -47,6 +53,7 @@ export async function exercises(
   return {
     ...(courses.length > 0 && { assignment: summaryOf(courses) }),
     own: given.map(({ text }) => text),
+    earlier: courses.flatMap(({ earlier = [] }) => earlier),
     salts: spellingsOf(salt, known),
     ...(points.length > 0 && { pointsByTask: Object.fromEntries(points) }),
   };
@@ -111,6 +118,8 @@ async function exercisesIn(
   course?: Course;
 }> {
   const text = await readText(file, COURSE_LIMITS.bytes);
+  if (text.trim() === '') throw new Failure(`${file}: the file is empty`);
+
   // The core would take such a text for the ID of a bundled exercise.
   if (text.includes('{') && !/^\s*[{[]/.test(text))
     throw new Failure(`${file}: file: is damaged: it is not valid JSON`);

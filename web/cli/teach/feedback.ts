@@ -29,6 +29,7 @@ const coreInThisThread: Core = {
 /** What `verify` knows, and `merge` does not. */
 export interface Graded {
   own: readonly string[];
+  earlier: readonly string[];
   salts: Spellings;
   showsAnswers: boolean;
   /** The submissions by their paths. Standard input cannot be read twice. */
@@ -56,13 +57,14 @@ export async function titlesForStudents(
   return new Map([...sets, ...list_exercises(), ...STEPS, ...named].map(({ id, title }) => [id, title]));
 }
 
-async function sourcesOf({ own, salts, showsAnswers, texts }: Graded): Promise<Sources> {
+async function sourcesOf({ own, earlier, salts, showsAnswers, texts }: Graded): Promise<Sources> {
   await loadCore();
   const key = course_key({ salt: salts[0] });
   return {
     core: coreInThisThread,
     showsAnswers,
     salts,
+    earlier,
     keyFor: () => key,
     textOfTask: (task) => own.find((text) => nameOf(text)?.id === task),
     textOfFile: (file) => Promise.resolve(texts.get(file)!),

@@ -72,7 +72,7 @@ export const gradescope = command({
     }
     if (target.endsWith('.zip'))
       await checkOutputs([{ name: 'gradescope', path: target, kind: 'autograder' }], []);
-    const { own, salts, pointsByTask, assignment } = await exercises(
+    const { own, earlier, salts, pointsByTask, assignment } = await exercises(
       values.exercise ?? [],
       await saltOf(values),
     );
@@ -84,6 +84,7 @@ export const gradescope = command({
       points: whole('points', values.points ?? '10', 1, 1_000),
       minutes: whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 2, 40),
       own,
+      ...(earlier.length > 0 && { earlier }),
       ...(visibility !== undefined && { visibility: visibilityOf(visibility) }),
       ...(assignment?.names && { assignments: assignment.names }),
       ...(pointsByTask && { pointsByTask }),

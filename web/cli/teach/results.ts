@@ -225,7 +225,7 @@ function inWords(results: readonly Result[], titles: ReadonlyMap<string, string>
         reason === '' ? '' : `: ${plain(reason)}`
       }`,
   );
-  const all = byVerdict(results) || 'none';
+  const all = byVerdict(results, results[0]?.assignment?.names) || 'none';
   const isProject = results[0]?.assignment?.tests !== undefined;
   const what = isProject ? 'Tests of all projects' : handIns(results.length);
   return `${lines.join('\n')}${lines.length > 0 ? '\n' : ''}${what}: ${all}\n`;

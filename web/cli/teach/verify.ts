@@ -131,6 +131,8 @@ export interface Known {
   salts: Spellings;
   /** The texts of exercises that are not bundled. */
   own: readonly string[];
+  /** Their earlier versions, oldest first. */
+  earlier?: readonly string[];
 }
 
 /** Adds each file's text to `texts`, if that is given. */
@@ -160,7 +162,7 @@ async function judged(
 /** Judges two at a time, and yields the results in order. After `stop` aborts, yields only the finished ones. */
 export async function* resultsOf(
   read: readonly Read[],
-  { salts, own }: Known,
+  { salts, own, earlier }: Known,
   stop?: AbortSignal,
 ): AsyncGenerator<Result> {
   const pool = startThreads(TWO_THREADS);
@@ -168,7 +170,7 @@ export async function* resultsOf(
   const results = pool.inOrder(read, async (thread, { file, text }) => {
     if (typeof text !== 'string') return unread(file, text);
     try {
-      return { file, ...(await thread.call('judge', [text, salts, own])), ...identifiersOf(text) };
+      return { file, ...(await thread.call('judge', [text, salts, own, earlier])), ...identifiersOf(text) };
     } catch (failure) {
       return stop?.aborted ? null : unjudged(file, `the grader failed: ${(failure as Error).message}`);
     }

@@ -17,6 +17,8 @@ export interface AutograderSettings {
   salts: Spellings;
   /** The texts of exercises and steps that are not bundled. */
   own: readonly string[];
+  /** Their earlier versions, oldest first. */
+  earlier?: readonly string[];
   /** The ids of the required exercises; empty to accept any. */
   expected: string[];
   /** What a task is worth, unless `pointsByTask` names it. */

@@ -9,7 +9,7 @@ import { digest } from '../share/digest';
 import type { Points } from '../share/course';
 import { isZipName, type NoText } from '../engine/decoded';
 import type { HandInVerdict, Judgement } from '../engine/exercise-protocol';
-import { assignmentNamedIn, type AssignmentName } from '../share/assignment-id';
+import { assignmentNamedIn, isForOtherAssignment, type AssignmentName } from '../share/assignment-id';
 
 /** The result for a file. `unjudged`: the judge failed, the file could not be read, or it needs another salt or a mark. */
 export interface Result extends Omit<Judgement, 'verdict'> {
@@ -127,11 +127,12 @@ export const unread = (file: string, why: NoText | null): Result =>
 
 export const solved = ({ verdict }: Result): boolean => verdict === 'solved';
 
-/** "123 solved, 67 unsolved, 1 truncated", most frequent first. */
-export function byVerdict(results: readonly Result[]): string {
+/** "123 solved, 67 unsolved, 1 truncated", most frequent first. A verdict says nothing about another assignment's file. */
+export function byVerdict(results: readonly Result[], graded: readonly AssignmentName[] = []): string {
   const counts = new Map<string, number>();
   for (const result of results) {
-    const verdict = countUnmarked(result) > 0 ? 'to mark' : result.verdict;
+    let verdict: string = countUnmarked(result) > 0 ? 'to mark' : result.verdict;
+    if (graded.length > 0 && isForOtherAssignment(result, graded)) verdict = 'for another assignment';
     counts.set(verdict, (counts.get(verdict) ?? 0) + 1);
   }
   const sorted = [...counts].sort(([, one], [, other]) => other - one);

@@ -2,7 +2,7 @@
 import { batch, effect, untracked } from '@preact/signals';
 import type { BadInput } from '../engine/protocol';
 import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
-import { readCourseFile, readCourseLink, withoutKeys } from '../share/course-link';
+import { readCourseFile, readCourseLink, withoutEarlierTasks, withoutKeys } from '../share/course-link';
 import { readProgramFile } from '../share/shared-program';
 import { assignmentKey, course, COURSE_KEY, storedAssignments, storedCourse } from '../site/assignment';
 import { activities } from '../state/learning';
@@ -149,7 +149,7 @@ function take(read: Course | BadInput, from?: string): boolean {
     return false;
   }
 
-  const assignment = withKnownIdentity(read);
+  const assignment = withKnownIdentity(withoutEarlierTasks(read));
   const before = storedCourse(assignmentKey(identityOf(assignment)));
   openCourse(assignment);
 

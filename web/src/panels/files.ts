@@ -4,11 +4,14 @@ import type { BadInput } from '../engine/protocol';
 import { isSource, withoutTools } from '../share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
+import { isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
 import { dismiss, dismissBad, notices, notify } from '../state/notices';
 import { storeTest, nameOfPasted } from '../state/own-tests';
 import { fetched } from '../state/parts';
+import { filesForTeach } from '../state/teach-part';
+import { openDialog } from '../ui/dialogs';
 import { openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';
 import { submissions, type SubmittedFile } from './own-submission';
@@ -21,6 +24,7 @@ const MAX_ERRORS_SHOWN = 5;
 /** The last file stays on the stage. Errors come at the end, since each opened file dismisses notices. */
 export async function openFiles(given: readonly File[], environments: readonly string[] = []): Promise<void> {
   if (given.length === 0) notify('No files were found.', 'bad');
+  if (tookSalt(given)) return;
   // A program's folder often holds the zip in which it was handed in.
   if (await tookProgram(given, environments)) return;
   const hasZip = given.some(({ name }) => isZipName(name));
@@ -45,6 +49,15 @@ export async function openFiles(given: readonly File[], environments: readonly s
   if ((files.length < 2 && !hasZip) || wrong.length === 0) return;
   dismissBad();
   notifyErrors(wrong);
+}
+
+/** Only a teacher has a salt, so her place gets all the files. */
+function tookSalt(files: readonly File[]): boolean {
+  if (!files.some(({ name }) => isSaltName(name))) return false;
+
+  filesForTeach.value = files;
+  openDialog.value = 'teach';
+  return true;
 }
 
 async function withZipsOpened(files: readonly File[], wrong: string[]): Promise<readonly File[]> {

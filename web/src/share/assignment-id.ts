@@ -43,6 +43,11 @@ export function isSameAssignment(one: AssignmentName, other: AssignmentName): bo
   return one.title === other.title || one.tasks.toSorted().join() === other.tasks.toSorted().join();
 }
 
+export const isForOtherAssignment = (
+  { made_for }: { made_for?: AssignmentName },
+  graded: readonly AssignmentName[],
+): boolean => made_for !== undefined && !graded.some((one) => isSameAssignment(one, made_for));
+
 export function isAssignmentName(value: unknown): value is AssignmentName {
   const { identity, title, tasks } = (value ?? {}) as Record<string, unknown>;
   const isShortText = (text: unknown): boolean =>

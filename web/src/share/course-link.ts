@@ -17,6 +17,10 @@ export async function courseFragment(course: Course): Promise<string> {
   return `#course.${VERSION}.${await packed(JSON.stringify(course))}`;
 }
 
+export function withoutEarlierTasks({ earlier: _earlier, ...course }: Course): Course {
+  return course;
+}
+
 /**
  * The assignment without its encrypted answer keys, which students cannot open and which do not compress. The empty
  * `sealed` still says that a task has keys. Without a salt, the keys are there for practice.

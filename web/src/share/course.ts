@@ -27,6 +27,11 @@ export interface Course extends FileExtras {
   points?: Points;
   /** Set if the latest upload counts for the teacher's choices and numbers. Without it, the worst answer counts. */
   counts?: 'latest';
+  /**
+   * The texts of the teacher's tasks as students had them before her edits, oldest first. Only graders read them. Left out
+   * if there are none.
+   */
+  earlier?: string[];
 }
 
 /** What each exercise or step is worth, by its id. */
@@ -55,6 +60,7 @@ export const COURSE_LIMITS = {
   lessons: 50,
   exercises: 50,
   steps: 50,
+  earlier: 10_000,
   /** Characters per exercise: the core's limit. */
   text: 200_000,
 } as const;
@@ -73,12 +79,13 @@ const COURSE_FIELDS = [
   'steps',
   'points',
   'counts',
+  'earlier',
 ];
 const EXERCISE_FIELDS = ['id', 'text'];
 
 export function courseOf(value: unknown, place: string): Course {
   const course = objectWith(value, place, ['title', 'lessons', 'exercises']);
-  const { identity, due, key, steps, points, counts } = course;
+  const { identity, due, key, steps, points, counts, earlier } = course;
   if ('salt' in course)
     throw new ValidationError(`${place}.salt`, 'must not be in an assignment: students could read it');
   const read: Course = {
@@ -101,6 +108,9 @@ export function courseOf(value: unknown, place: string): Course {
     if (counts !== 'latest') throw new ValidationError(`${place}.counts`, 'is not "latest"');
     read.counts = counts;
   }
+  if (earlier !== undefined)
+    read.earlier = listAt(earlier, `${place}.earlier`, COURSE_LIMITS.earlier, earlierAt);
+
   // A hand-in names its task by id alone, so exercises and steps share their ids.
   const ids = idsOfTasks(read);
   const twice = ids.findIndex((id, nth) => ids.indexOf(id) < nth);
@@ -140,6 +150,12 @@ function idAt(value: unknown, place: string): string {
 
 const exerciseAt = (value: unknown, place: string): CourseExercise =>
   taskAt(value, place, 'an exercise', nameOf);
+
+function earlierAt(value: unknown, place: string): string {
+  const text = textAt(value, place, COURSE_LIMITS.text);
+  if (nameOf(text) === null) throw new ValidationError(place, 'is not an exercise with an id and a title');
+  return text;
+}
 
 export const stepAt = (value: unknown, place: string): CourseStep =>
   taskAt(value, place, 'a step', nameOfStep);

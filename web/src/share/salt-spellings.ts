@@ -42,3 +42,6 @@ export async function judgedWithAny<T>(
   }
   return judged;
 }
+
+/** A browser numbers a second download. A file in a folder may be a student's. */
+export const isSaltName = (name: string): boolean => !name.includes('/') && /salt[ (\d)-]*\.txt$/i.test(name);

@@ -7,3 +7,6 @@ export type TeachPart = (typeof TEACH_PARTS)[number];
 
 /** Null if the address names none. The place then chooses one. */
 export const teachPart = signal<TeachPart | null>(null);
+
+/** A salt's file that was dropped elsewhere, with the files beside it. The place takes them once it has loaded. */
+export const filesForTeach = signal<readonly File[]>([]);

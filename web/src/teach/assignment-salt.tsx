@@ -2,15 +2,13 @@
  * The salt in the assignment's form. Anyone can test guesses against the key in the link, and a guessed salt opens every
  * answer key. So a new salt is generated, and a typed one counts only if a shared assignment already has it.
  */
-import { useState } from 'preact/hooks';
-import { examine } from '../lessons/exercise/examiner';
-import { spellingFor } from '../share/salt-spellings';
+import { useEffect, useState } from 'preact/hooks';
 import { Switch } from '../ui/fields';
 import { hasSalt } from './assignments';
 import { SaltField } from './salt-field';
-import { keepInFilesOnly } from './salt-files';
+import { fillInSalt, keepInFilesOnly } from './salt-files';
 import { isFilesOnly, setFilesOnly } from './salt-storage';
-import { freshSalt, isBlank, salt, saltOf, storeSalt } from './salts';
+import { freshSalt, isBlank, salt, saltOf } from './salts';
 import { sharedVersion } from './shared-version';
 
 const EXPLAINED =
@@ -23,7 +21,7 @@ export function AssignmentSalt() {
   return (
     <>
       {shared?.key !== undefined && sharedSalt === undefined ? (
-        <MissingSalt key={shared.key} title={shared.title} courseKey={shared.key} />
+        <MissingSalt key={shared.key} title={shared.title} />
       ) : (
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
@@ -52,18 +50,15 @@ function KnownSalt({ sharedSalt }: { sharedSalt: string | undefined }) {
   );
 }
 
-function MissingSalt({ title, courseKey }: { title: string; courseKey: string }) {
+function MissingSalt({ title }: { title: string }) {
   const [typed, setTyped] = useState('');
+
+  // The teacher may have dropped the salt's file before she chose this assignment.
+  useEffect(() => void fillInSalt(), []);
 
   async function take(text: string): Promise<void> {
     setTyped(text);
-    if (isBlank(text)) return;
-
-    const spelling = await spellingFor(courseKey, text, (one) => examine({ ask: 'key', salt: one }));
-    if (spelling === undefined || sharedVersion.peek()?.key !== courseKey) return;
-
-    storeSalt(title, courseKey, spelling);
-    salt.value = spelling;
+    if (!isBlank(text)) await fillInSalt([text]);
   }
 
   const request = isBlank(typed) ? `Enter the salt of “${title}”.` : `This is not the salt of “${title}”.`;

@@ -133,6 +133,7 @@ export function copyOfAssignment(original = formNow(), name = `Copy of ${origina
     ...original,
     ...NEW_FORM,
     identity: randomId(),
+    earlier: undefined,
     title: name.slice(0, COURSE_LIMITS.title),
   };
   return { ...newAssignment(), form };

@@ -24,6 +24,7 @@ export async function saveAutograder(): Promise<void> {
   const settings = {
     salts: spellingsOf(salt, salt),
     own: ownTexts(course),
+    ...(course.earlier && { earlier: course.earlier }),
     assignments: [nameOfAssignment(course)],
     expected: idsOfTasks(course),
     points: DEFAULT_POINTS,

@@ -26,6 +26,7 @@ export interface CourseForm {
   /** Changed budgets of bundled exercises. */
   budgets: Readonly<Record<string, Budget>>;
   own: readonly OwnExercise[];
+  earlier?: Course['earlier'];
   steps: readonly CourseStep[];
   /** The points that the teacher has typed. */
   points?: Points | undefined;
@@ -47,6 +48,7 @@ export const exercises = signal(initial.exercises);
 export const isOrdered = signal(initial.isOrdered);
 export const budgets = signal(initial.budgets);
 export const own = signal(initial.own);
+export const earlier = signal(initial.earlier);
 export const steps = signal(initial.steps);
 export const points = signal(mapOf(initial.points));
 export const counts = signal(initial.counts);
@@ -61,6 +63,7 @@ export const formNow = (): CourseForm => ({
   isOrdered: isOrdered.value,
   budgets: budgets.value,
   own: own.value,
+  earlier: earlier.value,
   steps: steps.value,
   points: points.value.size === 0 ? undefined : Object.fromEntries(points.value),
   counts: counts.value,
@@ -81,6 +84,7 @@ export function fillIn(form: CourseForm): void {
     isOrdered.value = form.isOrdered;
     budgets.value = form.budgets;
     own.value = form.own;
+    earlier.value = form.earlier;
     steps.value = form.steps;
     points.value = mapOf(form.points);
     counts.value = form.counts;
@@ -132,6 +136,7 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
   const text = (value: unknown): string => (typeof value === 'string' ? value : '');
   const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
   const ids = (value: unknown): string[] => list(value).filter((id) => typeof id === 'string');
+  const earlierTexts = ids(read['earlier']).filter(nameOf);
   return {
     identity: text(read['identity']) || undefined,
     title: text(read['title']),
@@ -141,6 +146,7 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
     ...(read['isOrdered'] === true && { isOrdered: true }),
     budgets: Object.fromEntries(Object.entries(read['budgets'] ?? {}).filter(isBudget)),
     own: list(read['own']).flatMap((one) => ownOf(text((one as Partial<OwnExercise> | null)?.text))),
+    ...(earlierTexts.length > 0 && { earlier: earlierTexts }),
     steps: list(read['steps']).flatMap(stepOf),
     points: Object.fromEntries(Object.entries(read['points'] ?? {}).filter(isPointsEntry)),
     ...(read['counts'] === 'latest' && { counts: 'latest' }),

@@ -39,9 +39,9 @@ export function EditWarning() {
   return (
     <section class="edit-warning" aria-label="Changes since you shared" aria-live="polite">
       <p>
-        <b>Do students already have “{shared.title}”?</b> Their link won’t change, so they won’t see added
-        tasks. An answer to a changed task counts only if it still holds. Keep the earlier version to grade
-        their work. For other homework, press “New assignment”.
+        <b>Do students already have “{shared.title}”?</b> Their link won’t change. Your own questions are
+        graded as they saw them. For other changes, keep the earlier version to grade their work. For other
+        homework, press “New assignment”.
       </p>
       <ul>
         {changes.slice(0, MAX_LINES).map((change, nth) => (

@@ -30,3 +30,6 @@ export const setUpCourse = computed(() => {
 
 export const gradedIdentity = (): string | undefined =>
   course.value ? identityOf(course.value) : knownIdentity();
+
+/** A graded item's `earlier` is a position in this list. */
+export const earlierTexts = computed(() => (course.value ?? tasksSetUp(bundled.value)).earlier ?? []);

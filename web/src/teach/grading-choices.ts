@@ -58,7 +58,9 @@ export function forgetChoices(...names: (keyof Choices)[]): void {
 
 /** Clearing the table says nothing about the autograder. */
 export function forgetTableChoices(): void {
-  const kept = [...byAssignment.peek()].map(([key, { visibility }]) => [key, { ...DEFAULTS, visibility }] as const);
+  const kept = [...byAssignment.peek()].map(
+    ([key, { visibility }]) => [key, { ...DEFAULTS, visibility }] as const,
+  );
   byAssignment.value = new Map(kept);
 }
 

@@ -38,7 +38,7 @@ import { OtherAssignments } from './other-assignments';
 import { FilePicker, GRADING_FILES } from './parts';
 import { RosterPart } from './roster-part';
 import { SaltField } from './salt-field';
-import { canExport, exportFiles, exportSheet } from './sheet-state';
+import { canExport, exportFiles, exportSheet, gradedNames } from './sheet-state';
 import { SheetTable } from './sheet-table';
 import { Table } from './table';
 
@@ -286,7 +286,7 @@ function Summary() {
   if (all.length + left === 0) return null;
   return (
     <p role="status" class="hand-ins-summary">
-      {plural(all.length, 'file')}: {byVerdict(all) || 'none'}
+      {plural(all.length, 'file')}: {byVerdict(all, gradedNames.value) || 'none'}
       {left > 0 ? `. Not graded after canceling: ${count(left)}` : ''}
     </p>
   );

@@ -14,7 +14,7 @@ import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
 import { courseFilesIn } from './course-files';
-import { course, gradedIdentity, isReadyHomework, results } from './graded-assignment';
+import { course, gradedIdentity, earlierTexts, isReadyHomework, results } from './graded-assignment';
 import { forgetTableChoices } from './grading-choices';
 import { judgeAll } from './judges';
 import { linkedExercises } from './linked-exercises';
@@ -22,7 +22,7 @@ import { oldMarksAmong } from './marking/old-marks';
 import { confirmed, confirmMarks, marks, storeFromFile } from './marking/store';
 import { assignmentsAmong } from './named-assignments';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
-import { isSaltFile, saltInFile } from './salt-files';
+import { fittingSalt, isSaltFile, saltInFile } from './salt-files';
 import { awaitingSalt, isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { bundled, dependsOnSalt, tasksSetUp } from './set-up';
 import { withZipsOpened, type DatedFile } from './zipped';
@@ -80,7 +80,7 @@ export const judgedWith = signal<string | null>(null);
 /** Everything besides the salt that decides a verdict: the texts of the teacher's tasks, with their answer keys. */
 const taskTexts = computed(() => {
   const assigned = ownTexts(course.value ?? tasksSetUp(bundled.value));
-  return JSON.stringify([assigned, [...own.value], [...linkedExercises()]]);
+  return JSON.stringify([assigned, earlierTexts.value, [...own.value], [...linkedExercises()]]);
 });
 
 const judgedTaskTexts = signal<string | null>(null);
@@ -216,10 +216,11 @@ async function takeFiles(found: Found): Promise<void> {
   ]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
   const given = await courseFilesIn(others, others.length === files.length, salt.value);
+  const saltFromFile = await fittingSalt(given.course?.key);
   batch(() => {
     course.value = given.course ?? course.value;
     // Fill in the salt if this browser has stored it.
-    const courseSalt = given.course ? (saltOf(given.course) ?? typed.value?.text) : undefined;
+    const courseSalt = given.course ? (saltOf(given.course) ?? saltFromFile ?? typed.value?.text) : undefined;
     if (courseSalt !== undefined) typeSalt(courseSalt);
 
     own.value = new Map([...own.value, ...given.exercises]);
@@ -297,6 +298,7 @@ export async function judge(): Promise<void> {
   show();
   judgedWith.value = salt.value;
   judgedTaskTexts.value = taskTexts.value;
+  const earlier = earlierTexts.value;
   const key = (course.value ?? awaitingSalt())?.key;
   const spelling = key === undefined ? storedSpelling(salt.value) : await spellingOfKey(key, salt.value);
   const why = saltError(spelling);
@@ -310,6 +312,7 @@ export async function judge(): Promise<void> {
   const judging = {
     salts: spellingsOf(salt.value, spelling),
     own: texts,
+    earlier,
     linked: linked.value,
     cancel,
     judged: (index: number, result: Result) => {

@@ -20,6 +20,8 @@ export interface Judging {
   salts: Spellings;
   /** The texts of custom exercises. They override bundled ones with the same id. */
   own: readonly string[];
+  /** Their earlier versions, oldest first. */
+  earlier?: readonly string[];
   /** Exercises that were shared by their own link, which has no salt. By id. */
   linked?: ReadonlyMap<string, string>;
   judged(index: number, result: Result): void;
@@ -53,7 +55,7 @@ export async function judgeAll(
 async function resultOf(
   judge: Judge,
   { name, text }: HandIn,
-  { salts, own, linked, cancel }: Judging,
+  { salts, own, earlier = [], linked, cancel }: Judging,
 ): Promise<Result> {
   const hand_in = await text();
   if (typeof hand_in !== 'string') return unread(name, hand_in);
@@ -67,9 +69,10 @@ async function resultOf(
   }
 
   const byLink = linked?.get(exerciseNamedIn(hand_in));
+  const tasks = byLink ? { own: [byLink] } : { own: withoutSteps(own), earlier };
   const reply = await judgedWithAny(
     byLink ? [''] : salts,
-    (salt) => judge.ask<'judge'>({ ask: 'judge', hand_in, salt, own: byLink ? [byLink] : withoutSteps(own) }),
+    (salt) => judge.ask<'judge'>({ ask: 'judge', hand_in, salt, ...tasks }),
     (one) => 'answer' in one && one.answer.verdict === 'wrong-seed',
   );
   return 'answer' in reply

@@ -4,7 +4,7 @@ import { useId } from 'preact/hooks';
 import { MAX_SALT_LENGTH } from '../share/salt-spellings';
 import { AskFirst } from '../ui/fields';
 import { FilePicker } from './parts';
-import { saltInFile } from './salt-files';
+import { forgetSaltFiles, saltInFile } from './salt-files';
 import { isFilesOnly } from './salt-storage';
 import { forgetSalts, publishedSalts, hasStoredSalts } from './salts';
 
@@ -30,6 +30,7 @@ export function SaltField(props: SaltFieldProps) {
   const id = useId();
   // For shared computers.
   const forget = (): void => {
+    forgetSaltFiles();
     forgetSalts();
     set('');
   };

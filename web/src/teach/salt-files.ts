@@ -1,13 +1,15 @@
 /** Salts as files, in the format of `--salt-file`. */
 import { textOf } from '../engine/decoded';
 import { uploadersOf } from '../grading/class/uploaders';
+import { examine } from '../lessons/exercise/examiner';
 import type { Dropped } from '../panels/dropped';
-import { MAX_SALT_LENGTH } from '../share/salt-spellings';
+import { isSaltName, MAX_SALT_LENGTH, spellingFor } from '../share/salt-spellings';
 import { notify } from '../state/notices';
 import { fetched } from '../state/parts';
 import { download, fileName } from '../ui/download';
 import { isFilesOnly, setFilesOnly } from './salt-storage';
-import { markSaltDownloaded, publishedSalts } from './salts';
+import { markSaltDownloaded, publishedSalts, salt as saltInForm, saltOf, storeSalt } from './salts';
+import { sharedVersion } from './shared-version';
 
 /** A larger file cannot be a salt. */
 const MAX_BYTES = 10_000;
@@ -17,10 +19,9 @@ const inFiles = new Set<string>();
 
 const nameFor = (title: string): string => `${fileName(title, 'course')}.salt.txt`;
 
-/** A browser numbers a second download. A file in a folder, or with an uploader in its name, is a student's. */
+/** A file with an uploader in its name is a student's. */
 export function isSaltFile({ name }: Dropped): boolean {
-  if (name.includes('/') || !/salt[ (\d)-]*\.txt$/i.test(name)) return false;
-  return uploadersOf([{ file: name, tag: '' }]).flat().length === 0;
+  return isSaltName(name) && uploadersOf([{ file: name, tag: '' }]).flat().length === 0;
 }
 
 /** Returns the file's name. */
@@ -44,6 +45,36 @@ export async function saltInFile(file: File): Promise<string | null> {
     return null;
   }
 }
+
+/** The first of these salts that fits an assignment's key, as the key spells it. By default, they are this tab's files. */
+export async function fittingSalt(
+  key: string | undefined,
+  salts: Iterable<string> = inFiles,
+): Promise<string | undefined> {
+  if (key === undefined) return undefined;
+
+  for (const text of salts) {
+    const spelling = await spellingFor(key, text, (salt) => examine({ ask: 'key', salt }));
+    if (spelling !== undefined) return spelling;
+  }
+  return undefined;
+}
+
+/** Gives the assignment in the form the salt that it lacks, and returns whether one fits. */
+export async function fillInSalt(salts?: Iterable<string>): Promise<boolean> {
+  const shared = sharedVersion.peek();
+  if (shared?.key === undefined || saltOf(shared) !== undefined) return false;
+
+  const spelling = await fittingSalt(shared.key, salts);
+  if (spelling === undefined || sharedVersion.peek()?.key !== shared.key) return false;
+
+  storeSalt(shared.title, shared.key, spelling);
+  saltInForm.value = spelling;
+  return true;
+}
+
+/** For shared computers. */
+export const forgetSaltFiles = (): void => inFiles.clear();
 
 const unsavedSalts = () => publishedSalts.peek().filter(({ salt }) => !inFiles.has(salt.trim()));
 

@@ -5,6 +5,7 @@ import type { OpenExercise } from '../engine/exercise-protocol';
 import { rounded } from '../grading/class/counting';
 import { bundledExercises, type Budget, type BundledExercise } from '../lessons/exercise/bundled-exercises';
 import { examine } from '../lessons/exercise/examiner';
+import { isSaltName } from '../share/salt-spellings';
 import { generatedSetOf } from '../share/generated-set';
 import { copied } from '../ui/clipboard';
 import { download, fileName } from '../ui/download';
@@ -14,12 +15,19 @@ import {
   idOfStep,
   idsOfTasks,
   isValidPoints,
+  nameOf,
   DEFAULT_POINTS,
   COURSE_LIMITS,
   type Course,
   type CourseExercise,
 } from '../share/course';
-import { COURSE_FILE_ENDING, courseFileOf, courseFragment, withoutKeys } from '../share/course-link';
+import {
+  COURSE_FILE_ENDING,
+  courseFileOf,
+  courseFragment,
+  withoutEarlierTasks,
+  withoutKeys,
+} from '../share/course-link';
 import { kindOf } from '../share/format';
 import { MAX_LINK_LENGTH } from '../share/link';
 import { questionIn } from '../share/single-question';
@@ -31,6 +39,7 @@ import {
   budgets,
   counts,
   due,
+  earlier,
   exercises,
   formNow,
   isOrdered,
@@ -46,8 +55,9 @@ import {
 } from './course-form';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
+import { replaceVersion, sealEarlier } from './earlier-tasks';
 import { hasKeys, keysOf, practiceWarning, resealed } from './keys';
-import { saveSaltFile } from './salt-files';
+import { fillInSalt, saltInFile, saveSaltFile } from './salt-files';
 import { isFilesOnly } from './salt-storage';
 import { awaitingSalt, freshSalt, isBlank, storeSalt, salt, saltOf, storedSpelling } from './salts';
 import { rememberShared, sharedVersion } from './shared-version';
@@ -112,8 +122,18 @@ export function toggle(chosen: typeof lessons, id: string): void {
   chosen.value = now.includes(id) ? now.filter((other) => other !== id) : [...now, id];
 }
 
-/** Adds a custom exercise, replacing any with the same id. Returns null if an error was already shown. */
-export async function addOwn(file: string, text: string): Promise<FeedbackMessage | null> {
+const NEW_QUESTIONS =
+  'Its changed questions count as new ones, so earlier answers keep their earlier key. To see or correct that key, edit the task.';
+
+/**
+ * Adds a custom exercise, replacing any with the same id. `reworded` has the IDs of the questions that, as the teacher
+ * says, have only better wording. Returns null if an error was already shown.
+ */
+export async function addOwn(
+  file: string,
+  text: string,
+  reworded?: ReadonlySet<string>,
+): Promise<FeedbackMessage | null> {
   const reply = await parseExercise(text);
   if (reply === null) return null;
   if ('refused' in reply) {
@@ -122,21 +142,24 @@ export async function addOwn(file: string, text: string): Promise<FeedbackMessag
   }
   const { id, title: name } = reply.answer;
   const before = own.value.find((other) => other.id === id);
-  const exercise = { id, title: name, text };
 
   // An edit that leaves the questions' points alone also leaves the weight that the teacher gave the task.
   const worth = pointsOfQuestions(reply.answer);
-  const earlier = before && worth !== undefined ? await parseExercise(before.text) : null;
-  const hasSameWorth = earlier !== null && 'answer' in earlier && pointsOfQuestions(earlier.answer) === worth;
+  const parsed = before && worth !== undefined ? await parseExercise(before.text) : null;
+  const hasSameWorth = parsed !== null && 'answer' in parsed && pointsOfQuestions(parsed.answer) === worth;
 
+  const replaced = replaceVersion(text, reworded);
+  const exercise = { id, title: name, text: replaced.text };
   batch(() => {
+    earlier.value = replaced.earlier;
     own.value = [...new Map(own.value.map((one) => [one.id, one])).set(id, exercise).values()];
     if (isValidPoints(worth) && !hasSameWorth) points.value = new Map(points.value).set(id, worth);
     exercises.value = exercises.value.filter((other) => other !== id);
   });
   const isAnother = before !== undefined && before.text !== text;
   const instead = isAnother ? `. It replaces “${before.title}”, which had the same id` : '';
-  const warning = practiceWarning([exercise]);
+  const unasked = replaced.hasNewQuestion && !reworded && NEW_QUESTIONS;
+  const warning = [unasked, practiceWarning([exercise])].filter(Boolean).join(' ');
   return { text: `“${name}” is now in your assignment${instead}.`, good: true, ...(warning && { warning }) };
 }
 
@@ -160,7 +183,8 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const form = { ...formOf(read, all), identity: identityOf(read) };
   if (!switchTo({ form, salt: known ?? '', shared: read })) return null;
 
-  const salted = known === undefined ? ' Enter its salt again: the file does not include it.' : '';
+  const isSaltKnown = known !== undefined || (await fillInSalt());
+  const salted = isSaltKnown ? '' : ' Drop its salt’s file too, or enter the salt.';
   return {
     text: `“${read.title}” is open for editing.${salted}`,
     good: true,
@@ -197,6 +221,7 @@ export function formOf(course: Course, all: readonly BundledExercise[]): CourseF
     steps,
     points,
     counts: course.counts,
+    earlier: course.earlier,
     ...form,
     ...(inUsualOrder(form.exercises, all).join() !== form.exercises.join() && { isOrdered: true }),
     added: unknownCourseFields(course),
@@ -214,12 +239,32 @@ async function addFile(file: File): Promise<FeedbackMessage | null> {
   }
 }
 
-export async function addFiles(files: Iterable<File>): Promise<void> {
+/** Says what became of the salts that were just read. */
+async function saltMessage(salts: readonly string[]): Promise<FeedbackMessage> {
+  await fillInSalt();
+  const shared = sharedVersion.value;
+  const known = shared && saltOf(shared);
+  if (known && salts.some((one) => one.normalize() === known.trim().normalize()))
+    return { text: `The salt of “${shared.title}” is filled in.`, good: true };
+
+  if (shared?.key !== undefined && !known)
+    return { text: `This is not the salt of “${shared.title}”.`, good: false };
+  return { text: 'The salt was read. Now choose its assignment, or drop that file here.', good: true };
+}
+
+export async function addFiles(files: readonly File[]): Promise<void> {
+  // The salts come first, so that an assignment's file finds its own.
+  const saltFiles = files.filter(({ name }) => isSaltName(name));
+  const salts = (await Promise.all(saltFiles.map(saltInFile))).filter((one) => one !== null);
+
   const all: FeedbackMessage[] = [];
-  for (const file of files) {
+  for (const file of files.filter((one) => !saltFiles.includes(one))) {
     const came = await addFile(file);
     if (came !== null) all.push(came);
   }
+
+  const aboutSalt = salts.length > 0 ? await saltMessage(salts) : null;
+  if (aboutSalt && (all.length === 0 || !aboutSalt.good)) all.push(aboutSalt);
   if (all.length === 0) return;
   const [first] = all;
   feedback.value =
@@ -253,6 +298,7 @@ export async function courseSetUp(): Promise<Course | null> {
 
   const sealed = await sealOwn(its);
   if (sealed === null) return null;
+  const sealedEarlier = await sealEarlier(its);
   if (key !== undefined) storeSalt(title.value.trim(), key, its);
 
   // An unchanged assignment from an earlier release keeps its link and its file.
@@ -264,7 +310,7 @@ export async function courseSetUp(): Promise<Course | null> {
     ...(due.value.trim() === '' ? {} : { due: due.value.trim() }),
     ...(key === undefined ? {} : { key }),
     lessons: [...lessons.value].sort(),
-    ...tasksSetUp(all, sealed),
+    ...tasksSetUp(all, sealed, sealedEarlier),
     ...(counts.value && { counts: counts.value }),
   };
 }
@@ -327,7 +373,8 @@ function inUsualOrder(ids: readonly string[], all: readonly BundledExercise[]): 
 export function tasksSetUp(
   all: readonly BundledExercise[],
   custom: readonly OwnExercise[] = own.value,
-): Pick<Course, 'exercises' | 'steps' | 'points'> {
+  earlierTexts: readonly string[] = earlier.value ?? [],
+): Pick<Course, 'exercises' | 'steps' | 'points' | 'earlier'> {
   const ids = isOrdered.value ? exercises.value : inUsualOrder(exercises.value, all);
   const chosen = ids.flatMap((id) => {
     const bundled = all.find((one) => one.id === id);
@@ -336,9 +383,11 @@ export function tasksSetUp(
   });
 
   const set = [...chosen, ...custom.map(({ text }) => ({ text }))];
+  const versions = earlierTexts.filter((text) => custom.some(({ id }) => id === nameOf(text)?.id));
   const tasks = {
     exercises: set.map((exercise) => ({ ...added.value?.[idOfExercise(exercise)], ...exercise })),
     ...(steps.value.length === 0 ? {} : { steps: stepsInOrder() }),
+    ...(versions.length === 0 ? {} : { earlier: versions }),
   };
   const worths = idsOfTasks(tasks).map((id) => [id, points.value.get(id) ?? DEFAULT_POINTS] as const);
   if (worths.every(([, worth]) => worth === DEFAULT_POINTS)) return tasks;
@@ -361,7 +410,7 @@ function withBudget(text: string, budget: Budget): string {
 export async function copyLink(): Promise<void> {
   // Do not await first: some browsers allow copying only within the click itself.
   const setUp = courseSetUp();
-  const came = await copyCourse(setUp.then((course) => course && withoutKeys(course)));
+  const came = await copyCourse(setUp.then((course) => course && withoutKeys(withoutEarlierTasks(course))));
   const made = await setUp;
   if (made !== null && came?.good) rememberShared(made);
   if (made !== null && came !== null) feedback.value = came.good ? withSalt(made, came) : came;

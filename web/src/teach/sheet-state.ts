@@ -35,7 +35,9 @@ export const canExport = computed(
 );
 
 // The teacher accepted certain totals, and an edit would give others.
-computed(() => JSON.stringify(course.value ?? tasksSetUp(bundled.value))).subscribe(() => forgetChoices('accepted'));
+computed(() => JSON.stringify(course.value ?? tasksSetUp(bundled.value))).subscribe(() =>
+  forgetChoices('accepted'),
+);
 
 /** The texts of the exercises and steps that are known here. Later ones replace earlier ones of the same id. */
 export const knownTexts = computed(() => [
@@ -66,12 +68,18 @@ const titles = computed(() => {
 const chosenRows = computed(() => choices.value.rows);
 const countsLatest = computed(() => choices.value.countsLatest);
 
-export const sheet = computed(() => {
+/** The graded assignment as submissions name it, if there is one. */
+export const gradedNames = computed(() => {
   const tasks = course.value ?? setUpCourse.value;
   const identity = gradedIdentity();
+  return tasks && identity ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks) }] : [];
+});
+
+export const sheet = computed(() => {
+  const tasks = course.value ?? setUpCourse.value;
 
   return sheetOf(rows.value, {
-    assignments: tasks && identity ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks) }] : [],
+    assignments: gradedNames.value,
     set: tasks && idsOfTasks(tasks),
     titles: titles.value,
     points: tasks?.points,

@@ -1,14 +1,16 @@
 /** The teachers' page: the ready course, her own assignments, and grading. Nothing leaves the browser. */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { teachPart as part, type TeachPart } from '../state/teach-part';
+import { isSaltName } from '../share/salt-spellings';
+import { filesForTeach, teachPart as part, type TeachPart } from '../state/teach-part';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { hasAssignments } from './assignments';
+import { take } from './hand-ins';
 import { HandIns } from './hand-ins-part';
 import markingCss from './marking/marking.css?inline';
 import { Ready } from './ready/ready-part';
-import { loadBundled } from './set-up';
+import { addFiles, loadBundled } from './set-up';
 import { SetUp } from './set-up-part';
 import sheetCss from './sheet.css?inline';
 import css from './teach.css?inline';
@@ -32,8 +34,19 @@ const TABS: [TeachPart, string][] = [
   ['exam', 'Print an exam'],
 ];
 
+function takeWaitingFiles(files: readonly File[]): void {
+  if (files.length === 0) return;
+  filesForTeach.value = [];
+
+  const isAssignment = files.every(({ name }) => isSaltName(name) || /\.course\b.*\.json$/i.test(name));
+  part.value = isAssignment ? 'set-up' : 'hand-ins';
+  if (isAssignment) void addFiles(files);
+  else void take({ files: files.map((file) => ({ name: file.name, file })), skipped: [], unread: [] });
+}
+
 export function Teach() {
   useEffect(() => void loadBundled(), []);
+  useEffect(() => takeWaitingFiles(filesForTeach.peek()), [filesForTeach.value]);
 
   // Keep the choice, or deleting the last assignment would change the tab.
   const shown = part.value ?? (hasAssignments() ? 'set-up' : 'ready');

@@ -7,8 +7,12 @@ export interface Question {
   /** Its words, with the task's logs. */
   words: string;
   key: number;
-  /** Changes when the teacher says that it is a new question. */
-  meaning: string;
+}
+
+interface Version extends Question {
+  isShared?: boolean;
+  /** Release 1.5 kept no earlier versions. */
+  isLost?: boolean;
 }
 
 /** A row of the table. A single file has no account. */
@@ -19,22 +23,24 @@ export interface Sender {
 
 interface Answer extends Sender {
   question: number;
-  meaning: string;
+  /** The position of the version that the student saw. */
+  meaning: number;
   value: number;
 }
 
 interface Decision {
   points: number | null;
-  keptFor: string | null;
+  keptFor: number | null;
 }
 
 const isSameAnswer = (one: Answer, other: Answer): boolean =>
   one.question === other.question && one.meaning === other.meaning && one.value === other.value;
 
 export class Homework {
-  /** What the students' link has. */
-  shared: Question[];
-  edited: Question[];
+  /** For each question, oldest first. */
+  readonly versions: Version[][];
+  /** The gradebook's column, if the teacher has chosen one for this homework. */
+  column: string | null = null;
   /** The answers on the table, oldest first. */
   answers: Answer[] = [];
 
@@ -44,23 +50,47 @@ export class Homework {
   readonly #known: Sender[] = [];
 
   constructor(questions: Question[]) {
-    this.shared = questions;
-    this.edited = questions;
+    this.versions = questions.map((question) => [{ ...question }]);
   }
 
-  /** Returns how many questions the editor must ask about. */
-  edit(questions: Omit<Question, 'meaning'>[], stillCount: boolean): number {
-    const isInDoubt = questions.map(
-      ({ words, key }, nth) => words !== this.shared[nth]!.words && key !== this.shared[nth]!.key,
-    );
-    this.edited = questions.map((question, nth) => {
-      const { meaning } = this.shared[nth]!;
-      return {
-        ...question,
-        meaning: isInDoubt[nth] && !stillCount ? `${meaning}, then ${question.words}` : meaning,
-      };
-    });
-    return isInDoubt.filter(Boolean).length;
+  #newest(question: number): number {
+    return this.versions[question]!.length - 1;
+  }
+
+  #versionOf({ question, meaning }: Answer): Version {
+    return this.versions[question]![meaning]!;
+  }
+
+  /** Returns the version of each question that students get. */
+  share(): number[] {
+    for (const versions of this.versions) versions.at(-1)!.isShared = true;
+    return this.versions.map((_, question) => this.#newest(question));
+  }
+
+  /** `isNew` is what the teacher would say of each question. Returns those that she must be asked about. */
+  edit(questions: Question[], isNew: boolean[]): number[] {
+    const asked = [];
+    for (const [nth, question] of questions.entries()) {
+      const versions = this.versions[nth]!;
+      const current = versions.at(-1)!;
+      const isInDoubt = current.isShared && current.words !== question.words;
+      if (isInDoubt) asked.push(nth);
+
+      if (isInDoubt && isNew[nth]) versions.push({ ...question });
+      else Object.assign(current, question);
+    }
+    return asked;
+  }
+
+  /** The versions whose keys the teacher can correct, newest first. */
+  earlierVersions(question: number): Version[] {
+    return this.versions[question]!.slice(0, -1)
+      .filter(({ isLost }) => !isLost)
+      .toReversed();
+  }
+
+  loseEarlierVersions(): void {
+    for (const version of this.versions.flatMap((versions) => versions.slice(0, -1))) version.isLost = true;
   }
 
   answersOf({ name, account }: Sender, question: number): Answer[] {
@@ -74,9 +104,8 @@ export class Homework {
   }
 
   keep(sender: Sender, question: number): void {
-    const { meaning } = this.edited[question]!;
     for (const answer of this.answersOf(sender, question)) {
-      if (answer.meaning !== meaning) this.#decide(answer, { keptFor: meaning });
+      if (this.#versionOf(answer).isLost) this.#decide(answer, { keptFor: this.#newest(question) });
     }
   }
 
@@ -104,25 +133,27 @@ export class Homework {
         (!hasNamesake || one.account === answer.account),
     );
 
-    const { meaning } = this.edited[answer.question]!;
+    const meaning = this.#newest(answer.question);
     return { points: latest?.points ?? null, keptFor: latest?.keptFor === meaning ? meaning : null };
   }
 
   #pointsFor(answer: Answer): number | null {
-    const { key, meaning } = this.edited[answer.question]!;
+    const seen = this.#versionOf(answer);
     const { points, keptFor } = this.#decisionOn(answer);
     if (points !== null) return points;
-    if (answer.meaning !== meaning && keptFor === null) return null;
+    if (seen.isLost && keptFor === null) return null;
 
+    const { key } = seen.isLost ? this.versions[answer.question]!.at(-1)! : seen;
     return Number(answer.value === key || this.#accepted.some((one) => isSameAnswer(one, answer)));
   }
 
   /** Null for a blank. */
   totalOf(sender: Sender): number | null {
     let total = 0;
-    for (const [question, { meaning }] of this.edited.entries()) {
+    for (const question of this.versions.keys()) {
       const all = this.answersOf(sender, question);
-      const current = all.filter((answer) => answer.meaning === meaning);
+      const known = all.filter((answer) => !this.#versionOf(answer).isLost);
+      const current = known.filter(({ meaning }) => known.every((other) => other.meaning <= meaning));
       const points = (current.length > 0 ? current : all).map((answer) => this.#pointsFor(answer));
       if (points.length === 0 || !points.every((one) => one !== null)) return null;
 

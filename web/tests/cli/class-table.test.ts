@@ -8,20 +8,23 @@ import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import { marksFileOf } from '../../src/grading/class/marks-file';
 import { missingFiles, sheetAsCsv } from '../../src/grading/class/sheet';
-import { courseFileOf } from '../../src/share/course-link';
+import { ownTexts, type Course } from '../../src/share/course';
+import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { logsBlock } from '../../src/share/text-blocks';
-import { withVersions } from '../../src/teach/ask/changed-questions';
 import { newTask, type Task } from '../../src/teach/ask/task';
 import { fileOf, keysOfTask } from '../../src/teach/ask/task-file';
+import { openAssignment, switchTo } from '../../src/teach/assignments';
 import * as form from '../../src/teach/course-form';
+import { correctEarlierKey, earlierQuestions, questionsInDoubt } from '../../src/teach/earlier-tasks';
+import { choices, choose } from '../../src/teach/grading-choices';
 import * as handIns from '../../src/teach/hand-ins';
-import { keysOf } from '../../src/teach/keys';
 import * as overrule from '../../src/teach/marking/overrule';
 import { queue } from '../../src/teach/marking/queue';
 import * as store from '../../src/teach/marking/store';
 import { salt } from '../../src/teach/salts';
-import { addOwn, courseSetUp } from '../../src/teach/set-up';
-import { canExport, sheet } from '../../src/teach/sheet-state';
+import { addFiles, addOwn, copyLink, courseSetUp, saveCourse } from '../../src/teach/set-up';
+import { rememberShared } from '../../src/teach/shared-version';
+import { canExport, exportGradebook, sheet } from '../../src/teach/sheet-state';
 import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { randomBelow, seeds } from '../unit/random';
@@ -45,7 +48,19 @@ vi.mock('../../src/engine/core-client', () => ({
   },
 }));
 
+/** The files that the page has saved, and the links that it has copied. */
+const outputs = vi.hoisted((): string[] => []);
+
+vi.mock('../../src/ui/download', async (original) => ({
+  ...(await original<object>()),
+  download: (_name: string, _type: string, text: string) => outputs.push(text),
+}));
+vi.mock('../../src/ui/clipboard', () => ({
+  copied: async (text: Promise<string>) => outputs.push(await text) > 0,
+}));
+
 vi.hoisted(() => {
+  vi.stubGlobal('location', new URL('https://example.org/'));
   vi.stubGlobal('navigator', { hardwareConcurrency: 1 });
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
@@ -72,10 +87,12 @@ async function clearTable(): Promise<void> {
 }
 
 beforeEach(async () => {
+  verdicts.clear();
   await clearTable();
   store.deleteMarksForQuestions([...store.marks.value.values()]);
   form.fillIn(form.parseForm({ ...form.NEW_FORM, identity: `homework-${attachment}`, title: 'Homework' }));
   salt.value = SALT;
+  rememberShared(null);
   await edit();
 });
 
@@ -426,6 +443,106 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
   expect(await merged()).toBe(sheetAsCsv(sheet.value));
 });
 
+test('an answer to an earlier version is graded and explained by that version', async () => {
+  await upload('Ana', { who: 's2 s3', when: '7' });
+  await saveCourse();
+
+  // The questions, the text, the run and the keys all change.
+  const asks = STRAGGLER.asks.with(1, { ...STRAGGLER.asks[1]!, says: 'When is x=2 committed?' });
+  const scenario = { ...STRAGGLER.scenario, seed: 2 };
+  await addOwn('task', sealed({ asks, scenario, text: 'S1 has crashed.' }, ''));
+  await upload('Ben', { when: '7' }, {});
+  await showTable();
+  expect(totals()).toEqual([6, 0]);
+  expect(await merged()).toBe(sheetAsCsv(sheet.value));
+
+  await gradesOf([...(await verifyCommand()), '--feedback', at('earlier'), '--with-answers']);
+  const feedback = await readFile(at('earlier/ana-ana-101.feedback.txt'), 'utf8');
+  expect(feedback).toMatch(/S1 is down.*When is x=1 committed.*changed later.*Right answer: 7 ms/s);
+  expect(feedback).not.toMatch(/x=2|has crashed/);
+
+  const course = (await courseSetUp())!;
+  expect(askExercise({ ask: 'unseal', exercise: course.earlier![0]!, salts: [] })).toBeNull();
+
+  const settings = {
+    salts: [SALT],
+    own: ownTexts(course),
+    earlier: course.earlier,
+    expected: [],
+    points: 10,
+    minutes: 40,
+  };
+  await mkdir(at('autograder'));
+  await writeFile(at('autograder/course.json'), JSON.stringify(settings));
+  const { stdout } = await call([
+    'gradescope',
+    at('autograder'),
+    '--grade',
+    at(`class/ana_101_${attachment - 1}_answer.json`),
+    '--out',
+    '-',
+  ]);
+  expect(JSON.parse(stdout)).toMatchObject({ score: 6 });
+});
+
+test('without the salt of an earlier version, the total stays blank', async () => {
+  await upload('Ana', { when: '7' }, {});
+  await saveCourse();
+  await edit({ hasNewOption: true });
+  await showTable();
+  expect(totals()).toEqual([1]);
+
+  form.earlier.value = [sealed({}, 'a lost salt')];
+  await showTable();
+  expect(totals()).toEqual([null]);
+  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+});
+
+test('a goal that was added later is not met by an earlier version', async () => {
+  const noGoal = {
+    goal: undefined,
+    goal_points: undefined,
+    goal_position: undefined,
+    allowed: undefined,
+    budget: undefined,
+  };
+  await addOwn('task', sealed(noGoal, ''));
+  await upload('Ana', { when: '7' }, {});
+  await saveCourse();
+  await edit();
+  await showTable();
+  expect(sheet.value.students[0]).toMatchObject({ total: null, earned: 1 });
+});
+
+test('a column that has one assignment’s grades is not suggested for another', async () => {
+  await drop('grades.csv', 'ID,Name,Grade\n101,Ana,\n');
+  await upload('Ana', { when: '7' }, {});
+  exportGradebook();
+  expect(outputs.splice(0).at(-1)).toContain('101,Ana,1');
+
+  form.identity.value = 'next-week';
+  await upload('Ana', { when: '8' }, {});
+  exportGradebook();
+  expect(outputs).toEqual([]);
+});
+
+test.for([['salt', 'course'], ['course', 'salt'], ['course salt']])(
+  'the form takes the salt’s file in the drops %s',
+  async (drops) => {
+    const secret = `secret of ${drops.join()}`;
+    const key = askExercise({ ask: 'key', salt: secret });
+    const course = new File(
+      [courseFileOf({ title: 'Week 4', key, lessons: [], exercises: [] })],
+      'week.course.json',
+    );
+    const saltFile = new File([`${secret}\r\n`], 'week.salt (1).txt');
+
+    for (const names of drops)
+      await addFiles(names.split(' ').map((name) => (name === 'salt' ? saltFile : course)));
+    expect(salt.value).toBe(secret);
+  },
+);
+
 const SENDERS: Sender[] = [
   { name: 'Ana', account: '101' },
   { name: 'Ana', account: '201' },
@@ -470,29 +587,80 @@ const inEditor = (id: string, { logs, questions }: Draft): Task => ({
 const textOf = (task: Task): string =>
   askExercise({ ask: 'seal', exercise: JSON.stringify(fileOf(task)), keys: keysOfTask(task), salt: '' });
 
-function newWeek(identity: string, task: string) {
-  const text = textOf(inEditor(task, FIRST_DRAFT));
-  const model = new Homework(inModel(FIRST_DRAFT).map((question) => ({ ...question, meaning: 'first' })));
-  return { identity, task, model, draft: FIRST_DRAFT, edited: text, shared: text };
+/** What students got when the teacher saved or shared the assignment. */
+interface Handout {
+  text: string;
+  meanings: number[];
 }
 
-type Week = ReturnType<typeof newWeek>;
+async function newWeek(identity: string, task: string) {
+  switchTo({
+    form: form.parseForm({ ...form.NEW_FORM, identity, title: identity }),
+    salt: SALT,
+    shared: null,
+  });
+  await addOwn('task', textOf(inEditor(task, FIRST_DRAFT)));
 
-async function openWeek({ identity, edited }: Week): Promise<void> {
-  form.fillIn(form.parseForm({ ...form.NEW_FORM, identity, title: identity }));
-  await addOwn('task', edited);
+  const week = {
+    identity,
+    task,
+    model: new Homework(inModel(FIRST_DRAFT)),
+    draft: FIRST_DRAFT,
+    handouts: [] as Handout[],
+  };
+  await saveFile(week);
+  return week;
 }
 
-/** By the name and the account. */
-function totalsIn(csv: string): Record<string, number | null> {
-  const { data } = Papa.parse<{ Student: string; Total: string; ID?: string }>(csv.trim(), { header: true });
+interface Week {
+  identity: string;
+  task: string;
+  model: Homework;
+  draft: Draft;
+  handouts: Handout[];
+}
+
+function handOut({ handouts, model }: Week, course: Course): void {
+  handouts.push({ text: ownTexts(course)[0]!, meanings: model.share() });
+}
+
+async function saveFile(week: Week): Promise<string> {
+  await saveCourse();
+  const file = outputs.pop()!;
+  handOut(week, readCourseFile(file) as Course);
+  return file;
+}
+
+async function shareLink(week: Week): Promise<void> {
+  await copyLink();
+  const course = (await readCourseLink(new URL(outputs.pop()!).hash)) as Course;
+  expect(course.earlier).toBeUndefined();
+  handOut(week, course);
+}
+
+const ACCOUNTS = ['101', '102', '201'];
+const COLUMNS = ['HW 1 (501)', 'HW 2 (502)'];
+
+/** No typed name fits these students, so a single file keeps its own row. */
+const GRADEBOOK = [
+  `Student,ID,SIS User ID,SIS Login ID,Section,${COLUMNS.join()}`,
+  '    Points Possible,,,,,2,2',
+  ...ACCOUNTS.map((account) => `"Student, Some",${account},s${account},u${account},A,,`),
+].join('\n');
+
+const rowsIn = (csv: string) => Papa.parse<Record<string, string>>(csv.trim(), { header: true }).data;
+
+/** By the account, or else the name. Leaves out the blanks. */
+function totalsIn(csv: string, column = 'Total'): Record<string, number> {
+  const rows = rowsIn(csv).filter(
+    (row) => row[column] !== '' && !row['Student']!.includes('Points Possible'),
+  );
   return Object.fromEntries(
-    data.map(({ Student, Total, ID = '' }) => [
-      `${Student.split(' ')[0]} ${ID}`,
-      Total === '' ? null : Number(Total),
-    ]),
+    rows.map((row) => [row['ID'] || row['Student']!.split(' ')[0]!, Number(row[column])]),
   );
 }
+
+const gradesIn = (gradebook: string) => COLUMNS.map((column) => totalsIn(gradebook, column));
 
 const SEQUENCES = Number(process.env['SEQUENCES'] ?? 20);
 
@@ -501,13 +669,13 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   const oneOf = <One>(all: readonly One[]): One => all[below(all.length)]!;
 
   // A duplicated assignment has the same task.
-  const weeks = [newWeek('week-1', 'votes'), newWeek('week-2', oneOf(['votes', 'terms']))];
-  let graded = weeks[0]!;
+  const weeks = [await newWeek('week-1', 'votes'), await newWeek('week-2', oneOf(['votes', 'terms']))];
+  let graded = weeks[1]!;
   const files: {
     week: Week;
     name: string;
     text: string;
-    answers: { question: number; meaning: string; value: number }[];
+    answers: { question: number; meaning: number; value: number }[];
   }[] = [];
 
   async function send({ week, name, text, answers }: (typeof files)[number]): Promise<void> {
@@ -518,13 +686,15 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
   function answer(week: Week): Promise<void> {
     const { name } = oneOf(SENDERS);
-    const answers = week.model.shared.map(({ meaning }, question) => ({
+    // A student may still have an old link.
+    const handout = oneOf([week.handouts.at(-1)!, oneOf(week.handouts)]);
+    const answers = handout.meanings.map((meaning, question) => ({
       question,
       meaning,
       value: 1 + below(2),
     }));
     const given = Object.fromEntries(answers.map(({ question, value }) => [`q${question}`, String(value)]));
-    const file = JSON.parse(submission(given, { tag: name, exercise: week.shared, run: {} })) as object;
+    const file = JSON.parse(submission(given, { tag: name, exercise: handout.text, run: {} })) as object;
     const made_for = { identity: week.identity, title: week.identity, tasks: [week.task] };
 
     files.push({ week, name, answers, text: JSON.stringify({ ...file, made_for }) });
@@ -534,24 +704,53 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   async function editTask(): Promise<void> {
     const { logs, questions } = graded.draft;
     graded.draft = {
-      logs: oneOf([logs, `S1: 1 ${1 + below(3)}`]),
+      logs: oneOf([logs, logs, `S1: 1 ${1 + below(3)}`]),
       questions: questions.map(({ says }) => ({
         says: oneOf([says, says, `Index ${below(3)}?`]),
         key: 1 + below(2),
       })),
     };
-    const stillCount = below(3) === 0;
-    const task = inEditor(graded.task, graded.draft);
-    const shared = { text: graded.shared, keys: await keysOf(graded.shared) };
+    const text = textOf(inEditor(graded.task, graded.draft));
+    const isNew = questions.map(() => below(3) > 0);
 
-    const { undecided } = withVersions(task, shared, new Map());
-    expect(undecided).toHaveLength(graded.model.edit(inModel(graded.draft), stillCount));
-    graded.edited = textOf(withVersions(task, shared, new Map(undecided.map((id) => [id, stillCount]))).task);
-    await addOwn('task', graded.edited);
+    const asked = graded.model.edit(inModel(graded.draft), isNew);
+    expect(questionsInDoubt(text)).toEqual(asked.map((nth) => `q${nth}`));
+    await addOwn('task', text, new Set(asked.filter((nth) => !isNew[nth]).map((nth) => `q${nth}`)));
 
-    if (below(3) === 0) return;
-    graded.shared = graded.edited;
-    graded.model.shared = graded.model.edited;
+    await oneOf<() => unknown>([() => saveFile(graded), () => shareLink(graded), () => undefined])();
+  }
+
+  async function correctKey(): Promise<void> {
+    const question = below(2);
+    const versions = graded.model.earlierVersions(question);
+    const offered = earlierQuestions(graded.task).filter(({ ask }) => ask.id === `q${question}`);
+    expect(offered).toHaveLength(versions.length);
+    if (versions.length === 0) return;
+
+    const nth = below(versions.length);
+    expect(versions[nth]!.words).toContain(offered[nth]!.ask.says);
+    versions[nth]!.key = 1 + below(2);
+    await correctEarlierKey(offered[nth]!, { value: versions[nth]!.key });
+  }
+
+  async function reopenFile(): Promise<void> {
+    const course = readCourseFile(await saveFile(graded)) as Course;
+    const isFromEarlierRelease = below(2) === 0;
+    if (isFromEarlierRelease) {
+      delete course.earlier;
+      graded.model.loseEarlierVersions();
+    }
+    await addFiles([new File([courseFileOf(course)], 'week.course.json')]);
+  }
+
+  function chooseColumn(): void {
+    const heading = oneOf(COLUMNS);
+    graded.model.column = heading;
+    choose({
+      column: { heading, index: 5 + COLUMNS.indexOf(heading) },
+      showsAnswers: true,
+      countsLatest: true,
+    });
   }
 
   function mark(): void {
@@ -560,7 +759,9 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
     const { question, ...sender } = oneOf(model.answers);
     const cell = cellOf(
-      sheet.value.students.findIndex(({ name, id }) => name.startsWith(sender.name) && id === sender.account),
+      sheet.value.students.findIndex(
+        ({ name, id }) => id === sender.account && (id !== '' || name.startsWith(sender.name)),
+      ),
     );
     const decision = oneOf([0, 0.25, 0.5, 1, null, 'keep', 'keep', 'accept'] as const);
 
@@ -569,7 +770,9 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
       overrule.setKept([cell], `q${question}`, true);
     } else if (decision === 'accept') {
       const { answer_digest } = cell.files.at(-1)!.items![question]!;
-      const group = groupsOf(`q${question}`).find(({ item }) => item.answer_digest === answer_digest);
+      const group = overrule.classQuestions.value
+        .flatMap(({ groups }) => groups)
+        .find(({ item }) => item.id === `q${question}` && item.answer_digest === answer_digest);
       if (!group) return;
 
       model.acceptLatest(sender, question);
@@ -582,21 +785,32 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
   async function clearAndSendAgain(): Promise<void> {
     await clearTable();
-    for (const { model } of weeks) model.answers = [];
-    await send(oneOf(files));
+    for (const { model } of weeks) Object.assign(model, { answers: [], column: null });
+    await drop('gradebook.csv', GRADEBOOK);
+
+    // The first submission on an empty table chooses the assignment.
+    const first = oneOf(files);
+    graded = first.week;
+    await send(first);
   }
 
-  function switchWeek(): Promise<void> {
+  async function switchWeek(): Promise<void> {
     graded = oneOf(weeks);
-    return openWeek(graded);
+    openAssignment(graded.identity);
+
+    // Without any answer to its task, the page would not grade this assignment.
+    if (graded.model.answers.length === 0) await answer(graded);
   }
 
-  function expected(): Record<string, number | null> {
-    const senders = weeks.flatMap(({ model }) => model.answers);
-    return Object.fromEntries(
-      senders.map((one) => [`${one.name} ${one.account}`, graded.model.totalOf(one)]),
-    );
+  function expected(senders: Sender[] = SENDERS): Record<string, number> {
+    const totals = senders.map((one) => [one.account || one.name, graded.model.totalOf(one)] as const);
+    return Object.fromEntries(totals.filter(([, total]) => total !== null)) as Record<string, number>;
   }
+
+  const expectedGrades = (chosen: string) =>
+    COLUMNS.map((column) =>
+      column === chosen ? expected(SENDERS.filter(({ account }) => account !== '')) : {},
+    );
 
   const uploads = [
     () => answer(graded),
@@ -604,14 +818,38 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
     () => send(oneOf(files)),
     clearAndSendAgain,
   ];
-  const steps: (() => unknown)[] = [...uploads, editTask, editTask, mark, mark, mark, switchWeek];
+  const edits = [editTask, editTask, editTask, correctKey, reopenFile];
+  const steps: (() => unknown)[] = [
+    ...uploads,
+    ...edits,
+    mark,
+    mark,
+    mark,
+    chooseColumn,
+    switchWeek,
+    switchWeek,
+  ];
 
-  await openWeek(graded);
+  await drop('gradebook.csv', GRADEBOOK);
   await answer(graded);
   for (let round = 0; round < 20; round++) {
     await oneOf(steps)();
     await showTable();
-    expect(totalsIn(sheetAsCsv(sheet.value)), `round ${round}`).toEqual(expected());
+    expect(totalsIn(sheetAsCsv(sheet.value)), `totals in round ${round}`).toEqual(expected());
+
+    const { column } = graded.model;
+    outputs.length = 0;
+    exportGradebook();
+    expect(outputs.map(gradesIn), `gradebook in round ${round}`).toEqual(
+      column ? [expectedGrades(column)] : [],
+    );
+    expect(choices.value).toMatchObject({ showsAnswers: column !== null, countsLatest: column !== null });
   }
+
+  await writeFile(at('gradebook.csv'), GRADEBOOK);
+  const roster = ['--roster', at('gradebook.csv'), '--column', COLUMNS[0]!];
   expect(totalsIn(await verified())).toEqual(expected());
+  expect(gradesIn(await gradesOf([...(await verifyCommand()), ...roster]))).toEqual(
+    expectedGrades(COLUMNS[0]!),
+  );
 });

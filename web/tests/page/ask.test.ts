@@ -232,7 +232,7 @@ test('two tasks without a run stay apart, and an edit from the assignment keeps 
   await expect.poll(() => teach.locator('.grades-table tbody td').first().innerText()).toBe('1');
 });
 
-test('new words with a new key: the teacher is asked, the old answer waits, and the student answers again', async ({
+test('new words: the teacher is asked, the old answer keeps its key, and the student answers again', async ({
   visit,
 }) => {
   const teacher = await visit({ at: '#teach.write' });
@@ -253,17 +253,23 @@ test('new words with a new key: the teacher is asked, the old answer waits, and 
   const first = await savesZip();
 
   await press(teach, 'Edit Votes');
-  await number.getByRole('textbox').first().fill('How many votes win among five?');
+  await number.getByLabel('Right answer').fill('3');
+  await number.getByLabel('Points').fill('2');
   await press(editor, /^Update in/);
   await press(editor, 'Share the assignment');
 
   // Cy's link is still the one to compare with.
   await press(teach.getByRole('region', { name: 'Changes since you shared' }), 'Dismiss');
   await press(teach, 'Edit Votes');
-  await number.getByLabel('Right answer').fill('3');
+  await number.getByRole('textbox').first().fill('How many votes win among five?');
   await press(editor, /^Update in/);
-  await editor.getByText('Do earlier answers to question 1 still count?').waitFor();
-  await press(editor, 'No, it is a new question');
+  await editor.getByText('Is question 1 a new question?').waitFor();
+  await press(editor, 'It is a new question');
+
+  // She changed the key first, so the earlier question needs its own back.
+  const earlierKey = editor.getByRole('group', { name: /among three/ }).getByLabel('Earlier answer');
+  await expect.poll(() => earlierKey.inputValue()).toBe('3');
+  await earlierKey.fill('2');
   await press(editor, 'Share the assignment');
   const link = await copiedFragment(teacher, teach, 'Copy link');
 
@@ -271,16 +277,16 @@ test('new words with a new key: the teacher is asked, the old answer waits, and 
   const picker = teach.getByLabel('Choose files…', { exact: true }).last();
   const total = () => teach.locator('.grades-table tbody td').first().innerText();
   await picker.setInputFiles([{ name: 'first.zip', mimeType: 'application/zip', buffer: first }]);
-  await teach.getByText('Answered before your edit (1)').waitFor();
-  await expect.poll(total).toBe('–');
+  await teach.getByText('Counted after an edit (1)').waitFor();
+  await expect.poll(total).toBe('2');
 
   await cy.page.evaluate((fragment) => (location.hash = fragment), link);
   await opensTask(cy, /^Votes/);
   await cy.seesNotice(/Answer question 1 again/);
   await expect.poll(() => answer.inputValue()).toBe('');
-  await answer.fill('3');
+  await answer.fill('4');
   await picker.setInputFiles([{ name: 'second.zip', mimeType: 'application/zip', buffer: await savesZip() }]);
-  await expect.poll(total).toBe('1');
+  await expect.poll(total).toBe('0');
 });
 
 test('Undo brings back the run that “Ask about a run” replaced', async ({ visit }) => {

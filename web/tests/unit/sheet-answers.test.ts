@@ -2,10 +2,10 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
-import { withVersions } from '../../src/teach/ask/changed-questions';
+import { inDoubt, withVersions } from '../../src/teach/ask/changed-questions';
 import { rewordingWarning, withEarlierOptionIds } from '../../src/teach/ask/option-edits';
 import { newTask, type Choice, type Task } from '../../src/teach/ask/task';
-import { fileOf, keysOfTask } from '../../src/teach/ask/task-file';
+import { fileOf } from '../../src/teach/ask/task-file';
 import { assignmentFile, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { StudentBrowser } from './student-browser';
 
@@ -143,7 +143,7 @@ const optionsOf = (...texts: string[]) => (taskWith(...texts).items[0] as Choice
 
 test.each<[string, Partial<Choice>, { asks: boolean; isNew: boolean }]>([
   ['the key', { right: ['row-1'] }, { asks: false, isNew: false }],
-  ['the words and the reason', { says: 'Must it?', reason: 'See §5.' }, { asks: false, isNew: false }],
+  ['the words and the reason', { says: 'Must it?', reason: 'See §5.' }, { asks: true, isNew: true }],
   ['the words and the key', { says: 'Must it?', right: ['row-1'] }, { asks: true, isNew: true }],
   [
     'an option and the key',
@@ -163,9 +163,8 @@ test.each<[string, Partial<Choice>, { asks: boolean; isNew: boolean }]>([
 ])('after a change to %s, the editor knows whether to ask about earlier answers', (_, change, expected) => {
   const before = taskWith('Yes', 'No');
   const edited = { ...before, items: [{ ...(before.items[0] as Choice), ...change }] };
-  const shared = { text: SHARED, keys: keysOfTask(before) };
+  const edit = { after: fileOf(edited), before: fileOf(before), shared: fileOf(before) };
 
-  const { undecided } = withVersions(edited, shared, new Map());
-  const { task } = withVersions(edited, shared, new Map([['can', false]]));
-  expect({ asks: undecided.length > 0, isNew: textOf(task).includes('"version"') }).toEqual(expected);
+  const { asks } = withVersions(edit, new Set());
+  expect({ asks: inDoubt(edit).length > 0, isNew: asks![0]!.version !== undefined }).toEqual(expected);
 });

@@ -8,7 +8,7 @@ use crate::exercise::assignment::{Course, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
 use crate::exercise::verdict::{HandInVerdict, PartJudged};
-use crate::scenario::written;
+use crate::scenario::{Item, Json, written};
 
 use super::keys::{AnswerKey, AnswerKeys};
 use super::{Ask, AskKind, GOAL_ID, Sheet, answers};
@@ -41,6 +41,9 @@ pub struct GradedItem {
     /// If it has `changed`, this identifies its present meaning, so that a further edit needs a new decision.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub changed_to: Option<String>,
+    /// If an earlier version of the task has graded the answer, its position among the assignment's earlier tasks.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    pub earlier: Option<usize>,
     /// The same for equal answers, such as "3" and "3.0", however the question and its options are worded or ordered.
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub answer_digest: String,
@@ -124,6 +127,24 @@ impl Sheet {
         Ok(items)
     }
 
+    /// Grades one answer, if the submission had that question as this sheet has it.
+    pub fn grade_if_asked(
+        &self,
+        exercise: &str,
+        course: Course<'_>,
+        question: &str,
+        submission: &Json,
+    ) -> Result<Option<GradedItem>, Stop> {
+        let is_meant = |ask: &Ask| ask.id == question && answers::was_asked(ask, submission);
+        let Some(nth) = self.asks.iter().position(is_meant) else { return Ok(None) };
+
+        let answers = answers::read(self, Item::root(submission, "hand-in"))
+            .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
+        let keys = self.keys_for_grading(exercise, course)?;
+        let ask = &self.asks[nth];
+        Ok(Some(ask.grade(answers[nth].trim(), keys.key_for(ask), false)))
+    }
+
     /// `trace` is the hash of the student's run.
     pub fn goal_item(&self, parts: &[PartJudged], share: f64, trace: &str, changed: bool) -> GradedItem {
         let outcomes: Vec<_> = parts.iter().map(|part| (&part.says, part.met)).collect();
@@ -138,6 +159,7 @@ impl Sheet {
             automatic_share: Some(share),
             changed,
             changed_to: changed.then(|| version_of(&written(&outcomes))),
+            earlier: None,
             answer_digest: version_of(trace),
             digest: None,
             not_a_number: false,
@@ -161,6 +183,7 @@ impl Ask {
             automatic_share: Some(0.0),
             changed,
             changed_to: changed.then(|| answers::version(self)),
+            earlier: None,
             answer_digest: version_of(""),
             digest: None,
             not_a_number: false,

@@ -196,9 +196,14 @@ function chosenItem<File extends Result>(
     file.items!.filter((item) => item.id === id).map((item) => ({ file, item })),
   );
 
-  // An empty answer is no guess. An answer to the question as it is now replaces one from before an edit.
+  // An empty answer is no guess. An answer that can be graded replaces one that waits after an edit.
   const answered = preferred(all, ({ item }) => isAnswered(item));
-  const candidates = preferred(answered, ({ item }) => !item.changed);
+  const graded = preferred(answered, ({ item }) => !item.changed);
+
+  // A run may hold in versions that its student never saw, so only a question shows which version is the newest.
+  const versionOf = ({ item }: { item: Item }): number => item.earlier ?? Infinity;
+  const newest = graded.reduce((highest, one) => Math.max(highest, versionOf(one)), 0);
+  const candidates = kind === 'goal' ? graded : graded.filter((one) => versionOf(one) === newest);
   const shareOf = ({ item }: { item: Item }): number => item.share ?? 0;
 
   // Which one is the best or the worst is not known until each has its share.

@@ -106,7 +106,10 @@ export function noteForStudent(item: Item): string | null {
       return 'This question was added or changed after you got the task. Your teacher counted your answer as it is.';
     case null:
       if (awaitsKeeping(item)) return 'This question was added or changed after you got the task.';
-      return item.not_a_number ? 'This answer could not be read as a number.' : null;
+      if (item.not_a_number) return 'This answer could not be read as a number.';
+      return item.earlier === undefined
+        ? null
+        : 'This question was changed later. You were graded on the version that you answered.';
   }
 }
 

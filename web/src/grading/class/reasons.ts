@@ -2,7 +2,7 @@
 import type { Result } from '../results';
 import { partNameOf, pointsEarned, wasJudged, type Counted } from './counting';
 import { segmentsOf } from './gradescope-metadata';
-import { isSameAssignment, type AssignmentName } from '../../share/assignment-id';
+import { isForOtherAssignment, isSameAssignment, type AssignmentName } from '../../share/assignment-id';
 import { indexBy } from './index-by';
 import { awaitsKeeping, type Item } from './items';
 import { withoutOverride } from './overrides';
@@ -23,9 +23,6 @@ function unjudgedFiles({ files, result, isAssigned }: Answered): Result[] {
   if (!isAssigned || result.score >= 1 || result.override) return [];
   return files.map(withoutOverride).filter((file) => !hasScore(file));
 }
-
-export const isForOtherAssignment = ({ made_for }: Result, graded: readonly AssignmentName[]): boolean =>
-  made_for !== undefined && !graded.some((one) => isSameAssignment(one, made_for));
 
 /** Null if no file names an assignment other than those that are being graded. */
 export function otherAssignmentReason(

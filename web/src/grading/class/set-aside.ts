@@ -1,10 +1,9 @@
 /** One table may hold the files of several weeks. A student's work for another week says nothing about this one. */
-import type { AssignmentName } from '../../share/assignment-id';
+import { isForOtherAssignment, type AssignmentName } from '../../share/assignment-id';
 import { parentOf } from '../../share/hand-in-files';
 import type { Placed, Result } from '../results';
 import { indexBy } from './index-by';
 import { PLATFORMS } from './platforms';
-import { isForOtherAssignment } from './reasons';
 import type { Identified, Remark } from './students';
 
 /** Gives a student's files in another week's export the uploader that she is in this week's, so that she has one row. */

@@ -35,7 +35,7 @@ import type { Roster } from './roster';
 import { withExportsJoined, withOthersSetAside } from './set-aside';
 import { identify, submitterKeysOf, type Identified, type Remark } from './students';
 import { isReceipt } from './upload-names';
-import type { AssignmentName } from '../../share/assignment-id';
+import { isForOtherAssignment, type AssignmentName } from '../../share/assignment-id';
 
 export interface Row extends Placed {
   /** The number that alike hand-ins share, from 1; 0 if there are none. */
@@ -179,7 +179,22 @@ export function sheetOf(rows: readonly Row[], syllabus: Syllabus): Sheet {
   students.sort((one, other) => compare(one.name, other.name));
   const most = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
   const owned = new Set(withAllFiles.flatMap(({ files }) => files));
-  return { columns, students, most, strays: all.filter((row) => !owned.has(row)) };
+  const strays = all.filter((row) => !owned.has(row));
+  return withoutOtherAssignments({ columns, students, most, strays }, syllabus.assignments);
+}
+
+/** One student's upload of the wrong homework must not add that homework's columns for the whole class. */
+function withoutOtherAssignments(sheet: Sheet, graded: readonly AssignmentName[] = []): Sheet {
+  if (graded.length === 0) return sheet;
+
+  const hasOwnFile = (cell?: Cell | null) => cell?.files.some((file) => !isForOtherAssignment(file, graded));
+  const isShown = sheet.columns.map(
+    ({ counts }, nth) => counts || sheet.students.some(({ cells }) => hasOwnFile(cells[nth])),
+  );
+  const shown = <One>(all: readonly One[]): One[] => all.filter((_, nth) => isShown[nth]);
+
+  const students = sheet.students.map((student) => ({ ...student, cells: shown(student.cells) }));
+  return { ...sheet, columns: shown(sheet.columns), students };
 }
 
 const uploadOrderOf = ({ uploaders }: Row): number | undefined => uploaders[0]?.order;
@@ -411,14 +426,26 @@ function lateChangeRemarks(task: Cell & Answered, student: Identified<Row>): Rem
 }
 
 function editRemarks(tasks: readonly Answered[]): Remark[] {
-  const replayed = tasks.filter(
-    ({ result }) => result.edited && !result.items?.some(({ changed }) => changed),
+  const earlier = tasks.flatMap((task) =>
+    (task.result.items ?? [])
+      .filter((item) => item.earlier !== undefined)
+      .map((item) => nameOfItem(task, item)),
   );
-  const titles = replayed.map(({ title }) => `“${title}”`);
-  if (titles.length === 0) return [];
+  const replayed = tasks
+    .filter(
+      ({ result }) =>
+        result.edited && !result.items?.some((item) => item.changed || item.earlier !== undefined),
+    )
+    .map(({ title }) => `“${title}”`);
 
-  const text = `Answered another version of ${titles.join(', ')}. The work was replayed on this version, and counts.`;
-  return [{ kind: 'edited', text }];
+  const texts: string[] = [];
+  if (earlier.length > 0)
+    texts.push(`Answered an earlier version of ${earlier.join(', ')}, and was graded on it.`);
+  if (replayed.length > 0)
+    texts.push(
+      `Answered another version of ${replayed.join(', ')}. The work was replayed on this version, and counts.`,
+    );
+  return texts.map((text) => ({ kind: 'edited', text }));
 }
 
 /** Each name gets its own puzzles, and their `sequence` tells them apart. */

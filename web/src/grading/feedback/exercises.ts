@@ -3,16 +3,17 @@ import type { OpenExercise } from '../../engine/exercise-protocol';
 import { ruleSentence } from '../../engine/rule-sentences';
 import { splitAtLogs } from '../../share/text-blocks';
 import { answerIn } from '../answer';
-import { explanationsIn, GOAL_ID, type Explanations } from '../explanations';
+import { indexBy } from '../class/index-by';
+import { explanationsIn, GOAL_ID, type Explanation, type Explanations } from '../explanations';
 import type { Result } from '../results';
-import { code, labeledList, markdown, numbered, type Block } from './blocks';
+import { code, labeledList, markdown, numbered, paragraph, type Block } from './blocks';
 import { answersAlone } from './questions';
 import { logsBlocks } from './sets';
 import { answerOf, inquire, type Core, type Sources } from './sources';
 
 /** `exercise` is its text or its ID. Throws if the salt does not open the answer keys. */
 export async function exerciseFeedback(exercise: string, opened: OpenExercise, sources: Sources) {
-  const explanations = await explanationsOf(exercise, opened, sources);
+  const current = await versionOf(exercise, opened, sources);
   const hints = opened.hints.map((hint, nth) => `${nth + 1}. ${hint}`).join('\n');
 
   async function answerBlocks(result: Result | undefined): Promise<Block[]> {
@@ -25,12 +26,61 @@ export async function exerciseFeedback(exercise: string, opened: OpenExercise, s
         blocks.push(...labeledList('Right answers', numbered(await ownAnswersOf(result, handIn, sources))));
     }
 
-    if (!result?.items) blocks.push(...answersAlone(explanations));
+    if (!result?.items) blocks.push(...answersAlone(current.explanations));
     if (result?.verdict !== 'solved') blocks.push(...labeledList('How to solve it', markdown(hints)));
     return blocks;
   }
 
-  return { text: await textBlocks(opened.text, sources.core), explanations, answerBlocks };
+  const earlier = new Map<number, Version>();
+
+  async function versionAt(position: number | undefined): Promise<Version> {
+    if (position === undefined) return current;
+
+    if (!earlier.has(position)) {
+      const text = sources.earlier[position]!;
+      const old = answerOf(await inquire(sources.core, { ask: 'open', exercise: text }));
+      earlier.set(position, await versionOf(text, old, sources));
+    }
+    return earlier.get(position)!;
+  }
+
+  async function asAnswered(result: Result | undefined) {
+    if (!result?.items) return current;
+
+    const versions: Version[] = [];
+    const explanations = new Map<string, Explanation>();
+    for (const item of result.items) {
+      const version = await versionAt(item.earlier);
+      versions.push(version);
+      explanations.set(item.id, version.explanations.get(item.id) ?? {});
+    }
+    return { text: textsOf(versions), explanations };
+  }
+
+  return { asAnswered, answerBlocks };
+}
+
+interface Version {
+  markdown: string;
+  text: Block[];
+  explanations: Explanations;
+}
+
+async function versionOf(exercise: string, opened: OpenExercise, sources: Sources): Promise<Version> {
+  const explanations = await explanationsOf(exercise, opened, sources);
+  return { markdown: opened.text, text: await textBlocks(opened.text, sources.core), explanations };
+}
+
+/** Takes a version for each question. They may have different texts, which hold their logs. */
+function textsOf(versions: readonly Version[]): Block[] {
+  const byText = indexBy([...versions.keys()], (nth) => [versions[nth]!.markdown]);
+
+  return [...byText.values()].flatMap((questions) => {
+    const numbers = questions.map((nth) => nth + 1).join(', ');
+    const label = `For ${questions.length === 1 ? 'question' : 'questions'} ${numbers}:`;
+    const { text } = versions[questions[0]!]!;
+    return byText.size > 1 && text.length > 0 ? [...paragraph(label, 'quiet'), ...text] : text;
+  });
 }
 
 async function textBlocks(text: string, core: Core): Promise<Block[]> {

@@ -16,8 +16,9 @@ import { whatIfFeedback } from './what-if';
 
 /** What a task adds to each student's result. It is prepared once for the class. */
 interface Prepared {
-  text: Block[];
-  explanations?: Explanations;
+  text?: Block[];
+  /** The text and the explanations for the versions of the questions that this student answered. */
+  asAnswered?(result: Result | undefined): Promise<{ text: Block[]; explanations: Explanations }>;
   answerBlocks(result: Result | undefined): Promise<Block[]>;
 }
 
@@ -104,10 +105,11 @@ async function taskSection(
       ...paragraph(`You submitted ${cell.files.length} files for this task. ${ruleText(cell)}`, 'quiet'),
     );
 
-  if (prepared) blocks.push(...prepared.text);
+  const answered = await prepared?.asAnswered?.(result);
+  blocks.push(...(answered?.text ?? prepared?.text ?? []));
   // Puzzles and cases are shown one by one, in place of the list of goals.
   if (sources && cell?.sources.length) blocks.push(...(await setFeedback(cell, sources)));
-  else blocks.push(...resultBlocks(result, points, prepared?.explanations));
+  else blocks.push(...resultBlocks(result, points, answered?.explanations));
   if (prepared) blocks.push(...(await prepared.answerBlocks(result)));
 
   const earned = counted ? pointsEarned(counted, points) : 0;

@@ -21,6 +21,8 @@ export interface Sources {
   keyFor(task: string): string;
   /** Undefined for a task that the core knows by its ID. */
   textOfTask(task: string): string | undefined;
+  /** The assignment's earlier tasks. */
+  earlier: readonly string[];
   /** Throws if the file can no longer be read. */
   textOfFile(file: string): Promise<string>;
   /** A link to the task with open keys. Only the page knows its address. */

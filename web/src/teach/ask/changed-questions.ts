@@ -1,72 +1,93 @@
 /**
- * A new key alone corrects a mistake, and new words alone correct a typo. If both change, students may have answered
- * another question. Only the teacher knows, and her answer decides whether the question gets a new version.
+ * Which edits make a shared question a new one. A new key alone corrects a mistake. New words may correct a typo, or
+ * ask something else. Only the teacher knows, and her answer decides whether the question gets a new version.
  */
-import type { AnswerKeys } from '../../engine/exercise-protocol';
 import { isSameJson } from '../../lessons/answers/same-json';
 import { digest } from '../../share/digest';
-import type { Task } from './task';
-import { fileOf, keysOfTask, type Ask } from './task-file';
+import type { Ask, fileOf } from './task-file';
 
-type TaskFile = ReturnType<typeof fileOf>;
+export type TaskFile = ReturnType<typeof fileOf>;
 
-/** The task as students have it. Its keys are null if this browser cannot open them. */
-export interface SharedTask {
-  text: string;
-  keys: AnswerKeys | null;
+/** One task's files: after an edit, before it, and as it was last shared. */
+export interface Edit {
+  after: TaskFile;
+  before: TaskFile;
+  shared: TaskFile;
 }
 
-/** Whether the earlier answers still count, by the question's ID. */
-export type Decisions = ReadonlyMap<string, boolean>;
+const askIn = ({ asks }: TaskFile, id: string): Ask | undefined => asks?.find((ask) => ask.id === id);
 
-/** Gives each question its version. `undecided` has the IDs of those that the teacher must be asked about first. */
-export function withVersions(
-  task: Task,
-  shared: SharedTask,
-  decisions: Decisions,
-): { task: Task; undecided: string[] } {
-  const earlierFile = JSON.parse(shared.text) as TaskFile;
-  const file = fileOf(task);
-  const keys = keysOfTask(task);
-  const undecided: string[] = [];
+function changeOf({ after, before, shared }: Edit, ask: Ask): 'words' | 'form' | null {
+  const [old, seen] = [askIn(before, ask.id), askIn(shared, ask.id)];
+  // Nobody has answered a version that was never shared.
+  if (!old || !seen || seen.version !== old.version) return null;
+
+  // An earlier answer does not fit other options or another unit, whatever the teacher would say.
+  if (!isSameJson(formOf(ask), formOf(old))) return 'form';
+  return isSameJson(wordsOf(after, ask), wordsOf(before, old)) ? null : 'words';
+}
+
+/** The IDs of the questions that the teacher must be asked about. */
+export function inDoubt(edit: Edit): string[] {
+  const { asks = [] } = edit.after;
+  return asks.filter((ask) => changeOf(edit, ask) === 'words').map(({ id }) => id);
+}
+
+/** Without `reworded`, the task comes from a file. Nobody was asked then, but the file may set versions itself. */
+export function withVersions(edit: Edit, reworded?: ReadonlySet<string>): TaskFile {
+  const { after, before } = edit;
 
   function versionOf(ask: Ask): string | undefined {
-    const earlier = earlierFile.asks?.find(({ id }) => id === ask.id);
-    if (!earlier) return ask.version;
+    const old = askIn(before, ask.id);
+    const isSetByHand = !reworded && ask.version !== undefined && ask.version !== old?.version;
+    if (!old || isSetByHand) return ask.version;
 
-    const words = wordsOf(file, ask, earlier);
-    const hasSameWords = isSameJson(words, wordsOf(earlierFile, earlier, ask));
-    const hasSameKey = shared.keys !== null && isSameJson(keyOf(keys, ask), keyOf(shared.keys, ask));
-    if (hasSameWords || hasSameKey) return earlier.version;
-
-    // The grader sees other options or another run by itself, so the earlier answers wait whatever she would say.
-    const hasSameForm = isSameJson(formOf(file, ask), formOf(earlierFile, earlier));
-    const stillCount = hasSameForm && decisions.get(ask.id);
-    if (stillCount === undefined) undecided.push(ask.id);
+    const change = changeOf(edit, ask);
+    if (change === null || (change === 'words' && reworded?.has(ask.id))) return old.version;
 
     // Students can read the version, so it must not depend on the key.
-    return stillCount ? earlier.version : digest(JSON.stringify([earlier.version, words]));
+    return digest(JSON.stringify([old.version, wordsOf(after, ask), formOf(ask)]));
   }
 
-  const versions = new Map(file.asks?.map((ask) => [ask.id, versionOf(ask)]));
-  const items = task.items.map((item) =>
-    item.kind === 'goal' ? item : { ...item, version: versions.get(item.id) },
-  );
-  return { task: { ...task, items }, undecided };
+  const asks = after.asks?.map((ask) => {
+    const { version: _given, ...rest } = ask;
+    const version = versionOf(ask);
+    return version === undefined ? rest : { ...ask, version };
+  });
+  return { ...after, ...(asks && { asks }) };
 }
 
-/** What a student reads. The task's text holds its logs. Only the options that `other` has too are compared. */
-function wordsOf({ text, scenario, start_ms }: TaskFile, { says, choices = [] }: Ask, other: Ask) {
-  const common = choices.filter(({ id }) => other.choices?.some((option) => option.id === id));
-  const options = common.map((option) => `${option.id} ${option.says.trim()}`).sort();
+/** Whether students may have answered a question that the edit replaces. `after` must have its versions. */
+export function replacesQuestion({ after, before, shared }: Edit): boolean {
+  const { asks = [] } = after;
+  return asks.some(({ id, version }) => {
+    const [old, seen] = [askIn(before, id), askIn(shared, id)];
+    return old && seen && seen.version === old.version && version !== old.version;
+  });
+}
+
+/** Whether students may have played a run or a goal that the edit replaces, in a task with questions. */
+export function replacesRun({ after, before, shared }: Edit): boolean {
+  const wasShared = isSameJson(runOf(before), runOf(shared));
+  return after.asks !== undefined && wasShared && !isSameJson(runOf(after), runOf(before));
+}
+
+/** What a student reads. The task's text holds its logs. */
+function wordsOf({ text, scenario, start_ms }: TaskFile, { says, choices = [] }: Ask) {
+  const options = choices.map((option) => `${option.id} ${option.says.trim()}`).sort();
   return { text, scenario, start_ms, says: says.trim(), options };
 }
 
-function formOf({ scenario, start_ms }: TaskFile, { choices = [], several, unit }: Ask) {
-  return { scenario, start_ms, options: choices.map(({ id }) => id).sort(), several, unit };
+/** What a student can answer. */
+function formOf({ choices = [], several, number, unit = '' }: Ask) {
+  return {
+    options: choices.map(({ id }) => id).sort(),
+    several: Boolean(several),
+    number: Boolean(number),
+    unit,
+  };
 }
 
-function keyOf({ asks }: AnswerKeys, { id }: Ask) {
-  const key = asks.find((one) => one.id === id);
-  return [key?.choices?.toSorted(), key?.value, key?.tolerance ?? 0, key?.notes ?? ''];
+function runOf({ scenario, start_ms, goal, allowed, budget }: TaskFile) {
+  return { scenario, start_ms, goal, allowed, budget };
 }

@@ -2,7 +2,6 @@
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useId, useRef } from 'preact/hooks';
 import { randomId } from '../../share/assignment-id';
-import { nameOf, ownTexts } from '../../share/course';
 import { poll } from '../../state/poll';
 import { markDownloaded } from '../../state/saved-work';
 import { teachPart } from '../../state/teach-part';
@@ -11,14 +10,13 @@ import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { StorageWarning } from '../../ui/storage-warning';
-import { identity, own, title as assignmentTitle } from '../course-form';
-import { keysOf } from '../keys';
+import { own, title as assignmentTitle } from '../course-form';
+import { earlierQuestions, questionsInDoubt, textBeforeEdit } from '../earlier-tasks';
 import { Feedback } from '../parts';
 import { addOwn, type FeedbackMessage } from '../set-up';
-import { lastSharedVersion } from '../shared-version';
 import { copyExercise, noteShared } from '../write/draft';
-import { withVersions, type Decisions } from './changed-questions';
 import { closeEditor, deleteDraft, openDraft, storageKeyOf, storeDraft, task } from './drafts';
+import { EarlierKeys } from './earlier-keys';
 import { fieldErrors } from './inputs';
 import { rewordingWarning, withEarlierOptionIds } from './option-edits';
 import { checkTask, lookUpsIn, type Checked, type Proof } from './ready';
@@ -58,34 +56,38 @@ function showAssignment(): void {
   openDialog.value = 'teach';
 }
 
-/** An update that waits for the teacher's decision about one question. A further edit cancels it. */
-const pending = signal<{ about: Task; question: string; decisions: Decisions } | null>(null);
+/** Whether each changed question has only better wording, by its ID. */
+type Decisions = ReadonlyMap<string, boolean>;
+
+/** An update that waits for the teacher's decisions about these questions. A further edit cancels it. */
+const pending = signal<{ about: Task; questions: string[]; decisions: Decisions } | null>(null);
+
+/** The task whose update has just made a question new. */
+const renewed = signal<Task | null>(null);
 
 async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | null> {
   const typed = task.peek();
-  const shared = ownTexts(lastSharedVersion(identity.peek()) ?? { exercises: [] }).find(
-    (text) => nameOf(text)?.id === typed.id,
-  );
-  const earlier = shared ?? own.peek().find(({ id }) => id === typed.id)?.text;
-  let added = earlier ? withEarlierOptionIds(typed, earlier) : typed;
-
-  if (shared) {
-    const versioned = withVersions(added, { text: shared, keys: await keysOf(shared) }, decisions);
-    const [question] = versioned.undecided;
-    pending.value = question === undefined ? null : { about: typed, question, decisions };
-    if (question !== undefined) return null;
-    added = versioned.task;
-  }
-
+  const before = textBeforeEdit(typed.id);
+  const added = before ? withEarlierOptionIds(typed, before) : typed;
   const text = await provedText(added);
   if (text === null) return null;
-  const result = await addOwn('The task', text);
+
+  const questions = questionsInDoubt(text).filter((id) => !decisions.has(id));
+  pending.value = questions.length === 0 ? null : { about: typed, questions, decisions };
+  if (questions.length > 0) return null;
+
+  const versionsBefore = earlierQuestions(typed.id).length;
+  const reworded = [...decisions.keys()].filter((id) => decisions.get(id));
+  const result = await addOwn('The task', text, new Set(reworded));
   if (!result?.good) return result;
 
   if (task.peek() === typed) storeDraft({ ...added, isAdded: true });
+  if (earlierQuestions(typed.id).length > versionsBefore) renewed.value = task.peek();
+
+  const rewording = before && reworded.length > 0 && rewordingWarning(before, textBeforeEdit(typed.id)!);
   return {
     ...result,
-    warning: [shared && rewordingWarning(shared, text), result.warning].filter(Boolean).join(' '),
+    warning: [rewording, result.warning].filter(Boolean).join(' '),
     text: `“${titleOf(added)}” is now in your assignment.`,
     remedy: { text: 'Share the assignment', press: showAssignment },
   };
@@ -144,14 +146,17 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   return (
     <footer class="ask-foot">
       <StorageWarning file="exercise" save={pressing(savePracticeFile)} />
-      {asked && (
-        <EarlierAnswers
-          number={task.value.items.findIndex(({ id }) => id === asked.question) + 1}
-          decide={(stillCount) => {
+      {asked ? (
+        <NewOrReworded
+          questions={asked.questions}
+          decide={(ids, isReworded) => {
+            const decided = ids.map((id) => [id, isReworded] as const);
             addButton.current?.focus();
-            pressing(() => add(new Map(asked.decisions).set(asked.question, stillCount)))();
+            pressing(() => add(new Map([...asked.decisions, ...decided])))();
           }}
         />
+      ) : (
+        <EarlierKeys isNew={renewed.value === task.value} />
       )}
       <div class="ask-ready" data-ready={proof !== null} role="status">
         {proof && <Ready proof={proof} />}
@@ -195,21 +200,36 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   );
 }
 
-function EarlierAnswers({ number, decide }: { number: number; decide(stillCount: boolean): void }) {
+interface NewOrRewordedProps {
+  /** The IDs of the undecided questions. The first one is asked about. */
+  questions: string[];
+  decide(ids: string[], isReworded: boolean): void;
+}
+
+function NewOrReworded({ questions, decide }: NewOrRewordedProps) {
   const id = useId();
   const box = useRef<HTMLDivElement>(null);
+  const first = questions.slice(0, 1);
+  const number = task.value.items.findIndex((item) => item.id === first[0]) + 1;
   useEffect(() => box.current?.focus(), [number]);
 
   return (
     <div ref={box} class="ask-earlier" role="group" aria-labelledby={id} tabIndex={-1}>
       <p id={id}>
-        <b>Do earlier answers to question {number} still count?</b> Since you shared it, you have changed its
-        words or logs, and its right answer.
+        <b>Is question {number} a new question?</b> You have changed its words or logs, and students may have
+        answered it.
       </p>
-      <button onClick={() => decide(false)}>No, it is a new question</button>
-      <small>They wait for your mark. The new link asks students again.</small>
-      <button onClick={() => decide(true)}>Yes, I only corrected it</button>
-      <small>They are graded against the new answer.</small>
+      <button onClick={() => decide(first, false)}>It is a new question</button>
+      <small>Earlier answers keep the earlier key. The new link asks students again.</small>
+      <button onClick={() => decide(first, true)}>Only better wording</button>
+      <small>All answers are graded by this key.</small>
+      {questions.length > 1 && (
+        <p>
+          <button class="go" onClick={() => decide(questions, true)}>
+            All {questions.length} changed questions still mean the same
+          </button>
+        </p>
+      )}
     </div>
   );
 }

@@ -18,8 +18,6 @@ import {
   type Question,
 } from './task';
 
-const LARGEST_NUMBER = 1e9;
-
 export function QuestionKey({ question }: { question: Question }) {
   if (question.kind === 'choice') return <ChoiceKey choice={question} />;
   if (question.kind === 'number') return <NumberKey question={question} />;
@@ -43,8 +41,8 @@ function NumberKey({ question }: { question: Numeric }) {
         label="Right answer"
         hint="Answer"
         value={question.value}
-        min={-LARGEST_NUMBER}
-        max={LARGEST_NUMBER}
+        min={-MAX.number}
+        max={MAX.number}
         set={(value) => editItem(question, { value })}
       />
       ±
@@ -52,7 +50,7 @@ function NumberKey({ question }: { question: Numeric }) {
         label="Tolerance"
         value={question.tolerance}
         min={0}
-        max={LARGEST_NUMBER}
+        max={MAX.number}
         set={(tolerance) => editItem(question, { tolerance })}
       />
       <input

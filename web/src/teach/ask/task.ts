@@ -16,6 +16,7 @@ export const MAX = {
   optionLength: 500,
   goalLines: 12,
   points: 1000,
+  number: 1e9,
   actions: 500,
   timeMs: 600_000,
 };
@@ -37,7 +38,7 @@ interface Asked {
   points: number;
   /** Why the answer is right. */
   reason?: string;
-  /** Only answers to this version count by themselves. See `changed-questions.ts`. */
+  /** Each version has its own key. Adding the task to an assignment sets it: see `changed-questions.ts`. */
   version?: string | undefined;
 }
 
@@ -205,7 +206,7 @@ export function newItem(kind: Item['kind'], start: Start | null): Item {
   }
 }
 
-export function toggledKey({ several, right }: Choice, id: string): string[] {
+export function toggledKey({ several, right }: Pick<Choice, 'several' | 'right'>, id: string): string[] {
   if (right.includes(id)) return right.filter((other) => other !== id);
   if (!several || id === NO_REPLICA) return [id];
 

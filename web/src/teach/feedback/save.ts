@@ -10,6 +10,7 @@ import { MAX_LINK_LENGTH } from '../../share/link';
 import { isLocalAddress } from '../../share/local-address';
 import { spellingsOf } from '../../share/salt-spellings';
 import { download, fileName } from '../../ui/download';
+import { earlierTexts } from '../graded-assignment';
 import { keyOfCourse } from '../graded-puzzles';
 import { choices } from '../grading-choices';
 import { judgedWith, linked, textOfHandIn } from '../hand-ins';
@@ -64,6 +65,7 @@ async function sourcesOnPage(core: Core): Promise<Sources> {
     showsAnswers: choices.peek().showsAnswers,
     salts: spellingsOf(judgedWith.peek() ?? ''),
     keyFor: (task) => (linked.peek().has(task) ? '' : key),
+    earlier: earlierTexts.peek(),
     textOfTask: textOfExercise,
     async textOfFile(file) {
       const text = await textOfHandIn(file);

@@ -1,6 +1,7 @@
 /** The class's answers to each choice and number, grouped and counted. The teacher can accept one from everybody. */
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
+import { EarlierVersion } from './earlier-version';
 import { classQuestions, setAnswerAccepted, setKept, type AnswerGroup, type ClassQuestion } from './overrule';
 import { QuestionHeading } from './question-heading';
 
@@ -13,7 +14,10 @@ export function ClassAnswers() {
   return (
     <div class="class-answers">
       {questions.map((question) => (
-        <Question key={`${question.column.id} ${question.item.id}`} question={question} />
+        <Question
+          key={`${question.column.id} ${question.item.id} ${question.item.earlier}`}
+          question={question}
+        />
       ))}
     </div>
   );
@@ -22,13 +26,15 @@ export function ClassAnswers() {
 function Question({ question }: { question: ClassQuestion }) {
   const { column, number, item, groups, waiting } = question;
   const students = groups.reduce((sum, { names }) => sum + names.length, 0);
+  const version = item.earlier === undefined ? '' : `, earlier version ${item.earlier + 1}`;
 
   return (
-    <section aria-label={`Question ${number} of ${column.title}`}>
+    <section aria-label={`Question ${number} of ${column.title}${version}`}>
       <p class="quiet-text">
         {column.title} · {plural(item.points, 'point')}
       </p>
       <QuestionHeading number={number} says={item.says} />
+      <EarlierVersion of={item} />
       {waiting.length > 0 ? (
         <p class="mark-changed">
           Answers from before your edit count once you keep them. <KeepAllButton question={question} />

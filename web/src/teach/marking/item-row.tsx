@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { awaitsKeeping, decisionOn, isWritten, outcomeOf, type Item } from '../../grading/class/items';
 import { Icon } from '../../ui/icons';
 import { withoutTables } from '../../share/text-blocks';
+import { EarlierVersion } from './earlier-version';
 
 interface ItemRowProps {
   item: Item;
@@ -30,8 +31,9 @@ export function ItemRow({ item, nth, children, actions }: ItemRowProps) {
         {isWritten(item) ? null : <b>{item.answer}</b>} {children}
       </span>
       <span class="quiet-text">{outcomeOf(item)}</span>
-      {decision || actions ? (
+      {decision || actions || item.earlier !== undefined ? (
         <div class="graded-actions">
+          <EarlierVersion of={item} />
           {awaitsKeeping(item) ? <span class="mark-changed">From before your edit</span> : null}
           {decision ? <span class="your-decision">{DECISIONS[decision]}</span> : null}
           {decision && item.comment ? <q>{item.comment}</q> : null}

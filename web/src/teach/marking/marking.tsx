@@ -18,6 +18,7 @@ import { fetched } from '../../state/parts';
 import { judgedWith } from '../hand-ins';
 import { keysOf } from '../keys';
 import { textOfExercise } from '../sheet-state';
+import { earlierTextOf, EarlierVersion } from './earlier-version';
 import { ItemRow } from './item-row';
 import { MarkForm } from './mark-form';
 import { Override } from './override-form';
@@ -34,15 +35,16 @@ interface MarkingProps {
 export function Marking({ cell, column, close }: MarkingProps) {
   const { items = [], actions, file } = cell.result;
   const exercise = textOfExercise(column.id) ?? '';
-  const keys = useKeys(exercise, judgedWith.value ?? '');
+  const textFor = (item?: Item): string => earlierTextOf(item) ?? exercise;
 
   const answers = writtenAnswersIn(cell);
   const open = answers.find(({ key }) => key === openedAnswer.value);
+  const keys = useKeys(textFor(open?.item), judgedWith.value ?? '');
   const scaling = scalingNote(items, column.points);
 
-  async function watch(): Promise<void> {
+  async function watch(goal: Item): Promise<void> {
     const loaded = await fetched(() => import('./watch-run'));
-    await loaded?.watchRun(file, exercise);
+    await loaded?.watchRun(file, textFor(goal));
   }
 
   return (
@@ -60,7 +62,7 @@ export function Marking({ cell, column, close }: MarkingProps) {
               actions={!hasText(item) && <ItemActions {...{ cell, item, nth }} />}
             >
               {item.kind === 'goal' && actions > 0 ? (
-                <button class="go" onClick={() => void watch()}>
+                <button class="go" onClick={() => void watch(item)}>
                   Watch the run
                 </button>
               ) : null}
@@ -70,6 +72,11 @@ export function Marking({ cell, column, close }: MarkingProps) {
         })}
       </ul>
       {scaling ? <p class="quiet-text">{scaling}</p> : null}
+      {open?.item.earlier === undefined ? null : (
+        <div class="graded-actions">
+          <EarlierVersion of={open.item} />
+        </div>
+      )}
       {open ? (
         <MarkForm
           key={`${open.key} ${open.item.answer_digest}`}

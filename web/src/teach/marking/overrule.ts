@@ -103,7 +103,7 @@ export interface ClassQuestion {
 const isInThisAssignment = ({ remarks, files }: Student): boolean =>
   isAccepted(files) || !remarks.some(({ kind }) => kind === 'other assignment');
 
-/** Every item of the teacher's own tasks, with the class's answers. */
+/** Every item of the teacher's own tasks, in each version, with the class's answers. */
 export const classQuestions = computed((): ClassQuestion[] => {
   const { columns } = sheet.value;
   const students = sheet.value.students.filter(isInThisAssignment);
@@ -113,24 +113,35 @@ export const classQuestions = computed((): ClassQuestion[] => {
       cells[nth]?.result.items ? [{ name, cell: cells[nth] }] : [],
     );
     const items = column.counts ? (answered[0]?.cell.result.items ?? []) : [];
+    const cells = answered.map(({ cell }) => cell);
 
-    return items.map((item, index) => ({
-      column,
-      number: index + 1,
-      item,
-      groups: hasKey(item) ? groupsOf(answered, item.id) : [],
-      waiting: answered.map(({ cell }) => cell).filter((cell) => isWaiting(cell, item.id)),
-    }));
+    return items.flatMap(({ id }, index) =>
+      versionsOf(cells, id).map((item) => ({
+        column,
+        number: index + 1,
+        item,
+        groups: hasKey(item) ? groupsOf(answered, item) : [],
+        waiting: item.earlier === undefined ? cells.filter((cell) => isWaiting(cell, id)) : [],
+      })),
+    );
   });
 });
+
+/** One answer to each version of a question, newest first. */
+function versionsOf(cells: readonly Cell[], question: string): Item[] {
+  const items = cells.flatMap((cell) => answersTo(cell, question).map(({ item }) => item));
+  const byVersion = new Map(items.map((item) => [item.earlier ?? Number.MAX_VALUE, item]));
+  return [...byVersion].sort(([one], [other]) => other - one).map(([, item]) => item);
+}
 
 const isWaiting = ({ result }: Cell, question: string): boolean =>
   !result.override && result.items!.some((item) => item.id === question && awaitsKeeping(item));
 
-function groupsOf(answered: readonly { name: string; cell: Cell }[], question: string): AnswerGroup[] {
-  const digestIn = ({ result }: Cell) => result.items!.find(({ id }) => id === question)?.answer_digest;
+function groupsOf(answered: readonly { name: string; cell: Cell }[], { id, earlier }: Item): AnswerGroup[] {
+  const isAsked = (item: Item): boolean => item.id === id && item.earlier === earlier;
+  const digestIn = ({ result }: Cell) => result.items!.find(isAsked)?.answer_digest;
   const students = indexBy(answered, ({ cell }) => [digestIn(cell)]);
-  const given = answered.flatMap(({ cell }) => answersTo(cell, question));
+  const given = answered.flatMap(({ cell }) => answersTo(cell, id)).filter(({ item }) => isAsked(item));
 
   const groups = Array.from(
     indexBy(given, ({ item }) => [item.answer_digest]),

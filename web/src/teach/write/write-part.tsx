@@ -11,6 +11,8 @@ import { Segments } from '../../ui/fields';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
+import { isSaltName } from '../../share/salt-spellings';
+import { filesForTeach } from '../../state/teach-part';
 import { DropHere } from '../../ui/drop-here';
 import { StorageWarning } from '../../ui/storage-warning';
 import { Feedback, FilePicker } from '../parts';
@@ -80,7 +82,13 @@ export function WritePart() {
   useEffect(() => (showsDraft ? watchDraft() : undefined), [showsDraft]);
 
   const open = async (files: FileList | null): Promise<void> => {
-    const [file] = files ?? [];
+    const all = [...(files ?? [])];
+    if (all.some(({ name }) => isSaltName(name))) {
+      filesForTeach.value = all;
+      return;
+    }
+
+    const [file] = all;
     if (!file) return;
     try {
       const whole = await textOf(file, COURSE_LIMITS.bytes);

@@ -1,0 +1,122 @@
+/** The questions as students saw them before an edit, each with its own key, which the teacher can correct. */
+import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import type { AnswerKey } from '../../engine/exercise-protocol';
+import { withoutTables } from '../../share/text-blocks';
+import { objectIn } from '../../state/saved-work';
+import { correctEarlierKey, earlierQuestions, type EarlierQuestion } from '../earlier-tasks';
+import { keysOf } from '../keys';
+import { task } from './drafts';
+import { NumberInput } from './inputs';
+import { MAX, toggledKey } from './task';
+import type { Ask } from './task-file';
+
+/** `isNew`: whether an update has just replaced a question. The teacher may have changed its key before its words. */
+export function EarlierKeys({ isNew }: { isNew: boolean }) {
+  const box = useRef<HTMLDetailsElement>(null);
+  const questions = earlierQuestions(task.value.id);
+
+  useEffect(() => {
+    if (!isNew || !box.current) return;
+    box.current.open = true;
+    box.current.querySelector('summary')?.focus();
+  }, [isNew]);
+
+  if (questions.length === 0) return null;
+  return (
+    <details ref={box} class="ask-earlier-keys">
+      <summary>Check the keys of earlier questions ({questions.length})</summary>
+      <small>Students who answered these words are graded by this key. A correction applies at once.</small>
+      {questions.map((question) => (
+        <EarlierKey key={`${task.value.id} ${question.ask.id} ${question.ask.version}`} question={question} />
+      ))}
+    </details>
+  );
+}
+
+function EarlierKey({ question }: { question: EarlierQuestion }) {
+  const { ask, text } = question;
+  // Undefined while it is opened, and null without its salt.
+  const [key, setKey] = useState<AnswerKey | null>();
+  useEffect(
+    () => void keysOf(text).then((keys) => setKey(keys?.asks.find(({ id }) => id === ask.id) ?? null)),
+    [],
+  );
+
+  function correct(change: Partial<AnswerKey>): void {
+    setKey({ ...key!, ...change });
+    void correctEarlierKey(question, change);
+  }
+
+  const taskText = objectIn(text)['text'];
+  const number = task.value.items.findIndex(({ id }) => id === ask.id) + 1;
+  return (
+    <fieldset>
+      <legend>
+        {number > 0 && `${number}. `}
+        {withoutTables(ask.says)}
+      </legend>
+      {typeof taskText === 'string' && taskText !== task.value.text && (
+        <pre>{taskText.replace(/^```.*\n?/gm, '')}</pre>
+      )}
+      {key === null && <small>This key needs a salt that this browser doesn’t have.</small>}
+      {key && <KeyFields ask={ask} answerKey={key} correct={correct} />}
+    </fieldset>
+  );
+}
+
+interface KeyFieldsProps {
+  ask: Ask;
+  answerKey: AnswerKey;
+  correct(change: Partial<AnswerKey>): void;
+}
+
+function KeyFields({ ask, answerKey, correct }: KeyFieldsProps) {
+  const group = useId();
+  const { choices: right = [], value = null, tolerance = 0, notes } = answerKey;
+  if (ask.written) return <small>{notes || 'You mark these answers by hand.'}</small>;
+
+  if (ask.number) {
+    return (
+      <>
+        <NumberInput
+          label="Earlier answer"
+          value={value}
+          min={-MAX.number}
+          max={MAX.number}
+          set={(typed) => correct({ value: typed })}
+        />
+        ±
+        <NumberInput
+          label="Earlier tolerance"
+          value={tolerance}
+          min={0}
+          max={MAX.number}
+          set={(typed) => correct({ tolerance: typed })}
+        />
+        {ask.unit}
+      </>
+    );
+  }
+
+  function toggle(id: string): void {
+    const choices = toggledKey({ several: ask.several === true, right }, id);
+    // Without a right option, no answer could be graded.
+    correct({ choices: choices.length > 0 ? choices : right });
+  }
+
+  return (
+    <>
+      {ask.choices?.map(({ id, says }) => (
+        <label key={id} class="ask-check">
+          <input
+            type={ask.several ? 'checkbox' : 'radio'}
+            name={group}
+            checked={right.includes(id)}
+            onChange={() => toggle(id)}
+          />
+          {says}
+        </label>
+      ))}
+    </>
+  );
+}
