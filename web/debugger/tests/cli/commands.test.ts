@@ -84,7 +84,7 @@ const GUIDES: Partial<Record<string, string>> = {
   show: 'show.md',
   run: 'scenarios.md',
   explore: 'explore.md',
-  gradescope: 'teaching.md#gradescope',
+  gradescope: 'gradescope.md',
   open: 'go.md#watch-it-on-the-page',
   grade: 'course-tests.md',
   serve: 'install.md#install-the-command',
