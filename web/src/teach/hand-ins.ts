@@ -13,15 +13,16 @@ import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
-import { courseFilesIn, type DroppedCourse } from './course-files';
-import { countsLatest, forgetAccepted, showsAnswers } from './grading-choices';
+import { courseFilesIn } from './course-files';
+import { course, gradedIdentity, earlierTexts, isReadyHomework, results } from './graded-assignment';
+import { forgetTableChoices } from './grading-choices';
 import { judgeAll } from './judges';
 import { linkedExercises } from './linked-exercises';
 import { oldMarksAmong } from './marking/old-marks';
 import { confirmed, confirmMarks, marks, storeFromFile } from './marking/store';
 import { assignmentsAmong } from './named-assignments';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
-import { isSaltFile, saltInFile } from './salt-files';
+import { fittingSalt, isSaltFile, saltInFile } from './salt-files';
 import { awaitingSalt, isBlank, salt as saltSetUp, saltOf, storedSpelling, spellingOfKey } from './salts';
 import { bundled, dependsOnSalt, tasksSetUp } from './set-up';
 import { withZipsOpened, type DatedFile } from './zipped';
@@ -34,8 +35,6 @@ const TABLE_UPDATE_MS = 250;
 const READ_BATCH = 100;
 const PROGRESS_STEP = 20;
 
-/** Without the teacher's marks, which `rows` have. */
-export const results = signal<readonly Result[]>([]);
 export const skippedFiles = signal<readonly Result[]>([]);
 const unmarkedRows = computed(() => rowsOf(results.value));
 
@@ -56,9 +55,6 @@ export const progress = signal<{ done: number; all: number } | null>(null);
 export const preparing = signal<string | null>(null);
 /** The number of hand-ins left unjudged after a cancel. */
 export const notJudged = signal(0);
-/** The hand-ins' course, if its file was dropped too, or if it is a ready homework. */
-export const course = signal<DroppedCourse | null>(null);
-export const isReadyHomework = computed(() => course.value?.file === null);
 /** Custom exercises dropped with the hand-ins, by id. */
 export const own = signal<ReadonlyMap<string, string>>(new Map());
 /** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
@@ -67,9 +63,6 @@ export const linked = signal<ReadonlyMap<string, string>>(new Map());
 export const marksRead = signal<readonly Mark[]>([]);
 /** Errors about the dropped files. */
 export const wrong = signal<readonly string[]>([]);
-
-export const gradedIdentity = (): string | undefined =>
-  course.value ? identityOf(course.value) : knownIdentity();
 
 /** The salt that was typed, or stored for the dropped course, and the assignment that was being graded then. */
 const typed = signal<{ text: string; identity: string | undefined } | null>(null);
@@ -87,7 +80,7 @@ export const judgedWith = signal<string | null>(null);
 /** Everything besides the salt that decides a verdict: the texts of the teacher's tasks, with their answer keys. */
 const taskTexts = computed(() => {
   const assigned = ownTexts(course.value ?? tasksSetUp(bundled.value));
-  return JSON.stringify([assigned, [...own.value], [...linkedExercises()]]);
+  return JSON.stringify([assigned, earlierTexts.value, [...own.value], [...linkedExercises()]]);
 });
 
 const judgedTaskTexts = signal<string | null>(null);
@@ -223,10 +216,11 @@ async function takeFiles(found: Found): Promise<void> {
   ]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
   const given = await courseFilesIn(others, others.length === files.length, salt.value);
+  const saltFromFile = await fittingSalt(given.course?.key);
   batch(() => {
     course.value = given.course ?? course.value;
     // Fill in the salt if this browser has stored it.
-    const courseSalt = given.course ? (saltOf(given.course) ?? typed.value?.text) : undefined;
+    const courseSalt = given.course ? (saltOf(given.course) ?? saltFromFile ?? typed.value?.text) : undefined;
     if (courseSalt !== undefined) typeSalt(courseSalt);
 
     own.value = new Map([...own.value, ...given.exercises]);
@@ -304,6 +298,7 @@ export async function judge(): Promise<void> {
   show();
   judgedWith.value = salt.value;
   judgedTaskTexts.value = taskTexts.value;
+  const earlier = earlierTexts.value;
   const key = (course.value ?? awaitingSalt())?.key;
   const spelling = key === undefined ? storedSpelling(salt.value) : await spellingOfKey(key, salt.value);
   const why = saltError(spelling);
@@ -317,6 +312,7 @@ export async function judge(): Promise<void> {
   const judging = {
     salts: spellingsOf(salt.value, spelling),
     own: texts,
+    earlier,
     linked: linked.value,
     cancel,
     judged: (index: number, result: Result) => {
@@ -397,9 +393,7 @@ export function clear(): void {
   submitters = new Map();
   batch(() => {
     setRoster('');
-    forgetAccepted();
-    countsLatest.value = false;
-    showsAnswers.value = false;
+    forgetTableChoices();
     results.value = [];
     skippedFiles.value = [];
     notJudged.value = 0;

@@ -10,8 +10,9 @@ import { MAX_LINK_LENGTH } from '../../share/link';
 import { isLocalAddress } from '../../share/local-address';
 import { spellingsOf } from '../../share/salt-spellings';
 import { download, fileName } from '../../ui/download';
+import { earlierTexts } from '../graded-assignment';
 import { keyOfCourse } from '../graded-puzzles';
-import { showsAnswers } from '../grading-choices';
+import { choices } from '../grading-choices';
 import { judgedWith, linked, textOfHandIn } from '../hand-ins';
 import { linkOf } from '../set-up';
 import { assignmentTitle, sheet, textOfExercise } from '../sheet-state';
@@ -61,9 +62,10 @@ async function sourcesOnPage(core: Core): Promise<Sources> {
 
   return {
     core,
-    showsAnswers: showsAnswers.peek(),
+    showsAnswers: choices.peek().showsAnswers,
     salts: spellingsOf(judgedWith.peek() ?? ''),
     keyFor: (task) => (linked.peek().has(task) ? '' : key),
+    earlier: earlierTexts.peek(),
     textOfTask: textOfExercise,
     async textOfFile(file) {
       const text = await textOfHandIn(file);
