@@ -1,4 +1,4 @@
-/** What the build adds to each section of the essay: its cases and puzzle, its lines of the rules, Next, and optional practice. */
+/** What the build adds to each section of the essay: its figures' questions, its cases and puzzle, what is left, its lines of the rules, Next, and optional practice. */
 import { escaped } from '../manual/markdown.ts';
 import type { Words } from '../../src/essay/words.ts';
 import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
@@ -10,8 +10,8 @@ import { linesOfChapter } from '../../src/site/rule-lines.ts';
 import { chapterNumber } from '../../src/state/essay.ts';
 import type { Language } from '../../src/state/language.ts';
 import { filled } from '../../src/ui/filled.ts';
-import { blockHtmlIn, wordsIn } from './html.ts';
-import { isOptionalLevel, type Section } from './text.ts';
+import { blockHtmlIn, questionHtml, wordsIn } from './html.ts';
+import { blocksOf, isOptionalLevel, tasksOf, type Section } from './text.ts';
 
 const RULES_LINK = withPage(DESTINATIONS.rules.address);
 
@@ -28,11 +28,20 @@ export function chapterEnd(section: Section, next: Section | undefined, language
   const count = linesOfChapter(chapter).length;
   const newLines = filled(count === 1 ? words.course.newLine : words.course.newLines, { count });
 
-  return `${casesHtml(chapter, words)}${puzzleHtml(chapter, words)}<p class="chapter-end on-screen">
+  return `${predictionsHtml(section, words)}${casesHtml(chapter, words)}${puzzleHtml(chapter, words)}
+<div class="chapter-end on-screen" data-tasks="${escaped(JSON.stringify(tasksOf(section)))}">
+<div class="chapter-status"></div>
 <a class="chapter-rules" href="${RULES_LINK}.${chapter}">${newLines}</a>
 <a class="button next-activity" href="#${next.id}">${nextLabel}</a>
-</p>
+</div>
 ${practiceList(section, words)}`;
+}
+
+/** The predictions that count, without their figures. The script shows those that are still open. */
+function predictionsHtml(section: Section, words: Words): string {
+  const predictions = blocksOf([section], 'figure').flatMap(({ text }) => text.prediction ?? []);
+  const counted = predictions.filter(({ id }) => id);
+  return counted.map((prediction) => questionHtml(words, prediction, prediction.recap)).join('');
 }
 
 /** The script replaces what is on screen. On paper, and without a script, the task is only described. */

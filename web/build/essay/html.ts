@@ -88,8 +88,7 @@ export function blockHtmlIn(words: Words, block: Block): string {
     case 'figure': {
       const json = jsonInHtml(block.text);
       const title = escaped(block.text.title);
-      const mark = questionMark(block.text.prediction);
-      return `<figure class="simulation" id="figure-${block.text.id}" aria-label="${title}"${mark}><script type="application/json">${json}</script><noscript><p>${title}${words.period}${words.needsScript}</p></noscript></figure>`;
+      return `<figure class="simulation" id="figure-${block.text.id}" aria-label="${title}"><script type="application/json">${json}</script><noscript><p>${title}${words.period}${words.needsScript}</p></noscript></figure>`;
     }
     case 'diagram':
       return diagramHtml(block.id, block.fields);
@@ -99,9 +98,6 @@ export function blockHtmlIn(words: Words, block: Block): string {
       return '';
   }
 }
-
-const questionMark = (question: Question | undefined): string =>
-  question?.id ? ` data-question="${question.id}"` : '';
 
 function challengeHtml(words: Words, { id, fields }: Block & { kind: 'challenge' }): string {
   const title = escaped(fields.get('title')!);
@@ -115,12 +111,17 @@ function challengeHtml(words: Words, { id, fields }: Block & { kind: 'challenge'
 
 export const answerOf = ({ choices }: Question): string => choices.find(({ isRight }) => isRight)!.html;
 
-function questionHtml(words: Words, question: Question): string {
+/** `recap` replaces the picture of a figure's prediction. */
+export function questionHtml(words: Words, question: Question, recap = ''): string {
+  const anchor = question.id ? ` id="question-${question.id}"` : '';
+  const [classes, label] = recap
+    ? ['question from-figure', words.course.fromFigure]
+    : ['question', words.question];
   const buttons = question.choices.map(
     ({ html, isRight }) => `<button aria-pressed="false"${isRight ? ' data-right' : ''}>${html}</button>`,
   );
-  return `<div class="question" role="group" aria-label="${words.question}"${questionMark(question)}>
-<p class="ask"><strong class="label">${words.question}</strong> ${question.ask}</p>
+  return `<div class="${classes}" role="group" aria-label="${words.question}">
+<p class="ask"${anchor}><strong class="label">${label}</strong> ${recap} <span>${question.ask}</span></p>
 <div class="choices">${buttons.join('')}</div>
 <div aria-live="polite"><p class="why"><strong class="verdict"></strong><strong class="answer">${words.answer}${words.colon}${answerOf(question)}${words.period}</strong>${question.why}</p></div>
 </div>`;

@@ -13,6 +13,7 @@ import { readFileSync } from 'node:fs';
 import { Marked, type MarkedToken } from 'marked';
 import { escaped } from '../manual/markdown.ts';
 import type { FigureText, Question } from '../../src/essay/words.ts';
+import type { ChapterTask } from '../../src/site/activity.ts';
 import type { Language } from '../../src/state/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, withTermsMarked } from '../../translations/pages.ts';
@@ -157,12 +158,21 @@ export const isOptionalLevel = (block: Block): block is Block & { kind: 'challen
   block.kind === 'challenge' && block.fields.has('optional');
 
 /** The questions whose answers are stored, in reading order. Each can be asked without its figure. */
-export function questionsOf({ blocks }: Section): Required<Question>[] {
+export function questionsOf({ blocks }: Pick<Section, 'blocks'>): Required<Question>[] {
   return blocks.flatMap((block) => {
     if (block.kind === 'question') return { ...block.question, id: block.question.id! };
     if (block.kind !== 'figure' || !block.text.prediction?.id) return [];
 
     const { id, recap, ask, choices, why } = block.text.prediction;
     return { id, ask: `${recap!} ${ask}`, choices, why };
+  });
+}
+
+export function tasksOf({ blocks }: Section): ChapterTask[] {
+  return blocks.flatMap((block): ChapterTask[] => {
+    if (block.kind !== 'challenge')
+      return questionsOf({ blocks: [block] }).map(({ id }) => ({ kind: 'question', id }));
+
+    return block.fields.has('optional') ? [] : [{ kind: 'level', id: block.id }];
   });
 }

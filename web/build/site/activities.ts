@@ -32,7 +32,7 @@ function buildCatalog(): Activity[] {
 
   for (const { id: topic } of CHAPTERS) {
     // A level is played inside its chapter, but also has an address of its own.
-    const levels = unplaced.get(`read ${topic}`)?.levels ?? [];
+    const levels = unplaced.get(`read ${topic}`)?.tasks?.filter(({ kind }) => kind === 'level') ?? [];
     add(`read ${topic}`, topic, 'core');
     for (const { id } of levels) add(`what-if ${id}`, topic, 'required');
 

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import scenarioIndex from '../../../crate/scenarios/index.json';
 import whatIf from '../../../crate/what-if/src/gallery.json';
-import { blocksOf, isOptionalLevel, questionsOf, readDocument } from '../essay/text.ts';
+import { blocksOf, readDocument, tasksOf } from '../essay/text.ts';
 import { pageOf } from '../manual/markdown.ts';
 import type { ExerciseKind } from '../../src/engine/exercise-protocol.ts';
 import { STEPS } from '../../src/grading/steps.ts';
@@ -65,12 +65,8 @@ function chapters(): Content[] {
     const { text } = texts.find((section) => section.id === id)!;
     const chapter = sections.filter((section) => section.id === id);
 
-    const questions = chapter.flatMap(questionsOf).map((question) => question.id);
-    const required = blocksOf(chapter, 'challenge').filter((level): boolean => !isOptionalLevel(level));
-    const levels = required.map((level) => ({
-      id: level.id,
-      title: whatIf.challenges.find((game) => game.id === level.id)!.title,
-    }));
+    const tasks = chapter.flatMap(tasksOf);
+    const levels = tasks.filter(({ kind }) => kind === 'level');
 
     const reading = text.split(' ').length / WORDS_PER_MINUTE;
     const playing = blocksOf(chapter, 'figure').length * MINUTES.figure + levels.length * MINUTES.game;
@@ -78,7 +74,7 @@ function chapters(): Content[] {
     const solving = id in CLOSING_PUZZLES ? MINUTES.puzzle : 0;
     const minutes = Math.ceil(reading + playing + applying + solving);
 
-    return { kind: 'read', id, title, summary: TEACHES[id], minutes, keywords: '', levels, questions };
+    return { kind: 'read', id, title, summary: TEACHES[id], minutes, keywords: '', tasks };
   });
 }
 

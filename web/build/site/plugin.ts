@@ -5,12 +5,7 @@ import type * as SearchEntries from './search-entries.ts';
 const pathOf = (name: string): string => normalizePath(fileURLToPath(new URL(name, import.meta.url)));
 
 /** The page gets these modules' values instead of their code. */
-const COMPUTED = [
-  pathOf('activities.ts'),
-  pathOf('lecture-outline.ts'),
-  pathOf('questions.ts'),
-  pathOf('rule-card.ts'),
-];
+const COMPUTED = [pathOf('activities.ts'), pathOf('lecture-outline.ts'), pathOf('rule-card.ts')];
 
 async function searchFiles(): Promise<Record<string, string>> {
   const { module } = await runnerImport<typeof SearchEntries>(pathOf('search-entries.ts'));

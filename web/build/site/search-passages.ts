@@ -10,6 +10,7 @@ import { paragraphId } from '../essay/paragraphs.ts';
 import {
   blocksOf,
   inline,
+  questionsOf,
   readDocument,
   readGlossary,
   readSource,
@@ -17,7 +18,6 @@ import {
   type Section,
 } from '../essay/text.ts';
 import { runsOfAnswer } from './glossary-runs.ts';
-import { QUESTIONS } from './questions.ts';
 import { RULE_COLUMNS } from './rule-card.ts';
 
 /** A lead-in only poses a problem, and a lesson's explanation speaks of a run that the reader does not see. */
@@ -73,19 +73,17 @@ export function essayPassages(language: Language): Entry[] {
   const { period, beforeRaft } = wordsIn(language);
 
   return [head, ...sections].flatMap((section) => {
-    const questions = QUESTIONS[language]
-      .filter(({ chapter }) => chapter === section.id)
-      .map((question) => {
-        // A question that a figure asks has no paragraph.
-        const nth = section.blocks.findIndex(
-          (block) => block.kind === 'question' && block.question.id === question.id,
-        );
-        const figure = blocksOf([section], 'figure').find(({ text }) => text.prediction?.id === question.id);
-        return {
-          anchor: figure ? `figure-${figure.text.id}` : paragraphId(section.id, nth),
-          text: textOf(`${question.ask} ${answerOf(question)}${period}${question.why}`),
-        };
-      });
+    const questions = questionsOf(section).map((question) => {
+      // A question that a figure asks has no paragraph.
+      const nth = section.blocks.findIndex(
+        (block) => block.kind === 'question' && block.question.id === question.id,
+      );
+      const figure = blocksOf([section], 'figure').find(({ text }) => text.prediction?.id === question.id);
+      return {
+        anchor: figure ? `figure-${figure.text.id}` : paragraphId(section.id, nth),
+        text: textOf(`${question.ask} ${answerOf(question)}${period}${question.why}`),
+      };
+    });
 
     // Out of context, a design that the chapter goes on to break would pass for Raft.
     const paragraphs = paragraphsOf(section);

@@ -2,15 +2,21 @@
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { AnswerForm, answerMarks } from '../puzzles/answer-form';
-import { CLOSING_PUZZLES, puzzlesLeftIn, recordPuzzle, repeatsLastAnswer } from '../puzzles/closing';
+import {
+  CLOSING_PUZZLES,
+  drawClosingPuzzle,
+  puzzlesLeftIn,
+  recordPuzzle,
+  unsafeOnMajority,
+  type DrawnPuzzle,
+} from '../puzzles/closing';
 import { drawPuzzle, marked, type Mark as LogMark } from '../puzzles/picture';
 import { generate, grade, randomSeed, refusalText } from '../puzzles/solver';
-import type { GeneratedPuzzle, Puzzle, PuzzleAnswer, PuzzleSpec } from '../puzzles/types';
+import type { GeneratedPuzzle, Puzzle, PuzzleAnswer } from '../puzzles/types';
 import { Mark } from '../replica/drawings';
 import '../replica/essay-styles';
 import { Shapes } from '../stage/draw/svg';
 import { FIGURE_THEME } from '../stage/figure/view';
-import { markChapterRead } from '../state/essay';
 import { filled } from '../ui/filled';
 import { useModel } from '../what-if/model';
 import { WORDS } from './words';
@@ -23,20 +29,10 @@ export function mountClosingPuzzle(element: Element, chapter: string): void {
 /** The other reasons belong to later chapters, and never apply to these logs. */
 const REASONS = ['terms_decrease', 'log_matching'] as const;
 
-async function loadPuzzle(chapter: string) {
-  for (;;) {
-    const spec = { ...CLOSING_PUZZLES[chapter]!, seed: randomSeed() };
-    const result = await generate(spec);
-    if ('refused' in result) return result;
-    if (!repeatsLastAnswer(chapter, result.answer.answer))
-      return { answer: { spec, generated: result.answer } };
-  }
-}
-
 function ClosingPuzzle({ chapter }: { chapter: string }) {
   const words = WORDS.puzzle;
   const [round, setRound] = useState(0);
-  const { output, error } = useModel(() => loadPuzzle(chapter), round);
+  const { output, error } = useModel(() => drawClosingPuzzle(chapter, generate, randomSeed), round);
   const left = puzzlesLeftIn(chapter);
   const goOn = () => setRound(round + 1);
 
@@ -61,10 +57,8 @@ function ClosingPuzzle({ chapter }: { chapter: string }) {
   );
 }
 
-interface RoundProps {
+interface RoundProps extends DrawnPuzzle {
   chapter: string;
-  spec: PuzzleSpec;
-  generated: GeneratedPuzzle;
   takesFocus: boolean;
   goOn(): void;
 }
@@ -74,11 +68,12 @@ function isComplete(answer: PuzzleAnswer): boolean {
   return answer.question === 'safe' || answer.winners.length > 0;
 }
 
-function Round({ chapter, spec, generated, takesFocus, goOn }: RoundProps) {
+function Round({ chapter, kind, spec, generated, takesFocus, goOn }: RoundProps) {
   const words = WORDS.puzzle;
   const [answer, setAnswer] = useState<PuzzleAnswer | null>(null);
   const [isRight, setRight] = useState<boolean>();
   const [error, setError] = useState('');
+  const isSubmitted = useRef(false);
   const isJudged = isRight !== undefined;
   const canCheck = answer !== null && isComplete(answer);
 
@@ -88,16 +83,20 @@ function Round({ chapter, spec, generated, takesFocus, goOn }: RoundProps) {
   }, []);
 
   async function check(): Promise<void> {
-    if (!canCheck) return;
+    // A double click must not count twice.
+    if (!canCheck || isSubmitted.current) return;
+    isSubmitted.current = true;
+
     const result = await grade(spec, answer);
     if ('refused' in result) {
+      isSubmitted.current = false;
       setError(refusalText(result.refused));
       return;
     }
 
     const hasFullScore = result.answer.score === 1;
-    recordPuzzle(chapter, answer, hasFullScore);
-    markChapterRead(chapter);
+    recordPuzzle(chapter, kind, answer, hasFullScore);
+    form.current?.dispatchEvent(new Event('answered', { bubbles: true }));
     setRight(hasFullScore);
   }
 
@@ -150,7 +149,8 @@ function Round({ chapter, spec, generated, takesFocus, goOn }: RoundProps) {
 const WINNERS_STEP = 1;
 
 /** The core's worked solution is in English and draws on later chapters, so only its facts are used. */
-function solutionOf({ puzzle, answer, solution }: GeneratedPuzzle): { text: string; marks: LogMark[] } {
+function solutionOf(generated: GeneratedPuzzle): { text: string; marks: LogMark[] } {
+  const { puzzle, answer, solution } = generated;
   const { solutions, comma } = WORDS.puzzle;
   const explain = (template: string, marks: LogMark[], facts = {}) => {
     const names = new Set(marks.map(({ replica }) => puzzle.replicas[replica]!.name));
@@ -160,7 +160,8 @@ function solutionOf({ puzzle, answer, solution }: GeneratedPuzzle): { text: stri
   if (answer.question === 'winners') return explain(solutions.winners, answerMarks(puzzle, answer));
   if (answer.question === 'safe') {
     const winners = marked(solution[WINNERS_STEP]!.marks, 'accent');
-    return explain(solutions.safe, winners, { index: answer.index, next: answer.index + 1 });
+    const template = unsafeOnMajority(generated) > 0 ? solutions.safe : solutions.majoritySafe;
+    return explain(template, winners, { index: answer.index, next: answer.index + 1 });
   }
 
   const reason = REASONS.find((one) => one === answer.reason);

@@ -1,4 +1,4 @@
-/** The essay's page: figures, questions, and which chapters were read. */
+/** The essay's page: figures, questions, and the reader's progress. */
 import { isOpenedAnew } from '../state/storage';
 import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
@@ -7,12 +7,12 @@ import { trackProgress } from './progress';
 
 export function startEssay(): void {
   const figures = [...document.querySelectorAll('figure.simulation')];
-  const players = new Map(figures.map((figure) => [figure, mountFigure(figure)]));
+  const players = figures.map(mountFigure);
   for (const figure of document.querySelectorAll('figure.challenge')) watchChallenge(figure);
   for (const figure of document.querySelectorAll('figure.cases')) watchCases(figure);
   for (const figure of document.querySelectorAll('figure.closing-puzzle')) watchPuzzle(figure);
   trackProgress(players);
-  addEventListener('hashchange', focusChapter);
+  addEventListener('hashchange', focusTarget);
   addEventListener('hashchange', revealOptionalLevel);
   addEventListener('hashchange', replaceUnknownParagraph);
   replaceUnknownParagraph();
@@ -21,7 +21,7 @@ export function startEssay(): void {
   // The figures have changed the page's height since the browser went to the anchor.
   if (isOpenedAnew()) {
     document.querySelector(':target')?.scrollIntoView();
-    focusChapter();
+    focusTarget();
   }
 
   // Printing needs the engine at once. If this fails, each figure tries again and reports it.
@@ -45,11 +45,13 @@ function revealOptionalLevel(): void {
   level.scrollIntoView();
 }
 
-/** Next has led to a chapter, so a screen reader should start at its heading. */
-function focusChapter(): void {
-  const heading = document.querySelector<HTMLElement>('section:target > h2');
-  if (!heading) return;
+/** A link has led to a chapter or to one of its requirements, so the keyboard and a screen reader should start there. */
+function focusTarget(): void {
+  // While the page loads, the browser may not have set `:target` yet.
+  const place = document.getElementById(location.hash.slice(1));
+  const target = place?.matches('figure, .ask') ? place : place?.querySelector<HTMLElement>(':scope > h2');
+  if (!target) return;
 
-  heading.tabIndex = -1;
-  heading.focus({ preventScroll: true });
+  target.tabIndex = -1;
+  target.focus({ preventScroll: true });
 }

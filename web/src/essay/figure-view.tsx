@@ -56,7 +56,7 @@ export function FigureView({ player, isOnSlide }: { player: Player; isOnSlide: b
   const isAsking = player.isAsking.value;
   const mainButton = () => root.current!.querySelector<HTMLElement>('.next')!;
   // The choices give way to the reason, so the focus needs a new place.
-  const card = isAsking && <PredictionCard player={player} onGuess={() => mainButton().focus()} />;
+  const card = isAsking && <PredictionCard {...{ player, isOnSlide }} onGuess={() => mainButton().focus()} />;
   useEffect(() => {
     if (!isAsking || isCardBeside) return undefined;
 

@@ -24,12 +24,9 @@ export function mountFigure(element: Element): Player {
   return player;
 }
 
-export function mountQuestion(question: Element, onFirstAnswer?: (isRight: boolean) => void): void {
+export function mountQuestion(question: Element): void {
   for (const choice of question.querySelectorAll('button')) {
-    choice.addEventListener('click', () => {
-      if (!isAnswerShown(question)) onFirstAnswer?.(choice.hasAttribute('data-right'));
-      showAnswer(question, true, choice);
-    });
+    choice.addEventListener('click', () => showAnswer(question, true, choice));
   }
 }
 
@@ -38,7 +35,8 @@ export const isAnswerShown = (question: Element): boolean => question.classList.
 /** Shows or hides a question's answer. `chosen` is the reader's own answer, if there is one. */
 export function showAnswer(question: Element, isShown: boolean, chosen?: Element): void {
   question.classList.toggle('answered', isShown);
-  for (const choice of question.querySelectorAll('button')) choice.ariaPressed = String(choice === chosen);
+  for (const choice of question.querySelectorAll('.choices button'))
+    choice.ariaPressed = String(choice === chosen);
   const verdict = chosen?.hasAttribute('data-right') ? WORDS.right : WORDS.wrong;
   question.querySelector('.verdict')!.textContent = chosen ? `${verdict} ` : '';
 }

@@ -32,8 +32,6 @@ export class Player {
   readonly isAsking = signal(false);
   /** The position of the reader's choice, while it waits. */
   readonly guess = signal<number | null>(null);
-  /** Whether the first guess on this visit was right. After that, the reader has seen the answer. */
-  readonly wasRight = signal<boolean | null>(null);
   readonly #takes = signal<Partial<Record<Variant, Take>>>({});
 
   /** Undefined until `record` was called. */
@@ -121,7 +119,6 @@ export class Player {
 
   predict(choice: number): void {
     this.guess.value = choice;
-    this.wasRight.value ??= this.text.prediction!.choices[choice]!.isRight;
   }
 
   /** Goes one event forward or back without playing: to a sentence, the prediction or a stop. */

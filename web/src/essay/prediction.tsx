@@ -3,18 +3,26 @@ import { termFill, type Ink, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
 import { FIGURE_THEME } from '../stage/figure/view';
 import { cornerOf, stubShapes, textIn } from '../stage/scene/tile';
+import { choicesToShow } from '../state/essay';
 import { comparedAt, signBetween, type Compared } from './picture/compared';
 import type { Player } from './player';
 import { WORDS } from './words';
 
 const Html = ({ html }: { html: string }) => <span dangerouslySetInnerHTML={{ __html: html }} />;
 
-export function PredictionCard({ player, onGuess }: { player: Player; onGuess: () => void }) {
-  const { given, ask, choices, why } = player.text.prediction!;
+interface Props {
+  player: Player;
+  isOnSlide: boolean;
+  onGuess: () => void;
+}
+
+export function PredictionCard({ player, isOnSlide, onGuess }: Props) {
+  const { id, given, ask, choices, why } = player.text.prediction!;
   const { film, pause } = player.take.value!;
   const [first, second] = player.figure.pause!.compares;
   const [left, right] = [comparedAt(first, film, pause!), comparedAt(second, film, pause!)];
   const guess = player.guess.value === null ? undefined : choices[player.guess.value];
+  const shown = id && !isOnSlide ? choicesToShow(id, choices) : choices;
 
   const choose = (nth: number): void => {
     player.predict(nth);
@@ -23,6 +31,9 @@ export function PredictionCard({ player, onGuess }: { player: Player; onGuess: (
 
   return (
     <div class="prediction" role="group" aria-label={WORDS.figure.predict}>
+      {!isOnSlide && (
+        <small class="prediction-counts">{id ? WORDS.course.counts : WORDS.course.optional}</small>
+      )}
       <div class="compared">
         <Side compared={left} ink="k-vote" />
         <b class="compared-sign">{guess ? signBetween(left, right) : '?'}</b>
@@ -41,8 +52,12 @@ export function PredictionCard({ player, onGuess }: { player: Player; onGuess: (
             <Html html={given} /> <strong dangerouslySetInnerHTML={{ __html: ask }} />
           </p>
           <div class="prediction-choices">
-            {choices.map(({ html }, nth) => (
-              <button key={html} onClick={() => choose(nth)} dangerouslySetInnerHTML={{ __html: html }} />
+            {shown.map((choice) => (
+              <button
+                key={choice.html}
+                onClick={() => choose(choices.indexOf(choice))}
+                dangerouslySetInnerHTML={{ __html: choice.html }}
+              />
             ))}
           </div>
         </div>

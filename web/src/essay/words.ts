@@ -29,7 +29,7 @@ export interface Question {
 export interface Prediction extends Question {
   /** What to notice in the picture. */
   given: string;
-  /** The review on the rules page has no picture, so it says this instead. A prediction with an ID needs it. */
+  /** The chapter's end asks again without the picture, so it says this instead. A prediction with an ID needs it. */
   recap?: string;
 }
 

@@ -1,48 +1,148 @@
 /** The log puzzles that close three chapters, and how far the learner is with each. */
+import type { Refusable } from '../engine/core';
 import { objectIn, readWork, writeWork } from '../state/saved-work';
-import type { PuzzleAnswer, PuzzleSpec } from './types';
+import type { GeneratedPuzzle, PuzzleAnswer, PuzzleSpec } from './types';
 
-export const CLOSING_PUZZLES: Record<string, Omit<PuzzleSpec, 'seed'>> = {
-  // Harder logs of this kind need the election restriction.
-  log: { version: 2, question: 'possible', difficulty: 'easy' },
-  'election-restriction': { version: 2, question: 'winners', difficulty: 'medium' },
-  // Version 1 always has an entry on a majority that is not safe, which is this chapter's lesson.
-  'figure-8': { version: 1, question: 'safe', difficulty: 'medium' },
+interface PuzzleKind {
+  /** The generator's version. */
+  version: number;
+  fits(generated: GeneratedPuzzle): boolean;
+}
+
+interface ClosingPuzzle extends Pick<PuzzleSpec, 'question' | 'difficulty'> {
+  /** A chapter needs a right answer for each kind, in a row. Stored progress refers to their names. */
+  kinds: Record<string, PuzzleKind>;
+}
+
+const logsOf = ({ puzzle }: GeneratedPuzzle): number[][] => puzzle.replicas.map(({ log }) => log!);
+
+/** How many entries after the safe ones a majority shares. */
+export function unsafeOnMajority(generated: GeneratedPuzzle): number {
+  const logs = logsOf(generated);
+  const isOnMajority = (term: number, offset: number): boolean =>
+    2 * logs.filter((log) => log[offset] === term).length > logs.length;
+
+  const last = Math.max(...logs.map((log) => log.findLastIndex(isOnMajority) + 1));
+  return generated.answer.question === 'safe' ? last - generated.answer.index : 0;
+}
+
+/** The longest log wins. So do two equal logs, each only with the other's vote. */
+function hasLongestAndTiedWinners(generated: GeneratedPuzzle): boolean {
+  if (generated.answer.question !== 'winners') return false;
+
+  const { winners } = generated.answer;
+  const lengths = logsOf(generated).map(({ length }) => length);
+  const hasTie = winners.length > Math.ceil(lengths.length / 2);
+  return hasTie && winners.includes(lengths.indexOf(Math.max(...lengths)));
+}
+
+const withReason = (reason: string | null): PuzzleKind => ({
+  version: 2,
+  fits: ({ answer }) => answer.question === 'possible' && answer.reason === reason,
+});
+
+export const CLOSING_PUZZLES: Record<string, ClosingPuzzle> = {
+  log: {
+    question: 'possible',
+    // Harder logs of this kind need the election restriction.
+    difficulty: 'easy',
+    kinds: {
+      'log-matching': withReason('log_matching'),
+      possible: withReason(null),
+      'terms-decrease': withReason('terms_decrease'),
+    },
+  },
+  'election-restriction': {
+    question: 'winners',
+    difficulty: 'medium',
+    kinds: {
+      // In version 1, a longer log always loses to a later term, and length always decides between equal terms.
+      'longer-loses': { version: 1, fits: () => true },
+      'longest-wins': { version: 2, fits: hasLongestAndTiedWinners },
+    },
+  },
+  'figure-8': {
+    question: 'safe',
+    difficulty: 'medium',
+    kinds: {
+      'none-unsafe': { version: 2, fits: (generated) => unsafeOnMajority(generated) === 0 },
+      'one-unsafe': { version: 2, fits: (generated) => unsafeOnMajority(generated) === 1 },
+      'more-unsafe': { version: 2, fits: (generated) => unsafeOnMajority(generated) > 1 },
+    },
+  },
 };
 
-/** Right answers in a row. Each must differ from the one before, so that no fixed answer passes. */
-const NEEDED_AT_FIRST = 2;
-const NEEDED_AFTER_A_MISS = 3;
+const kindsOf = (chapter: string): string[] => Object.keys(CLOSING_PUZZLES[chapter]!.kinds);
 
-/** Holds an object such as `{"figure-8": {"needed": 1, "lastAnswer": "3"}}`. */
+/** Holds an object such as `{"figure-8": {"kinds": ["one-unsafe"], "needed": 1, "lastAnswer": "3"}}`. */
 const STORAGE_KEY = 'raft-playground.closing-puzzles';
+
+/** Version 1.5 stored only `needed`, up to this number. */
+const MAX_NEEDED_IN_1_5 = 3;
 
 const stored = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
 
 const storedFor = (chapter: string) => (stored()[chapter] ?? {}) as Record<string, unknown>;
 
-/** How many more right answers the chapter needs. */
-export function puzzlesLeftIn(chapter: string): number {
-  const { needed } = storedFor(chapter);
-  const isValid = Number.isInteger(needed) && Number(needed) >= 0 && Number(needed) <= NEEDED_AFTER_A_MISS;
-  return isValid ? Number(needed) : NEEDED_AT_FIRST;
+/** One kind for each right answer that the chapter still needs. */
+function kindsLeftIn(chapter: string): string[] {
+  const all = kindsOf(chapter);
+  const { kinds, needed } = storedFor(chapter);
+  if (Array.isArray(kinds) && kinds.every((kind: string) => all.includes(kind))) return kinds as string[];
+
+  const isCount = Number.isInteger(needed) && Number(needed) >= 0 && Number(needed) <= MAX_NEEDED_IN_1_5;
+  return isCount ? [...all, ...all].slice(0, Number(needed)) : all;
 }
 
-function keyOf(answer: PuzzleAnswer): string {
-  if (answer.question === 'possible') return answer.reason ?? 'possible';
+export const puzzlesLeftIn = (chapter: string): number => kindsLeftIn(chapter).length;
+
+export interface DrawnPuzzle {
+  kind: string;
+  spec: PuzzleSpec;
+  generated: GeneratedPuzzle;
+}
+
+/** Draws one of the kinds that are left, or any kind once the chapter's puzzle is solved. */
+export async function drawClosingPuzzle(
+  chapter: string,
+  generate: (spec: PuzzleSpec) => Promise<Refusable<GeneratedPuzzle>>,
+  randomSeed: () => number,
+): Promise<Refusable<DrawnPuzzle>> {
+  const { question, difficulty, kinds } = CLOSING_PUZZLES[chapter]!;
+  const wanted = puzzlesLeftIn(chapter) > 0 ? kindsLeftIn(chapter) : kindsOf(chapter);
+  const kind = wanted[randomSeed() % wanted.length]!;
+
+  for (;;) {
+    const spec = { version: kinds[kind]!.version, question, difficulty, seed: randomSeed() };
+    const result = await generate(spec);
+    if ('refused' in result) return result;
+
+    const generated = result.answer;
+    if (kinds[kind]!.fits(generated) && !repeatsLastAnswer(chapter, generated.answer))
+      return { answer: { kind, spec, generated } };
+  }
+}
+
+/** Null for "Can these logs occur?", whose kinds have different answers anyway. */
+function keyOf(answer: PuzzleAnswer): string | null {
+  if (answer.question === 'possible') return null;
   return answer.question === 'winners' ? answer.winners.join() : String(answer.index);
 }
 
-export const repeatsLastAnswer = (chapter: string, answer: PuzzleAnswer): boolean =>
-  storedFor(chapter)['lastAnswer'] === keyOf(answer);
+/** Each right answer must differ from the one before, so that no fixed answer passes. */
+const repeatsLastAnswer = (chapter: string, answer: PuzzleAnswer): boolean =>
+  keyOf(answer) !== null && storedFor(chapter)['lastAnswer'] === keyOf(answer);
 
-export function recordPuzzle(chapter: string, answer: PuzzleAnswer, isRight: boolean): void {
-  const needed = puzzlesLeftIn(chapter);
-  if (needed === 0 || (isRight && repeatsLastAnswer(chapter, answer))) return;
+export function recordPuzzle(chapter: string, kind: string, answer: PuzzleAnswer, isRight: boolean): void {
+  const left = kindsLeftIn(chapter);
+  if (left.length === 0) return;
 
-  const progress = isRight
-    ? { needed: needed - 1, lastAnswer: keyOf(answer) }
-    : { needed: NEEDED_AFTER_A_MISS };
+  // Another tab may have answered in the meantime.
+  if (isRight && (!left.includes(kind) || repeatsLastAnswer(chapter, answer))) return;
+
+  // A miss starts over, and asks for its kind twice.
+  const kinds = isRight ? left.filter((_, nth) => nth !== left.indexOf(kind)) : [...kindsOf(chapter), kind];
+  const progress = { kinds, needed: kinds.length, lastAnswer: isRight ? keyOf(answer) : null };
   writeWork(STORAGE_KEY, JSON.stringify({ ...stored(), [chapter]: progress }), { asksBeforeClosing: false });
 }
 

@@ -17,8 +17,8 @@ export async function mountChapterCases(
   element: Element,
   { chapter, language }: ChapterCases,
 ): Promise<void> {
-  const announce = () => element.dispatchEvent(new Event('ideas-learned', { bubbles: true }));
-  let card = <SeriesCard chapter={chapter} ideas={ideasOf(chapter)} isEndless={false} onLearned={announce} />;
+  const announce = () => element.dispatchEvent(new Event('answered', { bubbles: true }));
+  let card = <SeriesCard chapter={chapter} ideas={ideasOf(chapter)} isEndless={false} onAnswer={announce} />;
 
   if (language === CHINESE) {
     const { FIGURE_WORDS, REPLICA_WORDS } = await import('./chinese');

@@ -1,7 +1,7 @@
 /** Which ideas of "You are the replica" the learner has shown that she can apply. It is stored only in the browser. */
 import type { ReplicaBranch } from '../engine/pkg/raft_playground';
 import { objectIn, readWork, writeWork } from '../state/saved-work';
-import { branchesOf, ideaOf } from './branches';
+import { branchesOf, ideaOf, ideasOf } from './branches';
 
 interface BranchProgress {
   /** How many cases must still be answered right, without a miss in between. */
@@ -28,9 +28,22 @@ const fieldsOf = (name: string) => (stored()[name] ?? {}) as Record<string, unkn
 const isCount = (value: unknown): value is number =>
   Number.isInteger(value) && Number(value) >= 0 && Number(value) <= MAX_NEEDED;
 
+/** The branches that version 1.5 lacked, with their chapters. */
+const ADDED_BRANCHES = new Map<ReplicaBranch, number>([
+  ['stale-leader-at-follower', 5],
+  ['voted-for-other-with-logs', 7],
+]);
+
 function progressIn(branch: ReplicaBranch): BranchProgress {
   const { needed, misses } = fieldsOf(`branch ${branch}`);
-  return isCount(needed) && isCount(misses) ? { needed, misses } : AT_FIRST;
+  if (isCount(needed) && isCount(misses)) return { needed, misses };
+
+  const chapter = ADDED_BRANCHES.get(branch);
+  if (chapter === undefined) return AT_FIRST;
+
+  // Cases that were finished in version 1.5 stay finished.
+  const others = branchesOf(ideasOf(chapter)).filter((other) => other !== branch);
+  return others.every((other) => neededFor(other) === 0) ? { needed: 0, misses: 0 } : AT_FIRST;
 }
 
 /** Version 1.4 stored how many traps and twins of each idea were left. What it counted as learned stays so. */
@@ -42,6 +55,10 @@ export function hadLearnedEarlier(idea: number): boolean {
 export const neededFor = (branch: ReplicaBranch): number =>
   hadLearnedEarlier(ideaOf(branch)) ? 0 : progressIn(branch).needed;
 
+/** How many more right answers these ideas need. */
+export const casesLeftIn = (ideas: number[]): number =>
+  branchesOf(ideas).reduce((sum, branch) => sum + neededFor(branch), 0);
+
 export const hasLearned = (idea: number): boolean =>
   branchesOf([idea]).every((branch) => neededFor(branch) === 0);
 
@@ -49,6 +66,11 @@ export const hasLearned = (idea: number): boolean =>
 export function recordCase(branch: ReplicaBranch, broken?: ReplicaBranch): void {
   // More practice must never cost a mark that was earned.
   if (neededFor(branch) === 0) return;
+
+  // Otherwise, answers from now on could look like cases that were finished in version 1.5.
+  for (const added of ADDED_BRANCHES.keys()) {
+    if (!(`branch ${added}` in stored())) store(`branch ${added}`, progressIn(added));
+  }
 
   const before = progressIn(branch);
   if (!broken) {

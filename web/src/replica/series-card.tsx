@@ -18,18 +18,18 @@ import { CasePicture } from './case-picture';
 import { Mark } from './drawings';
 import { Mistake } from './mistake';
 import { judge, loadCase, prepareCase, type Judged } from './model';
+import { casesLeftIn, neededFor } from './progress';
 import { recordResult, startSeries, withNextCase, type Series } from './series';
 import { Verdict } from './verdict';
 import { useReplicaWords, type Words } from './words';
 
 interface Props extends Pick<Series, 'chapter' | 'ideas' | 'isEndless'> {
-  /** Called when a series that is not endless has earned its ideas. */
-  onLearned?: () => void;
+  onAnswer?: () => void;
 }
 
 const ideaName = (idea: number, { ideas }: Words): string => (ideas as Record<number, string>)[idea]!;
 
-export function SeriesCard({ onLearned, ...goal }: Props) {
+export function SeriesCard({ onAnswer, ...goal }: Props) {
   const [series, setSeries] = useState(() => startSeries(goal, Math.random));
   const [turn, setTurn] = useState(0);
   const { chapter, current, upcoming } = series;
@@ -40,9 +40,8 @@ export function SeriesCard({ onLearned, ...goal }: Props) {
   }
 
   function record({ isRight, branch }: ReplicaVerdict): void {
-    const next = recordResult(series, isRight ? undefined : branch, Math.random);
-    setSeries(next);
-    if (!next.isEndless && next.upcoming.length === 0) onLearned?.();
+    setSeries(recordResult(series, isRight ? undefined : branch, Math.random));
+    onAnswer?.();
   }
 
   return (
@@ -75,11 +74,14 @@ function Title({ series, isOpen }: { series: Series; isOpen: boolean }) {
   const words = useReplicaWords();
   const { results, isEndless } = series;
   const right = results.filter(Boolean).length;
-  const upcoming = isEndless ? [] : series.upcoming;
 
   const score = filled(words.series.score, { right, count: results.length });
-  const left = upcoming.length + (isOpen ? 1 : 0);
+  const left = casesLeftIn(series.ideas);
   const label = isEndless ? score : filled(words.series.dots, { right, wrong: results.length - right, left });
+
+  // A case that she has passed before does not lower the count.
+  const isExtra = isOpen && neededFor(series.current!.branch) === 0;
+  const count = filled(isExtra ? words.series.extra : words.series.left, { left });
 
   return (
     <>
@@ -89,7 +91,7 @@ function Title({ series, isOpen }: { series: Series; isOpen: boolean }) {
           <Mark key={nth} isRight={isRight} />
         ))}
         {isOpen && <i />}
-        {!isEndless && left > 0 && <small>{filled(words.series.left, { left })}</small>}
+        {!isEndless && left > 0 && <small>{count}</small>}
         {isEndless && results.length > 0 && <small>{score}</small>}
       </span>
     </>

@@ -6,6 +6,7 @@ import { withPage } from '../site/activity';
 import { RULE_COLUMNS } from '../site/rule-lines';
 import { filled } from '../ui/filled';
 import { replicaName, useWords } from '../what-if/figure/words';
+import { branchesOf, ideasOf } from './branches';
 import { Mark } from './drawings';
 import { useReplicaWords } from './words';
 
@@ -32,6 +33,9 @@ function findLine(name: string) {
   }
   throw new Error(`the rules have no line "${name}"`);
 }
+
+/** Only these cases are about the commit rule's condition on the term. */
+const OWN_TERM_BRANCHES = branchesOf(ideasOf(8));
 
 const withCode = (text: string) =>
   text.split('`').map((piece, nth) => (nth % 2 === 1 ? <code>{piece}</code> : piece));
@@ -78,6 +82,9 @@ export function Verdict({ given, verdict, further, children }: Props) {
   const stressed = clause && sentence.includes(clause) ? clause : sentence;
   const [before = '', after = ''] = sentence.split(stressed);
 
+  const isAboutOwnTerm = verdict.branch === undefined || OWN_TERM_BRANCHES.includes(verdict.branch);
+  const pointsForward = verdict.line === 'leader.commits' && !isAboutOwnTerm;
+
   return (
     <div ref={root} class="replica-verdict" data-right={verdict.isRight} tabIndex={-1}>
       <Mark isRight={verdict.isRight} />
@@ -85,7 +92,7 @@ export function Verdict({ given, verdict, further, children }: Props) {
       <p class="replica-rule">
         {!reworded && withCode(line.lead)} {withCode(before)}
         <mark>{withCode(stressed)}</mark>
-        {withCode(after)}
+        {withCode(after)} {pointsForward && words.verdict.laterChapter}
       </p>
       {further && <FurtherMistake verdict={further} />}
       <p class="replica-idea">

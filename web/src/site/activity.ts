@@ -19,6 +19,11 @@ export type ActivityKind = keyof typeof KIND_NAMES;
 /** IDs are unique only within a kind. Stored progress refers to these keys, so they must not change. */
 export type ActivityKey = `${ActivityKind} ${string}`;
 
+export interface ChapterTask {
+  kind: 'question' | 'level';
+  id: string;
+}
+
 export interface Activity {
   key: ActivityKey;
   kind: ActivityKind;
@@ -37,9 +42,8 @@ export interface Activity {
   track: 'core' | 'required' | 'optional' | 'unlisted';
   /** Whether it is one of the few pieces of practice with which its chapter's list starts. */
   isSuggested?: boolean;
-  /** The levels that a chapter asks for, and the IDs of its questions. */
-  levels?: { id: string; title: string }[];
-  questions?: string[];
+  /** The questions and levels that a chapter asks for, in reading order. */
+  tasks?: ChapterTask[];
   /** Whether it is one of the essay's levels, which may be optional. */
   isLevel?: boolean;
   /** The number of a lesson's steps. */

@@ -28,7 +28,7 @@ export const chapterNumber = (id: string): number => CHAPTERS.findIndex((chapter
 
 const STORAGE_KEY = 'raft-playground.essay';
 
-/** The ids of the chapters that were read in this browser. */
+/** The ids of the chapters that were read in this browser. Only the rules page and earlier releases' marks depend on it. */
 export const chaptersRead = (): string[] => storedList('read');
 
 export function markChapterRead(id: string): void {
@@ -43,6 +43,8 @@ interface Attempts {
   misses: number;
   /** The right answers since the last miss. */
   streak: number;
+  /** All answers since the first miss, including it. */
+  tries: number;
 }
 
 const storedAttempts = (): Record<string, unknown> => ({
@@ -51,9 +53,23 @@ const storedAttempts = (): Record<string, unknown> => ({
 
 const countIn = (value: unknown): number => (Number.isInteger(value) ? Math.max(0, Number(value)) : 0);
 
-export function attemptsAt(id: string): Attempts {
-  const { misses, streak } = (storedAttempts()[id] ?? {}) as Record<string, unknown>;
-  return { misses: countIn(misses), streak: countIn(streak) };
+function attemptsAt(id: string): Attempts {
+  const { misses, streak, tries } = (storedAttempts()[id] ?? {}) as Record<string, unknown>;
+  return { misses: countIn(misses), streak: countIn(streak), tries: countIn(tries) };
+}
+
+/** How many right answers in a row the question still needs. */
+export function answersLeftFor(id: string): number {
+  const { misses, streak } = attemptsAt(id);
+  return isAnsweredRight(id) ? 0 : Math.max(1, misses + 1 - streak);
+}
+
+export const wasMissed = (id: string): boolean => attemptsAt(id).misses > 0;
+
+/** After a miss, the choices move with each answer, so pressing the same place again never earns the question. */
+export function choicesToShow<Choice>(id: string, choices: Choice[]): Choice[] {
+  const shift = attemptsAt(id).tries % choices.length;
+  return [...choices.slice(shift), ...choices.slice(0, shift)];
 }
 
 /** Each miss asks for one more right answer in a row. Otherwise, trying each choice in turn would earn any question. */
@@ -65,7 +81,7 @@ export function recordAnswer(id: string, isRight: boolean): void {
   if (after.streak > after.misses) right.push(id);
 
   const missed = storedAttempts();
-  if (after.misses > 0) missed[id] = after;
+  if (after.misses > 0) missed[id] = { ...after, tries: before.tries + 1 };
   store({ right, missed });
 }
 

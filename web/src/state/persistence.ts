@@ -1,9 +1,26 @@
+/** Whether the browser keeps this site's storage until the user deletes it. */
+import { signal } from '@preact/signals';
+
+/** Undefined until the browser has answered. */
+export const isPersistent = signal<boolean | undefined>(undefined);
+
+async function learnFrom(method: 'persist' | 'persisted'): Promise<void> {
+  try {
+    isPersistent.value = await navigator.storage[method]();
+  } catch {
+    // `navigator.storage` is missing on hosts without HTTPS, and refuses if storage is blocked.
+    isPersistent.value = false;
+  }
+}
+
+/** This never asks the user. */
+export const checkPersistence = (): void => void learnFrom('persisted');
+
 let hasAsked = false;
 
 /** Without this, a browser that runs short of disk space may evict people's work. Firefox asks the user. */
 export function askForPersistence(): void {
-  if (hasAsked || typeof navigator === 'undefined') return;
+  if (hasAsked) return;
   hasAsked = true;
-  // `navigator.storage` is missing on hosts without HTTPS.
-  (navigator as Partial<Navigator>).storage?.persist().catch(() => false);
+  void learnFrom('persist');
 }

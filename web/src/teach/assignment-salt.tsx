@@ -5,6 +5,7 @@
 import { useState } from 'preact/hooks';
 import { examine } from '../lessons/exercise/examiner';
 import { spellingFor } from '../share/salt-spellings';
+import { EvictionNote } from '../ui/eviction-note';
 import { Switch } from '../ui/fields';
 import { hasSalt } from './assignments';
 import { SaltField } from './salt-field';
@@ -27,6 +28,7 @@ export function AssignmentSalt() {
       ) : (
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
+      {!isFilesOnly.value && hasSalt.value && <EvictionNote of="salt" />}
       <StorageChoice />
     </>
   );

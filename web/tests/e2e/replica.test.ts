@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
+import { CLOSING_PUZZLES } from '../../src/puzzles/closing';
 import {
   answers,
   controlOf,
@@ -137,7 +138,7 @@ test.for([
         `raft-playground.what-if-answered ${level}`,
       );
     const card = page.locator(`#cases-${id} .replica-card`);
-    const mark = page.locator(`.contents .read.right[href="#${id}"]`);
+    const mark = page.locator(`.contents .right[href="#${id}"]`);
 
     for (let isLast = false; !isLast;) {
       const steps = await rightSteps(card);
@@ -147,9 +148,9 @@ test.for([
       await goesOn(card);
     }
 
-    // The chapters with a level also have a puzzle, which takes two right answers.
+    // The chapters with a level also have a puzzle, which takes a right answer for each kind.
     const puzzle = page.locator(`#puzzle-${id}`);
-    for (let left = level ? 2 : 0; left > 0; left--) {
+    for (let left = Object.keys(CLOSING_PUZZLES[id]?.kinds ?? {}).length; left > 0; left--) {
       await expect.poll(() => mark.count()).toBe(0);
       await puzzle.scrollIntoViewIfNeeded();
       const isRight = await solvesPuzzle(puzzle);
@@ -168,7 +169,7 @@ test('a missed puzzle gets new logs, in Chinese and on a phone', async ({ open }
   // Some entry is always safe.
   await card.locator('input').first().click();
   await card.getByRole('button', { name: '检查' }).click();
-  await card.getByText('还剩 3 题').waitFor();
+  await card.getByText('还剩 4 题').waitFor();
   await expect.poll(() => card.innerText()).not.toMatch(/[a-z]{2}/);
   await expectsToFit(card);
 
@@ -177,7 +178,7 @@ test('a missed puzzle gets new logs, in Chinese and on a phone', async ({ open }
   await expect.poll(logs).not.toBe(missed);
 });
 
-test('a missed case leaves its chapter read, also after a reload', async ({ open }) => {
+test('a missed case leaves its chapter open, also after a reload', async ({ open }) => {
   const page = await open({ at: 'raft.html#cases-commit', reducedMotion: 'reduce', deviceScaleFactor: 0.25 });
   const card = page.locator('#cases-commit .replica-card');
   const [submit] = (await rightSteps(card)).slice(-1);
@@ -192,7 +193,11 @@ test('a missed case leaves its chapter read, also after a reload', async ({ open
   }
   await page.locator('#commit .next-activity').click();
   await page.reload();
-  await page.locator('.contents .read:not(.right)[href="#commit"]').waitFor({ state: 'attached' });
+  await page
+    .locator('#commit .chapter-status')
+    .getByText(/\d to go/)
+    .waitFor();
+  await expect.poll(() => page.locator('.contents .right').count()).toBe(0);
 });
 
 test('a long log scrolls on a phone, and the page does not', async ({ open }) => {

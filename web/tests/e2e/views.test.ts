@@ -1,4 +1,5 @@
 import { expect } from 'vitest';
+import { CHAPTERS } from '../../src/state/essay';
 import { test } from './browser';
 
 test('Reload keeps the open view, its tab and the run under it', async ({ open }) => {
@@ -50,9 +51,17 @@ test('Next and Back lead between Learn, the essay and a lesson, and the search o
   const lesson = page.getByRole('region', { name: 'Lesson' });
   await she.goesTo('Learn');
   await page.getByRole('link', { name: 'Start', exact: true }).click();
-  // Only the first answer counts.
-  await page.locator('#one-server').getByRole('button', { name: 'No', exact: true }).click();
-  await page.locator('#one-server [data-right]').first().click();
+
+  // After a miss, the question takes two right answers, and its choices move.
+  const question = page.locator('#one-server .question').first();
+  await question.getByRole('button', { name: 'No', exact: true }).click();
+  await page.locator('#one-server .chapter-status').getByText('2 right answers in a row').waitFor();
+  for (const first of ['It can’t tell', 'Yes']) {
+    await question.getByRole('button', { name: 'Ask again' }).click();
+    await expect.poll(() => question.getByRole('button').first().textContent()).toBe(first);
+    await question.locator('[data-right]').click();
+  }
+  await expect.poll(() => page.locator('#one-server .chapter-status li').count()).toBe(1);
   await page.locator('#one-server .next-activity').click();
   await page.locator('#copies > h2:focus').waitFor();
   await page.locator('#one-server').getByText('Optional practice').click();
@@ -61,7 +70,7 @@ test('Next and Back lead between Learn, the essay and a lesson, and the search o
   await lesson.getByRole('heading', { name: 'Store a value' }).waitFor();
 
   await she.goesTo('Learn');
-  await page.locator('.path-chapter[data-seen="true"]').getByText('0 of 2 questions').waitFor();
+  await page.locator('.path-chapter[data-done="false"]').getByText('1 of 2 questions').waitFor();
   await page.getByRole('searchbox').fill('stop the cluster');
   await page.keyboard.press('Enter');
   await she.seesRun('Stop the cluster');
@@ -71,6 +80,22 @@ test('Next and Back lead between Learn, the essay and a lesson, and the search o
   await page.goBack();
   await lesson.waitFor();
   expect(page.url()).toMatch(/#lesson\.01-one-server$/);
+});
+
+test('Continue opens a skipped prediction at its chapter’s end, and the last answer ends the course', async ({
+  open,
+}) => {
+  const page = await open({ at: '#learn' });
+  const marks = Object.fromEntries(CHAPTERS.map(({ id }) => [id, id !== 'snapshots']));
+  await page.evaluate((text) => {
+    localStorage.setItem('raft-playground.chapter-marks', text);
+    localStorage.setItem('raft-playground.essay', '{"right":["snapshots.1"]}');
+  }, JSON.stringify(marks));
+  await page.reload();
+
+  await page.getByRole('link', { name: 'Continue', exact: true }).click();
+  await page.locator('.from-figure:has(.ask:focus) [data-right]').click();
+  await page.locator('#snapshots').getByText('You finished the course.').waitFor();
 });
 
 test('an answer in the search leads to its run', async ({ open }) => {

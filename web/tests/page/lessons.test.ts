@@ -324,7 +324,7 @@ test('with a defense off, a frozen leader gives a stale read', async ({ visit })
   await expect.poll(() => she.page.locator('div.violation').innerText()).toMatch(/S1/);
 });
 
-test('the next step follows what was read, skipped and watched', async ({ visit }) => {
+test('the next step follows what was skipped, and not what was read', async ({ visit }) => {
   const she = await visit();
   await she.page.keyboard.press('j');
   await expect.poll(() => nextStep(she).getByRole('link').getAttribute('href')).toBe('raft.html');
@@ -339,7 +339,9 @@ test('the next step follows what was read, skipped and watched', async ({ visit 
   await she.play();
   await she.page.getByRole('region', { name: 'Tour' }).getByText('4 / 4').waitFor();
   await she.page.keyboard.press('j');
-  await she.page.locator('.path-chapter[data-seen="true"]', { hasText: 'Make copies' }).waitFor();
+  await she.page
+    .locator('.path-chapter[data-next="true"][data-done="false"]', { hasText: 'Make copies' })
+    .waitFor();
   await (await listed(she, 'Xraft: a vote from an earlier term')).getByText('Seen').waitFor();
 });
 

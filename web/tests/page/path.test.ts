@@ -120,13 +120,17 @@ test.for(PRACTICE)(
   },
 );
 
-test('the path ends on the rules, where a missed question returns until it is right', async ({ visit }) => {
+test('Continue leads to a missed question, and the finished path suggests what to do next', async ({
+  visit,
+}) => {
   const she = await visit({ panels: '', at: '#learn' });
   const { page } = she;
   const button = (name: string) => page.getByRole('button', { name, exact: true });
 
   const read = CORE.map(({ id }) => id);
-  const right = CORE.flatMap(({ questions = [] }) => questions).filter((id) => id !== 'one-server.1');
+  const right = CORE.flatMap(({ tasks = [] }) => tasks.map(({ id }) => id)).filter(
+    (id) => id !== 'one-server.1',
+  );
   await page.evaluate(
     (text) => localStorage.setItem('raft-playground.essay', text),
     JSON.stringify({ read, right }),
@@ -134,18 +138,17 @@ test('the path ends on the rules, where a missed question returns until it is ri
   await she.loadsAgain();
   await page.getByText('4 of 12 chapters done').waitFor();
   await page.getByText('1 of 2 questions').waitFor();
-  await page.getByRole('link', { name: 'Continue', exact: true }).click();
+  const goOn = page.getByRole('link', { name: 'Continue', exact: true });
+  await expect.poll(() => goOn.getAttribute('href')).toBe('raft.html#question-one-server.1');
 
-  await button('Yes').click();
-  await button('It can’t tell').click();
-  await page.getByText('Not quite.').waitFor();
-  await button('Continue').click();
-  await page.getByText('1 question left').waitFor();
-  await button('It can’t tell').click();
-  await page.getByText('so it will return').waitFor();
-  await button('Continue').click();
-  await button('It can’t tell').click();
-  await page.getByText('5 of 12 chapters done').waitFor();
+  await page.evaluate(
+    (text) => localStorage.setItem('raft-playground.chapter-marks', text),
+    JSON.stringify(Object.fromEntries(read.map((id) => [id, true]))),
+  );
+  await she.loadsAgain();
+  await page.getByText('You finished the course').waitFor();
+  await page.getByRole('link', { name: 'The rules of Raft', exact: true }).click();
+  await page.getByText('12 of 12 chapters done').waitFor();
   await expect.poll(() => page.locator('.rules-line[data-added="true"]').count()).toBe(RULE_LINES.length);
 
   await she.goesTo('Learn');
@@ -168,13 +171,13 @@ test('the map shows where the reader is and how levels were won, and opens a cha
   await she.loadsAgain();
 
   const map = she.page.getByRole('region', { name: 'Chapters' });
-  await map.locator('[aria-current="step"]', { hasText: 'Why one leader orders all writes' }).waitFor();
+  await map.locator('[aria-current="step"]', { hasText: 'One server' }).waitFor();
   await map.getByRole('link', { name: 'Vote twice (done)' }).waitFor();
   await map.getByRole('link', { name: 'Overwrite a majority · assisted (required)' }).waitFor();
-  await map.getByRole('link', { name: 'Cases: 0 of 2 ideas (required)' }).waitFor();
+  await map.getByRole('link', { name: 'Cases: 10 to go (required)' }).waitFor();
 
-  // Twelve chapters, six required levels, five sets of cases and three puzzles.
-  await expect.poll(() => map.getByRole('link').count()).toBe(26);
+  // Twelve chapters, seven pairs of questions, six required levels, five sets of cases and three puzzles.
+  await expect.poll(() => map.getByRole('link').count()).toBe(33);
   await expect.poll(() => she.page.locator('.learn progress').count()).toBe(1);
 
   await map.getByRole('button', { name: 'Practice: The log' }).click();

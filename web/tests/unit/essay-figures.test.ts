@@ -129,11 +129,11 @@ test.each(Object.entries(COMPARED))(
       shown.push(`${left!.text} ${signBetween(left!, right!)} ${right!.text}`);
     }
     expect(shown).toEqual([expected]);
-    expect(player.wasRight.value).toBeNull();
+    expect(player.guess.value).toBeNull();
   },
 );
 
-test('stepping reaches a prediction, dragging does not, and only the first guess counts', () => {
+test('stepping reaches a prediction, dragging does not, and each visit asks anew', () => {
   const player = playerOf('figure-8');
   player.seek(player.take.value!.pause!);
   expect(player.isAsking.value).toBe(false);
@@ -143,7 +143,7 @@ test('stepping reaches a prediction, dragging does not, and only the first guess
     player.step('forward');
     expect([player.isAsking.value, player.guess.value]).toEqual([true, null]);
     player.predict(choice);
-    expect(player.wasRight.value).toBe(false);
+    expect(player.guess.value).toBe(choice);
   }
 });
 

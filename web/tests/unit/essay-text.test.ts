@@ -4,7 +4,6 @@ import { expect, test } from 'vitest';
 import { partOf, readLecture } from '../../build/essay/lecture.ts';
 import { essayFiles } from '../../build/essay/pages.ts';
 import { blocksOf, questionsOf, readDocument, readGlossary, readSource } from '../../build/essay/text.ts';
-import { QUESTIONS } from '../../build/site/questions.ts';
 import { FIGURES } from '../../src/essay/figures/figures';
 import { LECTURE_HOMEWORK } from '../../src/grading/ready-homework';
 import { puzzleSetOf } from '../../src/share/puzzle-set';
@@ -48,7 +47,8 @@ test('a chapter ends with cases, or else all its questions and predictions count
 });
 
 test('stored question IDs keep their meaning', () => {
-  const released = QUESTIONS.en.filter(({ id }) => id.endsWith('.1'));
+  const counted = essay.sections.flatMap(questionsOf);
+  const released = counted.filter(({ id }) => id.endsWith('.1'));
   expect(Object.fromEntries(released.map(({ id, ask }) => [id, ask]))).toEqual({
     'one-server.1': expect.stringContaining('Did the write happen?') as string,
     'copies.1': expect.stringContaining('must come first?') as string,
@@ -58,7 +58,7 @@ test('stored question IDs keep their meaning', () => {
     'membership.1': expect.stringContaining('step down?') as string,
     'assumptions.1': expect.stringContaining('lost only its vote') as string,
   });
-  expect(new Set(QUESTIONS.en.map(({ id }) => id)).size).toBe(QUESTIONS.en.length);
+  expect(new Set(counted.map(({ id }) => id)).size).toBe(counted.length);
 });
 
 test('the lecture keeps the questions that the cases have replaced', () => {

@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest';
 import whatIf from '../../../crate/what-if/src/gallery.json';
-import { blocksOf, readDocument } from '../../build/essay/text.ts';
+import { blocksOf, questionsOf, readDocument } from '../../build/essay/text.ts';
 import { SUGGESTED } from '../../build/site/path';
-import { QUESTIONS } from '../../build/site/questions';
 import { what_if_card, what_if_check } from '../../src/engine/pkg/raft_playground.js';
 import { STEPS } from '../../src/grading/steps';
 import { bundledExercises } from '../../src/lessons/exercise/bundled-exercises';
@@ -12,6 +11,7 @@ import { activityAfter, ACTIVITIES, CORE, practiceOf } from '../../src/site/cata
 import { HARMLESS, linesOfChapter, RULE_COLUMNS, RULE_LINES, WITHOUT } from '../../src/site/rule-lines';
 import { termOf, wordsOf } from '../../src/site/search-terms';
 import { CHAPTERS } from '../../src/state/essay';
+import type { Language } from '../../src/state/language';
 import { realCore } from './real-core';
 
 const idsOf = (all: readonly { id: string }[]): string[] => all.map(({ id }) => id);
@@ -19,7 +19,7 @@ const idsOf = (all: readonly { id: string }[]): string[] => all.map(({ id }) => 
 test('the main path is the essay with all but two optional levels, in two to three hours', () => {
   expect(idsOf(CORE)).toEqual(idsOf(CHAPTERS));
   const optional = idsOf(ACTIVITIES.filter(({ isLevel, track }) => isLevel && track === 'optional'));
-  const required = idsOf(CORE.flatMap(({ levels = [] }) => levels));
+  const required = idsOf(CORE.flatMap(({ tasks = [] }) => tasks.filter(({ kind }) => kind === 'level')));
   expect(optional).toEqual(['two-leaders', 'commit-alone']);
   expect([...required, ...optional].sort()).toEqual(idsOf(whatIf.challenges).sort());
 
@@ -172,7 +172,8 @@ test.for(LESSONS)('$id has one title, and names no lesson by a number', async ({
 });
 
 test('both languages ask the same questions', () => {
-  expect(idsOf(QUESTIONS['zh-Hans'])).toEqual(idsOf(QUESTIONS.en));
+  const idsIn = (language: Language) => idsOf(readDocument('essay', language).sections.flatMap(questionsOf));
+  expect(idsIn('zh-Hans')).toEqual(idsIn('en'));
 });
 
 test('no step of code comes before the lesson on a section that it cites', () => {

@@ -9,7 +9,7 @@ import { answerIn, answerText, blankAnswer, isRequest, ROLES } from '../../src/r
 import { branchesOf, CHAPTERS_WITH_IDEAS, ideaOf, ideasOf, ideasUpTo } from '../../src/replica/branches';
 import { REPLICA_WORDS } from '../../src/replica/chinese';
 import type { Planned, Random } from '../../src/replica/plan';
-import { hasLearned, recordCase, resetIdeas } from '../../src/replica/progress';
+import { casesLeftIn, hasLearned, recordCase, resetIdeas } from '../../src/replica/progress';
 import { recordResult, startSeries, withNextCase } from '../../src/replica/series';
 import { storyOf } from '../../src/replica/story';
 import english from '../../src/replica/words.json';
@@ -97,7 +97,7 @@ test.for<[string, ReplicaBranch | undefined]>([
     (branch, random) =>
       random() < share ? (charged ?? branch) : undefined;
 
-  expect(medianLength(missing(0), 1)).toBeLessThanOrEqual(40);
+  expect(medianLength(missing(0), 1)).toBeLessThanOrEqual(42);
   expect(medianLength(missing(0.1), 201)).toBeLessThanOrEqual(55);
   expect(medianLength(missing(0.5), 21)).toBeGreaterThan(300);
 });
@@ -149,6 +149,18 @@ test('a reload forgives no miss, and a later miss takes no mark away', () => {
   for (const branch of plan) recordCase(branch);
   recordCase(old, old);
   expect(hasLearnedIdeasOf(8)).toBe(true);
+});
+
+test('cases that were finished in version 1.5 stay finished, and unfinished ones get the added case', () => {
+  const passed = branchesOf([5, 7].flatMap(ideasOf)).filter(
+    (branch) =>
+      !['stale-leader-at-follower', 'voted-for-other-with-logs', 'equal-and-longer'].includes(branch),
+  );
+  const stored = passed.map((branch) => [`branch ${branch}`, { needed: 0, misses: 0 }]);
+  writeWork('raft-playground.replica', JSON.stringify(Object.fromEntries(stored)));
+
+  recordCase('equal-and-longer');
+  expect([5, 7].map((chapter) => casesLeftIn(ideasOf(chapter)))).toEqual([0, 1]);
 });
 
 test.for<[ReplicaBranch, RegExp]>([

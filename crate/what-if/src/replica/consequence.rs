@@ -17,8 +17,9 @@ use crate::scenario::BadInput;
 use crate::search::losses::LossSearch;
 
 use super::answer::{Outcome, ReplicaAnswer};
-use super::case::Case;
+use super::case::{Case, Origin};
 use super::judge::Comparison;
+use super::v2::ReplicaBranch;
 
 /// The shortest harmful run of all searches is shown.
 const SEARCHES: u64 = 6;
@@ -78,7 +79,10 @@ pub fn shortest_harm(raft: &Rules, case: &Case, outcome: &Outcome) -> Option<Vec
 /// A quick test for the generator. If it holds, `consequence` finds a harmful run too.
 pub fn does_harm(raft: &Rules, case: &Case, outcome: &Outcome) -> bool {
     let answered = case.after(raft, outcome);
-    let is_promising = !case.idea.has_logs() || may_lose_entry(&answered.after(raft, &reply_arrives(case)));
+
+    // A second vote elects two leaders, also where the case shows its empty logs.
+    let has_no_entries = !case.idea.has_logs() || case.origin == Origin::Branch(ReplicaBranch::VotedForOther);
+    let is_promising = has_no_entries || may_lose_entry(&answered.after(raft, &reply_arrives(case)));
     is_promising && search(raft, case, &answered, 0, RUNS_PER_TRAP).is_some()
 }
 

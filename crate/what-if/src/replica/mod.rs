@@ -5,6 +5,7 @@
 //! | `idea` | the twelve misconceptions, each as a changed line |
 //! | `walk` | a random run of Raft that ends at a case |
 //! | `v1`, `v2` | the generator's versions. Assignments depend on them, so they never change |
+//! | `practice` | which version makes each of the course's cases |
 //! | `case` | a cluster with one arriving message, and what the learner sees of it |
 //! | `answer` | her taps, and the state that they lead to |
 //! | `judge`, `fact` | the verdict, and its reason |
@@ -17,6 +18,7 @@ mod consequence;
 mod fact;
 mod idea;
 mod judge;
+mod practice;
 mod review;
 #[cfg(test)]
 mod tests;
@@ -32,8 +34,8 @@ use crate::scenario::BadInput;
 pub use answer::ReplicaAnswer;
 pub use case::{Case, ReplicaCase};
 pub use consequence::ReplicaConsequence;
-use idea::LAST_CHAPTER;
 pub use idea::ReplicaTopic;
+use idea::{Idea, LAST_CHAPTER};
 use judge::Comparison;
 pub use judge::ReplicaVerdict;
 pub use review::ReplicaReview;
@@ -83,10 +85,13 @@ impl ReplicaSpec {
         }
 
         if !self.is_example {
-            return Ok(v2::find(raft, self.branch, chapter, self.seed));
+            return Ok(practice::find(raft, self.branch, chapter, self.seed));
         }
 
-        let idea = self.branch.idea();
+        let idea = match self.branch {
+            ReplicaBranch::VotedForOtherWithLogs => Idea::VoteAgain,
+            branch => branch.idea(),
+        };
         let changed = idea.changed_rules();
         let does_harm = |case: &Case| consequence::does_harm(raft, case, &case.outcome_under(&changed).0);
         Ok(v1::find(raft, v1::Wanted { idea, is_trap: true, chapter }, self.seed, &does_harm))
@@ -101,7 +106,7 @@ pub fn replica_practice(spec: ReplicaSpec) -> Result<ReplicaPractice, BadInput> 
 
     // Most mistakes do no harm, because the hidden replicas happen to be in a safe state. Harm teaches more.
     if !spec.is_example && !Comparison::new(&raft, &case, mistake_in(&case)).is_only_slower() {
-        let walks = v2::walks(&raft, spec.branch, case.chapter, seed).take(MAX_WALKS_FOR_HARM);
+        let walks = practice::walks(&raft, spec.branch, case.chapter, seed).take(MAX_WALKS_FOR_HARM);
         let mut found = walks.flatten().take(MAX_CASES_FOR_HARM);
         if let Some(harmful) = found.find(|(one, _)| consequence::does_harm(&raft, one, &mistake_in(one))) {
             (case, seed) = harmful;

@@ -1,14 +1,15 @@
 /** Says where a learner's progress is kept, or that it is not. */
 import { canStore } from '../../state/storage';
 import { isStorageRefusing } from '../../state/saved-work';
+import { EvictionNote } from '../../ui/eviction-note';
 
 export function StorageNote() {
   const isFailing = isStorageRefusing.value || !canStore();
+  if (!isFailing) return <EvictionNote of="progress" otherwise="Your progress stays in this browser." />;
+
   return (
     <p class="quiet-text">
-      {isFailing
-        ? 'This browser’s storage is full or blocked, so new progress lasts only until you close the page.'
-        : 'Your progress stays in this browser.'}
+      This browser’s storage is full or blocked, so new progress lasts only until you close the page.
     </p>
   );
 }

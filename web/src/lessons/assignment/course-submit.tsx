@@ -4,6 +4,7 @@ import { useEffect } from 'preact/hooks';
 import type { Course } from '../../share/course';
 import { dismissBad } from '../../state/notices';
 import { fetched } from '../../state/parts';
+import { EvictionNote } from '../../ui/eviction-note';
 import { Icon } from '../../ui/icons';
 import { enterName, pendingName } from '../answers/people';
 import { UPLOAD_RULE } from '../answers/upload-rule';
@@ -69,6 +70,7 @@ export function Submit({ of }: { of: Course }) {
         {said.value ||
           'One file holds all your answers and code. To continue on another computer, drop that file here.'}
       </p>
+      <EvictionNote of="answers" />
       <NameQuestion field={NAME_FIELD} />
       <p class="quiet-text course-rule">{UPLOAD_RULE}</p>
     </div>

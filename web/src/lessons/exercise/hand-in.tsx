@@ -3,6 +3,7 @@ import type { Judgement } from '../../engine/exercise-protocol';
 import { ask, room } from '../../panels/view';
 import { isStorageRefusing } from '../../state/saved-work';
 import { ms } from '../../ui/format';
+import { EvictionNote } from '../../ui/eviction-note';
 import { StorageWarning } from '../../ui/storage-warning';
 import { storedDraft, submittedDraft, workIn } from '../answers/exercise-draft';
 import { statusOf } from '../answers/status';
@@ -56,6 +57,7 @@ export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; sho
           </button>
         )}
       </div>
+      {showsFile && !isAssigned && <EvictionNote of="answers" />}
       {exercise.back ? null : <StoredAnswer exercise={exercise} />}
       {!kindOf(exercise).isCheckedByRun && <LastCheck exercise={exercise} />}
     </div>

@@ -1,29 +1,26 @@
-/** What a chapter asks for before it is marked "Got it right". The essay's contents and Learn both show that mark. */
+/** What each chapter still lacks. The map, its counts, Continue and the essay all come from this one list. */
 import { CLOSING_PUZZLES, puzzlesLeftIn, resetClosingPuzzles } from '../../puzzles/closing';
 import { ideasOf } from '../../replica/branches';
-import { hasLearned, resetIdeas } from '../../replica/progress';
+import { casesLeftIn, resetIdeas } from '../../replica/progress';
+import type { Activity } from '../../site/activity';
 import { wasAnswered, wasAssisted } from '../../site/position';
-import { chapterNumber, chaptersRead, isAnsweredRight, resetEssay } from '../../state/essay';
+import { answersLeftFor, chapterNumber, resetEssay } from '../../state/essay';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { resetEarlierMarks, wasEarnedEarlier } from './earlier-marks';
 
-export interface ChapterTasks {
-  id: string;
-  /** Without the optional ones. */
-  levels?: { id: string }[];
-  questions?: string[];
-}
+export type ChapterTasks = Pick<Activity, 'id' | 'tasks'>;
 
 export interface Requirement {
-  kind: 'questions' | 'level' | 'cases' | 'puzzle';
-  /** The level's ID, or else the chapter's. */
+  kind: 'question' | 'level' | 'cases' | 'puzzle';
+  /** The question's or the level's ID, or else the chapter's. */
   id: string;
-  /** The cases are counted in ideas. */
-  done: number;
-  total: number;
+  /** How many more right answers or wins it needs. */
+  left: number;
 }
 
-export const isMet = ({ done, total }: Requirement): boolean => done === total;
+/** Its place in the essay. */
+export const anchorOf = ({ kind, id }: Requirement): string =>
+  `${kind === 'level' ? 'challenge' : kind}-${id}`;
 
 /** Holds an object such as `{"copies": true, "log": false}`. */
 const STORAGE_KEY = 'raft-playground.chapter-marks';
@@ -35,27 +32,27 @@ function wasEarned(id: string): boolean {
   return typeof mark === 'boolean' ? mark : wasEarnedEarlier(id);
 }
 
-/** All that the mark needs, apart from reading. An earned chapter counts as full, whatever it asks today. */
-export function requirementsOf({ id: chapter, levels = [], questions = [] }: ChapterTasks): Requirement[] {
-  const isFull = wasEarned(chapter);
-  const counted = (kind: Requirement['kind'], results: boolean[], id = chapter): Requirement => ({
+const winsLeftIn = (level: string): number => (wasAnswered(level) && !wasAssisted(level) ? 0 : 1);
+
+/** All that the mark needs, in reading order. An earned chapter lacks nothing, whatever it asks today. */
+export function requirementsOf({ id: chapter, tasks = [] }: ChapterTasks): Requirement[] {
+  const all: Requirement[] = tasks.map(({ kind, id }) => ({
     kind,
     id,
-    done: results.filter((isDone) => isDone || isFull).length,
-    total: results.length,
-  });
+    left: kind === 'level' ? winsLeftIn(id) : answersLeftFor(id),
+  }));
 
-  const all = [
-    counted('questions', questions.map(isAnsweredRight)),
-    ...levels.map(({ id }) => counted('level', [wasAnswered(id) && !wasAssisted(id)], id)),
-    counted('cases', ideasOf(chapterNumber(chapter)).map(hasLearned)),
-    counted('puzzle', chapter in CLOSING_PUZZLES ? [puzzlesLeftIn(chapter) === 0] : []),
-  ];
-  return all.filter(({ total }) => total > 0);
+  const ideas = ideasOf(chapterNumber(chapter));
+  if (ideas.length > 0) all.push({ kind: 'cases', id: chapter, left: casesLeftIn(ideas) });
+  if (chapter in CLOSING_PUZZLES) all.push({ kind: 'puzzle', id: chapter, left: puzzlesLeftIn(chapter) });
+
+  return wasEarned(chapter) ? all.map((requirement) => ({ ...requirement, left: 0 })) : all;
 }
 
-export const hasMark = (tasks: ChapterTasks): boolean =>
-  wasEarned(tasks.id) || (chaptersRead().includes(tasks.id) && requirementsOf(tasks).every(isMet));
+export const unmetIn = (chapter: ChapterTasks): Requirement[] =>
+  requirementsOf(chapter).filter(({ left }) => left > 0);
+
+export const hasMark = (chapter: ChapterTasks): boolean => unmetIn(chapter).length === 0;
 
 /**
  * Call this before an answer is stored. A wrong one could otherwise take the mark away, and a right one could earn it

@@ -3,12 +3,12 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
 import { pickFile } from '../../panels/scenario-list';
-import { PRACTICE_PREFIX, type Activity } from '../../site/activity';
+import { addressOf, PRACTICE_PREFIX, type Activity } from '../../site/activity';
 import { Intro } from '../../site/cards';
 import { CORE } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
 import { openCourseTask } from '../../state/course-task';
-import { CHAPTERS } from '../../state/essay';
+import { chapterNumber } from '../../state/essay';
 import { practiceFilter } from '../../state/practice-filter';
 import { AskFirst } from '../../ui/fields';
 import { isFocusFree } from '../../ui/focus';
@@ -18,7 +18,7 @@ import { awaitsLanguage } from './code-steps';
 import { CourseList } from '../assignment/course-list';
 import css from './learn.css?inline';
 import { PathMap } from './path-map';
-import { activityToContinue, hasBegunPath, resetPath, skip } from './path-progress';
+import { activityToContinue, canSkip, hasBegunPath, resetPath, skip } from './path-progress';
 import { PathTotals } from './path-totals';
 import { PracticeDialog } from './practice-dialog';
 import { AssignmentList } from '../assignment/assignment-list';
@@ -102,27 +102,50 @@ export function Learn() {
   );
 }
 
+/** It stays the same element when the course is finished, so that a screen reader announces that. */
 function NextStep({ next }: { next: Activity | undefined }) {
-  const { title, address } = next ?? DESTINATIONS.rules;
-  const chapterNumber = CHAPTERS.findIndex(({ id }) => id === next?.id) + 1;
-
   return (
-    <section class="path-next" aria-label="Next step">
-      <div aria-live="polite">
-        <p class="eyebrow">{next ? `Next · Chapter ${chapterNumber} · ${next.minutes} min` : 'Review'}</p>
-        <h3>{title}</h3>
-      </div>
+    <section class="path-next" aria-label="Next step" data-finished={!next}>
+      <div aria-live="polite">{next ? <NextChapter chapter={next} /> : <Finish />}</div>
       <div class="path-next-buttons">
-        {next && (
+        {next && canSkip(next) && (
           <button class="quiet" onClick={() => skip(next)}>
             Skip
           </button>
         )}
-        <a class="link-button primary" href={address}>
-          {hasBegunPath() ? 'Continue' : 'Start'}
-        </a>
+        {next ? (
+          <a class="link-button primary" href={next.address}>
+            {hasBegunPath() ? 'Continue' : 'Start'}
+          </a>
+        ) : (
+          <a class="link-button primary" href={DESTINATIONS.write.address}>
+            {DESTINATIONS.write.title}
+          </a>
+        )}
       </div>
       <PathTotals />
     </section>
+  );
+}
+
+function NextChapter({ chapter: { id, title, minutes } }: { chapter: Activity }) {
+  return (
+    <>
+      <p class="eyebrow">{`Next · Chapter ${chapterNumber(id)} · ${minutes} min`}</p>
+      <h3>{title}</h3>
+      {/* Continue leads past the chapter's text. */}
+      {hasBegunPath() && <a href={addressOf('read', id)}>Read the chapter from its start</a>}
+    </>
+  );
+}
+
+function Finish() {
+  return (
+    <>
+      <h3>You finished the course</h3>
+      <p>
+        Next, write your own Raft, or <a href={DESTINATIONS.play.address}>break a running cluster</a>.
+      </p>
+    </>
   );
 }

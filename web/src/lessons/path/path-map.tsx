@@ -1,13 +1,13 @@
 /** The map of the chapters: what each teaches, what its mark requires, and where the reader is. */
 import { adopt } from '../../adopt';
 import type { Activity } from '../../site/activity';
-import { CORE, PARTS, practiceOf } from '../../site/catalog';
+import { CORE, findActivity, PARTS, practiceOf } from '../../site/catalog';
 import { wasAssisted } from '../../site/position';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { isMet, requirementsOf, type Requirement } from './chapter-progress';
+import { anchorOf, requirementsOf, type Requirement } from './chapter-progress';
 import css from './path-map.css?inline';
-import { placeOf, progressOf } from './path-progress';
+import { addressOfRequirement, progressOf } from './path-progress';
 
 adopt(css);
 
@@ -35,22 +35,34 @@ export function PathMap(props: MapProps) {
 
 function Chapter({ chapter, next, openPractice }: MapProps & { chapter: Activity }) {
   const { id, title, summary, address } = chapter;
-  const { isDone, isRight, label } = progressOf(chapter);
+  const { isDone, label } = progressOf(chapter);
   const isNext = id === next?.id;
 
+  // The questions share one link.
+  const requirements = requirementsOf(chapter);
+  const questions = requirements.filter(({ kind }) => kind === 'question');
+  const unanswered = questions.filter(({ left }) => left > 0);
+  const others = requirements.filter(({ kind }) => kind !== 'question');
+
   return (
-    <li class="path-chapter" data-seen={isDone} data-right={isRight} data-next={isNext}>
+    <li class="path-chapter" data-done={isDone} data-next={isNext}>
       <a class="path-read" href={address} aria-current={isNext ? 'step' : undefined}>
         <span class="path-number" title={label}>
-          {isRight ? <Icon name="ok" size={14} /> : CORE.indexOf(chapter) + 1}
+          {isDone ? <Icon name="ok" size={14} /> : CORE.indexOf(chapter) + 1}
         </span>
         <strong>{title}</strong>
         <span class="path-teaches">{summary}</span>
         <span class="unseen">{label}</span>
       </a>
       <div class="path-tasks">
-        {requirementsOf(chapter).map((requirement) => (
-          <Task key={requirement.kind + requirement.id} requirement={requirement} />
+        {questions.length > 0 && (
+          <Task
+            requirement={unanswered[0] ?? questions[0]!}
+            text={`${questions.length - unanswered.length} of ${plural(questions.length, 'question')}`}
+          />
+        )}
+        {others.map((requirement) => (
+          <Task key={anchorOf(requirement)} requirement={requirement} text={textOf(requirement)} />
         ))}
       </div>
       {practiceOf(id).length > 0 && (
@@ -67,36 +79,24 @@ function Chapter({ chapter, next, openPractice }: MapProps & { chapter: Activity
   );
 }
 
-function textOf(requirement: Requirement): string {
-  const { kind, id, done, total } = requirement;
-  switch (kind) {
-    case 'questions':
-      return `${done} of ${plural(total, 'question')}`;
-    case 'cases':
-      return `Cases: ${done} of ${plural(total, 'idea')}`;
-    case 'puzzle':
-      return 'Puzzle';
-    case 'level':
-      return placeOf(requirement).title + (!isMet(requirement) && wasAssisted(id) ? ' · assisted' : '');
+function textOf({ kind, id, left }: Requirement): string {
+  if (kind === 'level') {
+    const { title } = findActivity(`what-if ${id}`)!;
+    return left > 0 && wasAssisted(id) ? `${title} · assisted` : title;
   }
+
+  const name = kind === 'cases' ? 'Cases' : 'Puzzles';
+  return left > 0 ? `${name}: ${left} to go` : name;
 }
 
-function Task({ requirement }: { requirement: Requirement }) {
-  const isDone = isMet(requirement);
-  const look = { class: 'path-task', 'data-done': isDone };
-  const content = (
-    <>
-      {isDone ? <Icon name="ok" size={12} /> : <i />}
-      {textOf(requirement)}
-      <span class="unseen">{isDone ? ' (done)' : ' (required)'}</span>
-    </>
-  );
+function Task({ requirement, text }: { requirement: Requirement; text: string }) {
+  const isDone = requirement.left === 0;
 
-  // The questions are spread over the chapter, whose link is just above.
-  if (requirement.kind === 'questions') return <span {...look}>{content}</span>;
   return (
-    <a {...look} href={placeOf(requirement).address}>
-      {content}
+    <a class="path-task" data-done={isDone} href={addressOfRequirement(requirement)}>
+      {isDone ? <Icon name="ok" size={12} /> : <i />}
+      {text}
+      <span class="unseen">{isDone ? ' (done)' : ' (required)'}</span>
     </a>
   );
 }

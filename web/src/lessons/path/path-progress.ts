@@ -7,7 +7,7 @@ import { addressOf, type Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';
 import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/essay';
-import { hasMark, isMet, requirementsOf, resetChapters, type Requirement } from './chapter-progress';
+import { anchorOf, hasMark, resetChapters, unmetIn, type Requirement } from './chapter-progress';
 import { solvedCodeSteps } from './code-steps';
 import { resolveExercise } from '../assignment/course-exercise';
 import { doneIn, finish, isSolved, missedIn, startOver } from '../state/progress';
@@ -39,23 +39,6 @@ function counted(done: number, needed: number): ActivityProgress {
 /** The optional levels count here too. */
 const LEVELS = ACTIVITIES.filter(({ isLevel }) => isLevel).map(({ id }) => id);
 
-function chapterProgress(chapter: Activity): ActivityProgress {
-  if (hasMark(chapter)) return doneIf(true, 'Got it right');
-
-  const isSeen = chaptersRead().includes(chapter.id);
-  const left = requirementsOf(chapter).filter((requirement) => !isMet(requirement));
-  if (left.some(({ kind }) => kind !== 'level')) return seenIf(isSeen);
-
-  return seenIf(isSeen, left.every(({ id }) => wasAssisted(id)) ? 'Assisted win' : 'Level left to win');
-}
-
-/** Where the essay has a requirement, and the title of its level or chapter. */
-export function placeOf({ kind, id }: Requirement): { title: string; address: string } {
-  const anchors = { questions: id, level: `challenge-${id}`, cases: `cases-${id}`, puzzle: `puzzle-${id}` };
-  const { title } = findActivity(kind === 'level' ? `what-if ${id}` : `read ${id}`)!;
-  return { title, address: addressOf('read', anchors[kind]) };
-}
-
 function levelProgress(id: string): ActivityProgress {
   return wasAssisted(id) ? seenIf(true, 'Assisted win') : doneIf(wasAnswered(id), 'Won');
 }
@@ -71,7 +54,7 @@ export function progressOf(activity: Activity): ActivityProgress {
 
   switch (kind) {
     case 'read':
-      return chapterProgress(activity);
+      return doneIf(hasMark(activity));
     case 'lesson':
       return lessonProgress(id, steps);
     case 'replica': {
@@ -93,25 +76,38 @@ export function progressOf(activity: Activity): ActivityProgress {
   }
 }
 
-export const skip = ({ key }: Activity): void => finish(`skipped ${key}`, 0);
+export const addressOfRequirement = (requirement: Requirement): string =>
+  addressOf('read', anchorOf(requirement));
+
+export function skip({ key }: Activity): void {
+  finish(`skipped ${key}`, 0);
+  if (lastActivity() === key) setLastActivity(null);
+}
 
 const isOpen = (activity: Activity): boolean =>
   !progressOf(activity).isDone && doneIn(`skipped ${activity.key}`).length === 0;
 
 export function hasBegunPath(): boolean {
-  const isUntouched = CORE.every(isOpen) && !LEVELS.some(wasAnswered);
+  const isUntouched = CORE.every(isOpen) && !LEVELS.some(wasAnswered) && chaptersRead().length === 0;
   return !isUntouched || lastActivity()?.startsWith('read ') === true;
 }
 
-/** The first open chapter from the learner's place on. After the end come those that were left out. */
+/**
+ * The chapter in which the learner answered last, or else the first unfinished one. Skipped chapters come at the end.
+ * Its address leads to its first unmet requirement. Undefined once the course is finished.
+ */
 export function activityToContinue(): Activity | undefined {
   // The essay's opening comes before its first chapter.
   if (!hasBegunPath()) return { ...CORE[0]!, address: ESSAY_LINK };
 
-  const last = lastActivity();
-  const position = CORE.findIndex(({ key }) => key === last);
-  return CORE.slice(Math.max(position, 0)).find(isOpen) ?? CORE.find(isOpen);
+  const unfinished = CORE.filter((chapter) => !hasMark(chapter));
+  const chapter =
+    unfinished.find(({ key }) => key === lastActivity()) ?? unfinished.find(isOpen) ?? unfinished[0];
+  return chapter && { ...chapter, address: addressOfRequirement(unmetIn(chapter)[0]!) };
 }
+
+export const canSkip = (chapter: Activity): boolean =>
+  CORE.some((other) => other.key !== chapter.key && isOpen(other));
 
 /** The lesson or exercise that was open last, unless it is finished. */
 export function practiceToContinue(): Activity | undefined {

@@ -1,4 +1,4 @@
-/** The end of the path: the rules that the chapters have added, the missed questions, and what to do next. */
+/** The end of the path: the rules that the chapters have added, and what to do next. */
 import { adopt } from '../../adopt';
 import { Card, CardGroup, Intro } from '../../site/cards';
 import { DESTINATIONS } from '../../site/destinations';
@@ -8,7 +8,6 @@ import { activityToContinue, hasBegunPath } from '../path/path-progress';
 import { PathTotals } from '../path/path-totals';
 import { LinkedCard } from './linked-card';
 import { PaperGuide } from './paper-guide';
-import { Review } from './review';
 import css from './rules.css?inline';
 
 adopt(css);
@@ -41,7 +40,6 @@ export function Rules() {
         {added} of {RULE_LINES.length}.
       </Intro>
       {hasBegunPath() && <PathTotals />}
-      <Review />
       <LinkedCard />
       <PaperGuide />
       <CardGroup title="What next?">

@@ -4,6 +4,7 @@ import { assignmentOf } from '../../grading/class/marks';
 import { marksFileOf } from '../../grading/class/marks-file';
 import { isStorageRefusing } from '../../state/saved-work';
 import { download, fileName } from '../../ui/download';
+import { EvictionNote } from '../../ui/eviction-note';
 import { AskFirst } from '../../ui/fields';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
@@ -117,6 +118,7 @@ function Backup() {
       ) : (
         <p>Only this browser has them. Press “Save marks” for a backup.</p>
       )}
+      {!isStorageRefusing.value && <EvictionNote of="marks" />}
     </>
   );
 }

@@ -5,11 +5,15 @@ use std::collections::BTreeSet;
 use super::super::v2::ReplicaBranch::*;
 use super::*;
 
+fn branches_of_course() -> impl Iterator<Item = ReplicaBranch> {
+    ReplicaBranch::ALL.into_iter().chain([StaleLeaderAtFollower, VotedForOtherWithLogs])
+}
+
 /// Each branch with its cases for 100 seeds, as its own chapter shows them.
 pub static BRANCHES: LazyLock<Vec<(ReplicaBranch, Vec<Case>)>> = LazyLock::new(|| {
     let raft = Rules::raft();
-    let cases_of = |branch| (0..100).map(|seed| v2::find(&raft, branch, 0, seed).0).collect();
-    ReplicaBranch::ALL.into_iter().map(|branch| (branch, cases_of(branch))).collect()
+    let cases_of = |branch| (0..100).map(|seed| practice::find(&raft, branch, 0, seed).0).collect();
+    branches_of_course().map(|branch| (branch, cases_of(branch))).collect()
 });
 
 fn cases_of(wanted: ReplicaBranch) -> &'static [Case] {
@@ -27,9 +31,11 @@ fn seeds_vary_a_branchs_details_but_not_its_rule() {
 
 #[test]
 fn chapter_7_has_all_nine_comparisons_and_each_length_gets_both_answers() {
+    let compares_logs =
+        |branch: ReplicaBranch| branch.idea().chapter() == 7 && branch != VotedForOtherWithLogs;
     let mut comparisons = BTreeSet::new();
     let mut answers = BTreeSet::new();
-    for (_, cases) in BRANCHES.iter().filter(|(branch, _)| branch.idea().chapter() == 7) {
+    for (_, cases) in BRANCHES.iter().filter(|(branch, _)| compares_logs(*branch)) {
         let (case, log) = (&cases[0], cases[0].own().log);
         let length = case.rpc.log_index.cmp(&log.last_index());
         comparisons.insert((case.rpc.log_term.cmp(&log.last_term()), length));
@@ -76,7 +82,7 @@ fn the_runs_of_chapter_4_never_mention_logs() {
 
 #[test]
 fn a_practice_cases_spec_finds_it_again() {
-    for branch in ReplicaBranch::ALL {
+    for branch in branches_of_course() {
         let spec = ReplicaSpec { branch, seed: 1, chapter: None, is_example: false };
         let practice = replica_practice(spec).unwrap();
         assert_eq!(practice.spec.find(&Rules::raft()).unwrap().0.view(), practice.case, "{branch:?}");

@@ -13,7 +13,6 @@ use crate::search::walk::Random;
 use super::case::{Kind, Origin};
 use super::consequence::{consequence, shortest_harm};
 use super::fact::ReplicaFact;
-use super::idea::Idea;
 use super::*;
 
 /// Every form of a case has two seeds here.

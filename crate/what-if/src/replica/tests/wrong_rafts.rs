@@ -1,4 +1,4 @@
-//! A learner who follows a wrong rule does not earn its chapter's mark.
+//! A learner who follows one of these wrong rules does not earn its chapter's mark.
 //!
 //! A mark needs a right answer for every branch of the chapter, which `web/tests/unit/replica.test.ts` checks over 100
 //! cases. So each wrong Raft must fail one of those branches with every seed. To try another, add a row to a table.
@@ -37,6 +37,7 @@ const CHANGED_LINES: &[(u8, &str)] = &[
     (5, "newer.adopts = role != follower"),
     (5, "newer.stepsDown = message != appendEntries"),
     (5, "append.fresh = true"),
+    (5, "append.fresh = term >= currentTerm or role == follower"),
     (5, "append.fresh = term > termBefore or term == termBefore and votedFor == from"),
     (5, "append.matches = true"),
     (5, "append.matches = prevLogIndex <= lastIndex"),
@@ -208,6 +209,11 @@ const MISTAKES: &[(u8, Kind, &str, Mistake)] = &[
     (7, RequestVote, "steps down only when it votes", |case, hers| {
         if hers.reply == Some(false) {
             hers.role = case.own().role;
+        }
+    }),
+    (7, RequestVote, "votes again if the second log is up to date", |case, hers| {
+        if case.view().log.is_some() {
+            *hers = case.outcome_under(&Rules::read("vote.free = true").unwrap()).0;
         }
     }),
     (7, RequestVote, "compares logs only in a new term", |case, hers| {

@@ -63,6 +63,10 @@ pub enum ReplicaBranch {
     // Chapter 8.
     OldEntryOnMajority,
     OwnEntryOnMajority,
+
+    // Chapters 5 and 7, but not in assignments. `../practice.rs` finds their cases.
+    StaleLeaderAtFollower,
+    VotedForOtherWithLogs,
 }
 
 use ReplicaBranch::*;
@@ -126,7 +130,7 @@ impl ReplicaBranch {
                 (EveryVoteCounts, VoteReply, Role)
             }
 
-            StaleLeader | NewEntries => (ObeyAnyLeader, AppendEntries, Reply),
+            StaleLeader | StaleLeaderAtFollower | NewEntries => (ObeyAnyLeader, AppendEntries, Reply),
             PreviousMissing | PreviousDiffers => (IndexSuffices, AppendEntries, Reply),
             Conflict | LateHeartbeat | LateEntries => (AlwaysCut, AppendEntries, Log),
 
@@ -137,7 +141,9 @@ impl ReplicaBranch {
             LateSuccess | StaleSuccess => (SuccessCoversAll, AppendReply, MatchIndex),
             Success => (TwoCopiesSuffice, AppendReply, CommitIndex),
 
-            EqualAndShorter | EqualAndAsLong | EqualAndLonger => (IgnoreLogs, RequestVote, Reply),
+            EqualAndShorter | EqualAndAsLong | EqualAndLonger | VotedForOtherWithLogs => {
+                (IgnoreLogs, RequestVote, Reply)
+            }
             LowerAndShorter | LowerAndAsLong | LowerAndLonger | HigherAndShorter | HigherAndAsLong
             | HigherAndLonger => (LongerWins, RequestVote, Reply),
 
@@ -165,6 +171,7 @@ impl ReplicaBranch {
             StaleSuccess => "reply.fresh = true",
             Success => "leader.commits = true",
             LateSuccess => return TwoCopiesSuffice.changed_rules(),
+            VotedForOtherWithLogs => return VoteAgain.changed_rules(),
             LowerAndShorter => return IgnoreLogs.changed_rules(),
             _ => return self.idea().changed_rules(),
         };
