@@ -3,6 +3,7 @@
  * answer key. So a new salt is generated, and a typed one counts only if a shared assignment already has it.
  */
 import { useEffect, useState } from 'preact/hooks';
+import { EvictionNote } from '../ui/eviction-note';
 import { Switch } from '../ui/fields';
 import { hasSalt } from './assignments';
 import { SaltField } from './salt-field';
@@ -25,6 +26,7 @@ export function AssignmentSalt() {
       ) : (
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
+      {!isFilesOnly.value && hasSalt.value && <EvictionNote of="salt" />}
       <StorageChoice />
     </>
   );
