@@ -34,7 +34,9 @@ export function notify(text: string, tone: Tone = 'info', remedy?: Remedy): numb
 
 /** Shows an input error with its place, and the file's name if there is one. */
 export function notifyError({ place, message }: BadInput, from?: string): void {
-  notify(`${from ? `${from}: ` : ''}${place}: ${message}`, 'bad');
+  // A message about a whole link continues its subject: "is damaged".
+  const text = place === 'link' ? `The link ${message}.` : `${place}: ${message}`;
+  notify(from ? `${from}: ${text}` : text, 'bad');
 }
 
 /** Removes errors that are out of date, because something else has been done since. */

@@ -97,8 +97,8 @@ test('a bad link is reported, and the current run continues', async ({ visit }) 
   const title = await she.scenario();
   const before = await she.clock();
   for (const [fragment, expected] of [
-    ['#1.eJyrVkrOT0kFAAoYAkw', /link: is damaged or truncated/],
-    ['#9.abc', /link: was made by a newer version of Raft Playground/],
+    ['#1.eJyrVkrOT0kFAAoYAkw', /The link is damaged or truncated/],
+    ['#9.abc', /The link was made by a newer version of Raft Playground/],
   ] as const) {
     await she.page.evaluate((bad) => (location.hash = bad), fragment);
     await she.seesNotice(expected);

@@ -128,7 +128,7 @@ test('a course is stored until the student leaves it, and a damaged course link 
   await expect.poll(() => list.count()).toBe(0);
   await page.keyboard.press('Escape');
   await page.evaluate((hash) => (location.hash = hash), new URL(link).hash.slice(0, -8));
-  await page.locator('.notice', { hasText: 'link: is damaged or truncated' }).waitFor();
+  await page.locator('.notice', { hasText: 'The link is damaged or truncated' }).waitFor();
 });
 
 test('a teacher builds an exercise from actions on the stage, tries it and shares it as a link', async ({
