@@ -30,6 +30,9 @@ export const settings = signal<Settings | null>(null);
 /** The actions on the branch that is on screen, including those after the current moment. */
 export const actions = signal<readonly Stamped[]>([]);
 
+/** The actions that the run on screen was opened with, such as those of a link. */
+export const openingActions = signal<readonly Stamped[]>([]);
+
 /** The text of the scenario on screen. */
 export const scenarioText = signal<string | null>(null);
 
@@ -172,7 +175,7 @@ export const actionsShown = (): Promise<unknown> => lastAction;
 
 /** Applies an action to the run. A refusal is both returned and shown. */
 export async function act(action: Action): Promise<BadInput | null> {
-  // A notice takes the place of the sentence, which is about to tell what this action does.
+  // A notice takes room from the sentence, which is about to tell what this action does.
   if (transport.isGuided.peek()) dismissNews();
 
   // Free play sends a few requests by itself, but only until the user takes over.
@@ -300,8 +303,10 @@ function show(answer: Reply, asked: Request): void {
       showFrame(answer.frame);
       break;
     case 'opened':
-      if (asked.type === 'open') begin(answer, asked.text, null);
-      else begin(answer, scenarioText.peek(), playback.peek());
+      if (asked.type === 'open') {
+        openingActions.value = asked.actions ?? [];
+        begin(answer, asked.text, null);
+      } else begin(answer, scenarioText.peek(), playback.peek());
       break;
     case 'restored':
       pause();

@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { ORDERLY } from '../clusters';
+import { Person } from '../person';
 import { test } from './page';
 
 test('an embed shows the stage and the transport by default, or else the named panels', async ({ open }) => {
@@ -75,6 +76,28 @@ test.for(['stage,toolbar,sentence,transport', 'stage,toolbar'])(
     await expect.poll(() => embed.locator('.announcer').innerText()).toMatch(/^put.*: ok/);
   },
 );
+
+test('starting an embed over replays its author’s actions, and removes its reader’s', async ({
+  visit,
+  open,
+}) => {
+  const author = await visit();
+  await author.standsAt(100, ORDERLY);
+  await author.crashes('S2');
+  await author.step();
+  const reader = new Person(await open({ at: `?embed${(await author.address()).hash}`, panels: null }));
+  const stateOf = (name: string) => expect.poll(() => reader.replica(name).getAttribute('aria-label'));
+  await stateOf('S2').toContain('crashed');
+  await reader.clicks('S3');
+  await reader.stage.getByRole('button', { name: /^Crash/ }).click();
+  await stateOf('S3').toContain('crashed');
+
+  await reader.transport.getByRole('button', { name: 'Start the run over' }).click();
+  await stateOf('S2').not.toContain('crashed');
+  await stateOf('S2').toContain('crashed');
+  await reader.untilClock(300);
+  await stateOf('S3').not.toContain('crashed');
+});
 
 test('invalid embed parameters are reported with the valid values, and the rest still apply', async ({
   open,

@@ -7,11 +7,13 @@ import {
   beganAsStory,
   hidesRules,
   open,
+  openingActions,
   playback,
   restart,
   scenarioText,
   settings,
 } from '../../state/run';
+import { embedded } from '../../state/storage';
 import { hasTask } from '../view';
 import { scenarioWith, withoutScript, type Cluster } from './rewrite-scenario';
 
@@ -31,6 +33,10 @@ export function currentCluster(): Cluster {
 export async function startOver(cluster?: Cluster): Promise<BadInput | null> {
   const run = settings.peek();
   if (run === null) return null;
+
+  // The author's actions are what an embed is there to show.
+  if (embedded && openingActions.peek().length > 0)
+    return open(scenarioText.peek()!, { seed: run.seed, actions: [...openingActions.peek()] });
 
   const wanted = cluster ?? currentCluster();
   const isSameSize = wanted.replicas === run.replicas && wanted.clients === run.clients;
