@@ -38,6 +38,16 @@ test('stepping through the repair of Figure 7 stops at each step, for one follow
   await bar.waitFor({ state: 'detached' });
 });
 
+test('a repair that is long over is no longer offered', async ({ visit }) => {
+  const she = await visit();
+  const offer = she.stage.getByRole('button', { name: /^Step through/ });
+  await she.standsAt(1090, { ...FIGURE_7, captions: [] });
+  await offer.waitFor();
+
+  await she.standsAt(2000, { ...FIGURE_7, captions: [], end_ms: undefined });
+  await offer.waitFor({ state: 'detached' });
+});
+
 test('screen readers get the tallies and the notes on the logs', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(1015, { ...FIGURE_7, captions: [] });

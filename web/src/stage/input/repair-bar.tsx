@@ -12,6 +12,7 @@ import {
   isRepaired,
   nextRepairStep,
   previousRepairStep,
+  recentRepairs,
   repairFocus,
   repairStep,
   stepThroughRepair,
@@ -20,7 +21,7 @@ import { shownNotes } from '../view/shown-facts';
 
 export function RepairButton() {
   const isOffered = useComputed(
-    () => hasLayer(stageChoice.value, 'repair') && (changedFrame.value?.mechanisms?.repairs ?? []).length > 0,
+    () => hasLayer(stageChoice.value, 'repair') && recentRepairs(changedFrame.value).length > 0,
   );
   if (!isOffered.value || repairFocus.value || playing.value) return null;
   return (
@@ -33,7 +34,7 @@ export function RepairButton() {
 const TITLES = {
   check: 'send',
   rejected: 'reject',
-  retry: 'back up',
+  retry: 'go back',
   match: 'accept',
   removed: 'remove',
   appended: 'append',

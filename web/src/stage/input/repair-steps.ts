@@ -38,6 +38,13 @@ const MAX_EVENTS = 2000;
 
 const repairsOf = (now: Frame | null): Repair[] => now?.mechanisms?.repairs ?? [];
 
+/** How long a finished repair can still be stepped through, in µs. That goes back in time. */
+const RECENT = 500_000;
+
+/** The repairs that are under way, or have just ended. */
+export const recentRepairs = (now: Frame | null): Repair[] =>
+  repairsOf(now).filter(({ step, at = Infinity }) => step !== 'accepted' || now!.now - at <= RECENT);
+
 const repairOf = (follower: number): Repair | undefined =>
   repairsOf(frame.peek()).find((repair) => repair.follower === follower);
 
@@ -55,7 +62,7 @@ function bestFollower(): number | undefined {
     if (removed) return 2 + removed[1] - removed[0];
     return Number(step !== 'accepted' && followerTerm !== 0 && followerTerm !== leaderTerm);
   };
-  return repairsOf(frame.peek()).toSorted((a, b) => worth(b) - worth(a))[0]?.follower;
+  return recentRepairs(frame.peek()).toSorted((a, b) => worth(b) - worth(a))[0]?.follower;
 }
 
 /** Goes to the first step of a follower's repair: back to its beginning, or ahead if it has not begun yet. */
