@@ -64,7 +64,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
     return {
       chapter: 2,
       lead: `${name} is the leader.`,
-      rest: 'Give the cluster something to store.',
+      rest: 'Its first entry, a no-op, holds no data. Give the cluster something to store.',
       speed,
       next: 'put',
     };

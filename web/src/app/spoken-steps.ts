@@ -6,7 +6,7 @@ import { announce, announcesSteps } from '../panels/announcer';
 import { addressName } from '../stage/layout/geometry';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
-import { textOf } from '../stage/guide/sentence';
+import { textOf, withPeriod } from '../stage/guide/sentence';
 import { isSummary, type Step } from '../stage/steps/step';
 import { inquire } from '../state/find';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';
@@ -70,8 +70,6 @@ async function eventsBefore(before: number, count: number): Promise<EventView[]>
   const answer = await inquire({ ask: 'events', before, count });
   return answer?.ask === 'events' ? answer.events : [];
 }
-
-const withPeriod = (text: string): string => (/[.!?]$/.test(text) ? text : `${text}.`);
 
 /** The offsets of the messages that are in flight in one frame, but not in the other. */
 function onlyIn({ flights }: Frame, other: Frame): number[] {

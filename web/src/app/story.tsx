@@ -9,9 +9,9 @@ import { read, replicaCount, replicaName } from '../panels/packed';
 import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
 import { textOf, type Sentence } from '../stage/guide/sentence';
 import { fetched } from '../state/parts';
-import { act, actions, frame, play, playing, runsSeen, notifyAboutRun, transport } from '../state/run';
+import { act, actions, frame, play, playing, runsSeen, transport } from '../state/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
-import { inStory, playStory } from './opening';
+import { inStory } from './opening';
 import css from './story.css?inline';
 import { debuggerPart, programs } from '../panels/programs';
 import { isFocusFree } from '../ui/focus';
@@ -57,9 +57,7 @@ function direct(): () => void {
       if (choices() !== before) leave();
     }),
     actions.subscribe((taken) => {
-      if (!inStory.peek() || isReplaying.peek() || followsStory(taken, frame.peek()!)) return;
-      leave();
-      notifyAboutRun('This is your run now.', { text: 'Back to the story', press: () => void playStory() });
+      if (inStory.peek() && !isReplaying.peek() && !followsStory(taken, frame.peek()!)) leave();
     }),
   ];
   return () => {
@@ -90,9 +88,10 @@ async function finish(then?: () => unknown): Promise<void> {
   // Learn and the workbench take the stage's place. In free play, the sentence explains the restarts.
   if (!then) await nextLine();
 
-  for (let row = 0; row < replicaCount(now); row++) {
-    if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica: replicaName(row) });
-  }
+  // All at one moment, so that one sentence names them.
+  const rows = Array.from({ length: replicaCount(now) }, (_, row) => row);
+  const down = rows.filter((row) => read(now, row, REPLICA.UP) === 0);
+  await Promise.all(down.map((row) => act({ do: 'restart', replica: replicaName(row) })));
   then?.();
 }
 

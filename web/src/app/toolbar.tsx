@@ -166,7 +166,7 @@ function Standing() {
     const now = changedFrame.value;
     if (!now) return null;
 
-    // A notice hides the sentence only briefly, which is no reason to move the toolbar.
+    // The steps of a repair replace the sentence only briefly, which is no reason to move the toolbar.
     const isCovered = visibleLines.value === 0 && (isGuided.value || now.violation !== null);
     return !explainsState.value || isCovered || captions.value.length > 0 ? clusterStatus(now) : null;
   }).value;

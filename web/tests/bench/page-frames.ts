@@ -95,10 +95,9 @@ async function checkHeldFrame(bench: Bench): Promise<void> {
   await page.locator('.scene-caption', { hasText: 'leads' }).waitFor({ state: 'attached' });
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: 'Guided pace' });
 
-  // Time holds only while the sentence is visible, and the notice about the opened file hides it.
   await page.locator('.scene-caption', { hasText: 'heartbeats' }).waitFor();
   await page.locator('.toolbar').getByRole('button', { name: /^Put/ }).click();
-  await page.locator('.scene-caption', { hasText: 'commits it.' }).waitFor();
+  await page.locator('.scene-caption', { hasText: 'commits it' }).waitFor();
 
   const pictures = await page.evaluate(async ({ settles, watched }) => {
     const wait = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

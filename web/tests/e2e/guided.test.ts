@@ -2,6 +2,8 @@
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { lesson } from '../learner';
+import { ORDERLY } from '../clusters';
+import { randomBelow } from '../unit/random';
 import { test } from './browser';
 import { DESKTOP, PHONE } from './tabs';
 
@@ -58,6 +60,65 @@ test.for([DESKTOP, PHONE])(
     await expect.poll(seen.text).toContain('voted for S1');
     await she.page.locator('.tour-caption:visible', { hasText: 'S1 leads term 1' }).waitFor();
     await expect.poll(() => she.page.locator('.scene-words:visible').count()).toBe(0);
+  },
+);
+
+/** Runs in the page: whether all of the sentence can be seen, with nothing in front of it. */
+function showsSentence(): boolean {
+  const words = document.querySelector('.say .scene-words');
+  if (!words?.checkVisibility({ visibilityProperty: true })) return false;
+
+  const box = words.getBoundingClientRect();
+  const isInFront = document
+    .elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)
+    ?.closest('.scene-caption');
+  return Boolean(isInFront) && box.bottom <= words.parentElement!.getBoundingClientRect().bottom + 2;
+}
+
+test.for([
+  [DESKTOP, 1000],
+  [PHONE, 8919],
+] as const)(
+  'at %o, no random control takes the sentence’s place (seed %i)',
+  async ([viewport, seed], { visit }) => {
+    const she = await visit({ isGuided: true, panels: null, viewport });
+    const keys =
+      (...all: string[]) =>
+      async () => {
+        for (const key of all) await she.page.keyboard.press(key);
+      };
+    const startsFault = (kind: string, command: string) => async () => {
+      const menu = await she.opensMenu('Faults');
+      await menu.getByRole('combobox').first().selectOption({ label: kind });
+      await menu.getByRole('button', { name: command }).click();
+      if (await menu.isVisible()) await she.page.keyboard.press('Escape');
+    };
+    const controls = [
+      startsFault('Rolling restart', 'Restart each replica in turn'),
+      startsFault('Random faults', 'Start random faults'),
+      () => she.drops('run.json', JSON.stringify(ORDERLY)),
+      () => she.drops('broken.json', '{'),
+      () => she.toolbar.getByRole('button', { name: /^Put/ }).click(),
+      ...['k', 'u', 'r', '.', 'Space'].map((key) => keys(key)),
+      keys('1', 'c'),
+      keys('2', 'i'),
+    ];
+
+    // The visitor leaves the introduction by crashing its leader.
+    await she.page.getByText('something to store').waitFor();
+    const seen = await recordSentences(she.page);
+    await keys((await she.seesLeader()).name.slice(1), 'c')();
+    await expect.poll(seen.text).toMatch(/S\d crashes.*voted for/s);
+
+    const below = randomBelow(seed);
+    while (controls.length > 0) {
+      const [press] = controls.splice(below(controls.length), 1);
+      await press!();
+      await she.seesPictures(2);
+      await expect
+        .poll(() => she.page.evaluate(showsSentence), { message: `${controls.length} left` })
+        .toBe(true);
+    }
   },
 );
 

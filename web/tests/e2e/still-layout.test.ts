@@ -178,7 +178,7 @@ test('above the diagram, a laptop shows the whole sentence', async ({ visit }) =
   const put = { at_ms: 200, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' };
   await she.standsAt(225, { ...ORDERLY, actions: [...ORDERLY.actions, put] });
 
-  const words = she.page.locator('.scene-words', { hasText: 'S1 appends' });
+  const words = she.page.locator('.scene-words', { hasText: 'S1 copies' });
   const cutOff = () =>
     words.evaluate(
       (it) => it.getBoundingClientRect().bottom - it.parentElement!.getBoundingClientRect().bottom,

@@ -117,7 +117,7 @@ test('after the introduction, the sentence explains the restarts', async ({ visi
     await story.getByRole('button', { name: /^(Put|Crash)/ }).click();
   }
   await story.getByRole('button', { name: 'Play freely' }).click();
-  await reads(she, /restarts as a follower\. It has kept its log/);
+  await reads(she, /S\d, S\d and S\d restart as followers/);
 });
 
 test('the introduction offers a crash only with the sentence that asks for it', async ({ visit }) => {

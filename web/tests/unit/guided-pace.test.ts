@@ -3,6 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import replacingAReplica from '../../../crate/scenarios/replacing-a-replica.json';
 import type { Action } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
+import { leaderRow } from '../../src/state/roles';
 import { newRun } from '../../src/state/scenarios';
 import { ORDERLY } from '../clusters';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
@@ -73,8 +74,7 @@ describe.each(seeds(4))('a random visit with seed %i', (seed) => {
     const sentences = sentencesOf(page.pictures);
     expect(page.pictures.filter(({ text }) => text === '').length, 'blank lines').toBe(0);
 
-    // The opening election does not wait for the first summary.
-    const short = sentences.slice(1, -1).filter(({ pictures }) => {
+    const short = sentences.slice(0, -1).filter(({ pictures }) => {
       return pictures.length * TICK < 1500 - TICK && !pictures.some(({ time }) => actedAt.has(time));
     });
     expect(
@@ -105,7 +105,7 @@ describe.each(seeds(4))('a random visit with seed %i', (seed) => {
   });
 });
 
-test('the first put takes at most 8 s, and the third at most 3 s', async () => {
+test('the first put takes at most 12 s, the second 8 s, and the third 3 s', async () => {
   const page = await settled();
   const puts: Picture[][] = [];
   for (const value of [1, 2, 3]) {
@@ -114,17 +114,20 @@ test('the first put takes at most 8 s, and the third at most 3 s', async () => {
   }
 
   expect(textsOf(puts[0]!)).toEqual([
-    'The client C1 sends put x=1 to S3. S3 is the leader.',
-    'S3 appends x=1, and copies it to its followers. It commits the entry once 3 of 5 have confirmed it.',
-    'Three of five confirmed x=1, so S3 commits it. A majority is enough.',
-    'S3 sends C1 its answer. A follower’s tile stays dashed until it learns of the commit.',
-    'C1 has its answer.',
+    'C1 sends put x=1 to S3. Clients talk to the leader.',
+    'S3 copies x=1 to its followers. It commits once 3 of 5 have confirmed.',
+    'Three of five confirmed x=1, so S3 commits it and answers. A majority is enough.',
   ]);
-  expect(puts[0]!.length * TICK).toBeLessThanOrEqual(8000);
+  expect(puts[0]!.length * TICK).toBeLessThanOrEqual(12_000);
 
-  expect(textsOf(puts[2]!.slice(0, -1))).toEqual([
-    'S3 handles C1’s put x=3. It answers once 3 of 5 have stored it.',
+  expect(textsOf(puts[1]!)).toEqual([
+    'C1 sends put x=2 to S3.',
+    'S3 copies x=2 to its followers.',
+    'Three of five confirmed x=2, so S3 commits it and answers.',
   ]);
+  expect(puts[1]!.length * TICK).toBeLessThanOrEqual(8000);
+
+  expect(textsOf(puts[2]!.slice(0, -1))).toEqual(['S3 handles C1’s put x=3.']);
   expect(puts[2]!.length * TICK).toBeLessThanOrEqual(3000);
   expect(puts[2]!.at(-1)!.seats, 'the seats linger').toHaveLength(3);
 });
@@ -138,20 +141,22 @@ test('the brief sentence is not told of a put that is answered, or that the lead
 
   await page.run.act(put(4, 'S1'));
   expect(textsOf(await page.watch(3000 - TICK))).toEqual([
-    'The client C1 sends put x=4 to S1.',
+    'C1 sends put x=4 to S1.',
     'S1 is not the leader, and tells C1 so.',
   ]);
 });
 
 test('the opening election runs as fast as without a guide, and only its win is held', async () => {
   const page = await guidedPage(PLAY);
-  const opening = await page.watch(LONG, says(/voted for/));
-
-  expect(textsOf(opening)).toEqual([
-    'There is no leader. A replica whose timer runs out asks for votes.',
-    'Three of five voted for S3, so it leads term 1. A majority is enough.',
-  ]);
+  const opening = await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) >= 0);
   expect(opening.length * TICK).toBeLessThan((4 * page.look().frame.now) / 1000 + 500);
+
+  await page.watch(LONG, says(/voted for/));
+  expect(page.look().frame.now).toBe(opening.at(-1)!.frame.now);
+  expect(textsOf(page.pictures)).toEqual([
+    'The run begins with an election.',
+    'Three of five voted for S3, so it leads term 1. A majority elects the leader.',
+  ]);
 });
 
 test('a held frame is the same frame, and an action ends the hold at once', async () => {
@@ -189,7 +194,7 @@ test.for<[string, Action[]]>([
 ])('once its fault has settled, "%s" does not change', async ([sentence, faults]) => {
   const page = await settled();
   for (const fault of faults) await page.run.act(fault);
-  await page.watch(25_000);
+  await page.watch(LONG);
 
   expect(new Set((await page.watch(20_000)).map(({ text }) => text))).toEqual(new Set([sentence]));
 });
@@ -226,16 +231,16 @@ test('a request for votes is not told after its refusal', async () => {
   await page.watch(2 * LONG, says(/rejects the vote request from S5/));
   expect(page.look().text).toMatch(/rejects the vote request from S5/);
 
-  expect(textsOf(await page.watch(5000)).join()).not.toMatch(/S5 asks for votes/);
+  expect(textsOf(await page.watch(5000)).join()).not.toMatch(/S5.* asks for votes/);
 });
 
 test('each stage of a membership change is told at its moment', async () => {
   const page = await settled({ ...PLAY, voters: ['S1', 'S2', 'S3'] });
   await page.run.act({ do: 'configure', voters: ['S3', 'S4', 'S5'], learners: ['S2'] });
-  const pictures = await page.watch(LONG, says(/^S3 leads term 1/));
+  const pictures = await page.watch(2 * LONG, says(/^S3 leads term 1/));
 
   expect(textsOf(pictures).join()).toMatch(
-    /begins to change.*change learner S4,S5, so.*joint config, so.*appends the membership change voters.*confirmed the membership change voters/,
+    /begins to change.*change learner S4,S5, so.*joint config, so.*copies the membership change voters.*confirmed the membership change voters/,
   );
   const starts = sentencesOf(pictures).map((sentence) => sentence.pictures[0]!);
   expect(textsOf(starts.filter(({ step, frame }) => step!.event && step!.event.at < frame.now))).toEqual([]);
@@ -277,7 +282,7 @@ test.for([false, true])('time holds on each decisive step (reduced motion: %s)',
   }
   expect(textsOf(page.pictures.filter((picture) => !isTrueOfFrame(picture)))).toEqual([]);
 
-  const frames = new Set(page.pictures.filter(says(/^S1 appends x=1/)).map(({ frame }) => frame.now));
+  const frames = new Set(page.pictures.filter(says(/^S1 copies x=1/)).map(({ frame }) => frame.now));
   expect(frames.size <= 2, 'copies travel as still frames').toBe(prefersStill);
 });
 
@@ -308,8 +313,8 @@ test('each paused frame of a put has the sentence of its step, and the full seat
   }
 
   expect(textsOf(stepped).map((text) => text.slice(0, 13))).toEqual([
-    'The client C1',
-    'S1 appends x=',
+    'C1 sends put ',
+    'S1 copies x=1',
     'Three of five',
     'C1 has its an',
   ]);
@@ -344,7 +349,7 @@ test.for(['a rule is off', 'the rules are hidden'])('no sentence states a rule w
   await page.watch(LONG);
 
   expect(textsOf(page.pictures).length).toBeGreaterThan(8);
-  expect(textsOf(page.pictures).join(' ')).not.toMatch(/majority|enough|needs|once \d|wins\b/);
+  expect(textsOf(page.pictures).join(' ')).not.toMatch(/majority|enough|needs|once \d|wins\b|talk to/);
   expect(page.narration.hidesAnswers.value).toBe(!isOff);
 });
 
@@ -359,7 +364,7 @@ test('while a prediction is open, neither the summary nor the seats tell what wi
   expect(page.narration.hidesAnswers.value).toBe(true);
 });
 
-test('an action clears the notices that would hide its sentence, but no error and no offer', async () => {
+test('an action clears the notices that take room from its sentence, but no error and no offer', async () => {
   const page = await settled();
   const { notices, notify } = await import('../../src/state/notices');
   notify('Opened a file.', 'good');
@@ -375,10 +380,10 @@ test('each stage of a membership change is told, and a joint one needs both majo
   const texts = textsOf(await page.watch(2 * LONG, says(/confirmed .*voters S1,S3,S4/)));
 
   for (const stage of ['learner S4', 'joint config', 'voters S1,S3,S4']) {
-    expect(texts).toContainEqual(expect.stringContaining(`S1 appends the membership change ${stage}`));
+    expect(texts).toContainEqual(expect.stringContaining(`S1 copies the membership change ${stage}`));
   }
   expect(texts).toContainEqual(
-    expect.stringMatching(/joint config, so S1 commits it. It needed both majorities/),
+    expect.stringMatching(/joint config, so S1 commits it\. It needed both majorities/),
   );
 });
 
@@ -394,7 +399,7 @@ test('a pause does not bring back a step that the summary has replaced', async (
 test('the votes of a win leave with its sentence', async () => {
   const { pictures } = await settled();
   const copying = pictures.filter(
-    (picture) => !says(/voted for/)(picture) && picture.frame.mechanisms?.commits?.length,
+    (picture) => !says(/voted for|an election/)(picture) && picture.frame.mechanisms?.commits?.length,
   );
 
   expect(copying.length).toBeGreaterThan(0);
@@ -410,7 +415,7 @@ test('a scripted fault appears together with its sentence', async () => {
   const pictures = await page.watch(LONG, ({ frame }) => frame.cuts[0] !== 0);
 
   expect(textsOf(pictures).slice(-2)).toEqual([
-    'C1 has its answer.',
+    'Three of five confirmed x=1, so S1 commits it and answers. A majority is enough.',
     'S1 is cut off from the rest. S1 leads, but has no majority.',
   ]);
 });

@@ -4,6 +4,7 @@ import { beatOf } from '../../src/app/beats';
 import type { Action } from '../../src/engine/protocol';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { sideLabels } from '../../src/stage/draw/side-labels';
+import { reasonOf } from '../../src/stage/guide/sentence';
 import { stepsAt } from '../../src/stage/steps/steps';
 import { leaderRow } from '../../src/state/roles';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
@@ -64,10 +65,10 @@ test('a put without a majority is explained, and a pause keeps the explanation',
   const stuck = 'S3 leads, but has no majority. C1’s put x=1 waits, because only two of five can confirm it.';
 
   expect(textsOf(await page.watch(LONG))).toEqual([
-    'The client C1 sends put x=1 to S3. S3 is the leader. But it reaches only two of five.',
-    'S3 appends x=1, and copies it to its followers. But too few of them can answer.',
+    'C1 sends put x=1 to S3. But S3 reaches only two of five.',
+    'S3 copies x=1 to its followers. But too few of them can answer.',
     stuck,
-    'C1 got no answer, so it sends put x=1 again, to S3. It takes effect only once, even if a log holds it twice.',
+    'C1 sends put x=1 again, to S3. It takes effect only once, even if a log holds it twice.',
     stuck,
   ]);
 
@@ -77,10 +78,14 @@ test('a put without a majority is explained, and a pause keeps the explanation',
 
 test.for<[string, object, RegExp]>([
   ['with sessions', PLAY, /again, to S\d\. It takes effect only once/],
-  ['without', { ...PLAY, asking: { retry_ms: 300 }, start_with_sessions: undefined }, /again, to S\d\.$/],
+  [
+    'without',
+    { ...PLAY, asking: { retry_ms: 300 }, start_with_sessions: undefined },
+    /again, to S\d\. A client retries when no answer comes\.$/,
+  ],
 ])('a put whose leader crashes while its copies travel is retried, %s', async ([, scenario, words]) => {
   const page = await after([PUT], scenario);
-  await page.watch(LONG, says(/appends x=1/));
+  await page.watch(LONG, says(/copies x=1/));
   await page.run.act({ do: 'crash', replica: 'S3' });
 
   expect(textsOf(await page.watch(LONG, isAnswered))).toContainEqual(expect.stringMatching(words));
@@ -90,23 +95,25 @@ test('a request that reached no log is retried, and not told as new', async () =
   const page = await after([PUT, ...each('crash', 'S3')]);
   const texts = textsOf(await page.watch(LONG, isAnswered));
 
-  expect(texts).toContainEqual(expect.stringMatching(/^C1 got no answer.* No log has it yet/));
-  expect(texts.join()).not.toMatch(/is the leader/);
+  expect(texts).toContainEqual(expect.stringMatching(/^C1 sends put x=1 again.* A client retries/));
+  expect(texts.join()).not.toMatch(/talk to the leader/);
 });
 
-test('a put after its leader has crashed takes at most 20 s', async () => {
+test('even with all its general reasons, a put after its leader has crashed takes at most 25 s', async () => {
   const page = await after([...each('crash', 'S3'), PUT]);
-  expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
+  expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(25_000);
 });
 
 test('a put whose leader crashes while its copies travel takes at most 20 s', async () => {
-  const page = await after([PUT]);
-  await page.watch(LONG, says(/appends x=1/));
+  const page = await after([{ ...PUT, key: 'y' }]);
+  await page.watch(LONG, isAnswered);
+  await page.run.act(PUT);
+  await page.watch(LONG, says(/copies x=1/));
   await page.run.act({ do: 'crash', replica: 'S3' });
   expect((await page.watch(LONG, isAnswered)).length * TICK).toBeLessThanOrEqual(20_000);
 });
 
-test('the introduction’s put takes at most 8 s, and no other entry’s seats interrupt it', async () => {
+test('the introduction’s put takes at most 12 s, and no other entry’s seats interrupt it', async () => {
   const page = await guidedPage(newRun('Your first cluster', [22, 26]));
   page.narration.ownSummary.value = (frame) => ({ what: beatOf(frame).rest });
   page.run.frame.subscribe((frame) => (page.run.transport.speedOverride.value = beatOf(frame!).speed));
@@ -114,7 +121,7 @@ test('the introduction’s put takes at most 8 s, and no other entry’s seats i
 
   await page.run.act({ ...PUT, key: 'color', value: 'red' });
   const pictures = await page.watch(LONG, isAnswered);
-  expect(pictures.length * TICK).toBeLessThanOrEqual(8000);
+  expect(pictures.length * TICK).toBeLessThanOrEqual(12_000);
   expect(pictures.find(({ seats }) => seats)?.text).toMatch(/confirmed color=red/);
 });
 
@@ -278,8 +285,8 @@ test('a repair says that the leader’s log wins only while that law holds', asy
   const { frame, text } = page.look();
 
   const lawless = { ...frame, situation: { ...frame.situation!, leadersLogWins: false } };
-  expect(stepsAt(lawless, {}).map(({ claim }) => claim)).toContain('The logs disagreed at index 2.');
-  expect(text).toContain('the leader’s log wins');
+  expect(stepsAt(lawless, {}).map(reasonOf)).toContain('The logs disagreed at index 2.');
+  expect(text).toContain('The leader’s log wins');
 });
 
 test('an older put’s retry is not told as new', async () => {
@@ -287,8 +294,8 @@ test('an older put’s retry is not told as new', async () => {
   await page.watch(LONG, says(/voted for/));
   await page.run.act({ ...PUT, key: 'y' });
 
-  await page.watch(LONG, says(/appends x=1/));
-  expect(page.look().text).toMatch(/appends x=1.* C1 asked for this earlier/);
+  await page.watch(LONG, says(/copies x=1/));
+  expect(page.look().text).toMatch(/copies x=1.* C1 asked for this earlier/);
 });
 
 test('without a majority, an older put’s retry does not interrupt the summary', async () => {
@@ -296,7 +303,7 @@ test('without a majority, an older put’s retry does not interrupt the summary'
   await page.watch(6000);
   await page.run.act({ ...PUT, key: 'y' });
 
-  expect(textsOf(await page.watch(LONG / 2)).join()).not.toContain('appends x=1');
+  expect(textsOf(await page.watch(LONG / 2)).join()).not.toContain('copies x=1');
 });
 
 test('the summary does not reassure while a put is lost for good', async () => {
@@ -322,7 +329,7 @@ test('adding a replica ends the demonstration’s script', async () => {
 
 test('a link to the commit of a long put shows the commit', async () => {
   const page = await after([{ ...PUT, key: 'greeting', value: 'hello to everybody in the room' }]);
-  await page.watch(LONG, says(/commits it\./));
+  await page.watch(LONG, says(/commits it/));
   const { text, frame, seats } = page.look();
 
   page.run.pause();

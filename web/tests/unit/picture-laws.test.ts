@@ -144,7 +144,7 @@ test.each(['light', 'dark'])('in the %s theme, every sign has a contrast of 3 to
   }
 });
 
-test('a no-op can go without its name and count, and its seats never stand for a newer entry', async () => {
+test('a no-op can go without its count, and its seats never stand for a newer entry', async () => {
   const page = await guidedPage(ORDERLY);
   await page.watch(40_000, ({ frame }) => frame.mechanisms?.commits?.length);
   const notes = (options: FactOptions) =>
@@ -155,7 +155,7 @@ test('a no-op can go without its name and count, and its seats never stand for a
   const choice = { noOps: false };
   const scene = sceneOf(page.look().frame, String);
   markScene(scene, page.look().frame, { choice });
-  expect(scene.replicas[0]!.log!.tiles[0]).toMatchObject({ term: 1, command: undefined });
+  expect(scene.replicas[0]!.log!.tiles[0]).toMatchObject({ term: 1, command: 'no-op' });
   expect(notes({})).toMatchObject([{ lines: ['needs 3 copies'] }]);
   expect(notes({ choice })).toEqual([]);
 

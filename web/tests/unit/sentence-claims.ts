@@ -41,11 +41,11 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
   const isReplaced = (name: string): boolean => leads(name) && isDeposed(frame.replicas, row(name));
 
   return [
-    [/^C1 got no answer, .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
-    [/C1’s .* (?:waits|has no answer yet)/, () => request?.outcome === ''],
+    [/^C1 sends .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
+    [/C1’s .* (?:waits|has no answer yet)|waiting for its session/, () => request?.outcome === ''],
     [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
-    [/(S\d) .*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
+    [/(S\d) (?:(?!But S).)*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
     [
       /^No leader can be elected/,
       () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one)),
@@ -62,13 +62,14 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       (term) => names.filter((name) => runsFor(name, term)).length > 1,
     ],
     [/^(S\d) catches up.*the entries that it missed/, (name) => flies(KIND.APPEND, FLIGHT.TO, name)],
-    [/^The client C1 sends .* to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
-    [/(S\d) is the leader\./, leads],
+    [/^C1 sends .* to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
+    [/to (S\d)\. Clients talk to the leader/, leads],
+    [/^The run begins/, () => names.every((name) => read(name, REPLICA.TERM) <= 1)],
     [/^(S\d) is not the leader/, (name) => !leads(name) && flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^(S\d) sends C1 its answer/, (name) => flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^C1 has its answer/, () => request?.outcome === 'ok'],
     [
-      /^(S\d) handles C1’s (.*?)\./,
+      /^(S\d) handles C1’s (.*?)\.?$/,
       (name, op) => leads(name) && request?.op.startsWith(op.replace('…', '')) && request.outcome === '',
     ],
     [/^Several requests/, () => frame.answers.length > 1],
@@ -89,8 +90,12 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       /^\w+ of \w+ voted for (S\d), so it leads term (\d+)/,
       (name, term) => leads(name) && read(name, REPLICA.TERM) === Number(term),
     ],
+    [
+      /overlapped with (.*), so either/,
+      (op) => frame.answers.some((one) => one.op.startsWith(op.replace('…', ''))),
+    ],
     [/^Enough old and new voters .*(S\d)(?: commits|, so)/, leads],
-    [/^(S\d)’s timer runs out. It becomes a candidate for term (\d+)/, runsFor],
+    [/^(S\d)’s timer runs out. It asks for votes/, (name) => read(name, REPLICA.ROLE) === ROLE.CANDIDATE],
     [/^(S\d) asks for votes in term (\d+)/, runsFor],
     [/^(S\d) asks whether/, (name) => read(name, REPLICA.ROLE) === ROLE.PRE_CANDIDATE],
     [/^Several candidates .* term (\d+)/, (term) => names.filter((name) => runsFor(name, term)).length > 1],
@@ -111,7 +116,12 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       /expects it to have entry (\d+)/,
       (index) => names.some((one) => read(one, REPLICA.LAST) < Number(index)),
     ],
-    [/^(S\d) backs up, and sends (S\d)/, (leader, name) => leads(leader) && repairOf(name)?.step === 'retry'],
+    [
+      /^(S\d) goes back to entry (\d+)/,
+      (leader, entry) =>
+        leads(leader) &&
+        frame.mechanisms?.repairs?.some(({ step, index }) => step === 'retry' && index + 1 === Number(entry)),
+    ],
     [/^(S\d) replaces its/, (name) => repairOf(name)?.removed],
     [/^(S\d) appends the entries/, (name) => repairOf(name)?.appended],
     [/^(S\d) repairs/, (name) => leads(name) && frame.mechanisms?.repairs?.length],

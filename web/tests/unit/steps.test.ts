@@ -42,7 +42,9 @@ test.for(seeds(12))('event by event, with seed %i', (seed) => {
     if (reply.type === 'refused') continue;
     frame = frameOf(reply);
 
-    const steps = stepsAt(frame, {}, before).filter(({ at }) => at !== LONG_AGO);
+    const steps = stepsAt(frame, {}, before)
+      .flatMap((step) => [step, { ...step, ...step.later }])
+      .filter(({ at }) => at !== LONG_AGO);
     const briefs = steps.flatMap(({ story }) => story?.brief ?? []);
     for (const sentence of [...steps, ...briefs, summaryOf(frame, {})]) {
       const text = textOf(sentence);

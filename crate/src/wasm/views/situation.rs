@@ -9,13 +9,17 @@ use crate::explain::Law;
 use crate::explain::trouble::{Cause, Trouble};
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, Payload, Role};
-use crate::sim::{Address, Body, Cluster, Record, Reply, Trace, What};
+use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, What};
 use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
 
 /// A longer log is not searched for a request's command.
 const MAX_SEARCHED: u64 = 64;
+
+/// How many of the latest requests, and of the messages in flight, are searched for an overlap.
+const MAX_REQUESTS: usize = 16;
+const MAX_MESSAGES: usize = 64;
 
 /// What keeps the cluster from working, and what its latest steps were about.
 #[derive(Default, Serialize, Tsify)]
@@ -55,6 +59,8 @@ pub struct SituationView {
     committed_entry: Option<EntryKind>,
     /// When it sent the answer for that committed entry, if the answer is still in flight.
     commit_answered: Option<f64>,
+    /// Until then: a later request on that entry's key, which took effect before it.
+    overlaps_with: Option<String>,
     /// The last of the frame's `answers`.
     request: Option<RequestView>,
 }
@@ -127,6 +133,7 @@ impl Simulation {
             view.last_entry = EntryKind::at(leader.log(), leader.log().last_index());
             view.committed_entry = EntryKind::at(leader.log(), leader.commit_index());
             view.commit_answered = commit_answered(leader, cluster);
+            view.overlaps_with = view.commit_answered.and_then(|_| overlaps_with(leader, cluster));
         }
 
         if let Some(caption) = self.moment.caption.record
@@ -208,6 +215,36 @@ fn commit_answered(leader: &Node, cluster: &Cluster) -> Option<f64> {
     Some(number(answer.sent.0))
 }
 
+// Not inlined, so that it stays out of the page's first load.
+#[inline(never)]
+fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
+    // A client learns the entry from its answer, which may still be in flight.
+    let entry_of = |exchange: &Exchange| {
+        if exchange.answer.is_some() {
+            return Some(exchange.entry).filter(|&entry| entry > LogIndex::ZERO);
+        }
+        let (request, _) = exchange.last_request()?;
+        cluster.post().in_flight().take(MAX_MESSAGES).find_map(|envelope| match envelope.body {
+            Body::Answer { id, entry, .. } if id == request => entry,
+            _ => None,
+        })
+    };
+
+    let index = leader.commit_index();
+    let history = cluster.clients().history();
+    let mut requests = history.iter_from(history.len().saturating_sub(MAX_REQUESTS));
+    let earlier = requests.find(|exchange| entry_of(exchange) == Some(index))?;
+    let later = requests.find(|exchange| {
+        let conflicts =
+            exchange.op.key() == earlier.op.key() && (exchange.op.is_write() || earlier.op.is_write());
+        conflicts && entry_of(exchange).is_some_and(|entry| entry < index)
+    })?;
+
+    // No order allows a request to take effect twice.
+    let is_once = Law::AppliedOnce.holds(cluster) || !may_hold(leader.log(), index.previous(), &earlier.op);
+    is_once.then(|| later.op.to_string())
+}
+
 impl RestartView {
     fn new(id: NodeId, cluster: &Cluster, trace: &Trace) -> Option<Self> {
         let replica = cluster.replica(id)?;
@@ -260,19 +297,22 @@ impl RequestView {
 
         if exchange.has_timed_out() {
             view.has_retried = true;
-            view.is_in_no_log =
-                !cluster.replicas().iter().any(|replica| may_hold(replica.log(), &exchange.op));
+            view.is_in_no_log = !cluster
+                .replicas()
+                .iter()
+                .any(|replica| may_hold(replica.log(), replica.log().last_index(), &exchange.op));
             view.applies_once = Law::AppliedOnce.holds(cluster);
         }
         Some(view)
     }
 }
 
-fn may_hold(log: &Log, op: &Op) -> bool {
-    if log.base() > LogIndex::ZERO || log.last_index().0 > MAX_SEARCHED {
+/// Whether the operation may be among the entries up to `last`.
+fn may_hold(log: &Log, last: LogIndex, op: &Op) -> bool {
+    if log.base() > LogIndex::ZERO || last.0 > MAX_SEARCHED {
         return true;
     }
-    (1..=log.last_index().0).filter_map(|index| log.entry(LogIndex(index))).any(|entry| {
+    (1..=last.0).filter_map(|index| log.entry(LogIndex(index))).any(|entry| {
         matches!(&entry.payload, Payload::Command(bytes) if Command::decode(bytes).is_ok_and(|command| command.op == *op))
     })
 }

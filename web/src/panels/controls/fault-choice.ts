@@ -4,7 +4,7 @@ import type { Action } from '../../engine/protocol';
 export const FAULT_KINDS = {
   crash: 'Crash',
   isolate: 'Isolate',
-  pause: 'Pause',
+  pause: 'Freeze',
   slow_disk: 'Slow disk',
   cut: 'Cut a link',
   flap: 'Flap a link',
@@ -77,7 +77,7 @@ export function commandOf({ kind, target }: FaultChoice): string {
   const commands: Record<FaultKind, string> = {
     crash: `Crash ${who}`,
     isolate: `Isolate ${who}`,
-    pause: `Pause ${who}`,
+    pause: `Freeze ${who}`,
     slow_disk: `Slow down ${who}’s disk`,
     cut: 'Cut the link',
     flap: 'Start flapping',

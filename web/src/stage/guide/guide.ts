@@ -12,11 +12,12 @@ import type { FullSeats } from '../draw/facts';
 import { LingeringSeats } from './lingering-seats';
 import { ReadingClock } from './reading-clock';
 import { textOf, type Sentence } from './sentence';
-import { choosePaused, choosePlaying, mustWait, stillTrue, type Choices, type Reader } from './step-choice';
+import { choosePaused, choosePlaying, mustHold, mustWait, stillTrue } from './step-choice';
+import type { Choices, Reader } from './step-choice';
 import { isSummary, LONG_AGO, SUMMARY, type Step } from '../steps/step';
 import { ToldStories } from './told-stories';
 
-/** How long a message takes to cross the stage, in ms of real time. */
+/** How long a message takes to cross the stage beside a short sentence, in ms of real time. */
 const CROSSING = 1000;
 
 /** How long ago a step may have happened to be told still, in µs of real time at the usual speed. */
@@ -195,6 +196,7 @@ export class Guide {
     const steps = this.#narrator
       .steps(frame, before)
       .map((step) => (step.later && !wentOn(step) ? { ...step, ...step.later } : step))
+      .map((step) => (this.isReplaying ? step : this.stories.withoutKnownReason(step)))
       .toSorted((a, b) => rank(b) - rank(a) || Math.sign(b.at - a.at) || 0);
 
     const isInFull = this.isReplaying || this.#narrator.mode() === 'paused';
@@ -225,14 +227,25 @@ export class Guide {
   }
 
   #speed(newest: Narrated): number {
-    const isHeld = this.current?.isDecisive === true && !this.isRead;
-    if (isHeld || (this.#waiting && mustWait(this.#readerAt(newest), newest))) return 0;
+    const reader = this.#readerAt(newest);
+    if (mustHold(reader, newest) || (this.#waiting && mustWait(reader, newest))) return 0;
 
-    const { hop = 0, crossing = CROSSING } = stillTrue(this.current, newest) ?? {};
-    if (hop > 0) return hop / (1000 * crossing);
+    const step = stillTrue(this.current, newest);
+    if (step?.hop) return step.hop / (1000 * this.#crossingOf(step));
 
-    const hurries = isSummary(this.current) && this.isRead && this.#narrator.awaitsRetry(newest.frame);
+    const onlyWaits = isSummary(this.current) || (step?.isDecisive && step.goesOn);
+    const hurries = onlyWaits && this.isRead && this.#narrator.awaitsRetry(newest.frame);
     return this.#narrator.speed() * (hurries ? RETRY_SPEEDUP : 1);
+  }
+
+  /** A step's messages travel for as long as its sentence is read, so that the picture does not stop. */
+  #crossingOf({ crossing, isOneWay, isDecisive }: Step): number {
+    if (crossing) return crossing;
+    // Its sentence was read while time held.
+    if (isDecisive) return CROSSING / 2;
+
+    const { readingTime } = this.#clock;
+    return Math.max(CROSSING, isOneWay ? readingTime : readingTime / 2);
   }
 
   #update(): void {
@@ -263,8 +276,9 @@ export class Guide {
 
     if (!next || isSummary(next)) {
       if (next && isGuided) this.#history.summedUpAt = now;
-      // A summary may only bridge two steps. The story is over if none has come by the time that it is read.
-      if (this.#clock.progress === 'settled') this.stories.end();
+      // A summary may only bridge two steps. The story is over if none comes soon.
+      const isOver = this.#clock.progress === 'settled' || (this.#clock.hasStood && !this.#waiting);
+      if (isOver) this.stories.end();
     } else if (!this.isRead || stillTrue(next, shown)?.goesOn) {
       this.stories.extendTo(now);
       if (isGuided && !stillTrue(next, shown)?.isQuiet) this.#clock.delaySummary();
@@ -281,6 +295,6 @@ export class Guide {
     history.newestAt = Math.max(history.newestAt, step.at);
     history.summedUpAt = Math.min(history.summedUpAt, step.at);
     history.midway = step.hop ? now + step.hop / 2 : Infinity;
-    if (step.story) this.stories.tell(step.story, now);
+    this.stories.tell(step, now);
   }
 }

@@ -2,10 +2,16 @@
 
 import { textOf } from './sentence';
 import type { Progress } from './step-choice';
-import { TIME_TO_READ, type Step } from '../steps/step';
+import type { Step } from '../steps/step';
 
-/** How long time holds on a decisive step. */
-const HOLD = { least: 2000, perLetter: 28, most: 8000 };
+/** 240 words a minute. Most readers have English as a second language. */
+const PER_WORD = 250;
+
+/** A sentence may appear late in a tick, which this clock counts in full. */
+const MARGIN = 50;
+
+/** However short a sentence is, it stays this long. Time holds on a decisive step. */
+const LEAST = { sentence: 1500, hold: 2000 };
 
 /** A wait up to this long is not shown as a hold. */
 const SHORT_WAIT = 400;
@@ -14,6 +20,9 @@ const PAUSE_BEFORE_SUMMARY = 700;
 
 export class ReadingClock {
   now = 0;
+  /** The time to read the current sentence. It goes no sooner, unless the reader acts. */
+  readingTime = 0;
+  #beganAt = 0;
   #readAt = 0;
   #settledAt = 0;
   #isHeld = false;
@@ -23,9 +32,16 @@ export class ReadingClock {
     return this.now < this.#settledAt ? 'read' : 'settled';
   }
 
+  /** Whether the sentence has stood for as long as a short one would. */
+  get hasStood(): boolean {
+    return this.now >= this.#beganAt + LEAST.sentence;
+  }
+
   begin(step: Step): void {
-    const hold = Math.min(Math.max(HOLD.least, HOLD.perLetter * textOf(step).length), HOLD.most);
-    this.#readAt = this.now + (step.isDecisive ? hold : TIME_TO_READ);
+    const words = textOf(step).split(' ').length;
+    this.readingTime = Math.max(PER_WORD * words + MARGIN, step.isDecisive ? LEAST.hold : LEAST.sentence);
+    this.#beganAt = this.now;
+    this.#readAt = this.now + this.readingTime;
   }
 
   delaySummary(): void {

@@ -1,6 +1,6 @@
 /** The sentence below the stage. */
 
-import type { EventView, Question } from '../../engine/protocol';
+import type { AnswerView, EventView, Question } from '../../engine/protocol';
 import { withoutMicroseconds } from '../../ui/format';
 import { shortened } from '../draw/text';
 
@@ -13,6 +13,8 @@ export interface Sentence {
   why?: string;
   /** An explanation that rests on Raft's rules. It is left out if a rule is off, or has to be found. */
   claim?: string | undefined;
+  /** A claim that holds for every step of its kind. A run gives it once, so it names no replica. */
+  generalReason?: string | undefined;
   /** The event whose words these are. */
   event?: EventView;
   /** What "Why?" asks. By default, it asks who leads. */
@@ -21,7 +23,8 @@ export interface Sentence {
 
 export const headOf = ({ what, tile, rest = '' }: Sentence): string => what + (tile?.command ?? '') + rest;
 
-export const reasonOf = ({ why, claim }: Sentence): string => [why, claim].filter(Boolean).join(' ');
+export const reasonOf = ({ why, claim, generalReason }: Sentence): string =>
+  [why, claim, generalReason].filter(Boolean).join(' ');
 
 export const textOf = (sentence: Sentence): string => `${headOf(sentence)} ${reasonOf(sentence)}`.trim();
 
@@ -33,12 +36,19 @@ export function partsOf(text: string): { what: string; why: string } {
     : { what: `${text.slice(0, colon)}:`, why: text.slice(colon + 2) };
 }
 
+/** What ends a sentence after these words. A command that was cut short already has its dots. */
+export const periodAfter = (text: string): string => (/[.!?…]$/.test(text) ? '' : '.');
+
+export const withPeriod = (text: string): string => text + periodAfter(text);
+
 export function eventSentence(event: EventView): Sentence {
-  // A playback's event may be a line that a program printed, which stays as it is.
-  const text = withoutMicroseconds(event.text);
-  const needsPeriod = event.kind !== 'output' && !/[.!?]$/.test(text);
+  let text = withoutMicroseconds(event.text);
+  // On the page, only the playback pauses.
+  if (event.kind === 'fault') text = text.replace(' is paused', ' is frozen');
+
   return {
-    ...partsOf(needsPeriod ? `${text}.` : text),
+    // A playback's event may be a line that a program printed, which stays as it is.
+    ...partsOf(event.kind === 'output' ? text : withPeriod(text)),
     event,
     question: event.explained ? { about: 'event', event: event.number } : undefined,
   };
@@ -58,3 +68,14 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 const MAX_LETTERS = 24;
 
 export const fitted = (command: string): string => shortened(command, MAX_LETTERS);
+
+/** The one operation whose text cannot stand as a noun. */
+const OPEN_SESSION = 'open a session';
+
+/** What a client sends: "put x=1". */
+export const requestText = ({ op }: AnswerView): string =>
+  op === OPEN_SESSION ? 'a session request' : fitted(op);
+
+/** "C1’s put x=1". */
+export const requestName = ({ client, op }: AnswerView): string =>
+  `${client}’s ${op === OPEN_SESSION ? 'session request' : fitted(op)}`;

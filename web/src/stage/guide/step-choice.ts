@@ -2,7 +2,7 @@
 
 import type { Frame } from '../../engine/protocol';
 import { textOf } from './sentence';
-import { isSummary, LONG_AGO, type Step } from '../steps/step';
+import { isSummary, LONG_AGO, OPENING, type Step } from '../steps/step';
 
 /** All that can be said of a frame. The most urgent step comes first. */
 export interface Choices {
@@ -85,7 +85,17 @@ export function mustWait(reader: Reader, choices: Choices): boolean {
   return next !== undefined && wouldPassUntold(next, { ...same, story: current.story });
 }
 
+/** Whether time has to stand still on this frame until the current sentence is read. */
+export function mustHold(reader: Reader, choices: Choices): boolean {
+  if (reader.progress !== 'unread') return false;
+  if (reader.current?.id === OPENING) return nextUntold(reader, choices)?.isDecisive === true;
+  return reader.current?.isDecisive === true;
+}
+
 function wouldPassUntold(next: Step, current: Step): boolean {
+  // The first leader appears at once, and time holds on that frame.
+  if (current.id === OPENING) return false;
+
   if (next.isDecisive || isSummary(current)) return true;
 
   // An action has no story, and the reader wants to see its effect at once.

@@ -21,16 +21,24 @@ export class ToldStories {
 
   /** For each kind of story, those that were told in full. */
   readonly #tellings = new Map<string, string[]>();
+  /** For each general reason, the ID of the step that gave it in this run. */
+  readonly #reasons = new Map<string, string>();
   #run = 0;
 
   /** Another run reuses terms and indexes for other stories. */
   beginRun(): void {
     this.#run += 1;
+    this.#reasons.clear();
     this.last = this.#open = undefined;
   }
 
-  /** One of this story's steps comes on screen. */
-  tell({ kind, id }: Story, now: number): void {
+  /** A step comes on screen. */
+  tell({ id, generalReason, story }: Step, now: number): void {
+    if (generalReason && !this.#reasons.has(generalReason)) this.#reasons.set(generalReason, id);
+    if (story) this.#tellStory(story, now);
+  }
+
+  #tellStory({ kind, id }: Story, now: number): void {
     this.#open ??= { from: now, to: now };
     this.last = undefined;
 
@@ -46,6 +54,11 @@ export class ToldStories {
   end(): void {
     this.last = this.#open ?? this.last;
     this.#open = undefined;
+  }
+
+  withoutKnownReason(step: Step): Step {
+    const givenBy = step.generalReason && this.#reasons.get(step.generalReason);
+    return givenBy && givenBy !== step.id ? { ...step, generalReason: undefined } : step;
   }
 
   /** Makes the steps of each repeated story quiet, and adds the story's brief sentence in their place. */

@@ -3,7 +3,7 @@
 import { FLIGHT, flightOf, isClients, KIND, MAX_NAMED, MAX_WHOLE, REPLICA } from '../../engine/protocol';
 import { isLeader, leaderRow } from '../../state/roles';
 import { shortened } from '../draw/text';
-import { commandOf, shownCommand, stubIn } from '../replicas/entries';
+import { commandOf, stubIn } from '../replicas/entries';
 import type { Layout } from '../layout/geometry';
 import { fractionGone, slotOf } from '../layout/lane-position';
 import { lookOf } from './message-kinds';
@@ -213,7 +213,7 @@ function endedTermWord({ flights, replicas }: Traffic, at: number): string | und
   return isLeader(replicas, receiver) && older > 0 && older < newer ? `term ${older} is over` : undefined;
 }
 
-function entriesOf({ flights, cargo, repairs, noOps }: Traffic, at: number): Cargo & { kind: 'entries' } {
+function entriesOf({ flights, cargo, repairs }: Traffic, at: number): Cargo & { kind: 'entries' } {
   const count = flights[at + FLIGHT.NOTE]!;
   const known = cargo?.[flights[at + FLIGHT.ID]!];
   if (!known) return { kind: 'entries', tiles: [], count };
@@ -221,7 +221,7 @@ function entriesOf({ flights, cargo, repairs, noOps }: Traffic, at: number): Car
   const { index, term, commit } = known;
   const tiles = known.entries.slice(0, count).map(([own, text], nth): Tile => ({
     term: own,
-    command: shownCommand(commandOf(text), noOps),
+    command: commandOf(text) || undefined,
     state: index + nth < commit ? 'committed' : 'pending',
   }));
   const isRepaired = repairs?.some(

@@ -11,8 +11,6 @@ export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> &
   [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
 } & {
   repairs?: Repair[] | undefined;
-  /** As in `StageChoice`. */
-  noOps?: boolean | undefined;
 };
 
 export function trafficOf({

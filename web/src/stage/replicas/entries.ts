@@ -17,11 +17,6 @@ export const commandOf = (text: string): string =>
 
 export const NO_OP = 'no-op';
 
-/** Without a command, a tile shows only its term. */
-export function shownCommand(command: string | undefined, showsNoOps = true): string | undefined {
-  return command === '' || (command === NO_OP && !showsNoOps) ? undefined : command;
-}
-
 /** A crash resets commitIndex, but undoes no commit. A replica that is down shows what it knew, and learns nothing. */
 export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
   const at = row * REPLICA.STRIDE;

@@ -6,7 +6,7 @@ import { leaderRow } from '../../state/roles';
 import type { Hover, Pick } from '../../state/selection';
 import { fieldOf, type FactOptions, type RepairPart } from '../draw/facts';
 import { logNotes } from '../draw/log-notes';
-import { commandOf, shownCommand } from './entries';
+import { commandOf } from './entries';
 import { replicaName } from '../layout/geometry';
 import type { Picture } from '../painter/picture';
 import type { Marker, Scene, SceneLog, Tile } from '../scene/scene';
@@ -28,8 +28,6 @@ export function markScene(
     const { log } = replica;
     replica.letter = choice.letters?.[row];
     if (!log) continue;
-
-    for (const tile of log.tiles) if (tile?.command) tile.command = shownCommand(tile.command, choice.noOps);
 
     const name = replicaName(row);
     const { repair, marks: noted } = rows[row]!;

@@ -7,23 +7,19 @@ import { replicaName } from '../layout/geometry';
 import { hasLayer } from '../view/layers';
 import { canSucceed, hasRow, lacksMajority, tooFew } from '../guide/reach';
 import { eventSentence, type Sentence } from '../guide/sentence';
-import { filledBy, LONG_AGO, neededText, TIME_TO_READ, travelOf } from './step';
+import { filledBy, LONG_AGO, MAJORITY_ELECTS, travelOf } from './step';
 import type { Message, Moment, Step, Story } from './step';
 
 const isRequest = ({ kind }: Message): boolean => kind === KIND.REQUEST_VOTE || kind === KIND.PRE_VOTE;
 const isVote = ({ kind }: Message): boolean => kind === KIND.VOTE || kind === KIND.PRE_VOTE_ANSWER;
 
-function electionStory({ frame, options }: Moment, row: number): Story {
+function electionStory({ frame }: Moment, row: number): Story {
   const term = fieldOf(frame, row, REPLICA.TERM);
   // A replica that cannot win may ask for pre-votes forever.
   if (fieldOf(frame, row, REPLICA.ROLE) === ROLE.PRE_CANDIDATE)
     return { kind: 'pre-vote', id: `pre-vote ${row} ${fieldOf(frame, row, REPLICA.TIMER_SET)}` };
 
-  const brief: Sentence = {
-    what: `Term ${term} begins with an election.`,
-    claim: `The winner needs the votes of ${neededText(frame, row, options)}.`,
-    question: { about: 'leader' },
-  };
+  const brief: Sentence = { what: `Term ${term} begins with an election.`, question: { about: 'leader' } };
   return { kind: 'election', id: `election ${term}`, brief };
 }
 
@@ -54,7 +50,6 @@ export function candidateSteps(moment: Moment): Step[] {
     const story = electionStory(moment, row);
     const common = {
       ...travelOf(own),
-      crossing: TIME_TO_READ,
       story,
       isQuiet: !hopeful.includes(row) || term < newestTerm,
       isOvertaken: denials.some(({ candidate }) => candidate === row),
@@ -63,38 +58,38 @@ export function candidateSteps(moment: Moment): Step[] {
 
     if (isPreVote) {
       const what = `${name} asks whether the others would vote for it.`;
-      return [{ ...common, id: story.id, what, why: 'This pre-vote does not change its term.' }];
+      return [{ ...common, id: story.id, what, generalReason: 'This pre-vote does not change its term.' }];
     }
 
     if (term === frame.situation?.splitTerm) return [];
 
-    const needed = neededText(frame, row, options);
     const rivals = hopeful.filter((other) => fieldOf(frame, other, REPLICA.ROLE) === ROLE.CANDIDATE);
     if (hopeful.includes(row) && rivals.filter((other) => termOf(other) === term).length > 1) {
       const what = `Several candidates ask for votes in term ${term}.`;
-      const claim = `The winner needs ${needed}. ${electionLaw(frame)}`.trim();
-      return [{ ...common, id: `contest ${term}`, what, claim, isOvertaken: false }];
+      const generalReason = frame.situation?.electionLaw && 'Each replica has one vote.';
+      return [{ ...common, id: `contest ${term}`, what, generalReason, isOvertaken: false }];
     }
 
-    const hasTimedOut = before && fieldOf(before, row, REPLICA.TIMER_DUE) === frame.now;
-    const timeout: Step = {
-      ...common,
-      id: `timeout ${row} ${term}`,
-      at: hasTimedOut ? frame.now : LONG_AGO,
-      goesOn: false,
-      what: `${name}’s timer runs out.`,
-      why: `It becomes a candidate for term ${term}.`,
-    };
-    const what = `${name} asks for votes in term ${term}.`;
     // A lesson may ask whether it wins.
     const isInVain = lacksMajority(frame, row) && !options.choice?.layers;
-    const claim = isInVain ? `But it reaches ${tooFew(frame, row)}.` : `It needs ${needed} to lead.`;
-    return [timeout, { ...common, id: `asks ${row} ${term}`, what, claim }];
+    const reason = isInVain
+      ? { claim: `But it reaches ${tooFew(frame, row)}.` }
+      : { generalReason: MAJORITY_ELECTS };
+    const timeout = {
+      ...common,
+      ...reason,
+      id: `timeout ${row} ${term}`,
+      what: `${name}’s timer runs out.`,
+      why: 'It asks for votes.',
+    };
+    if (before && fieldOf(before, row, REPLICA.TIMER_DUE) === frame.now)
+      return [{ ...timeout, at: frame.now }];
+
+    // A pre-vote, a transfer or the reader may have started the election.
+    const asks = { id: `asks ${row} ${term}`, what: `${name} asks for votes in term ${term}.`, why: '' };
+    return [{ ...timeout, later: asks }];
   });
 }
-
-const electionLaw = ({ situation }: Frame): string =>
-  situation?.electionLaw ? `${situation.electionLaw}.` : '';
 
 export function splitSteps({ frame, before, options }: Moment): Step[] {
   const term = frame.situation?.splitTerm;
@@ -107,7 +102,7 @@ export function splitSteps({ frame, before, options }: Moment): Step[] {
       id,
       at: isNew ? frame.now : LONG_AGO,
       what: `The votes are split, so nobody wins term ${term}.`,
-      claim: electionLaw(frame),
+      generalReason: frame.situation?.electionLaw && `${frame.situation.electionLaw}.`,
       isDecisive: true,
       story: { kind: 'split', id },
     },
@@ -141,7 +136,7 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
       at: isCaption ? caption.at : (reply?.sent ?? LONG_AGO),
       question: { about: 'vote', voter: replicaName(voter), candidate: replicaName(candidate) },
       isDecisive: true,
-      // The contest's sentence has already said that each replica has one vote.
+      // A contest's sentence has already said that each replica has one vote.
       isQuiet: reason === 'voted' || !isHopeful(frame, candidate),
       story: { kind: `refusal ${reason}`, id },
     };
@@ -168,7 +163,9 @@ export function winSteps(moment: Moment): Step[] {
 
     const hasVoted =
       fieldOf(frame, row, REPLICA.VOTED_FOR) === leader && fieldOf(frame, row, REPLICA.TERM) === term;
-    return hasVoted && !messages.some(({ kind, from }) => kind === KIND.VOTE && from === row);
+    return (
+      hasVoted && !messages.some(({ kind, from, to }) => kind === KIND.VOTE && from === row && to === leader)
+    );
   });
   const filled = filledBy(voters, leader, moment, 'votes');
   if (!filled) return [];
@@ -180,7 +177,7 @@ export function winSteps(moment: Moment): Step[] {
       id: `win ${term}`,
       at: event?.at ?? (isNew ? frame.now : LONG_AGO),
       what: `${filled.who} voted for ${name}, so it leads term ${term}.`,
-      claim: filled.claim,
+      generalReason: filled.rule,
       question: { about: 'leader' },
       seats: filled.seats,
       isDecisive: true,

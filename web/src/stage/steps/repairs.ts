@@ -6,7 +6,7 @@ import { entriesText, factsOf, fieldOf, namerOf } from '../draw/facts';
 import { replicaName } from '../layout/geometry';
 import { hasLayer } from '../view/layers';
 import { reaches, workingLeader } from '../guide/reach';
-import { LONG_AGO, TIME_TO_READ, travelOf, type Message, type Moment, type Step } from './step';
+import { LONG_AGO, travelOf, type Message, type Moment, type Step } from './step';
 
 export const repairSteps = (moment: Moment): Step[] =>
   factsOf(moment.frame, moment.options).repairs.flatMap((repair) => stepsOfRepair(repair, moment));
@@ -51,11 +51,11 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
       // A lesson may still ask for nextIndex.
       const start =
         options.choice?.layers && !options.choice.nextIndex ? 'an earlier entry' : `entry ${index + 1}`;
-      const what = `${leader} backs up, and sends ${follower} its log from ${start} on.`;
-      const claim = 'It looks for the last entry on which both logs agree.';
+      const what = `${leader} goes back to ${start}, and sends from there.`;
+      const generalReason = 'It looks for the last entry on which both logs agree.';
       const request = newest(({ kind }) => kind === KIND.APPEND);
       return [
-        { ...common, ...travel, ...request, crossing: TIME_TO_READ, id: `${id} retry ${index}`, what, claim },
+        { ...common, ...travel, ...request, isOneWay: true, id: `${id} retry ${index}`, what, generalReason },
       ];
     }
     case 'accepted': {
@@ -64,10 +64,22 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
         return appended ? [{ ...common, id: `${id} appended`, what, at }] : [];
       }
       const what = `${follower} replaces its ${entriesText(removed)} with ${leader}’s.`;
-      const law = frame.situation?.leadersLogWins ? ', and the leader’s log wins' : '';
-      const claim = `The logs disagreed at index ${removed[0]}${law}.`;
+      const claim = `The logs disagreed at index ${removed[0]}.`;
+      const generalReason = frame.situation?.leadersLogWins ? 'The leader’s log wins.' : undefined;
       const story = { kind: 'replacement', id, brief };
-      return [{ ...common, ...reply, story, id: `${id} replaced`, what, claim, at, isDecisive: true }];
+      return [
+        {
+          ...common,
+          ...reply,
+          story,
+          id: `${id} replaced`,
+          what,
+          claim,
+          generalReason,
+          at,
+          isDecisive: true,
+        },
+      ];
     }
   }
 }
@@ -92,7 +104,7 @@ export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
     const id = `catch up ${to} ${term} ${index}`;
     return {
       ...travelOf([message]),
-      crossing: TIME_TO_READ,
+      isOneWay: true,
       id,
       what: `${name(to)} catches up.`,
       why: `${name(from)} sends it the entries that it missed.`,
@@ -111,10 +123,11 @@ export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
       const id = `snapshot ${from} ${to} ${fieldOf(frame, from, REPLICA.FIRST)}`;
       return {
         ...travelOf([message]),
-        crossing: TIME_TO_READ,
+        isOneWay: true,
         id,
         what: `${name(to)} catches up.`,
-        why: `${name(from)} sends it a snapshot, because its own log no longer has the missing entries.`,
+        why: `${name(from)} sends it a snapshot.`,
+        generalReason: 'The leader’s log no longer has the missing entries.',
         question: { about: 'replica', replica: replicaName(to) },
         story: { kind: 'snapshot', id },
       };

@@ -7,7 +7,7 @@ import { commandOf } from '../replicas/entries';
 import { replicaName } from '../layout/geometry';
 import { hasLayer } from '../view/layers';
 import { canSucceed, lacksMajority, reaches } from '../guide/reach';
-import { fitted, type Sentence } from '../guide/sentence';
+import { fitted, periodAfter, type Sentence } from '../guide/sentence';
 import { isOneOfSeveral, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
 import type { Moment, Step, Story } from './step';
@@ -25,7 +25,8 @@ function entryOf({ trays }: Frame, row: number, index: number): NonNullable<Sent
 /** The words before an entry's tile. They name the entry if there is no tile. */
 function entryWords(kind: EntryKind | undefined, tile: Sentence['tile'], index: number): string {
   if (!tile) return `entry ${index}`;
-  return kind === 'configuration' ? 'the membership change ' : '';
+  if (kind === 'configuration') return 'the membership change ';
+  return tile.command === 'session' ? 'the new ' : '';
 }
 
 /** The story that a leader's entry belongs to: that of the waiting request, or else its own. */
@@ -73,29 +74,35 @@ export function copySteps(moment: Moment): Step[] {
 
   if (entryKind === 'no-op' && tile?.term === term) {
     const why = 'This entry changes no data.';
-    const claim = 'Committing it also commits all entries before it.';
+    const generalReason = 'Committing it also commits all entries before it.';
     const story = { kind: NO_OP, id };
     // Without a majority, the copies may leave long after the election, so the sentence names no time.
-    return [{ ...common, what: `${name}’s first entry as leader is a `, tile, rest: '.', why, claim, story }];
+    return [
+      {
+        ...common,
+        what: `${name}’s first entry as leader is a `,
+        tile,
+        rest: '.',
+        why,
+        generalReason,
+        story,
+      },
+    ];
   }
   if (!isCounted) return [];
 
   const words = entryWords(entryKind, tile, index);
   const isNew = before !== undefined && fieldOf(before, leader, REPLICA.LAST) < index;
-  const appends = {
+  const hasFollowers = frame.cuts.length > 1;
+  const copying = {
     ...common,
-    what: `${name} appends ${words}`,
+    what: `${name} ${hasFollowers ? 'copies' : 'appends'} ${words}`,
     tile,
-    rest: frame.cuts.length > 1 ? ', and copies it to its followers.' : '.',
+    rest: hasFollowers ? ' to its followers.' : periodAfter(tile?.command ?? ''),
     story: entryStory(moment, entryKind, id),
   };
   // The entry may have waited long for a majority, and then only its copies are news.
-  const later = {
-    ...travelOf(copies),
-    id: `${id} later`,
-    what: `${name} copies ${words}`,
-    rest: ' to its followers.',
-  };
+  const later = { ...travelOf(copies), id: `${id} later` };
 
   const older = olderRequestText(frame, tile);
   if (!canSucceed(frame, leader)) {
@@ -103,23 +110,24 @@ export function copySteps(moment: Moment): Step[] {
     const claim =
       lacksMajority(frame, leader) && !options.choice?.layers ? 'But too few of them can answer.' : undefined;
     const isQuiet = frame.situation?.request?.hasRetried === true || older !== undefined;
-    const stuck = { ...appends, id: `${id} stuck`, claim, isQuiet };
+    const stuck = { ...copying, id: `${id} stuck`, claim, isQuiet };
     if (isNew) return [{ ...stuck, at: frame.now }];
     return [{ ...stuck, later: copies.length > 0 ? { ...later, isQuiet: true } : undefined }];
   }
 
-  const claim = older ?? `It commits the entry once ${neededText(frame, leader, options)} have confirmed it.`;
+  const rule = `It commits once ${neededText(frame, leader, options)} have confirmed.`;
+  const reason = older ? { claim: older } : { generalReason: rule };
   const { request, mostLoss = 0, stuck = 0 } = frame.situation ?? {};
   // If the entry takes long because the followers do not get it, the summary says why.
   const isHindered = request?.isOverdue === true && (mostLoss > 0 || stuck !== 0);
   return [
     {
-      ...appends,
+      ...copying,
       // While the disks write, no message travels.
       at: frame.now,
       goesOn: true,
       later: isNew ? undefined : later,
-      claim: hasLayer(options.choice ?? {}, 'commit') ? claim : undefined,
+      ...(hasLayer(options.choice ?? {}, 'commit') && reason),
       isQuiet: isHindered || (frame.answers.at(-1)?.outcome === '' && isOneOfSeveral(frame)),
     },
   ];
@@ -162,7 +170,7 @@ export function commitSteps(moment: Moment): Step[] {
   if (!filled) return [];
 
   const tile = entryOf(frame, leader, index);
-  const { committedEntry: entryKind, commitAnswered = LONG_AGO } = frame.situation ?? {};
+  const { committedEntry: entryKind, commitAnswered = LONG_AGO, overlapsWith } = frame.situation ?? {};
   const isNew =
     before && isLeader(before.replicas, leader) && fieldOf(before, leader, REPLICA.COMMIT) < index;
 
@@ -173,22 +181,31 @@ export function commitSteps(moment: Moment): Step[] {
   const copying = entryStory(moment, entryKind, id);
   // Counted apart, since the reader may have seen puts that never came this far.
   const story = copying && { ...copying, kind: `committed ${copying.kind}` };
-  return [
-    {
-      id: `commit ${term} ${index}`,
-      // After a jump through time, only the answer to a put tells when its entry was committed.
-      at: isNew ? frame.now : commitAnswered,
-      what: `${filled.who} confirmed ${entryWords(entryKind, tile, index)}`,
-      tile,
-      rest: `, so ${namerOf(options)(leader)} commits it.`,
-      claim: filled.claim,
-      question: { about: 'entry', replica: replicaName(leader), index },
-      entry: { row: leader, index },
-      seats: { ...filled.seats, index },
-      isDecisive: true,
-      // Of several puts in a row, only the last one is held.
-      isQuiet: hasMoreToCome && isOneOfSeveral(frame) && entryKind !== 'configuration',
-      story: entryKind === 'no-op' ? { kind: NO_OP, id } : story,
-    },
-  ];
+
+  const sentAnswers = messages.filter(
+    ({ kind, from, sent }) => kind === KIND.CLIENT_ANSWER && from === leader && sent === commitAnswered,
+  );
+  const answers = hasLayer(options.choice ?? {}, 'answers') ? sentAnswers : [];
+  const commit: Step = {
+    ...travelOf(answers),
+    id: `commit ${term} ${index}`,
+    // After a jump through time, only the answer to a put tells when its entry was committed.
+    at: isNew ? frame.now : commitAnswered,
+    what: `${filled.who} confirmed ${entryWords(entryKind, tile, index)}`,
+    tile,
+    rest: `, so ${namerOf(options)(leader)} commits it${answers.length > 0 ? ' and answers' : ''}.`,
+    generalReason: filled.rule,
+    question: { about: 'entry', replica: replicaName(leader), index },
+    entry: { row: leader, index },
+    seats: { ...filled.seats, index },
+    isDecisive: true,
+    // Of several puts in a row, only the last one is held.
+    isQuiet: hasMoreToCome && isOneOfSeveral(frame) && entryKind !== 'configuration',
+    story: entryKind === 'no-op' ? { kind: NO_OP, id } : story,
+  };
+  if (!overlapsWith) return [commit];
+
+  // A reader would conclude that Raft has lost the newer write, so this is told every time.
+  const claim = `This request overlapped with ${fitted(overlapsWith)}, so either order is allowed.`;
+  return [{ ...commit, claim, generalReason: undefined, isQuiet: false, story: story && { kind: id, id } }];
 }

@@ -3,10 +3,18 @@
 import { KIND, REPLICA, type AnswerView, type Frame } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow } from '../../state/roles';
 import { fieldOf, namerOf } from '../draw/facts';
+import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../view/layers';
 import { isFrozen, lacksMajority, tooFew, workingLeader } from '../guide/reach';
-import { eventSentence, fitted, type Sentence } from '../guide/sentence';
-import { neededText, TIME_TO_READ, travelOf, type Moment, type Step, type Story } from './step';
+import {
+  eventSentence,
+  fitted,
+  requestName,
+  requestText,
+  withPeriod,
+  type Sentence,
+} from '../guide/sentence';
+import { travelOf, type Moment, type Step, type Story } from './step';
 
 const isRead = ({ situation }: Frame): boolean => situation?.request?.reads !== undefined;
 
@@ -21,17 +29,9 @@ export function requestStory({ frame, options }: Moment, request: AnswerView): S
   const leader = workingLeader(frame);
   if (leader < 0) return undefined;
 
-  const name = namerOf(options)(leader);
-  const isSeveral = isOneOfSeveral(frame);
-  const waitsFor = `once ${neededText(frame, leader, options)} have stored it`;
-  const claim = isSeveral ? `${name} answers each write ${waitsFor}.` : `It answers ${waitsFor}.`;
-  const explainsCommit = hasLayer(options.choice ?? {}, 'commit') && (isSeveral || !isRead(frame));
-
+  const handles = withPeriod(`${namerOf(options)(leader)} handles ${requestName(request)}`);
   const brief: Sentence = {
-    what: isSeveral
-      ? 'Several requests follow one another.'
-      : `${name} handles ${request.client}’s ${fitted(request.op)}.`,
-    claim: explainsCommit ? claim : undefined,
+    what: isOneOfSeveral(frame) ? 'Several requests follow one another.' : handles,
     question: { about: 'request', client: request.client, number: request.number },
   };
   return { kind: isRead(frame) ? 'read' : 'write', id: `request ${request.number}`, brief };
@@ -44,9 +44,10 @@ export function requestSteps(moment: Moment): Step[] {
   const progress = frame.situation?.request;
   if (!request || !progress || !hasLayer(options.choice ?? {}, 'answers')) return [];
 
-  const { client, number, op, outcome } = request;
+  const { client, number, outcome } = request;
   const name = namerOf(options);
   const story = requestStory(moment, request);
+  const tellsCommits = hasLayer(options.choice ?? {}, 'commit');
   const common = { story, question: { about: 'request', client, number } } as const;
 
   if (story?.brief && isOneOfSeveral(frame) && !progress.isOverdue) {
@@ -59,13 +60,11 @@ export function requestSteps(moment: Moment): Step[] {
     const answered = { ...common, id: `answered ${number}`, at: request.answered };
     if (progress.reads !== undefined) {
       // The value is news every time, so it is part of no story.
-      const what = `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.value || 'empty')}.`;
-      return [{ ...answered, what, story: undefined }];
+      const what = `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.value || 'not set')}`;
+      return [{ ...answered, what: withPeriod(what), story: undefined }];
     }
-    // The brief sentence is about a request that still waits.
-    return [
-      { ...answered, what: `${client} has its answer.`, story: story && { ...story, brief: undefined } },
-    ];
+    // The commit's sentence and the client's bubble have said it.
+    return [{ ...answered, what: `${client} has its answer.`, story: undefined, isQuiet: tellsCommits }];
   }
   if (outcome !== '') return [];
 
@@ -74,12 +73,12 @@ export function requestSteps(moment: Moment): Step[] {
 
   const answer = messages.find(({ id }) => id === progress.answer);
   if (answer) {
-    const timing = { ...travelOf([answer]), crossing: TIME_TO_READ };
+    const timing = { ...travelOf([answer]), isOneWay: true };
     if (answer.note) {
+      if (tellsCommits && answer.sent === frame.situation?.commitAnswered) return [];
+
       const what = `${name(answer.from)} sends ${client} its answer.`;
-      const showsDashes = !isRead(frame) && frame.cuts.length > 1 && hasLayer(options.choice ?? {}, 'commit');
-      const claim = showsDashes ? 'A follower’s tile stays dashed until it learns of the commit.' : undefined;
-      return [{ ...common, ...timing, id: `answer ${number}`, what, claim }];
+      return [{ ...common, ...timing, id: `answer ${number}`, what }];
     }
     if (!isLeader(frame.replicas, answer.from)) {
       const what = `${name(answer.from)} is not the leader, and tells ${client} so.`;
@@ -91,19 +90,19 @@ export function requestSteps(moment: Moment): Step[] {
 
   const sent = messages.find(({ id }) => id === progress.message);
   if (sent) {
-    const timing = { ...travelOf([sent]), crossing: TIME_TO_READ };
+    const timing = { ...travelOf([sent]), isOneWay: true };
     const goesToLeader = sent.to === leaderRow(frame.replicas) && !isDeposed(frame.replicas, sent.to);
 
     // On its way to the leader, a client may ask every other replica, again and again.
     const isQuiet = sent.sent > request.asked && !goesToLeader;
     if (progress.hasRetried) {
-      const what = `${client} got no answer, so it sends ${fitted(op)} again, to ${name(sent.to)}.`;
+      const what = `${client} sends ${requestText(request)} again, to ${name(sent.to)}.`;
       const id = `retry ${number} ${sent.to}`;
-      const retry = { kind: id, id };
-      return [{ ...common, ...timing, id, what, claim: retryClaim(frame), isQuiet, story: retry }];
+      const retry = { id, what, generalReason: retryReason(frame), story: { kind: id, id } };
+      return [{ ...common, ...timing, ...retry, isQuiet: isQuiet || isRetryNeedless(frame, request) }];
     }
 
-    const what = `The client ${client} sends ${fitted(op)} to ${name(sent.to)}.`;
+    const what = `${client} sends ${requestText(request)} to ${name(sent.to)}.`;
     const step = {
       ...common,
       ...timing,
@@ -126,20 +125,35 @@ export function requestSteps(moment: Moment): Step[] {
 }
 
 /** What awaits a request at this replica. */
-function receiverWords({ frame, options }: Moment, row: number): Pick<Sentence, 'why' | 'claim'> {
+function receiverWords(
+  { frame, options }: Moment,
+  row: number,
+): Pick<Sentence, 'why' | 'claim' | 'generalReason'> {
   const name = namerOf(options)(row);
   if (!fieldOf(frame, row, REPLICA.UP)) return { why: `But ${name} is down.` };
   if (isFrozen(frame, row)) return { why: `But ${name} is frozen.` };
   if (isDeposed(frame.replicas, row)) return { why: `${name} thinks it still leads.` };
   if (!isLeader(frame.replicas, row)) return {};
 
-  const claim = lacksMajority(frame, row) ? `But it reaches ${tooFew(frame, row)}.` : undefined;
-  return { why: `${name} is the leader.`, claim: options.choice?.layers ? undefined : claim };
+  // A lesson may ask whether the request succeeds.
+  if (lacksMajority(frame, row) && !options.choice?.layers)
+    return { claim: `But ${name} reaches ${tooFew(frame, row)}.` };
+  return { generalReason: 'Clients talk to the leader.' };
 }
 
-function retryClaim(frame: Frame): string | undefined {
+/** Whether the leader's last entry is already this request, so that its retry changes nothing. */
+function isRetryNeedless(frame: Frame, { op }: AnswerView): boolean {
+  const { trays, situation } = frame;
+  const leader = workingLeader(frame);
+  if (leader < 0 || !trays || !situation?.request?.appliesOnce) return false;
+
+  const [, text = ''] = trays.logs[leader]?.entries[fieldOf(frame, leader, REPLICA.LAST) - trays.first] ?? [];
+  return commandOf(text) === commandOf(op);
+}
+
+function retryReason(frame: Frame): string {
   const { isInNoLog, appliesOnce } = frame.situation!.request!;
-  if (isRead(frame)) return undefined;
-  if (isInNoLog) return 'No log has it yet.';
-  return appliesOnce ? 'It takes effect only once, even if a log holds it twice.' : undefined;
+  if (appliesOnce && !isInNoLog && !isRead(frame))
+    return 'It takes effect only once, even if a log holds it twice.';
+  return 'A client retries when no answer comes.';
 }

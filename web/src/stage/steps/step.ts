@@ -19,19 +19,25 @@ export interface Step extends Sentence, Partial<Told> {
   /** What follows from it has happened already. It may stay on screen, but it is too late to begin telling it. */
   isOvertaken?: boolean;
   /** The frame does not show it begin. So this takes its place, unless it has gone on without a break since then. */
-  later?: Pick<Step, 'id' | 'what' | 'rest' | 'at' | 'goesOn' | 'isQuiet'> | undefined;
+  later?: (Pick<Step, 'id'> & Partial<Omit<Step, 'later'>>) | undefined;
   /** It is shown with its time, and so stays true. */
   isDated?: boolean;
   /** It is not over yet, so its sentence stays even after it has been read. */
   goesOn?: boolean;
-  /** How long its messages travel, in µs, and how long that should take on screen, in ms of real time. */
+  /** How long its messages travel, in µs. */
   hop?: number;
+  /** No replies belong to it. */
+  isOneWay?: boolean;
+  /** How long a hop takes on screen, in ms of real time. By default, the reading time decides. */
   crossing?: number;
   seats?: FullSeats;
   story?: Story | undefined;
 }
 
 export const SUMMARY = 'summary';
+
+/** The one step for the election that a run opens with. */
+export const OPENING = 'opening';
 
 export const isSummary = (step: Step | undefined): boolean => step?.id === SUMMARY;
 
@@ -44,9 +50,6 @@ export interface Story {
 }
 
 export const LONG_AGO = -Infinity;
-
-/** In ms of real time. No sentence goes sooner, unless the reader acts. */
-export const TIME_TO_READ = 1500;
 
 export interface Message {
   id: number;
@@ -103,6 +106,8 @@ export function neededText(frame: Frame, row: number, { rulesOff }: FactOptions)
   return `${majority(voters.length, rulesOff)} of ${voters.length}`;
 }
 
+export const MAJORITY_ELECTS = 'A majority elects the leader.';
+
 /** The seats that these replicas have filled for a leader, a sentence's subject ("Three of five"), and the rule. */
 export function filledBy(
   rows: number[],
@@ -122,8 +127,8 @@ export function filledBy(
   const isMajority = sets.every((voters) => counted(voters) >= majority(voters.length));
   if (sets.length > 1) {
     const text = isMajority ? 'both majorities' : 'old and new voters';
-    const claim = isMajority ? 'It needed both majorities.' : undefined;
-    return { seats: { row: leader, names, text }, who: 'Enough old and new voters', claim };
+    const rule = isMajority ? 'It needed both majorities.' : undefined;
+    return { seats: { row: leader, names, text }, who: 'Enough old and new voters', rule };
   }
 
   const of = sets[0]!.length;
@@ -132,6 +137,7 @@ export function filledBy(
   if (by === 'votes') text += of === 1 ? ' vote' : ' votes';
   else if (isMajority) text += ': a majority';
 
-  const claim = isMajority && frame.cuts.length > 1 ? 'A majority is enough.' : undefined;
-  return { seats: { row: leader, names, text }, who: capitalized(share(names.length, of)), claim };
+  const majorityRule = by === 'votes' ? MAJORITY_ELECTS : 'A majority is enough.';
+  const rule = isMajority && frame.cuts.length > 1 ? majorityRule : undefined;
+  return { seats: { row: leader, names, text }, who: capitalized(share(names.length, of)), rule };
 }

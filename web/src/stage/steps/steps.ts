@@ -1,8 +1,8 @@
 /** All steps of a frame. */
 
-import { FLIGHT, type EventKind, type Frame } from '../../engine/protocol';
+import { FLIGHT, REPLICA, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
 import { leaderRow } from '../../state/roles';
-import { namerOf, type FactOptions } from '../draw/facts';
+import { fieldOf, namerOf, type FactOptions } from '../draw/facts';
 import { replicaName } from '../layout/geometry';
 import { eventSentence } from '../guide/sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
@@ -68,8 +68,28 @@ function asRestart(event: Step, { situation }: Frame, options: FactOptions): Ste
   if (!restart || options.choice?.layers) return undefined;
 
   const what = `${namerOf(options)(restart.replica)} restarts as a follower.`;
-  const claim = restart.hasKeptLog
+  const generalReason = restart.hasKeptLog
     ? 'It has kept its log, but must learn again what is committed.'
     : undefined;
-  return { ...event, what, why: '', claim, isDecisive: true };
+  return { ...event, what, why: '', generalReason, isDecisive: true };
+}
+
+/** In µs. Actions that are taken together are one apart. */
+const SAME_MOMENT = 100;
+
+/** A frame has only its latest event, so this names the replicas that restarted with that one. */
+export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stamped[]): Step {
+  if (!frame.situation?.restart || !step.event || !step.isDecisive) return step;
+
+  const restarted = actions.flatMap(({ at, action }) =>
+    at <= step.at && at > step.at - SAME_MOMENT && action.do === 'restart' ? [action.replica] : [],
+  );
+  const names = [...frame.cuts.keys()]
+    .filter((row) => fieldOf(frame, row, REPLICA.UP))
+    .map(replicaName)
+    .filter((name) => restarted.includes(name));
+  if (names.length < 2) return step;
+
+  const what = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} restart as followers.`;
+  return { ...step, what, generalReason: 'They must learn again what is committed.' };
 }

@@ -17,7 +17,7 @@ export interface StageChoice {
   matchIndex?: boolean;
   /** Whether each side of a partition says if it has a majority; true by default. */
   majorities?: boolean;
-  /** Whether a no-op has its name and a count of its copies; true by default. */
+  /** Whether a no-op has a count of its copies; true by default. */
   noOps?: boolean;
   /** The letters that a figure of the paper gives the replicas, by row. */
   letters?: readonly string[] | undefined;

@@ -302,7 +302,6 @@ export class StageView {
     const chosen = pick?.kind === 'message' ? pick.id : null;
     const picture: Picture = {
       ...trafficOf(now),
-      noOps: stageChoice.peek().noOps,
       dropped: joined(this.#dropped),
       marked: [
         ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])]),

@@ -1,0 +1,159 @@
+/** How many words guided pace asks the reader to read, and how fast. `STORIES=100` runs a larger sample. */
+import { expect, test, vi } from 'vitest';
+import { REPLICA, type Action } from '../../src/engine/protocol';
+import { leaderRow } from '../../src/state/roles';
+import { newRun } from '../../src/state/scenarios';
+import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
+import { randomBelow, seeds } from './random';
+import { randomAction } from './random-action';
+
+// There is no document to style here, and no screen reader.
+vi.mock('../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../src/panels/announcer', () => ({ announce: vi.fn(), announcesSteps: { value: false } }));
+
+const STORIES = Number(process.env['STORIES'] ?? 3);
+
+const PLAY = newRun('Play', [12, 22]);
+
+/** In ms of real time: longer than any story. */
+const LONG = 60_000;
+
+const PUT = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x' } as const;
+const put = (value: string): Action => ({ ...PUT, value });
+
+const says = (words: RegExp) => (picture: Picture) => words.test(picture.text);
+const textsOf = (pictures: Picture[]): string[] => sentencesOf(pictures).map(({ text }) => text);
+const isAnswered = ({ frame }: Picture): boolean => frame.answers.every(({ outcome }) => outcome === 'ok');
+const wordsIn = (text: string): number => text.split(/\s+/).length;
+
+/** A run that has had an election and a commit. With seed 1, S3 leads. */
+async function afterFirstPut(scenario: object = PLAY): Promise<GuidedPage> {
+  const page = await guidedPage(scenario);
+  await page.watch(LONG, says(/^S\d leads term/));
+  await page.run.act(put('1'));
+  await page.watch(LONG, isAnswered);
+  await page.watch(3000);
+  return page;
+}
+
+/** The pictures from the put to its answer. */
+async function putAfterCrash(page: GuidedPage): Promise<Picture[]> {
+  await page.run.act({ do: 'crash', replica: `S${leaderRow(page.look().frame.replicas) + 1}` });
+  await page.run.act(put('2'));
+  return page.watch(LONG, isAnswered);
+}
+
+test.for(seeds(STORIES))('the story with seed %i is short, and each sentence can be read', async (seed) => {
+  const page = await afterFirstPut({ ...PLAY, seed });
+  const actedAt = new Set([page.look().time]);
+  const term = page.look().frame.replicas[REPLICA.TERM]!;
+
+  const story = await putAfterCrash(page);
+  const texts = textsOf(story);
+  const isSplit = page
+    .look()
+    .frame.replicas.some((value, at) => at % REPLICA.STRIDE === REPLICA.TERM && value > term + 1);
+  expect(isAnswered(page.look())).toBe(true);
+  if (!isSplit) {
+    expect(story.length * TICK, texts.join('\n')).toBeLessThanOrEqual(20_000);
+    expect(wordsIn(texts.join(' ')), texts.join('\n')).toBeLessThanOrEqual(80);
+  }
+
+  const below = randomBelow(seed);
+  for (let left = 4; left > 0 && page.run.playing.value; left--) {
+    await page.watch(below(12_000));
+    await page.run.act(randomAction(page.look().frame, below));
+    actedAt.add(page.look().time);
+  }
+
+  // The first put cuts a summary short, as each of the other actions may.
+  actedAt.add(page.pictures.findLast(({ frame }) => frame.answers.length === 0)!.time);
+  const sentences = sentencesOf(page.pictures).slice(0, -1);
+  const hurried = sentences.filter(({ text, pictures }) => {
+    const wordsPerMinute = (60_000 * wordsIn(text)) / (pictures.length * TICK);
+    return wordsPerMinute > 240 && !actedAt.has(pictures.at(-1)!.time);
+  });
+  expect(hurried.map(({ text }) => text)).toEqual([]);
+});
+
+test('a general reason is given once in a run', async () => {
+  const page = await afterFirstPut();
+  await page.run.act(put('2'));
+  await page.watch(LONG, says(/confirmed x=2/));
+  const reasons = () =>
+    sentencesOf(page.pictures).flatMap(({ pictures }) => pictures[0]!.step!.generalReason ?? []);
+
+  expect(reasons()).toEqual([
+    'A majority elects the leader.',
+    'Clients talk to the leader.',
+    'It commits once 3 of 5 have confirmed.',
+    'A majority is enough.',
+  ]);
+
+  await page.run.restart();
+  await page.watch(LONG, says(/voted for/));
+  expect(page.look().text).toContain('A majority elects the leader.');
+});
+
+test('a screen reader hears each sentence of a story once, even after a pause', async () => {
+  const page = await afterFirstPut();
+  const { announce } = await import('../../src/panels/announcer');
+  const stop = (await import('../../src/app/spoken-steps')).speakSteps();
+  vi.mocked(announce).mockClear();
+
+  await page.run.act(put('2'));
+  const pictures = await page.watch(500);
+  page.run.pause();
+  page.run.play();
+  pictures.push(...(await page.watch(LONG, says(/commits it/))));
+  stop();
+
+  expect(textsOf(pictures)).toHaveLength(3);
+  expect(vi.mocked(announce).mock.calls.flat()).toEqual(textsOf(pictures));
+});
+
+test.for([
+  ['x', ['This request overlapped with put x=3, so either order is allowed.']],
+  ['y', []],
+] as const)('a put of x that takes effect after a later put of %s', async ([key, said]) => {
+  const page = await afterFirstPut();
+  await page.run.act({ do: 'isolate', replica: 'S3' });
+  await page.run.act(put('2'));
+  await page.watch(LONG, says(/voted for/));
+  await page.run.act({ ...PUT, to: `S${leaderRow(page.look().frame.replicas) + 1}`, key, value: '3' });
+
+  const texts = textsOf(await page.watch(LONG, isAnswered));
+  const [, earlier, later] = page.look().frame.answers;
+  expect(earlier!.answered).toBeGreaterThan(later!.answered!);
+  expect(texts.flatMap((text) => /This request overlapped.*/.exec(text) ?? [])).toEqual(said);
+});
+
+test('a value that is cut short ends its sentence with one ellipsis', async () => {
+  const page = await afterFirstPut();
+  await page.run.act(put('a value that is far too long for the sentence'));
+  await page.watch(LONG, isAnswered);
+  await page.run.act({ do: 'request', client: 'C1', to: 'leader', op: 'get', key: 'x' });
+  await page.watch(LONG, says(/has its answer/));
+
+  expect(page.look().text).toMatch(/x is a value.*\w…$/);
+  expect(textsOf(page.pictures).join()).not.toContain('….');
+});
+
+test('a request for a session is worded as a noun', async () => {
+  const page = await guidedPage({ ...PLAY, start_with_sessions: undefined });
+  await page.watch(LONG, says(/^S3 leads term/));
+  for (const replica of ['S1', 'S2', 'S4']) await page.run.act({ do: 'crash', replica });
+  await page.run.act(put('1'));
+
+  await page.watch(LONG, says(/again/));
+  expect(page.look().text).toMatch(/^C1 sends a session request again/);
+});
+
+test('a frozen replica is never called paused', async () => {
+  const page = await afterFirstPut();
+  await page.run.act({ do: 'fault', kind: 'pause', target: 'leader' });
+
+  const texts = textsOf(await page.watch(8000));
+  expect(texts[0]).toMatch(/^S3 is frozen/);
+  expect(texts.join()).not.toMatch(/pause/i);
+});
