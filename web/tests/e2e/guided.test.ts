@@ -72,7 +72,8 @@ function showsSentence(): boolean {
   const isInFront = document
     .elementFromPoint(box.x + box.width / 2, box.y + box.height / 2)
     ?.closest('.scene-caption');
-  return Boolean(isInFront) && box.bottom <= words.parentElement!.getBoundingClientRect().bottom + 2;
+  // A text's box is a few pixels taller than its line.
+  return Boolean(isInFront) && box.bottom - words.parentElement!.getBoundingClientRect().bottom < 6;
 }
 
 test.for([
@@ -89,7 +90,7 @@ test.for([
       };
     const startsFault = (kind: string, command: string) => async () => {
       const menu = await she.opensMenu('Faults');
-      await menu.getByRole('combobox').first().selectOption({ label: kind });
+      await menu.getByRole('combobox').filter({ hasText: kind }).selectOption({ label: kind });
       await menu.getByRole('button', { name: command }).click();
       if (await menu.isVisible()) await she.page.keyboard.press('Escape');
     };

@@ -83,9 +83,12 @@ test('starting an embed over replays its author’s actions, and removes its rea
 }) => {
   const author = await visit();
   await author.standsAt(100, ORDERLY);
+  const hash = async () => (await author.address()).hash;
+  const untouched = await hash();
   await author.crashes('S2');
-  await author.step();
-  const reader = new Person(await open({ at: `?embed${(await author.address()).hash}`, panels: null }));
+  await expect.poll(hash).not.toBe(untouched);
+
+  const reader = new Person(await open({ at: `?embed${await hash()}`, panels: null }));
   const stateOf = (name: string) => expect.poll(() => reader.replica(name).getAttribute('aria-label'));
   await stateOf('S2').toContain('crashed');
   await reader.clicks('S3');

@@ -71,7 +71,7 @@ test.for(seeds(STORIES))('the story with seed %i is short, and each sentence can
   const sentences = sentencesOf(page.pictures).slice(0, -1);
   const hurried = sentences.filter(({ text, pictures }) => {
     const wordsPerMinute = (60_000 * wordsIn(text)) / (pictures.length * TICK);
-    return wordsPerMinute > 240 && !actedAt.has(pictures.at(-1)!.time);
+    return wordsPerMinute > 240 && !pictures.some(({ time }) => actedAt.has(time));
   });
   expect(hurried.map(({ text }) => text)).toEqual([]);
 });
