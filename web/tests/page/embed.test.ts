@@ -97,8 +97,12 @@ test('starting an embed over replays its author’s actions, and removes its rea
 
   await reader.transport.getByRole('button', { name: 'Start the run over' }).click();
   await stateOf('S2').not.toContain('crashed');
+
+  // The scenario pauses at its end, just before the author's action.
+  await reader.standsStill();
+  await reader.play();
+  await reader.untilClock(200);
   await stateOf('S2').toContain('crashed');
-  await reader.untilClock(300);
   await stateOf('S3').not.toContain('crashed');
 });
 
