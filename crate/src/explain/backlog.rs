@@ -4,23 +4,39 @@ use crate::raft::{AppendRefusal, Event, Micros, Node, ReadWay};
 use crate::sim::What;
 
 use super::case::Case;
-use super::timing::{Timing, ms};
+use super::timing::{Span, Timing, ms};
 
 const SECOND: Micros = Micros::from_millis(1_000);
 
 /// Fewer uncommitted entries than this are no backlog, however low the load is.
 const MIN_BACKLOG: f64 = 10.0;
 
+/// A reader who sends puts by hand does not reach this many.
+const MIN_BACKLOG_WITHOUT_LOAD: f64 = 100.0;
+
+/// A leader that keeps up holds the entries of one round trip, or of two if they wait for the window.
+pub(super) fn exists(case: Case<'_>, leader: &Node, trip: Span) -> bool {
+    let per_trip = arriving(case) * trip.mean().0 as f64 / SECOND.0 as f64;
+    let least = if per_trip > 0.0 { MIN_BACKLOG } else { MIN_BACKLOG_WITHOUT_LOAD };
+    uncommitted(leader) as f64 >= least.max(3.0 * per_trip)
+}
+
+/// The entries that the load brings each second.
+fn arriving(case: Case<'_>) -> f64 {
+    case.cluster.generator().workload().rate() * share_through_log(case)
+}
+
+const fn uncommitted(leader: &Node) -> u64 {
+    leader.log().last_index().0.saturating_sub(leader.commit_index().0)
+}
+
 /// The cause of a backlog, if the leader has one and the cause is known.
 pub(super) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     let timing = Timing { cluster: case.cluster, replicas: case.reached_from(leader.id()) };
     let trip = timing.majority_trip(leader.id())?;
     let trips_per_second = SECOND.0 as f64 / trip.mean().0 as f64;
-
-    // A leader that keeps up holds the entries of one round trip, or of two if they wait for the window.
-    let arriving = case.cluster.generator().workload().rate() * share_through_log(case);
-    let uncommitted = leader.log().last_index().0.saturating_sub(leader.commit_index().0);
-    let has_backlog = uncommitted as f64 >= MIN_BACKLOG.max(3.0 * arriving / trips_per_second);
+    let arriving = arriving(case);
+    let has_backlog = exists(case, leader, trip);
 
     // A follower that has lost acknowledged entries rejects messages on any network.
     let has_lost_entries = |id| case.cluster.lost_match(leader, id).is_some();
@@ -34,7 +50,7 @@ pub(super) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     }
 
     let backlog = if has_backlog {
-        format!("{} has a backlog of {uncommitted} entries.", leader.id())
+        format!("{} has a backlog of {} entries.", leader.id(), uncommitted(leader))
     } else {
         format!("{} sends its entries several times.", leader.id())
     };

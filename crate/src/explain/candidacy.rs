@@ -111,17 +111,14 @@ pub(super) fn reasons(case: Case<'_>, node: &Node) -> Vec<Reason> {
     let begun = case.last_of(id, |event| {
         matches!(event, Event::BecameCandidate { .. } | Event::BecamePreCandidate { .. })
     });
-    let what = match node.role() {
-        Role::Candidate => format!("{id} is a candidate in term {} with votes from", node.term()),
-        _ => format!("{id} asks whether it would win term {}, and has pre-votes from", node.term().next()),
+    let (what, votes) = match node.role() {
+        Role::Candidate => (format!("{id} is a candidate in term {}", node.term()), "votes"),
+        _ => (format!("{id} asks whether it would win term {}", node.term().next()), "pre-votes"),
     };
-    let due = node.timer().map(|timer| format!("; without them it tries again {}", case.when(id, timer.due)));
     let have = Reason::of(format!(
-        "{what} {}: {}. It needs {}{}.",
-        names(node.votes()),
+        "{what}, and has {votes} from {}. It needs {}.",
         tally(configuration, node.votes()),
-        needed(configuration, case.rules()),
-        due.unwrap_or_default()
+        needed(configuration, case.rules())
     ))
     .by(Rule::MajorityOfVoters)
     .since(begun.and_then(|begun| case.moment(begun)));
@@ -134,7 +131,10 @@ pub(super) fn reasons(case: Case<'_>, node: &Node) -> Vec<Reason> {
         }
         None => Some(still_out(case, node, voter, begun.unwrap_or_default())),
     });
-    std::iter::once(have).chain(case.cannot_win(node)).chain(gone).chain(voters).collect()
+    let again = node.timer().map(|timer| {
+        Reason::of(format!("Without enough votes, {id} tries again {}.", case.when(id, timer.due)))
+    });
+    std::iter::once(have).chain(case.cannot_win(node)).chain(gone).chain(voters).chain(again).collect()
 }
 
 /// The votes that went to other candidates in this term.

@@ -1,109 +1,66 @@
 //! Troubles that do not end by themselves, each with its remedy.
 
-use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role, Rule};
+use crate::measure::current_outage;
+use crate::raft::{Event, Node, NodeId, Role, Rule};
 use crate::sim::What;
 
 use super::case::Case;
-use super::{Reason, unserved};
+use super::cause::CauseKind;
+use super::reach::protects_leaders;
+use super::trouble::Diagnosis;
+use super::{Reason, backlog};
 
-/// Why a replica that the voters hear gets no heartbeats.
-#[derive(Clone, Copy)]
-pub(crate) enum Cause {
-    /// The links from all other voters are cut.
-    HearsNobody,
-    /// A leader sends nothing to a replica that it has removed, not even the news of that.
-    Removed,
-    /// The link from this replica, which leads or led last, is cut.
-    CutFrom(NodeId),
-}
+/// A single fault rarely leads to this many new leaders.
+const MANY_LEADERS: usize = 3;
 
-/// A replica has deposed a leader, and the cause is still there.
-pub(super) struct Disruption {
-    pub cause: Cause,
-    /// The records of the cause, and of the last leader that stepped down.
-    began: usize,
-    last: usize,
-}
+/// Why this replica keeps forcing elections, if it has deposed a leader and will depose the next.
+pub(super) fn disrupts(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
+    let Diagnosis { case, links, cause, .. } = diagnosis;
+    let case = *case;
+    let last_win = || case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
+    let leader = case.cluster.newest_leader().map(Node::id).or_else(|| case.subject(last_win()?))?;
 
-/// Whether this replica forces elections. Every frame asks, so the state rules out most cases before the trace is read.
-pub(super) fn disruption(case: Case<'_>, id: NodeId) -> Option<Disruption> {
-    disruption_in_trace(case, id, would_depose(case, id)?)
-}
-
-/// The voters that this replica would depose if they led, because they send it no heartbeats but learn of its terms.
-pub(super) fn would_depose(case: Case<'_>, id: NodeId) -> Option<NodeSet> {
-    case.node(id).filter(|node| node.can_campaign() && node.role() != Role::Leader)?;
-    let configuration = case.cluster.newest_configuration();
-    let others = configuration.all_voters().without(NodeSet::only(id));
-    let is_removed = !configuration.members().contains(id);
-    let has_cause = is_removed || others.iter().any(|voter| case.is_cut(voter, id));
-    if !has_cause || case.is_paused(id) || protects_leaders(case) {
+    let is_cause =
+        matches!(cause.kind, CauseKind::Removed | CauseKind::Disruption) && cause.replicas.contains(id);
+    let is_challenger =
+        |leader: &Node| links.able().contains(leader.id()) && links.challengers(leader).contains(id);
+    if !is_cause && !case.node(leader).is_some_and(is_challenger) {
         return None;
     }
 
-    let listeners = case.reach(id).heard_by.within(others);
-    // Its term must be able to reach a voter that it does not hear. That rules out a whole partition.
-    let exposed: NodeSet = others
-        .iter()
-        .filter(|&voter| case.is_up(voter) && (is_removed || case.is_cut(voter, id)))
-        .filter(|&voter| !case.reached_from(voter).within(listeners).is_empty())
-        .collect();
-    (!exposed.is_empty() && case.can_elect()).then_some(exposed)
-}
-
-// Not inlined, so that it stays out of the page's first load.
-#[inline(never)]
-fn disruption_in_trace(case: Case<'_>, id: NodeId, exposed: NodeSet) -> Option<Disruption> {
     let configuration = case.cluster.newest_configuration();
+    let is_removed = !configuration.members().contains(id);
     let others = || configuration.all_voters().iter().filter(|&voter| voter != id && case.is_up(voter));
-    let cut_from = |voter| case.cut_before(case.trace.len(), voter, id);
+    let hears_nobody = others().all(|voter| case.is_cut(voter, id));
+    let cut_from = |voter| case.unhealed((voter, id), case.trace.len());
+    let began = match (is_removed, hears_nobody) {
+        (true, _) => removal(case, id),
+        (false, true) => others().filter_map(cut_from).max(),
+        (false, false) => cut_from(leader),
+    }?;
 
-    let (cause, began) = if !configuration.members().contains(id) {
-        (Cause::Removed, removal(case, id)?)
-    } else if others().all(|voter| case.is_cut(voter, id)) {
-        (Cause::HearsNobody, others().filter_map(cut_from).max()?)
-    } else {
-        // It ends as soon as a replica leads that this one hears.
-        let last_winner = || {
-            case.subject(case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })))?)
-        };
-        let leader = case.cluster.newest_leader().map(Node::id).or_else(last_winner);
-        let leader = leader.filter(|&leader| exposed.contains(leader))?;
-        (Cause::CutFrom(leader), cut_from(leader)?)
-    };
-    Some(Disruption { cause, began, last: deposed_leaders(case, id, began).next_back()? })
-}
-
-/// Why this replica keeps forcing elections, if it does.
-pub(super) fn disrupts(case: Case<'_>, id: NodeId) -> Option<Reason> {
-    let Disruption { cause, began, last } = disruption(case, id)?;
+    let last = deposed_leaders(case, id, began).next_back()?;
     let times = match deposed_leaders(case, id, began).count() {
         1 => "once".to_owned(),
         count => format!("{count} times"),
     };
 
-    let text = match cause {
-        Cause::HearsNobody => format!(
-            "{id} can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader {times}. To end this, heal those links, stop {id} or turn on PreVote (dissertation §9.6)."
-        ),
-        Cause::CutFrom(leader) => format!(
-            "The link from {leader} to {id} is cut. While {leader} leads, {id} gets no heartbeats and starts elections: it has deposed a leader {times}. To end this, heal that link, stop {id} or turn on PreVote (dissertation §9.6)."
-        ),
+    let text = if is_removed {
         // A pre-vote alone would not help, because the removed replica's log may be up to date.
-        Cause::Removed => {
-            let unknown = if case.node(id)?.is_outside() { "that this is committed" } else { "it" };
-            format!(
-                "{id} was removed from the cluster, but does not know {unknown}. It gets no heartbeats, so it keeps starting elections, and has deposed a leader {times}. To end this, stop {id}, or let replicas ignore candidates while they hear a leader (dissertation §4.2.3). Here, the PreVote switch also turns that on."
-            )
-        }
+        let unknown = if case.node(id)?.is_outside() { "that this is committed" } else { "it" };
+        format!(
+            "{id} was removed from the cluster, but does not know {unknown}. It gets no heartbeats, so it keeps starting elections, and has deposed a leader {times}. To end this, stop {id}, or let replicas ignore candidates while they hear a leader (dissertation §4.2.3). Here, the PreVote switch also turns that on."
+        )
+    } else if hears_nobody {
+        format!(
+            "{id} can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader {times}. To end this, heal those links, stop {id} or turn on PreVote (dissertation §9.6)."
+        )
+    } else {
+        format!(
+            "The link from {leader} to {id} is cut. While {leader} leads, {id} gets no heartbeats and starts elections: it has deposed a leader {times}. To end this, heal that link, stop {id} or turn on PreVote (dissertation §9.6)."
+        )
     };
     Some(Reason::of(text).since(case.moment(began)).since(case.moment(last)))
-}
-
-/// Whether replicas that hear from a leader reject other candidates.
-pub(super) fn protects_leaders(case: Case<'_>) -> bool {
-    let settings = &case.cluster.blueprint().settings;
-    settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease
 }
 
 /// The record that committed a replica's removal, unless the replica has been added again.
@@ -134,12 +91,13 @@ fn deposed_leaders(case: Case<'_>, id: NodeId, start: usize) -> impl DoubleEnded
 }
 
 /// Why this member does not catch up, if waiting will not help.
-fn stays_behind(case: Case<'_>, id: NodeId) -> Option<Reason> {
+fn stays_behind(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
+    let case = diagnosis.case;
     if !case.cluster.newest_configuration().members().contains(id) {
         return None;
     }
     case.refuses(id)
-        .or_else(|| lost_entries(case, id))
+        .or_else(|| lost_entries(diagnosis, id))
         .or_else(|| never_promoted(case, id))
         .or_else(|| cut_from_leader(case, id))
 }
@@ -167,18 +125,10 @@ pub(super) fn cut_from_leader(case: Case<'_>, id: NodeId) -> Option<Reason> {
     Some(Reason::of(text).since(case.moment(cut)))
 }
 
-/// The entry that a follower has lost after acknowledging it, if the leader will not make up for that.
-#[inline(never)]
-pub(super) fn never_resent(case: Case<'_>, id: NodeId) -> Option<LogIndex> {
-    let leader = case.leader()?;
-
-    // A leader that has compacted those entries sends its snapshot instead.
-    case.cluster.lost_match(leader, id).filter(|&matched| matched >= leader.log().base())
-}
-
-fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
-    let leader = case.leader()?;
-    let matched = never_resent(case, id)?;
+fn lost_entries(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
+    let case = diagnosis.case;
+    let leader = case.leader().filter(|leader| diagnosis.stuck(leader).contains(id))?;
+    let matched = case.cluster.lost_match(leader, id)?;
     let loss = case.last(|record| match record.what {
         What::Node(Event::Truncated { from, .. }) if !case.rules().on(Rule::TruncateOnlyOnConflict) => {
             record.subject == Some(id.into()) && from <= matched
@@ -194,8 +144,7 @@ fn lost_entries(case: Case<'_>, id: NodeId) -> Option<Reason> {
 }
 
 /// The record in which a leader gave up waiting for this new voter, if nobody has asked again.
-#[inline(never)]
-pub(super) fn promotion_given_up(case: Case<'_>, id: NodeId) -> Option<usize> {
+fn promotion_given_up(case: Case<'_>, id: NodeId) -> Option<usize> {
     let last = case.last(|record| match record.what {
         What::Node(Event::ChangeGivenUp { late }) => late.contains(id),
         What::Node(Event::ChangeBegun { voters, learners }) => voters.contains(id) || !learners.contains(id),
@@ -214,11 +163,60 @@ pub(super) fn never_promoted(case: Case<'_>, id: NodeId) -> Option<Reason> {
     Some(Reason::of(text).since(case.moment(last)))
 }
 
-/// The lasting troubles of the clients and of all replicas.
-pub(super) fn all(case: Case<'_>) -> Vec<Reason> {
-    let replicas = case.cluster.blueprint().roster.replicas;
-    let disruptions = replicas.iter().filter_map(|id| disrupts(case, id));
-    let behind = replicas.iter().filter_map(|id| stays_behind(case, id));
+/// Faults hit each new leader before clients get an answer from it.
+fn repeating_faults(case: Case<'_>) -> Option<String> {
+    let outage = current_outage(case.cluster).filter(|_| !case.cluster.running_faults().is_empty())?;
+    let during = case.trace.rare(case.since(0)).rev().take_while(|(_, record)| record.at >= outage.from);
+    let leaders =
+        during.filter(|(_, record)| matches!(record.what, What::Node(Event::BecameLeader { .. }))).count();
 
-    unserved::causes(case).into_iter().chain(disruptions).chain(behind).collect()
+    (leaders >= MANY_LEADERS).then(|| format!(
+        "Faults repeat faster than the cluster recovers: {leaders} leaders were elected during this outage, and none has served a request. To end this, stop the faults."
+    ))
+}
+
+/// The cluster's cause in full, if it lasts and has a remedy.
+pub(super) fn of_cluster(diagnosis: &Diagnosis<'_>) -> Option<Reason> {
+    let remedy = diagnosis.remedy()?;
+
+    // These remedies begin with the cause, and its figures.
+    if matches!(diagnosis.cause.kind, CauseKind::Backlog | CauseKind::RareHeartbeats) {
+        return Some(Reason::of(remedy));
+    }
+    Some(Reason::of(format!("{} {remedy}", sentence(&diagnosis.clause()))))
+}
+
+pub(super) fn sentence(clause: &str) -> String {
+    let (first, rest) = clause.split_at_checked(1).unwrap_or_default();
+    format!("{}{rest}.", first.to_ascii_uppercase())
+}
+
+/// The lasting troubles of single clients and replicas, which the cluster's cause leaves out.
+pub(super) fn others(diagnosis: &Diagnosis<'_>) -> Vec<Reason> {
+    let case = diagnosis.case;
+    let mut notes = Vec::new();
+    if let Some(leader) = diagnosis.leader.filter(|_| !diagnosis.cause.is_lasting()) {
+        for (_, exchange) in diagnosis.oldest_requests() {
+            if exchange.asked.after(diagnosis.long_wait()) < case.cluster.now() {
+                notes.extend(diagnosis.wait_words(exchange).and_then(|(_, remedy)| remedy));
+            }
+        }
+        notes.extend(backlog::cause(case, leader));
+    }
+    notes.extend(repeating_faults(case));
+
+    let replicas = case.cluster.blueprint().roster.replicas;
+    let disruptions = replicas.iter().filter_map(|id| disrupts(diagnosis, id));
+    let behind = replicas.iter().filter_map(|id| stays_behind(diagnosis, id));
+    notes.into_iter().map(Reason::of).chain(disruptions).chain(behind).collect()
+}
+
+/// All lasting troubles. A fault that was injected on purpose gets a note only once clients have long been waiting.
+pub(super) fn all(diagnosis: &Diagnosis<'_>) -> Vec<Reason> {
+    let is_setting =
+        diagnosis.cause.faults == Default::default() && diagnosis.cause.kind != CauseKind::Latency;
+    let has_outage =
+        current_outage(diagnosis.case.cluster).is_some_and(|outage| outage.length() > diagnosis.long_wait());
+
+    of_cluster(diagnosis).filter(|_| is_setting || has_outage).into_iter().chain(others(diagnosis)).collect()
 }

@@ -4,13 +4,23 @@ use crate::raft::{Event, Message, Micros, Node, NodeId, NodeSet, Role, Rule, Rul
 use crate::sim::{Body, What};
 
 use super::case::{Case, event_of, names, needed, tally};
+use super::cause::{CauseKind, Faults};
+use super::reach::{Links, protects_leaders};
+use super::trouble::Diagnosis;
 use super::{Answer, Law, Moment, Reason, candidacy, lasting, laws, leadership};
 
 pub(super) fn explain(case: Case<'_>) -> Answer {
-    match case.leader() {
-        Some(leader) => leads(case, leader),
-        None => Answer::of(verdict_for_none(case)).because(reasons_for_none(case)),
-    }
+    let diagnosis = Diagnosis::of(case.cluster, case.trace);
+    let (Answer { verdict, reasons }, cause) = match case.leader() {
+        Some(leader) => (leads(case, leader), lasting::of_cluster(&diagnosis)),
+        None => {
+            let answer = Answer::of(verdict_for_none(&diagnosis)).because(reasons_for_none(case));
+            (answer, diagnosis.remedy().map(Reason::of))
+        }
+    };
+
+    // A trouble that will not end by itself matters more than its latest symptom.
+    Answer::of(verdict).because(cause).because(lasting::others(&diagnosis)).because(reasons)
 }
 
 impl Case<'_> {
@@ -216,7 +226,7 @@ pub(super) fn deposed(case: Case<'_>, leader: &Node) -> Option<Reason> {
 fn once_it_hears(case: Case<'_>, of: &str) -> String {
     if !case.rules().on(Rule::StepDownOnHigherTerm) {
         format!("stays leader when it hears of {of}, because the rule that makes it step down is off")
-    } else if lasting::protects_leaders(case) {
+    } else if protects_leaders(case) {
         format!("steps down as soon as it hears of {of}, except through a vote request, which it may reject")
     } else {
         format!("steps down as soon as it hears of {of}")
@@ -272,41 +282,18 @@ fn second_leader(case: Case<'_>, id: NodeId, first: NodeId, term: Term) -> Reaso
 
 /// Why no election can succeed, if that is so.
 pub(super) fn nobody_can_lead(case: Case<'_>) -> Option<String> {
-    let up: NodeSet = case.nodes().map(Node::id).collect();
-    let configuration = case.cluster.newest_configuration();
-    let need = needed(configuration, case.rules());
-    if up.is_empty() {
-        return Some("There is no leader: every replica is down.".into());
-    }
-
-    // Each replica goes by its own configuration, which may not be the newest.
-    if case.can_elect() {
-        return None;
-    }
-
-    let quorum = if case.rules().on(Rule::MajorityOfVoters) { "a majority" } else { "a quorum" };
-    if !configuration.is_quorum(up, case.nobody(), case.rules()) {
-        return Some(format!(
-            "No leader can be elected: {} voters are up, and {quorum} is {need}.",
-            tally(configuration, up)
-        ));
-    }
-
-    let stands = |node: &Node| node.can_campaign() && !case.is_paused(node.id());
-    let is_heard = |node: &Node| stands(node) && case.suffice(node, case.reach(node.id()).heard_by);
-    let hears = if case.nodes().any(is_heard) { " and hears" } else { "" };
-    let reaches = |node: &Node| {
-        !case.is_paused(node.id())
-            && configuration.is_quorum(case.reached_from(node.id()), case.nobody(), case.rules())
-    };
-    Some(if case.nodes().any(reaches) {
-        "No leader can be elected: no replica that can start an election reaches enough voters of its own configuration.".into()
-    } else {
-        format!("No leader can be elected: no replica reaches{hears} enough voters; {quorum} is {need}.")
-    })
+    let diagnosis = Diagnosis::of(case.cluster, case.trace);
+    (!diagnosis.can_elect()).then(|| verdict_for_none(&diagnosis))
 }
 
-fn verdict_for_none(case: Case<'_>) -> String {
+pub(super) fn verdict_for_none(diagnosis: &Diagnosis<'_>) -> String {
+    let Diagnosis { case, cause, .. } = diagnosis;
+    if !diagnosis.can_elect() {
+        return format!("No leader can be elected: {}.", diagnosis.clause());
+    }
+    if cause.is_lasting() || cause.kind == CauseKind::SplitVote {
+        return format!("There is no leader: {}.", diagnosis.clause());
+    }
     if let Some(old) = case.cluster.newest_leader() {
         return format!(
             "There is no leader, although {} thinks it still leads term {}.",
@@ -314,55 +301,35 @@ fn verdict_for_none(case: Case<'_>) -> String {
             old.term()
         );
     }
-    if let Some(verdict) = nobody_can_lead(case) {
-        return verdict;
-    }
-    let standing: Vec<&Node> = candidacy::standing(case).collect();
-    if let Some(term) = candidacy::split(case) {
-        return format!("There is no leader: the votes of term {term} are split.");
-    }
-    if let Some(first) = standing.first() {
-        let (id, votes) = (first.id(), tally(first.configuration(), first.votes()));
-        return match first.role() {
-            Role::Candidate => {
-                format!(
-                    "There is no leader yet: {id} is a candidate in term {} and has {votes} votes.",
-                    first.term()
-                )
-            }
-            _ => format!(
-                "There is no leader yet: {id} asks whether it would win term {}, and {votes} would vote for \
-                 it.",
-                first.term().next()
-            ),
-        };
-    }
-    match next_timer(case) {
-        Some((due, id)) => {
-            format!("There is no leader: the next election timer, {id}'s, runs out at {due} ms.")
-        }
-        None => "There is no leader, and no replica is starting an election.".into(),
-    }
+
+    let state = if cause.faults != Faults::default() {
+        diagnosis.clause()
+    } else if let Some(first) = candidacy::standing(*case).next() {
+        format!("{} is still waiting for votes", first.id())
+    } else {
+        "the replicas are waiting for an election timer to run out".into()
+    };
+    format!("There is no leader yet: {state}.")
 }
 
-/// What an election waits for.
+/// What an election waits for, most important reason first. Each candidate has more to say when it is asked itself.
 pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
+    let first = candidacy::standing(case).next();
+    let mut of_candidate = first.map(|node| candidacy::reasons(case, node)).unwrap_or_default().into_iter();
+
     let mut reasons: Vec<Reason> = case.nodes().filter_map(|node| replaced(case, node)).collect();
-    let down = case.cluster.replicas().iter().map(crate::sim::Replica::id).filter(|&id| !case.is_up(id));
-    reasons.extend(down.map(|id| case.down(id)));
-    reasons.extend(cut_off(case));
-    reasons.extend(candidacy::standing(case).flat_map(|node| candidacy::reasons(case, node)));
-    reasons.extend(who_can_win(case));
+    reasons.extend(leadership::ended_before(case, case.trace.len()));
+    reasons.extend(of_candidate.next());
     reasons.extend(next_timer(case).map(|(due, id)| {
-        let next = if case.cluster.blueprint().settings.pre_vote {
-            "asks for pre-votes"
-        } else {
-            "starts an election"
-        };
-        Reason::of(format!("{id} {next} at {due} ms, unless it hears from a leader or grants a vote first."))
+        Reason::of(format!("{id}'s election timer runs out at {due} ms, unless it is reset."))
             .by(Rule::RandomizedTimeouts)
     }));
-    reasons.extend(leadership::ended_before(case, case.trace.len()));
+
+    reasons.extend(logs_behind(case));
+
+    let down = case.cluster.replicas().iter().map(crate::sim::Replica::id).filter(|&id| !case.is_up(id));
+    reasons.extend(down.map(|id| case.down(id)));
+    reasons.extend(of_candidate);
     reasons
 }
 
@@ -372,60 +339,15 @@ fn next_timer(case: Case<'_>) -> Option<(Micros, NodeId)> {
     waiting.filter_map(|node| Some((case.earliest(node.id(), node.timer()?.due), node.id()))).min()
 }
 
-/// Live replicas that reach too few voters over the current links. For one-way cuts, each reason names the
-/// direction.
-fn cut_off(case: Case<'_>) -> Vec<Reason> {
-    let up: NodeSet = case.nodes().map(Node::id).filter(|&id| !case.is_paused(id)).collect();
-    let cut = |node: &&Node| {
-        node.can_campaign() && case.suffice(node, up) && !case.suffice(node, case.reached_from(node.id()))
-    };
-    let (one_way, both_ways): (Vec<_>, Vec<_>) = case
-        .nodes()
-        .filter(cut)
-        .map(|node| (node.id(), case.cannot_win(node)))
-        .partition(|(_, why)| why.is_some());
-    let side: NodeSet = both_ways.iter().map(|&(id, _)| id).collect();
-    one_way.into_iter().filter_map(|(_, why)| why).chain(cut_off_from_all(case, side)).collect()
-}
+/// The replicas that reach a majority, but would not get its votes (§5.4.1).
+fn logs_behind(case: Case<'_>) -> Option<Reason> {
+    let links = Links::of(case);
+    let loses =
+        |node: &&Node| !case.suffice(node, links.voters_for(node, case.nobody()).with(case.votes_cast(node)));
+    let behind: NodeSet = links.nodes(links.able()).filter(loses).map(Node::id).collect();
 
-fn cut_off_from_all(case: Case<'_>, side: NodeSet) -> Option<Reason> {
-    let last = side.iter().filter_map(|id| last_cut(case, case.node(id)?)).max_by_key(|moment| moment.event);
-    let verb = if side.len() == 1 { "does" } else { "do" };
-    let has_cuts = case.cluster.blueprint().roster.replicas.links().any(|(from, to)| case.is_cut(from, to));
-    let links = if has_cuts { "cut links" } else { "links that lose every message" };
-    (!side.is_empty()).then(|| {
-        Reason::of(format!("Because of {links}, {} {verb} not reach a majority.", names(side)))
-            .by(Rule::MajorityOfVoters)
-            .since(last)
-    })
-}
-
-/// If only some replicas could win: those whose logs a reachable majority would vote for.
-fn who_can_win(case: Case<'_>) -> Option<Reason> {
-    if !case.rules().on(Rule::CandidateLogUpToDate) || !Law::MajorityNeeded.holds(case.cluster) {
-        return None;
-    }
-    let end = |node: &Node| (node.log().last_term(), node.log().last_index());
-    // A replica that has rejoined votes as if it had the entry in its invitation.
-    let required =
-        |node: &Node| node.invitation().map_or(end(node), |entry| end(node).max((entry.term, entry.index)));
-    let wins = |node: &&Node| {
-        let would_vote = |&voter: &NodeId| case.node(voter).is_some_and(|voter| required(voter) <= end(node));
-        let voters: NodeSet = case.reached_from(node.id()).iter().filter(would_vote).collect();
-        case.suffice(node, voters.with(case.votes_cast(node)))
-    };
-    let reaching = || {
-        case.nodes().filter(|node| node.can_campaign() && case.suffice(node, case.reached_from(node.id())))
-    };
-    let able: NodeSet = reaching().filter(wins).map(Node::id).collect();
-    let behind: NodeSet = reaching().map(Node::id).collect::<NodeSet>().without(able);
-    (!behind.is_empty()).then(|| {
-        let verb = if behind.len() == 1 { "its log is" } else { "their logs are" };
-        let who = if able.is_empty() { "nobody".to_owned() } else { format!("only {}", names(able)) };
-        Reason::of(format!(
-            "Of the replicas that reach a majority, {who} can win with the current logs. {} would get too few votes: {verb} behind.",
-            names(behind)
-        ))
-        .by(Rule::CandidateLogUpToDate)
-    })
+    let logs = if behind.len() == 1 { "its log is" } else { "their logs are" };
+    let text = format!("{} would get too few votes: {logs} behind.", names(behind));
+    (!behind.is_empty() && Law::MajorityNeeded.holds(case.cluster))
+        .then(|| Reason::of(text).by(Rule::CandidateLogUpToDate))
 }

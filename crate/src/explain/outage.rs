@@ -2,48 +2,70 @@
 
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
 use crate::raft::{Event, Micros};
-use crate::sim::{Record, What};
+use crate::sim::{ClientId, Exchange, What};
 
 use super::case::Case;
 use super::timing::ms;
+use super::trouble::{Diagnosis, is_fault_or_repair};
 use super::{Answer, Reason, lasting, leader, request};
 
 /// The most failovers, and the most faults, that an answer lists.
 const MAX_LISTED: usize = 6;
 
-/// Explains the latest outage.
+/// Explains the wait that the clients are in, or else the latest outage.
 pub(super) fn explain(case: Case<'_>, measured: &Measurement) -> Answer {
+    let diagnosis = Diagnosis::of(case.cluster, case.trace);
+    if let Some(outage) = measured.current_outage() {
+        let so_far =
+            format!("No request has succeeded for {}, since {}.", ms(outage.length()), ms(outage.from));
+        let answer = cause(&diagnosis, outage.request).because([Reason::of(so_far)]);
+        return answer.because(history(case, measured, outage.from, outage.until));
+    }
+
+    // The page asks in the middle of an outage. By then, a short one has lasted only half of the normal wait.
+    let has_waited = |exchange: &Exchange| {
+        exchange.asks_again() && exchange.asked.after(Micros(measured.normal_wait.0 / 2)) <= measured.until
+    };
+    if let Some((request, exchange)) =
+        diagnosis.oldest_requests().filter(|(_, one)| has_waited(one)).min_by_key(|&(request, _)| request)
+    {
+        return cause(&diagnosis, request).because(history(case, measured, exchange.asked, measured.until));
+    }
+
     let Some(outage) = measured.outages.last() else {
-        return Answer::of("There has been no outage so far.").because(lasting::all(case));
+        return Answer::of("There has been no outage so far.").because(lasting::all(&diagnosis));
     };
+    let (length, from, until) = (ms(outage.length()), ms(outage.from), ms(outage.until));
+    Answer::of(format!("No request succeeded for {length}, from {from} to {until}."))
+        .because(history(case, measured, outage.from, outage.until))
+        .because(after_election(case, measured, outage))
+}
 
-    let length = ms(outage.length());
-    let answer = if outage.is_over {
-        Answer::of(format!(
-            "No request succeeded for {length}, from {} to {}.",
-            ms(outage.from),
-            ms(outage.until)
-        ))
+/// The cluster's cause, or that of the first request that waited if the cluster works.
+fn cause(diagnosis: &Diagnosis<'_>, request: usize) -> Answer {
+    let case = diagnosis.case;
+    let answer = if diagnosis.cause.is_lasting() {
+        Answer::of(lasting::sentence(&diagnosis.clause())).because(diagnosis.remedy().map(Reason::of))
+    } else if case.leader().is_none() {
+        Answer::of(leader::verdict_for_none(diagnosis))
     } else {
-        Answer::of(format!("No request has succeeded for {length}, since {}.", ms(outage.from)))
-            .because(lasting::all(case))
-            .because([Reason::of(leader::explain(case).verdict)])
+        let client = case.cluster.clients().history().get(request).map(|exchange| exchange.client);
+        Answer::of(request::explain(case, client.unwrap_or(ClientId(0)), Some(request)).verdict)
     };
+    answer.because(lasting::others(diagnosis))
+}
 
-    let overlaps = |failover: &&Failover| {
-        failover.from < outage.until && failover.until.is_none_or(|until| until > outage.from)
-    };
-    let failovers: Vec<&Failover> = measured.failovers.iter().filter(overlaps).collect();
+/// The failovers and faults between two times.
+fn history(case: Case<'_>, measured: &Measurement, from: Micros, until: Micros) -> Vec<Reason> {
+    let overlaps =
+        |failover: &&Failover| failover.from < until && failover.until.is_none_or(|end| end > from);
+    let failovers: Vec<&Failover> = measured.failovers.iter().filter(overlaps).take(MAX_LISTED).collect();
 
     // Answers that were on their way still arrive after a fault.
-    let start = Micros(outage.from.0.saturating_sub(measured.normal_wait.0));
+    let start = Micros(from.0.saturating_sub(measured.normal_wait.0));
     let start = failovers.first().map_or(start, |first| start.min(first.from));
 
-    answer
-        .because(failovers.iter().take(MAX_LISTED).map(|failover| describe(case, failover)))
-        .because(failovers.last().and_then(|last| after_election(case, outage, last)))
-        .because(faults(case, start, outage.until))
-        .because(first_request(case, outage))
+    failovers.iter().map(|failover| describe(case, failover)).chain(faults(case, start, until)).collect()
 }
 
 fn describe(case: Case<'_>, failover: &Failover) -> Reason {
@@ -68,8 +90,9 @@ fn describe(case: Case<'_>, failover: &Failover) -> Reason {
 }
 
 /// The part of an outage in which there already was a new leader.
-fn after_election(case: Case<'_>, outage: &Outage, failover: &Failover) -> Option<Reason> {
-    let elected = failover.until.filter(|&elected| outage.is_over && elected < outage.until)?;
+fn after_election(case: Case<'_>, measured: &Measurement, outage: &Outage) -> Option<Reason> {
+    let failover = measured.failovers.iter().rfind(|failover| failover.from < outage.until)?;
+    let elected = failover.until.filter(|&elected| outage.from < elected && elected < outage.until)?;
     let retries = match case.cluster.clients().retry() {
         Micros::ZERO => "Clients' retries are switched off.".to_owned(),
         retry => format!(
@@ -84,29 +107,11 @@ fn after_election(case: Case<'_>, outage: &Outage, failover: &Failover) -> Optio
 
 /// The faults, repairs and changes of settings between two times.
 fn faults(case: Case<'_>, from: Micros, until: Micros) -> Option<Reason> {
-    let is_fault = |record: &Record| {
-        matches!(
-            record.what,
-            What::Crashed { .. }
-                | What::Restarted { .. }
-                | What::CutOff { .. }
-                | What::Link { .. }
-                | What::HealedAll
-                | What::Tuned { .. }
-        )
-    };
     let found = case
         .trace
         .rare(case.since(0))
-        .filter(|(_, record)| (from..=until).contains(&record.at) && is_fault(record));
+        .filter(|(_, record)| (from..=until).contains(&record.at) && is_fault_or_repair(record));
     let moments: Vec<_> = found.take(MAX_LISTED).filter_map(|(number, _)| case.moment(number)).collect();
 
     (!moments.is_empty()).then(|| Reason::of("Faults and changes around that time:").since(moments))
-}
-
-fn first_request(case: Case<'_>, outage: &Outage) -> Option<Reason> {
-    let exchange = case.cluster.clients().history().get(outage.request)?;
-    let Answer { verdict, .. } = request::explain(case, exchange.client, Some(outage.request));
-
-    Some(Reason::of(format!("The first request that waited: {verdict}")))
 }

@@ -1,10 +1,14 @@
 //! Which replicas a replica can reach and hear. If a link is cut in only one direction, requests arrive but their answers do
 //! not.
 
-use crate::raft::{Node, NodeId, NodeSet, Rule};
+use std::cmp::Reverse;
 
+use crate::raft::{Configuration, LogIndex, Node, NodeId, NodeSet, ReadWay, Role, Rule, Term};
+
+use super::Reason;
 use super::case::{Case, names};
-use super::{Law, Reason};
+use super::cause::{CutShape, Faults};
+use super::timing::has_slow_disk;
 
 /// The live replicas with an open link to or from a replica, including itself. A paused replica is out of reach.
 #[derive(Clone, Copy)]
@@ -39,36 +43,6 @@ impl Case<'_> {
     /// A link that loses every message is as good as cut.
     fn is_open(self, from: NodeId, to: NodeId) -> bool {
         from == to || !self.is_cut(from, to) && self.cluster.post().network.loss_on((from, to)) < 1.0
-    }
-
-    /// Whether some replica may start an election, and can collect enough votes to win it.
-    pub(super) fn can_elect(self) -> bool {
-        self.nodes().any(|node| {
-            node.can_campaign()
-                && !self.is_paused(node.id())
-                && self.may_collect_votes(node)
-                && !self.loses_as_removed(node)
-        })
-    }
-
-    /// A removed replica goes by its outdated configuration. But the voters that have stored its removal reject it,
-    /// because its log is behind theirs (§5.4.1).
-    fn loses_as_removed(self, node: &Node) -> bool {
-        let id = node.id();
-        let end = |node: &Node| (node.log().last_term(), node.log().last_index());
-
-        let mut rejecting = NodeSet::default();
-        for voter in self.nodes() {
-            if !voter.configuration().members().contains(id) && end(voter) > end(node) {
-                rejecting.insert(voter.id());
-            }
-        }
-        if rejecting.is_empty() || !Law::LeaderCompleteness.holds(self.cluster) {
-            return false;
-        }
-
-        let voters = self.reached_from(id).without(rejecting).with(self.votes_cast(node));
-        !self.suffice(node, voters)
     }
 
     /// The replicas with open links in both directions.
@@ -120,5 +94,193 @@ impl Case<'_> {
         let Reason { moments, .. } = self.cut(follower, leader);
         Reason::of(format!("{follower} gets what {leader} sends, but its answers are blocked."))
             .since(moments)
+    }
+}
+
+/// Whether replicas that hear from a leader reject other candidates.
+pub(super) fn protects_leaders(case: Case<'_>) -> bool {
+    let settings = &case.cluster.blueprint().settings;
+    settings.pre_vote || settings.check_quorum || settings.reads == ReadWay::Lease
+}
+
+/// Every replica's reach, and what follows from it while the current faults last.
+pub(crate) struct Links<'a> {
+    case: Case<'a>,
+    reach: Vec<Reach>,
+    /// The configuration that the next leader will most likely use.
+    pub(super) configuration: Configuration,
+    /// The replicas that are up and not frozen.
+    pub running: NodeSet,
+    /// The replicas that reach a majority of their own configuration. A frozen one counts itself.
+    pub with_majority: NodeSet,
+}
+
+impl<'a> Links<'a> {
+    pub(super) fn of(case: Case<'a>) -> Self {
+        let reach: Vec<Reach> =
+            case.cluster.replicas().iter().map(|replica| case.reach(replica.id())).collect();
+        let has_majority = |node: &&Node| case.suffice(node, reach[node.id().index()].both_ways());
+
+        // If only spares are up, they know of no voters.
+        let mut configuration = case.cluster.newest_configuration();
+        if configuration.voters.is_empty() {
+            let newest = case
+                .cluster
+                .replicas()
+                .iter()
+                .max_by_key(|one| (one.log().last_term(), one.log().last_index(), Reverse(one.id())));
+            let roster = case.cluster.blueprint().roster;
+            configuration =
+                newest.map_or(configuration, |one| roster.configuration_with(one.id(), one.log()));
+        }
+
+        Self {
+            case,
+            configuration,
+            running: case.nodes().map(Node::id).filter(|&id| !case.is_paused(id)).collect(),
+            with_majority: case.nodes().filter(has_majority).map(Node::id).collect(),
+            reach,
+        }
+    }
+
+    pub(crate) fn reached_from(&self, id: NodeId) -> NodeSet {
+        self.reach[id.index()].both_ways()
+    }
+
+    pub(super) fn nodes(&self, these: NodeSet) -> impl Iterator<Item = &'a Node> {
+        these.iter().filter_map(|id| self.case.node(id))
+    }
+
+    /// The running leaders and possible candidates that reach a majority.
+    pub(super) fn able(&self) -> NodeSet {
+        let nodes = self.nodes(self.with_majority.within(self.running));
+        nodes.filter(|node| node.can_campaign() || node.role() == Role::Leader).map(Node::id).collect()
+    }
+
+    /// The replicas that a candidate reaches, and whose logs are not ahead of its own (§5.4.1). The logs of `growing`
+    /// count as ahead of all others.
+    pub(super) fn voters_for(&self, candidate: &Node, growing: NodeSet) -> NodeSet {
+        let end = |node: &Node| match growing.contains(node.id()) {
+            true => (Term(u64::MAX), LogIndex::ZERO),
+            false => (node.log().last_term(), node.log().last_index()),
+        };
+
+        // A replica that has rejoined votes as if it had the entry in its invitation.
+        let grants = |voter: &&Node| {
+            let invitation = voter.invitation().map(|entry| (entry.term, entry.index));
+            Some(end(voter)).max(invitation) <= Some(end(candidate))
+                || !self.case.rules().on(Rule::CandidateLogUpToDate)
+        };
+        self.nodes(self.reached_from(candidate.id())).filter(grants).map(Node::id).collect()
+    }
+
+    /// A replica, and the members that get its heartbeats if it leads.
+    pub(super) fn audience(&self, leader: &Node) -> NodeSet {
+        let members = self.reach[leader.id().index()].heard_by.within(leader.configuration().members());
+        members.with(NodeSet::only(leader.id()))
+    }
+
+    /// A leader, and the replicas that will go on following it. Empty if it will be deposed.
+    pub(super) fn followers(&self, leader: &Node) -> NodeSet {
+        let audience = self.audience(leader);
+        let ahead = self.nodes(audience).filter(|node| node.term() > leader.term()).map(Node::id).collect();
+        self.left_after(leader, self.outsiders(leader), ahead)
+    }
+
+    /// The replicas that get no heartbeats from this one, and whose elections depose it if it leads.
+    pub(super) fn challengers(&self, leader: &Node) -> NodeSet {
+        let deposes =
+            |&id: &NodeId| self.left_after(leader, NodeSet::only(id), NodeSet::default()).is_empty();
+        self.outsiders(leader).iter().filter(deposes).collect()
+    }
+
+    /// The running replicas that neither lead nor get heartbeats, if this one leads.
+    fn outsiders(&self, leader: &Node) -> NodeSet {
+        let mut outsiders = self.running.without(self.audience(leader));
+        if leader.role() == Role::Leader {
+            for other in self.nodes(outsiders).filter(|node| node.role() == Role::Leader) {
+                let audience = self.nodes(self.audience(other));
+                outsiders = outsiders
+                    .without(audience.filter(|node| node.term() <= other.term()).map(Node::id).collect());
+            }
+        }
+        outsiders
+    }
+
+    /// What is left of a leader's audience once the outsiders' terms have spread. Those in `lost` are in a later term.
+    fn left_after(&self, leader: &Node, mut outsiders: NodeSet, mut lost: NodeSet) -> NodeSet {
+        let mut left = self.audience(leader);
+        loop {
+            // They reject the next heartbeat, and their reply deposes the leader (§5.1).
+            if !lost.within(self.reach[leader.id().index()].hears).is_empty() {
+                return NodeSet::default();
+            }
+            left = left.without(lost);
+            outsiders = outsiders.with(lost);
+
+            lost = NodeSet::default();
+            for node in self.nodes(outsiders).filter(|node| node.can_campaign()) {
+                let asked = self.reach[node.id().index()].heard_by.within(node.configuration().all_voters());
+                lost = lost.with(asked.within(left));
+            }
+            if lost.is_empty() || protects_leaders(self.case) {
+                return left;
+            }
+        }
+    }
+
+    /// The members' faults, and those of the links between running replicas.
+    pub(super) fn faults(&self) -> Faults {
+        let (case, cluster) = (self.case, self.case.cluster);
+        let members = self.configuration.members();
+        let down = members.iter().filter(|&id| !case.is_up(id)).collect();
+        let mut faults = Faults {
+            down,
+            frozen: members.without(self.running).without(down),
+            slow_disks: members
+                .within(self.running)
+                .iter()
+                .filter(|&id| has_slow_disk(cluster, id))
+                .collect(),
+            ..Faults::default()
+        };
+
+        let (mut cuts, mut least_loss) = (0, 1.0_f64);
+        for (from, to) in self.running.links() {
+            let loss = cluster.post().network.loss_on((from, to));
+            (least_loss, faults.loss) = (least_loss.min(loss), faults.loss.max(loss));
+            if case.is_cut(from, to) {
+                cuts += 1;
+                faults.cut_from.insert(from);
+                faults.cut_to.insert(to);
+            }
+        }
+        faults.is_loss_even = faults.loss > 0.0 && least_loss == faults.loss;
+
+        if cuts > 0 {
+            (faults.cut, faults.cut_from, faults.cut_to) = self.shape(cuts, faults.cut_from, faults.cut_to);
+        }
+        faults
+    }
+
+    /// How this many cut links lie, which start at `from` and end at `to`.
+    #[inline(never)]
+    fn shape(&self, cuts: usize, from: NodeSet, to: NodeSet) -> (CutShape, NodeSet, NodeSet) {
+        let side_of =
+            |id| self.running.iter().filter(|&other| !self.case.is_cut(id, other)).collect::<NodeSet>();
+        let largest = self.running.iter().map(side_of).max_by_key(|side| side.len()).unwrap_or_default();
+        let rest = self.running.without(largest);
+        let is_apart =
+            |id| side_of(id) == largest || rest.contains(id) && side_of(id).within(largest).is_empty();
+
+        if !rest.is_empty() && self.running.iter().all(is_apart) {
+            (CutShape::Partition, largest, rest)
+        } else if cuts == from.len() * to.len() {
+            (CutShape::OneWay, from, to)
+        } else if cuts == 2 && from == to {
+            (CutShape::BothWays, from.lowest(), to.without(from.lowest()))
+        } else {
+            (CutShape::Several, from, to)
+        }
     }
 }

@@ -5,6 +5,7 @@ use crate::raft::{Event, Micros, Node, NodeId, Payload, Role, Rule};
 use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Reply, RequestId, Wait, What};
 
 use super::case::{Case, event_of};
+use super::trouble::Diagnosis;
 use super::{Answer, Reason, entry, leader, replica, served};
 
 /// Max attempts described for one operation.
@@ -26,19 +27,27 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
     let route = route(case, exchange);
     match &exchange.answer {
         Some((at, by, reply)) => answered(case, exchange, (*at, *by, reply)),
-        None => unanswered(case, exchange, route.last().copied()),
+        None => with_cause(case, exchange, unanswered(case, exchange, route.last().copied())),
     }
     .because(route.iter().flat_map(|&number| step(case, exchange, number)))
 }
 
-/// Whether the request has no answer yet. Without a number, whether the client's newest one has none.
-pub(super) fn is_waiting(case: Case<'_>, client: ClientId, number: Option<usize>) -> bool {
-    let Some(inbox) = case.cluster.clients().inbox(client) else { return false };
+/// Puts the cause of a wait before what is known about the request itself.
+fn with_cause(case: Case<'_>, exchange: &Exchange, answer: Answer) -> Answer {
+    let Some((cause, remedy)) = Diagnosis::of(case.cluster, case.trace).wait_words(exchange) else {
+        return answer;
+    };
 
-    match number {
-        Some(number) => inbox.open().contains(&number),
-        None => inbox.open().last().copied() > inbox.last(),
-    }
+    let Exchange { client, op, .. } = exchange;
+    let verdict = if exchange.last_request().is_none() || matches!(**op, Op::OpenSession { .. }) {
+        format!("{client} is still waiting for its session: {cause}.")
+    } else {
+        format!("{client}'s {op} waits: {cause}.")
+    };
+    Answer::of(verdict)
+        .because(remedy.map(Reason::of))
+        .because([Reason::of(answer.verdict)])
+        .because(answer.reasons)
 }
 
 /// The history index of the operation behind a request. The client may have retried elsewhere since.

@@ -1,6 +1,6 @@
 //! Settings whose timing cannot work (§5.6). These follow from arithmetic alone, so the page can warn in advance.
 
-use crate::raft::{Micros, NodeId, NodeSet, Rule};
+use crate::raft::{Micros, Node, NodeId, NodeSet, Rule};
 use crate::sim::{Address, ClientId, Cluster};
 
 /// The longest timeout that the settings accept.
@@ -10,8 +10,8 @@ const MAX_TIMEOUT: Micros = Micros::from_millis(600_000);
 #[must_use]
 pub fn timing_warnings(cluster: &Cluster) -> Vec<String> {
     let timing = Timing { cluster, replicas: cluster.blueprint().roster.replicas };
-    let elections =
-        timing.hopeless_elections().or_else(|| timing.slow_votes()).or_else(|| timing.split_votes());
+    let elections = ElectionTiming::of(cluster, timing.voters(), &|_| timing.replicas);
+    let elections = elections.map(|elections| elections.warning(cluster));
 
     [elections, timing.slow_heartbeat(), timing.early_retries()].into_iter().flatten().collect()
 }
@@ -69,94 +69,33 @@ impl Timing<'_> {
 
     /// The highest cost in the cheapest majority around a replica.
     pub(super) fn for_majority(self, id: NodeId, cost: &dyn Fn(NodeId) -> u64) -> Option<u64> {
-        let configuration = self.cluster.newest_configuration();
-        let voters = self.voters();
-
-        let mut majority = NodeSet::only(id);
-        let mut highest = None;
-        while !configuration.is_quorum(majority, NodeSet::default(), self.cluster.blueprint().rules) {
-            let next = voters.without(majority).iter().min_by_key(|&other| cost(other))?;
-            majority.insert(next);
-            highest = Some(cost(next));
-        }
-        highest
-    }
-
-    /// Each voter's round trip to a majority, and its election timeout.
-    fn candidates(self) -> Vec<(Span, Span)> {
-        self.voters().iter().filter_map(|id| Some((self.majority_trip(id)?, self.timeout(id)))).collect()
-    }
-
-    /// Every candidate gives up before its votes can arrive.
-    pub(super) fn hopeless_elections(self) -> Option<String> {
-        // Without these rules, a vote counts although it is late, or does not wait for the disk.
-        let rules = self.cluster.blueprint().rules;
-        if !rules.on(Rule::CountVotersOfThisTerm) || !rules.on(Rule::PersistBeforeReply) {
+        let node = self.cluster.replica(id)?.node().filter(|node| !node.configuration().voters.is_empty());
+        let configuration = node.map_or_else(|| self.cluster.newest_configuration(), Node::configuration);
+        let (nobody, rules) = (NodeSet::default(), self.cluster.blueprint().rules);
+        if configuration.is_quorum(NodeSet::only(id), nobody, rules) {
             return None;
         }
 
-        // A slow clock or a blocking disk can stretch a timeout.
-        let may_stretch = self.cluster.blueprint().sync_blocks || !self.cluster.incidents().is_empty();
-        let candidates = self.candidates();
-        if may_stretch || candidates.iter().any(|(trip, timeout)| trip.least <= timeout.most) {
-            return None;
-        }
-
-        let (trip, timeout) = candidates.into_iter().min()?;
-        Some(format!(
-            "Nobody can win an election: {} takes at least {}, and a candidate gives up after at most {}. {}",
-            self.trip_name(),
-            ms(trip.least),
-            ms(timeout.most),
-            set_timeout(Micros(3 * trip.most.0))
-        ))
-    }
-
-    /// Every candidate may give up before its votes arrive.
-    pub(super) fn slow_votes(self) -> Option<String> {
-        let candidates = self.candidates();
-        if candidates.iter().any(|(trip, timeout)| trip.mean() < timeout.least) {
-            return None;
-        }
-
-        let (trip, timeout) = candidates.into_iter().min()?;
-        Some(format!(
-            "Elections can fail again and again: {} takes about {}, and a candidate may give up after {}. {}",
-            self.trip_name(),
-            ms(trip.mean()),
-            ms(timeout.least),
-            set_timeout(Micros(3 * trip.most.0))
-        ))
-    }
-
-    /// All timers expire before the first candidate's request can arrive.
-    pub(super) fn split_votes(self) -> Option<String> {
-        let candidates = self.candidates();
-        let shortest = candidates.iter().map(|(_, timeout)| timeout.least).min()?;
-        let longest = candidates.iter().map(|(_, timeout)| timeout.most).max()?;
-        let spread = Micros(longest.0 - shortest.0);
-
-        let one_way = |id: NodeId| {
-            self.for_majority(id, &|other| self.round_trip(id.into(), other.into()).mean().0 / 2)
+        // A quorum reaches the highest value, so the costs count down from the maximum.
+        let value = |voter| match voter {
+            _ if voter == id => u64::MAX,
+            _ if self.replicas.contains(voter) => u64::MAX - cost(voter),
+            _ => 0,
         };
-        let one_way = Micros(self.voters().iter().filter_map(one_way).min()?);
-        // Without random timeouts, a wider range is no remedy.
-        if spread >= one_way || !self.cluster.blueprint().rules.on(Rule::RandomizedTimeouts) {
-            return None;
-        }
+        let reached = configuration.reached_by_quorum(nobody, rules, value)?;
+        (reached > 0).then(|| u64::MAX - reached)
+    }
 
-        Some(format!(
-            "Votes can split again and again: election timeouts differ by at most {}, and a request for a vote takes about {} one way (§5.2). {}",
-            ms(spread),
-            ms(one_way),
-            set_timeout(shortest.max(Micros(6 * one_way.0)))
-        ))
+    pub(super) fn are_heartbeats_rare(self) -> bool {
+        let heartbeat = self.cluster.blueprint().settings.heartbeat;
+        let voters = self.voters();
+        voters.len() > 1 && voters.iter().any(|id| self.timeout(id).least <= heartbeat)
     }
 
     /// Followers time out between two heartbeats.
     pub(super) fn slow_heartbeat(self) -> Option<String> {
         let timeout = self.voters().iter().map(|id| self.timeout(id).least).min()?;
-        if self.voters().len() < 2 || self.cluster.blueprint().settings.heartbeat < timeout {
+        if !self.are_heartbeats_rare() {
             return None;
         }
 
@@ -190,15 +129,93 @@ impl Timing<'_> {
             ms(round_up(Micros(2 * slowest.0)))
         ))
     }
+}
 
-    fn trip_name(self) -> &'static str {
-        let has_disks = self.voters().iter().any(|id| self.cluster.blueprint().sync_at(id) > Micros::ZERO);
-        if has_disks {
-            "a round trip to a majority, with its disk write,"
-        } else {
-            "a round trip to a majority"
+/// What is wrong with the timing of elections.
+#[derive(Clone, Copy)]
+pub(super) enum ElectionTiming {
+    /// Every candidate gives up before its votes can arrive.
+    Hopeless { trip: Span, timeout: Span },
+    /// Every candidate may give up before its votes arrive.
+    SlowVotes { trip: Span, timeout: Span },
+    /// All timers expire before the first candidate's request can arrive.
+    SplitVotes { timeouts: Span, one_way: Micros },
+}
+
+impl ElectionTiming {
+    /// For these candidates, each of which asks the voters that it reaches.
+    pub(super) fn of(
+        cluster: &Cluster,
+        candidates: NodeSet,
+        reach: &dyn Fn(NodeId) -> NodeSet,
+    ) -> Option<Self> {
+        let blueprint = cluster.blueprint();
+        let mut tries = Vec::new();
+        let mut one_way = Micros::NEVER;
+        for id in candidates.iter() {
+            let timing = Timing { cluster, replicas: reach(id) };
+            let request = |other: NodeId| timing.round_trip(id.into(), other.into()).mean().0 / 2;
+
+            // A candidate writes its own vote before it asks for the others.
+            let own_write = blueprint.sync_at(id);
+            tries.push((timing.majority_trip(id)?.plus(own_write), timing.timeout(id)));
+            one_way = one_way.min(Micros(timing.for_majority(id, &request)?).after(own_write));
+        }
+        let &(trip, timeout) = tries.iter().min()?;
+
+        // Without these rules, a vote counts although it is late, or does not wait for the disk.
+        let is_strict =
+            blueprint.rules.on(Rule::CountVotersOfThisTerm) && blueprint.rules.on(Rule::PersistBeforeReply);
+        // A slow clock or a blocking disk can stretch a timeout.
+        let may_stretch = blueprint.sync_blocks || !cluster.incidents().is_empty();
+        if is_strict && !may_stretch && tries.iter().all(|(trip, timeout)| trip.least > timeout.most) {
+            return Some(Self::Hopeless { trip, timeout });
+        }
+        if tries.iter().all(|(trip, timeout)| trip.mean() >= timeout.least) {
+            return Some(Self::SlowVotes { trip, timeout });
+        }
+
+        let least = tries.iter().map(|(_, timeout)| timeout.least).min()?;
+        let most = tries.iter().map(|(_, timeout)| timeout.most).max()?;
+        // Without random timeouts, a wider range is no remedy.
+        (least.after(one_way) > most && blueprint.rules.on(Rule::RandomizedTimeouts))
+            .then_some(Self::SplitVotes { timeouts: Span { least, most }, one_way })
+    }
+
+    pub(super) fn warning(self, cluster: &Cluster) -> String {
+        let blueprint = cluster.blueprint();
+        let has_disks = blueprint.roster.replicas.iter().any(|id| blueprint.sync_at(id) > Micros::ZERO);
+        let writes = if has_disks { ", with its disk writes," } else { "" };
+
+        match self {
+            Self::Hopeless { trip, timeout } => format!(
+                "Nobody can win an election: a round trip to a majority{writes} takes at least {}, and a candidate gives up after at most {}. {}",
+                ms(trip.least),
+                ms(timeout.most),
+                set_timeout(Micros(3 * trip.most.0))
+            ),
+            Self::SlowVotes { trip, timeout } => format!(
+                "Elections can fail again and again: a round trip to a majority{writes} takes about {}, and a candidate may give up after {}. {}",
+                ms(trip.mean()),
+                ms(timeout.least),
+                set_timeout(Micros(3 * trip.most.0))
+            ),
+            Self::SplitVotes { timeouts, one_way } => format!(
+                "Votes can split again and again: election timeouts differ by at most {}, and a request for a vote takes about {} one way (§5.2). {}",
+                ms(Micros(timeouts.most.0 - timeouts.least.0)),
+                ms(one_way),
+                set_timeout(timeouts.least.max(Micros(6 * one_way.0)))
+            ),
         }
     }
+}
+
+/// Whether a write outlasts an election timeout, or a heartbeat interval on a disk that is slower than the others.
+pub(crate) fn has_slow_disk(cluster: &Cluster, id: NodeId) -> bool {
+    let blueprint = cluster.blueprint();
+    let write = blueprint.sync_at(id);
+    write >= blueprint.settings.election_timeout_least
+        || write >= blueprint.settings.heartbeat && write > blueprint.sync
 }
 
 fn set_timeout(at_least: Micros) -> String {

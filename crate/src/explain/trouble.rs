@@ -1,116 +1,411 @@
-//! What keeps a cluster from working, as data. The sentence below the stage words the same findings as "Why?".
+//! Chooses the cause of a cluster's trouble. In each function, the first match wins.
 //!
-//! Every frame asks, so a healthy cluster must cost neither a search of the trace nor any text.
+//! Every frame asks, so this makes no text, and reads at most the last few timeouts of the trace.
 
-use crate::raft::{Event, Node, NodeId, NodeSet, Term};
-use crate::sim::{Cluster, Trace, What};
+use crate::raft::{Configuration, Event, Micros, Node, NodeId, NodeSet, Role, Rule};
+use crate::sim::faults::Rate;
+use crate::sim::{Address, Cluster, Kind, Record, Trace, What};
 
 use super::case::Case;
-pub(crate) use super::lasting::Cause;
-use super::timing::Timing;
-use super::{Law, candidacy, lasting, unserved};
+use super::cause::CauseKind::{self, *};
+use super::cause::CauseRank::{Impossible, Slow, Tolerated, UnderWay, Unknown};
+use super::cause::{Cause, Faults};
+use super::reach::{Links, protects_leaders};
+use super::timing::{ElectionTiming, Timing};
+use super::{backlog, candidacy};
 
-#[derive(Default)]
-pub(crate) struct Trouble {
-    /// For each replica, the running ones whose links to it work both ways.
-    pub reach: Vec<NodeSet>,
-    /// The replicas that reach a majority of their own configuration.
-    pub with_majority: NodeSet,
-    pub can_elect: bool,
-    /// Every candidate gives up before its votes can arrive.
-    pub are_votes_too_slow: bool,
-    /// Elections can be won, but the timeouts make one after another fail.
-    pub do_elections_fail: bool,
-    pub split_term: Option<Term>,
-    pub disruption: Option<(NodeId, Cause)>,
-    /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
-    pub challengers: NodeSet,
-    /// The followers that have lost entries which the leader does not send again.
-    pub stuck: NodeSet,
-    /// The learners that a leader has given up making voters.
-    pub unpromoted: NodeSet,
+/// With this share of messages lost, in percent, fewer than half of the round trips succeed.
+const HEAVY_LOSS: u64 = 30;
+
+/// How far back the trace counts as evidence, in election timeouts.
+const RECENT_TIMEOUTS: u64 = 20;
+
+pub(crate) struct Diagnosis<'a> {
+    pub(super) case: Case<'a>,
+    pub links: Links<'a>,
+    /// The newest leader, if it runs and reaches a majority.
+    pub(super) leader: Option<&'a Node>,
+    pub cause: Cause,
 }
 
-impl Trouble {
-    pub(crate) fn of(cluster: &Cluster, trace: &Trace) -> Self {
+impl<'a> Diagnosis<'a> {
+    pub(crate) fn of(cluster: &'a Cluster, trace: &'a Trace) -> Self {
         let case = Case { cluster, trace, committed: &|_| None };
-        let mut trouble = Self { can_elect: case.can_elect(), ..Self::default() };
+        let links = Links::of(case);
 
-        let leader = cluster.newest_leader().map(Node::id);
-        for id in cluster.blueprint().roster.replicas.iter() {
-            let reached = case.reached_from(id);
-            trouble.reach.push(reached);
-            if case.node(id).is_some_and(|node| case.suffice(node, reached)) {
-                trouble.with_majority.insert(id);
-            }
-            if !cluster.incidents().is_empty() && lasting::never_resent(case, id).is_some() {
-                trouble.stuck.insert(id);
-            }
-            if let Some(leader) = leader
-                && case.is_cut(leader, id)
-                && lasting::would_depose(case, id).is_some_and(|voters| voters.contains(leader))
-            {
-                trouble.challengers.insert(id);
-            }
-            if trouble.disruption.is_none() {
-                trouble.disruption = lasting::disruption(case, id).map(|found| (id, found.cause));
-            }
-        }
+        // With a rule switched off, a term can have several leaders.
+        let term = cluster.newest_leader().map(Node::term);
+        let leader =
+            links.nodes(links.able()).find(|node| node.role() == Role::Leader && Some(node.term()) == term);
 
-        for id in cluster.newest_configuration().learners.iter() {
-            if lasting::promotion_given_up(case, id).is_some() {
-                trouble.unpromoted.insert(id);
-            }
-        }
-
-        if trouble.can_elect && leader.is_none() {
-            trouble.split_term = candidacy::split(case);
-        }
-
-        let has_working_leader =
-            leader.is_some_and(|id| trouble.with_majority.contains(id) && !case.is_paused(id));
-        if trouble.can_elect && !has_working_leader && !Law::RandomTimers.holds(cluster) {
-            trouble.check_timeouts(case);
-        }
-        trouble
+        let cause = Cause::new(Unknown, Election, NodeSet::default(), links.faults());
+        let mut diagnosis = Self { case, links, leader, cause };
+        diagnosis.cause = match leader {
+            Some(leader) => diagnosis.with_leader(leader),
+            None => diagnosis.without_leader(),
+        };
+        diagnosis
     }
 
-    // Not inlined, so that it stays out of the page's first load.
+    /// Whether some replica may still win an election, if only with votes that were cast before the faults.
+    pub(crate) fn can_elect(&self) -> bool {
+        self.cause.rank != Impossible
+            || matches!(self.cause.kind, BlockingLeader | LostEntries)
+            || !self.case.rules().on(Rule::CountVotersOfThisTerm)
+            || self.is_win_coming()
+    }
+
     #[inline(never)]
-    fn check_timeouts(&mut self, case: Case<'_>) {
-        let all = case.cluster.blueprint().roster.replicas;
-        let replicas = all.iter().filter(|&id| case.is_up(id) && !case.is_paused(id)).collect();
-        let timing = Timing { cluster: case.cluster, replicas };
-
-        self.are_votes_too_slow =
-            case.cluster.newest_leader().is_none() && timing.hopeless_elections().is_some();
-        self.do_elections_fail = unserved::elections_keep_failing(case, replicas)
-            && self.have_winnable_elections_failed(case)
-            && (timing.slow_votes().is_some() || timing.split_votes().is_some());
+    fn is_win_coming(&self) -> bool {
+        let mut candidates = self.case.nodes().filter(|node| node.role() == Role::Candidate);
+        candidates.any(|node| {
+            let voters = self.links.voters_for(node, NodeSet::default()).with(self.case.votes_cast(node));
+            self.cause.kind != SlowVotes && self.case.suffice(node, voters)
+        })
     }
 
-    /// Whether the replicas that reach a majority have each tried about twice. Before the last fault or repair, an
-    /// election may have failed for another reason than its timeouts.
-    fn have_winnable_elections_failed(&self, case: Case<'_>) -> bool {
-        let changed = case.last(|record| {
-            matches!(
-                record.what,
-                What::Node(Event::BecameLeader { .. })
-                    | What::Crashed { .. }
-                    | What::Restarted { .. }
-                    | What::Link { .. }
-                    | What::CutOff { .. }
-                    | What::HealedAll
-                    | What::TimersSet { .. }
-                    | What::Tuned { .. }
-            )
-        });
+    fn with_leader(&self, leader: &'a Node) -> Cause {
+        let (case, faults) = (self.case, self.cause.faults);
+        let (id, only) = (leader.id(), NodeSet::only(leader.id()));
+        let reached = self.links.reached_from(id);
+        let stays = case.suffice(leader, self.links.followers(leader).within(reached));
 
-        let since = case.trace.rare(case.since(changed.unwrap_or(0)));
-        let mut tries = since.filter(|&(number, record)| {
+        let stuck = self.stuck(leader);
+        if stays && !case.suffice(leader, reached.without(stuck)) {
+            return self.deadlock(LostEntries, stuck);
+        }
+        if let Some(cause) = self.slow(only).or_else(|| self.disruption(stays)) {
+            return cause;
+        }
+        let trip = Timing { cluster: case.cluster, replicas: reached }.majority_trip(id);
+        let (shortest, longest) = case.cluster.election_timeout_of(id, Micros::NEVER);
+        let takes = |time| trip.is_some_and(|trip| trip.mean() >= time);
+        // A new leader steps down if no majority has answered by its first check.
+        if takes(shortest) && case.cluster.blueprint().settings.check_quorum {
+            return Cause::new(Slow, SlowVotes, only, Faults::default());
+        }
+        if takes(longest) {
+            return Cause::new(Slow, Latency, only, Faults::default());
+        }
+        if trip.is_some_and(|trip| backlog::exists(case, leader, trip)) {
+            return Cause::new(Slow, Backlog, only, Faults::default());
+        }
+
+        // If this leader falls or removes itself, there may not be another.
+        let is_unsure = !leader.configuration().voters.contains(id)
+            || (!stays || takes(shortest)) && self.election_timing(self.links.able()).is_some();
+        let [under_way, tolerated] = if is_unsure { [Unknown; 2] } else { [UnderWay, Tolerated] };
+
+        // The reply to its next heartbeat tells a leader of a later term (§5.1).
+        let members = reached.within(leader.configuration().members());
+        if let Some(ahead) = self.links.nodes(members).find(|node| node.term() > leader.term()) {
+            return Cause { term: ahead.term(), ..Cause::new(under_way, LaterTerm, only, faults) };
+        }
+        if let Some(challenger) = self.links.challengers(leader).iter().next().filter(|_| !stays) {
+            let kind =
+                if leader.configuration().members().contains(challenger) { Disruption } else { Removed };
+            return Cause::new(under_way, kind, NodeSet::only(challenger), faults);
+        }
+
+        let old = case.nodes().find(|node| node.role() == Role::Leader && node.term() < leader.term());
+        let blocks = case.cluster.blueprint().sync_blocks && faults.slow_disks.contains(id);
+        if let Some(old) = old {
+            Cause { term: leader.term(), ..Cause::new(tolerated, LaterTerm, NodeSet::only(old.id()), faults) }
+        } else if !stuck.is_empty() {
+            Cause::new(tolerated, LostEntries, stuck, faults)
+        } else if blocks || case.cluster.misses_heartbeats(id) {
+            Cause::new(Unknown, BlockingDisk, only, faults)
+        } else if self.are_heartbeats_rare() {
+            Cause::new(Unknown, RareHeartbeats, only, faults)
+        } else {
+            Cause::new(tolerated, Working, only, faults)
+        }
+    }
+
+    fn without_leader(&self) -> Cause {
+        let (case, faults) = (self.case, self.cause.faults);
+        let able = self.links.able();
+
+        // A leader without a majority still keeps its followers from starting elections, unless it checks its quorum.
+        let mut loyal = NodeSet::default();
+        let mut growing = self.awaiting_entries();
+        for leader in self.links.nodes(self.links.running).filter(|node| node.role() == Role::Leader) {
+            growing = growing.with(self.links.audience(leader));
+            if !case.cluster.blueprint().settings.check_quorum {
+                loyal = loyal.with(self.links.followers(leader));
+            }
+        }
+
+        // With PreVote or leases, those followers also refuse their votes.
+        let refusing = if protects_leaders(case) { loyal } else { NodeSet::default() };
+        let winners = |growing: NodeSet| -> NodeSet {
+            let wins =
+                |node: &&Node| case.suffice(node, self.links.voters_for(node, growing).without(refusing));
+            self.links.nodes(able.without(loyal)).filter(wins).map(Node::id).collect()
+        };
+
+        // Logs that are still growing can change who wins.
+        let (now, later) = (winners(NodeSet::default()), winners(growing));
+        let candidates = now.with(later);
+        if candidates.is_empty() {
+            return self.without_candidates(loyal);
+        }
+
+        let timing = self.election_timing(candidates);
+        let slow = self.slow(candidates);
+        let has_failed = timing.is_some() && self.have_elections_failed(candidates);
+        if has_failed && now == later && matches!(timing, Some(ElectionTiming::Hopeless { .. })) {
+            let disks = slow.filter(|slow| slow.kind == SlowDisks).map(|slow| slow.faults);
+            return Cause::new(Impossible, SlowVotes, candidates, disks.unwrap_or_default());
+        }
+
+        let by_timing = match timing {
+            Some(ElectionTiming::SplitVotes { .. }) => has_failed.then_some(SimilarTimeouts),
+            _ => timing.map(|_| SlowVotes),
+        };
+        let by_timing = by_timing.map(|kind| Cause::new(Slow, kind, candidates, Faults::default()));
+        if let Some(cause) = slow.or(by_timing).or_else(|| self.disruption(false)) {
+            return cause;
+        }
+        if let Some(cause) = self.hopeless_rivals(candidates, loyal) {
+            return cause;
+        }
+
+        // The winner may be asked to finish a membership change that costs it its majority.
+        let is_settled =
+            self.links.nodes(candidates).all(|node| node.configuration() == self.links.configuration);
+        let can_win = !now.is_empty() && !later.is_empty();
+        let is_sure = can_win && is_settled && timing.is_none() && !self.are_heartbeats_rare();
+        let rank = if is_sure { UnderWay } else { Unknown };
+        match candidacy::split(case).filter(|_| case.cluster.newest_leader().is_none()) {
+            Some(term) => Cause { term, ..Cause::new(rank, SplitVote, candidates, faults) },
+            None => Cause::new(rank, Election, candidates, faults),
+        }
+    }
+
+    /// The voters that cannot win, but whose elections keep resetting the candidates' timers. PreVote prevents that.
+    fn hopeless_rivals(&self, candidates: NodeSet, loyal: NodeSet) -> Option<Cause> {
+        let (case, links, faults) = (self.case, &self.links, self.cause.faults);
+        if case.cluster.blueprint().settings.pre_vote {
+            return None;
+        }
+
+        let is_quick =
+            |node: &&Node| case.suffice(node, links.reached_from(node.id()).without(faults.slow_disks));
+        let quick: NodeSet =
+            links.nodes(candidates.without(faults.slow_disks)).filter(is_quick).map(Node::id).collect();
+        let rivals = links.configuration.all_voters().within(links.running).without(quick.with(loyal));
+
+        // The candidates soon get ahead of a single rival.
+        let (mut disturbed, mut disturbed_twice) = (NodeSet::default(), NodeSet::default());
+        for rival in links.nodes(rivals) {
+            let (id, asked) = (rival.id(), links.audience(rival).within(quick));
+            if !asked.is_empty() && case.cluster.replica(id)?.clock_rate() > Rate::RIGHT {
+                return Some(Cause::new(Slow, FastClock, NodeSet::only(id), Faults::default()));
+            }
+            if !faults.slow_disks.contains(id) && !is_quick(&rival) {
+                disturbed_twice = disturbed_twice.with(disturbed.within(asked));
+                disturbed = disturbed.with(asked);
+            }
+        }
+        (disturbed_twice == quick).then(|| Cause::new(Slow, HopelessRivals, candidates, faults))
+    }
+
+    /// Why no replica can win. `loyal` are the leaders without a majority, and their followers.
+    #[inline(never)]
+    fn without_candidates(&self, loyal: NodeSet) -> Cause {
+        let (case, links) = (self.case, &self.links);
+
+        // Until a change is complete, some replicas still go by its joint configuration.
+        let is_same_change =
+            |other: &Configuration| other.is_joint() && other.voters == links.configuration.voters;
+        let configuration =
+            case.nodes().map(Node::configuration).find(is_same_change).unwrap_or(links.configuration);
+
+        // A removed replica may reach a majority of its outdated configuration.
+        let able = links.able().within(configuration.all_voters());
+        let is_up_to_date = |node: &Node| case.suffice(node, links.voters_for(node, NodeSet::default()));
+        if !able.is_empty() {
+            if self.is_win_coming() || links.nodes(loyal).any(|node| node.transfer_target().is_some()) {
+                return self.cause;
+            }
+            if !links.nodes(able).any(is_up_to_date) {
+                return self.deadlock(LogsBehind, able);
+            }
+            let leaders = links.nodes(loyal).filter(|node| node.role() == Role::Leader);
+            return self.deadlock(BlockingLeader, leaders.map(Node::id).collect::<NodeSet>().lowest());
+        }
+
+        let has_majority = |voters: NodeSet| {
+            links.running.iter().any(|id| 2 * links.reached_from(id).within(voters).len() > voters.len())
+        };
+        let (kind, voters) = match [configuration.outgoing, configuration.voters].map(has_majority) {
+            // A majority is there, but has yet to learn of its configuration.
+            [_, true] if !self.awaiting_entries().is_empty() => return self.cause,
+            [true, false] => (NoNewMajority, configuration.voters),
+            [false, true] if configuration.is_joint() => (NoOldMajority, configuration.outgoing),
+            _ => (NoMajority, configuration.all_voters()),
+        };
+
+        // If too few voters run, their links do not matter.
+        let Faults { down, frozen, loss, .. } = self.cause.faults;
+        let are_links_needed = configuration.is_quorum(links.running, case.nobody(), case.rules());
+        let faults = Faults {
+            down: down.within(voters),
+            frozen: frozen.within(voters),
+            slow_disks: NodeSet::default(),
+            loss: if are_links_needed { loss.floor() } else { 0.0 },
+            ..if are_links_needed { self.cause.faults } else { Faults::default() }
+        };
+        Cause::new(Impossible, kind, NodeSet::default(), faults)
+    }
+
+    /// A state that only an election ends. Lost or late heartbeats may bring that about.
+    fn deadlock(&self, kind: CauseKind, replicas: NodeSet) -> Cause {
+        let Faults { loss, .. } = self.cause.faults;
+        let may_end = kind != LogsBehind && (loss > 0.0 || self.are_heartbeats_rare());
+        let faults = Faults { slow_disks: NodeSet::default(), loss: loss.floor(), ..self.cause.faults };
+        Cause::new(if may_end { Slow } else { Impossible }, kind, replicas, faults)
+    }
+
+    /// The loss, disks or heartbeats that hinder all of these leaders or candidates.
+    fn slow(&self, replicas: NodeSet) -> Option<Cause> {
+        let cluster = self.case.cluster;
+        let Faults { loss, is_loss_even, slow_disks, .. } = self.cause.faults;
+
+        let has_heavy_loss = |id: NodeId| {
+            let percent = |other| (100.0 * cluster.post().network.loss_on((id, other))).round() as u64;
+            let timing = Timing { cluster, replicas: self.links.reached_from(id) };
+            timing.for_majority(id, &percent).is_some_and(|loss| loss >= HEAVY_LOSS)
+        };
+        if loss > 0.0 && replicas.iter().all(has_heavy_loss) {
+            return Some(Cause::new(
+                Slow,
+                Loss,
+                replicas,
+                Faults { loss, is_loss_even, ..Faults::default() },
+            ));
+        }
+
+        // A candidate waits for its own disk, but a leader need not.
+        let needs_slow_disk = |node: &Node| {
+            !self.case.suffice(node, self.links.reached_from(node.id()).without(slow_disks))
+                || self.leader.is_none() && slow_disks.contains(node.id())
+        };
+        if !slow_disks.is_empty() && self.links.nodes(replicas).all(needs_slow_disk) {
+            return Some(Cause::new(Slow, SlowDisks, replicas, Faults { slow_disks, ..Faults::default() }));
+        }
+
+        let is_deposal = |record: &&Record| {
+            matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
+        };
+        (self.are_heartbeats_rare() && self.recent().filter(is_deposal).nth(1).is_some())
+            .then(|| Cause::new(Slow, RareHeartbeats, replicas, Faults::default()))
+    }
+
+    /// The replica that deposes whoever leads, once it has begun to.
+    fn disruption(&self, leader_stays: bool) -> Option<Cause> {
+        if leader_stays {
+            return None;
+        }
+
+        let voters = self.links.configuration.all_voters();
+        let mut common = self.links.running;
+        for node in self.links.nodes(self.links.able().within(voters)) {
+            let challengers = self.links.challengers(node);
+            if challengers.is_empty() {
+                return None;
+            }
+            common = common.within(challengers);
+        }
+
+        let has_begun = |node: &&Node| node.leader().is_none() && node.term().0 > 0;
+        let disruptor = self.links.nodes(common).find(has_begun).map(Node::id);
+        if disruptor.is_none() && !common.is_empty() {
+            return None;
+        }
+
+        let replicas = disruptor.into_iter().collect();
+        if disruptor.is_some_and(|id| !voters.contains(id)) {
+            return Some(Cause::new(Slow, Removed, replicas, Faults::default()));
+        }
+        let Faults { cut, cut_from, cut_to, loss, .. } = self.cause.faults;
+        let faults = Faults { cut, cut_from, cut_to, loss: loss.floor(), ..Faults::default() };
+        Some(Cause::new(Slow, Disruption, replicas, faults))
+    }
+
+    /// The followers that have lost entries which the leader does not send again.
+    pub(crate) fn stuck(&self, leader: &Node) -> NodeSet {
+        let cluster = self.case.cluster;
+        if cluster.incidents().is_empty() && self.case.rules().on(Rule::TruncateOnlyOnConflict) {
+            return NodeSet::default();
+        }
+
+        // A leader that has compacted those entries sends its snapshot instead.
+        let is_stuck =
+            |&id: &NodeId| cluster.lost_match(leader, id).is_some_and(|at| at >= leader.log().base());
+        leader.configuration().members().iter().filter(is_stuck).collect()
+    }
+
+    /// The replicas to which entries are on their way.
+    fn awaiting_entries(&self) -> NodeSet {
+        let mut receivers = NodeSet::default();
+        for envelope in self.case.cluster.post().in_flight() {
+            if let (Kind::Append | Kind::InstallSnapshot, Address::Replica(to)) =
+                (envelope.body.kind(), envelope.to)
+                && !self.case.cluster.post().network.blocks(envelope.from, envelope.to)
+            {
+                receivers.insert(to);
+            }
+        }
+        receivers
+    }
+
+    pub(super) fn election_timing(&self, candidates: NodeSet) -> Option<ElectionTiming> {
+        ElectionTiming::of(self.case.cluster, candidates, &|id| self.links.reached_from(id))
+    }
+
+    fn are_heartbeats_rare(&self) -> bool {
+        Timing { cluster: self.case.cluster, replicas: self.links.running }.are_heartbeats_rare()
+    }
+
+    /// The election timeouts of the replica whose timer runs out soonest.
+    pub(super) fn timeout(&self) -> (Micros, Micros) {
+        let everyone = self.case.cluster.blueprint().roster.replicas.iter();
+        everyone.map(|id| self.case.cluster.election_timeout_of(id, Micros::NEVER)).min().unwrap_or_default()
+    }
+
+    /// The rare records of the last few timeouts, newest first.
+    fn recent(&self) -> impl Iterator<Item = &'a Record> {
+        let start = self.case.cluster.now().0.saturating_sub(RECENT_TIMEOUTS * self.timeout().1.0);
+        let records = self.case.trace.rare(self.case.since(0)).rev().map(|(_, record)| record);
+        records.take_while(move |record| record.at.0 >= start)
+    }
+
+    /// Whether these candidates have each tried about twice. Before the last fault or repair, an election may have
+    /// failed for another reason than its timing.
+    #[inline(never)]
+    fn have_elections_failed(&self, candidates: NodeSet) -> bool {
+        let is_change = |record: &Record| {
+            is_fault_or_repair(record)
+                || matches!(record.what, What::Node(Event::BecameLeader { .. }) | What::TimersSet { .. })
+        };
+        let mut tries = self.recent().take_while(|record| !is_change(record)).filter(|record| {
             matches!(record.what, What::Node(Event::HeardNoLeader { .. }))
-                && case.subject(number).is_some_and(|id| self.with_majority.contains(id))
+                && matches!(record.subject, Some(Address::Replica(id)) if candidates.contains(id))
         });
-        tries.nth(2 * self.with_majority.len()).is_some()
+        tries.nth(2 * candidates.len()).is_some()
     }
+}
+
+pub(super) const fn is_fault_or_repair(record: &Record) -> bool {
+    matches!(
+        record.what,
+        What::Crashed { .. }
+            | What::Restarted { .. }
+            | What::CutOff { .. }
+            | What::Link { .. }
+            | What::HealedAll
+            | What::Tuned { .. }
+    )
 }

@@ -1,260 +1,249 @@
-//! Why clients are not served: the causes of a lasting outage, each with its remedy.
+//! Why a request waits, and the words of "Why?" for each cause and its remedy.
 //!
-//! A cause is only named if the run shows its symptom. `crate/tests/cluster/remedies.rs` applies each remedy.
+//! `crate/tests/cluster/remedies.rs` applies each remedy.
 
-use crate::measure::current_outage;
-use crate::raft::{Event, Micros, Node, NodeId, NodeSet, ReadWay, Role};
-use crate::sim::{ClientId, Exchange, What};
+use crate::kv::Op;
+use crate::raft::{Micros, Node, NodeId, NodeSet, Role};
+use crate::sim::{Body, ClientId, Exchange, Reply};
 
-use super::case::{Case, names, needed, tally};
+use super::backlog;
+use super::case::names;
+use super::cause::CauseKind::*;
+use super::cause::{Cause, CauseRank, CutShape, Faults, Wait, WaitKind};
 use super::timing::{Timing, ms, round_up};
-use super::{Reason, backlog};
-
-/// With this share of messages lost, in percent, fewer than half of the round trips succeed.
-const HEAVY_LOSS: u64 = 30;
-
-/// A single fault rarely leads to this many new leaders.
-const MANY_LEADERS: usize = 3;
-
-/// The causes of a wait that an election would have ended by now.
-pub(super) fn causes(case: Case<'_>) -> Vec<Reason> {
-    let replicas = case.nodes().map(Node::id).filter(|&id| !case.is_paused(id)).collect();
-    let timing = Timing { cluster: case.cluster, replicas };
-
-    // An election takes one timeout, and a split vote another.
-    let everyone = case.cluster.blueprint().roster.replicas;
-    let timeout = everyone.iter().map(|id| timing.timeout(id).most).min().unwrap_or_default();
-    let diagnosis = Diagnosis { case, timing, lasting: timeout.after(timeout) };
-
-    let mut causes = Vec::new();
-    if let Some(cause) = diagnosis.of_cluster() {
-        causes.push(cause);
-    } else if let Some(leader) = diagnosis.working_leader() {
-        let clients = (0..case.cluster.clients().count() as u8).map(ClientId);
-        causes.extend(clients.filter_map(|client| diagnosis.of_client(client, leader.id())));
-        causes.extend(backlog::cause(case, leader));
-    }
-
-    causes.extend(timing.slow_heartbeat().filter(|_| diagnosis.keeps_deposing_leaders()));
-    if causes.is_empty() {
-        causes.extend(diagnosis.repeating_faults());
-    }
-
-    causes.into_iter().map(Reason::of).collect()
-}
-
-/// Whether the voters have each had about three tries since the last leader was elected.
-pub(super) fn elections_keep_failing(case: Case<'_>, running: NodeSet) -> bool {
-    let elected = case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
-    let since = case.trace.rare(case.since(elected.unwrap_or(0)));
-    let mut tries =
-        since.filter(|(_, record)| matches!(record.what, What::Node(Event::HeardNoLeader { .. })));
-
-    tries.nth(3 * running.len()).is_some()
-}
-
-#[derive(Clone, Copy)]
-struct Diagnosis<'a> {
-    case: Case<'a>,
-    /// Among the replicas that run.
-    timing: Timing<'a>,
-    /// A shorter wait may end by itself.
-    lasting: Micros,
-}
+use super::trouble::Diagnosis;
 
 impl<'a> Diagnosis<'a> {
-    /// Why the cluster serves nobody.
-    fn of_cluster(self) -> Option<String> {
-        let has_outage =
-            current_outage(self.case.cluster).is_some_and(|outage| outage.length() > self.lasting);
-        if !self.running().any(|node| self.reaches_majority(node)) {
-            return self.no_majority().or_else(|| self.heavy_loss()).filter(|_| has_outage);
-        }
+    /// Why a request waits, unless it is simply on its way.
+    pub(crate) fn wait(&self, exchange: &Exchange) -> Option<Wait> {
+        let (case, cluster) = (self.case, self.case.cluster);
+        let Some((id, to)) = exchange.last_request() else {
+            // It is queued until its client has a session.
+            return (self.leader.is_none() || self.cause.is_lasting())
+                .then_some((WaitKind::Cluster, NodeId(0)));
+        };
+        let is_overdue = exchange.asked.after(self.timeout().0) < cluster.now();
 
-        if let Some(leader) = self.working_leader() {
-            return self.slow_commits(leader.id()).or_else(|| self.heavy_loss()).filter(|_| has_outage);
-        }
-
-        let elections_fail = elections_keep_failing(self.case, self.timing.replicas);
-        self.unheard_followers()
-            .filter(|_| has_outage)
-            .or_else(|| self.timing.hopeless_elections())
-            .or_else(|| self.timing.slow_votes().filter(|_| elections_fail))
-            .or_else(|| self.heavy_loss().filter(|_| has_outage || elections_fail))
-            .or_else(|| self.timing.split_votes().filter(|_| elections_fail))
-    }
-
-    fn running(self) -> impl Iterator<Item = &'a Node> {
-        self.case.nodes().filter(move |node| self.timing.replicas.contains(node.id()))
-    }
-
-    fn reaches_majority(self, node: &Node) -> bool {
-        // A leader that is removing itself still commits (dissertation §4.2.2).
-        let takes_part = !node.is_outside() || node.role() == Role::Leader;
-        takes_part && self.case.suffice(node, self.case.reached_from(node.id()))
-    }
-
-    fn working_leader(self) -> Option<&'a Node> {
-        let leader = self.case.leader()?;
-        (!self.case.is_paused(leader.id()) && self.reaches_majority(leader)).then_some(leader)
-    }
-
-    /// Whether two leaders were deposed within the last twenty timeouts.
-    fn keeps_deposing_leaders(self) -> bool {
-        let start = self.case.cluster.now().0.saturating_sub(10 * self.lasting.0);
-        let recent =
-            self.case.trace.rare(self.case.since(0)).rev().take_while(|(_, record)| record.at.0 >= start);
-        let mut deposed = recent.filter(|(_, record)| {
-            matches!(record.what, What::Node(Event::BecameFollower { was: Role::Leader, .. }))
+        let reply = cluster.post().in_flight().find_map(|envelope| match &envelope.body {
+            Body::Answer { id: answered, reply, .. } if *answered == id => Some(reply),
+            _ => None,
         });
-
-        deposed.nth(1).is_some()
-    }
-
-    /// Faults hit each new leader before clients get an answer from it.
-    fn repeating_faults(self) -> Option<String> {
-        let case = self.case;
-        if case.cluster.running_faults().is_empty() {
+        // A get may need no majority, for example under a lease.
+        let is_new_get = matches!(*exchange.op, Op::Get { .. }) && !is_overdue;
+        if exchange.answer.is_some()
+            || is_new_get
+            || reply.is_some_and(|reply| !matches!(reply, Reply::Redirect))
+        {
             return None;
         }
 
-        let outage = current_outage(case.cluster).filter(|outage| outage.length() > self.lasting)?;
-        let during = case.trace.rare(case.since(0)).rev().take_while(|(_, record)| record.at >= outage.from);
-        let leaders = during
-            .filter(|(_, record)| matches!(record.what, What::Node(Event::BecameLeader { .. })))
-            .count();
-        if leaders < MANY_LEADERS {
-            return None;
+        let will_retry = cluster.clients().asks_again_at(id).is_some();
+        let is_held = cluster.replica(to)?.waits_for(id).is_some();
+        let is_at_leader = is_held && case.node(to).is_some_and(|node| node.role() == Role::Leader);
+        if self.cause.rank == CauseRank::Impossible {
+            return Some((WaitKind::Cluster, to));
+        }
+        let leader = self.leader.map(Node::id);
+        let is_cut_off =
+            |leader: &NodeId| cluster.post().network.separates(exchange.client.into(), (*leader).into());
+        if let Some(leader) = leader.filter(is_cut_off) {
+            return Some((WaitKind::CutOff, leader));
+        }
+        if is_at_leader && !self.links.with_majority.contains(to) {
+            return Some((WaitKind::NoMajority, to));
+        }
+        if !will_retry && reply.is_none() && !self.links.running.contains(to) {
+            return Some((if case.is_up(to) { WaitKind::Frozen } else { WaitKind::Down }, to));
         }
 
-        Some(format!(
-            "Faults repeat faster than the cluster recovers: {leaders} leaders were elected during this outage, and none has served a request. To end this, stop the faults."
-        ))
+        let Some(leader) = leader else { return Some((WaitKind::Cluster, to)) };
+        let is_out_of_reach = !self.links.reached_from(leader).contains(to) && reply.is_none();
+        let kind = if is_overdue && !will_retry && is_out_of_reach {
+            WaitKind::NoRetry
+        } else if self.cause.is_lasting() && (is_overdue || is_at_leader && self.cause.kind == SlowDisks) {
+            WaitKind::Cluster
+        } else if is_overdue && will_retry && !(to == leader && is_held) {
+            WaitKind::Retry
+        } else {
+            return None;
+        };
+        Some((kind, leader))
     }
 
-    fn no_majority(self) -> Option<String> {
-        let case = self.case;
-        let configuration = case.cluster.newest_configuration();
-        let voters = configuration.all_voters();
-        let down: NodeSet = voters.iter().filter(|&id| !case.is_up(id)).collect();
-        let paused = voters.without(self.timing.replicas).without(down);
+    /// Each client's oldest request since its last answered one, by its place in the history.
+    pub(crate) fn oldest_requests(&self) -> impl Iterator<Item = (usize, &'a Exchange)> {
+        let clients = self.case.cluster.clients();
+        (0..clients.count() as u8).filter_map(move |client| {
+            let inbox = clients.inbox(ClientId(client))?;
+            let open = inbox.open();
+            let index = *open.get(open.partition_point(|&index| Some(index) <= inbox.last()))?;
+            Some((index, clients.history().get(index)?))
+        })
+    }
+
+    /// A shorter wait may end by itself: an election takes one timeout, and a split vote another.
+    pub(crate) fn long_wait(&self) -> Micros {
+        Micros(2 * self.timeout().1.0)
+    }
+
+    /// The cause in words that can follow a colon.
+    pub(super) fn clause(&self) -> String {
+        let Cause { rank, kind, replicas, term, faults } = self.cause;
+        let who = names(replicas);
+        let (conjunction, effect) = match kind {
+            NoMajority if self.case.nodes().next().is_none() => return "every replica is down".into(),
+            NoMajority => ("so", self.without_majority()),
+            NoOldMajority => ("so", "the old voters have no majority".into()),
+            NoNewMajority => ("so", "the new voters have no majority".into()),
+            LogsBehind if replicas.len() == 1 => {
+                ("so", format!("only {who} reaches a majority, but its log is behind"))
+            }
+            LogsBehind => ("so", format!("only {who} reach a majority, but their logs are behind")),
+            BlockingLeader => {
+                ("so", format!("{who} has no majority, but its heartbeats prevent an election"))
+            }
+            LostEntries => ("and", format!("{who} lost entries that the leader does not send again")),
+            SlowVotes if rank == CauseRank::Impossible => {
+                ("so", "every candidate gives up before its votes arrive".into())
+            }
+            SlowVotes | Latency => ("so", "round trips are too slow for the election timeout".into()),
+            HopelessRivals => ("so", "candidates that cannot win keep interrupting the others".into()),
+            SimilarTimeouts => {
+                ("so", "the election timeouts are too similar, so the votes keep splitting".into())
+            }
+            Loss => ("so", "elections and commits often fail".into()),
+            SlowDisks => ("so", "elections and commits are slow".into()),
+            RareHeartbeats => return "heartbeats are so rare that a follower's timer can run out".into(),
+            FastClock => {
+                return format!("{who} has a fast clock, and keeps starting elections that it cannot win");
+            }
+            Removed => return format!("{who} was removed, but keeps forcing new elections"),
+            Disruption if replicas.is_empty() => ("so", "every leader is soon deposed".into()),
+            Disruption => ("so", format!("{who} hears no leader and keeps forcing new elections")),
+            Backlog => return format!("{who} has a backlog"),
+            SplitVote => return format!("the votes of term {term} are split"),
+            Election if rank == CauseRank::UnderWay => ("but", "a majority can still vote".into()),
+            Election | BlockingDisk | LaterTerm | Working => return fault_words(&faults),
+        };
+
+        match fault_words(&faults) {
+            faults if faults.is_empty() => effect,
+            faults => format!("{faults}, {conjunction} {effect}"),
+        }
+    }
+
+    fn without_majority(&self) -> String {
+        match self.case.leader().filter(|leader| self.links.running.contains(leader.id())) {
+            Some(leader) => format!("{} has no majority", leader.id()),
+            None => "no majority is left".into(),
+        }
+    }
+
+    /// What ends a lasting cause. `lasting.rs` has the remedies for disruptive and stuck replicas.
+    pub(super) fn remedy(&self) -> Option<String> {
+        let Cause { kind, replicas, faults, .. } = self.cause;
+        let timing = Timing { cluster: self.case.cluster, replicas: self.links.running };
+        match kind {
+            _ if !self.cause.is_lasting() => None,
+            BlockingLeader => Some(
+                "To end this, heal the links, or turn on CheckQuorum and let clients retry (dissertation §6.2).".into(),
+            ),
+            SlowVotes | SimilarTimeouts | Latency if faults.slow_disks.is_empty() => {
+                self.election_timing(replicas).map(|timing| timing.warning(self.case.cluster))
+            }
+            RareHeartbeats => timing.slow_heartbeat(),
+            Backlog => backlog::cause(self.case, self.leader?),
+            FastClock => Some(format!("To end this, correct {}'s clock.", names(replicas))),
+            Removed | LostEntries => None,
+            Disruption if !replicas.is_empty() => None,
+            _ => self.repairs(),
+        }
+    }
+
+    fn repairs(&self) -> Option<String> {
+        let Faults { down, frozen, slow_disks, cut, loss, .. } = self.cause.faults;
 
         // A replica that refuses to start gets a note of its own.
-        let can_start = down.iter().filter(|&id| case.refuses(id).is_none()).collect();
+        let can_start: NodeSet = down.iter().filter(|&id| self.case.refuses(id).is_none()).collect();
+        let repairs = [
+            (!can_start.is_empty()).then(|| format!("restart {}", names(can_start))),
+            (!frozen.is_empty()).then(|| format!("resume {}", names(frozen))),
+            (cut != CutShape::None).then(|| "heal the links".into()),
+            (loss > 0.0).then(|| "lower the loss".into()),
+            (!slow_disks.is_empty()).then(|| format!("give {} faster disks", names(slow_disks))),
+        ];
+        let repairs: Vec<String> = repairs.into_iter().flatten().collect();
+        (!repairs.is_empty()).then(|| format!("To end this, {}.", repairs.join(", and ")))
+    }
 
-        let mut remedies = Vec::new();
-        for (verb, replicas) in [("restart", can_start), ("resume", paused)] {
-            if !replicas.is_empty() {
-                remedies.push(format!("{verb} {}", names(replicas)));
+    /// Why a request waits, in words that can follow a colon, and what ends that.
+    pub(super) fn wait_words(&self, exchange: &Exchange) -> Option<(String, Option<String>)> {
+        let (kind, id) = self.wait(exchange)?;
+        let (client, cluster) = (exchange.client, self.case.cluster);
+
+        let clause = match kind {
+            WaitKind::Cluster if self.cause.is_lasting() => return Some((self.clause(), self.remedy())),
+            WaitKind::Cluster => match fault_words(&self.cause.faults) {
+                faults if faults.is_empty() => "a leader has to be elected first".into(),
+                faults => format!("{faults}, and a leader has to be elected first"),
+            },
+            WaitKind::Down => format!("{id} is down, and {client} does not retry"),
+            WaitKind::Frozen => format!("{id} is frozen, and {client} does not retry"),
+            WaitKind::NoMajority => format!("{id} holds it, but has no majority"),
+            WaitKind::Retry => format!("{id} leads, but {client} has yet to get through to it"),
+            WaitKind::NoRetry => format!("{id} leads, but {client} does not retry"),
+            WaitKind::CutOff => {
+                let [own, other] =
+                    [client.into(), id.into()].map(|member| cluster.layout().region_of(member));
+                let remedy = own.zip(other).map(|(own, other)| format!(
+                    "{client} is in {own}, and {id} in {other}. To end this, heal the links or move {client} to {other}."
+                ));
+                return Some((format!("{client} is cut off from {id}, the leader"), remedy));
             }
-        }
-        if voters.links().any(|(from, to)| case.is_cut(from, to)) {
-            remedies.push("heal the links".to_owned());
-        }
-
-        let groups = self.running().map(|node| case.reached_from(node.id()).within(voters));
-        let largest = groups.max_by_key(|group| group.len()).unwrap_or_default();
-        let cause = format!(
-            "Requests wait because no majority can talk: the largest group has {}, and a commit needs {}.",
-            tally(configuration, largest),
-            needed(configuration, case.rules())
-        );
-        (!remedies.is_empty()).then(|| format!("{cause} To end this, {}.", remedies.join(", and ")))
-    }
-
-    /// A leader that hears too few still keeps its followers from electing another one.
-    fn unheard_followers(self) -> Option<String> {
-        let leader = self.case.cluster.newest_leader().filter(|leader| !self.reaches_majority(leader))?;
-        let id = leader.id();
-        let settings = &self.case.cluster.blueprint().settings;
-        let followers = self.case.reach(id).heard_by;
-
-        // With PreVote or leases, a follower that hears the leader also refuses its vote to the others.
-        let is_blocked = if settings.pre_vote || settings.reads == ReadWay::Lease {
-            !self
-                .running()
-                .any(|node| self.case.suffice(node, self.case.reached_from(node.id()).without(followers)))
-        } else {
-            !self.running().any(|node| !followers.contains(node.id()) && self.reaches_majority(node))
         };
-        if !is_blocked || settings.check_quorum || self.case.is_paused(id) {
-            return None;
-        }
 
-        Some(format!(
-            "Requests wait because {id} gets too few replies to commit, while its heartbeats keep the others from electing a new leader. To end this, heal the links, or turn on CheckQuorum and let clients retry (dissertation §6.2)."
-        ))
+        let never_retries = exchange.asks_again() && cluster.clients().retry() == Micros::ZERO;
+        let (_, asked) = exchange.last_request()?;
+        let remedy = self.leader.filter(|_| never_retries).map(|leader| {
+            format!(
+                "{client} never retries, so it is still waiting for {asked}, although {} leads now. Let clients retry after {}, with sessions (§8), and new requests can succeed.",
+                leader.id(),
+                ms(round_up(self.timeout().1))
+            )
+        });
+        Some((clause, remedy))
     }
+}
 
-    fn heavy_loss(self) -> Option<String> {
-        let percent = |from: NodeId, to: NodeId| {
-            (100.0 * self.case.cluster.loss_between(from.into(), to.into(), Micros::NEVER)).round() as u64
-        };
-        let around = |id: NodeId| self.timing.for_majority(id, &|other| percent(id, other));
-        let loss = self.timing.replicas.iter().filter_map(around).min().filter(|&loss| loss >= HEAVY_LOSS)?;
+/// "S3 is down, and the link from S1 to S2 is cut".
+fn fault_words(faults: &Faults) -> String {
+    let of = |replicas: NodeSet, one: &str, several: &str| {
+        (!replicas.is_empty())
+            .then(|| format!("{} {}", names(replicas), if replicas.len() == 1 { one } else { several }))
+    };
 
-        Some(format!(
-            "Every majority needs a link that loses {loss}% of its messages or more, so only {}% of its round trips succeed. To end this, lower the loss.",
-            (100 - loss).pow(2) / 100
-        ))
-    }
-
-    /// A commit takes longer than clients can be expected to wait, because of disks.
-    fn slow_commits(self, leader: NodeId) -> Option<String> {
-        let sync = |id: NodeId| self.case.cluster.blueprint().sync_at(id);
-        let timing = Timing { replicas: self.case.reached_from(leader), ..self.timing };
-        let write = Micros(timing.for_majority(leader, &|id| sync(id).0)?);
-        if write < self.lasting {
-            return None;
+    let (from, to) = (names(faults.cut_from), names(faults.cut_to));
+    let cuts = match faults.cut {
+        CutShape::None => None,
+        CutShape::Partition => of(faults.cut_to, "is cut off", "are cut off"),
+        CutShape::OneWay if faults.cut_from.with(faults.cut_to).len() == 2 => {
+            Some(format!("the link from {from} to {to} is cut"))
         }
+        CutShape::OneWay => Some(format!("the links from {from} to {to} are cut")),
+        CutShape::BothWays => Some(format!("the link between {from} and {to} is cut")),
+        CutShape::Several => Some("several links are cut".into()),
+    };
+    let loss = (faults.loss > 0.0).then(|| match faults.is_loss_even {
+        true => format!("the network loses {}% of the messages", (1_000.0 * faults.loss).round() / 10.0),
+        false => "some links lose messages".into(),
+    });
 
-        let slow = timing.replicas.iter().filter(|&id| sync(id) >= self.lasting).collect();
-        Some(format!(
-            "Requests wait because every majority needs a disk that takes {} or more for a write. To end this, give {} faster disks.",
-            ms(write),
-            names(slow)
-        ))
-    }
-
-    /// Why a client gets no answers from a cluster that works.
-    fn of_client(self, client: ClientId, leader: NodeId) -> Option<String> {
-        let cluster = self.case.cluster;
-        let exchange = self.stuck_request(client)?;
-
-        if cluster.post().network.separates(client.into(), leader.into()) {
-            let region = cluster.layout().region_of(client.into())?;
-            let other = cluster.layout().region_of(leader.into())?;
-            return Some(format!(
-                "{client} is in {region}, which is cut off from {other}, where {leader} leads. To end this, heal the links or move {client} to {other}."
-            ));
-        }
-
-        let (id, asked) = exchange.last_request()?;
-        if asked == leader || cluster.clients().retry() > Micros::ZERO {
-            return None;
-        }
-
-        let is_held = cluster.replica(asked)?.waits_for(id).is_some() || self.case.is_paused(asked);
-        let is_out_of_reach = !self.case.reached_from(leader).contains(asked);
-        if !is_out_of_reach {
-            return None;
-        }
-
-        let retry = ms(round_up(Micros(self.lasting.0 / 2)));
-        let state = if is_held { "is still waiting for" } else { "has lost a request to" };
-        Some(format!(
-            "{client} never retries, so it {state} {asked}, although {leader} leads now. Let clients retry after {retry}, with sessions (§8), and new requests can succeed."
-        ))
-    }
-
-    /// A client's oldest request since its last answered one, if it has waited for long.
-    fn stuck_request(self, client: ClientId) -> Option<&'a Exchange> {
-        let clients = self.case.cluster.clients();
-        let inbox = clients.inbox(client)?;
-        let newer = inbox.open().iter().filter(|&&index| Some(index) > inbox.last());
-        let oldest =
-            newer.filter_map(|&index| clients.history().get(index)).find(|exchange| exchange.asks_again())?;
-
-        (oldest.asked.after(self.lasting) < self.case.cluster.now()).then_some(oldest)
-    }
+    let words = [
+        of(faults.down, "is down", "are down"),
+        of(faults.frozen, "is frozen", "are frozen"),
+        cuts,
+        loss,
+        of(faults.slow_disks, "has a slow disk", "have slow disks"),
+    ];
+    words.into_iter().flatten().collect::<Vec<_>>().join(", and ")
 }

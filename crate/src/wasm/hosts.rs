@@ -3,6 +3,7 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::explain::timing::has_slow_disk;
 use crate::raft::Micros;
 use crate::scenario::millis;
 use crate::sim::faults::{Damage, Happened, Incident, Rate};
@@ -22,6 +23,7 @@ pub(super) enum Note {
     Wiped,
     LogCut,
     Restored,
+    SlowDisk,
     EmptyDisk,
     DamagedLog,
 }
@@ -29,12 +31,12 @@ pub(super) enum Note {
 impl Note {
     pub(super) fn of(replica: &Replica, cluster: &Cluster) -> Self {
         if cluster.misses_heartbeats(replica.id()) {
-            Self::WaitsForDisk
-        } else if replica.has_had_host_fault() {
-            Self::of_host(replica, cluster)
-        } else {
-            Self::Nothing
+            return Self::WaitsForDisk;
         }
+
+        let note = if replica.has_had_host_fault() { Self::of_host(replica, cluster) } else { Self::Nothing };
+        let is_slow = replica.node().is_some() && has_slow_disk(cluster, replica.id());
+        if note == Self::Nothing && is_slow { Self::SlowDisk } else { note }
     }
 
     /// What stops the replica, or else the newest fault that still has an effect.

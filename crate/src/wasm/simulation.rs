@@ -7,7 +7,7 @@ use crate::check::Checker;
 use crate::course::read_any_extended;
 use crate::measure::Meter;
 use crate::predicate::check_scenario;
-use crate::raft::Micros;
+use crate::raft::{Event, Micros, NodeSet};
 use crate::sim::{
     Cluster, ExtendedScenario, Form, Handling, Journal, MessageId, QueueCommand, Record, Script, Scripted,
     Slot, Trace, Watcher, What,
@@ -51,6 +51,8 @@ pub(super) struct Moment {
     pub(super) caption: Caption,
     pub(super) cuts: Cuts,
     pub(super) recent: Recent,
+    /// The replicas that a leader has given up making voters. Kept here, so that no frame has to search the trace.
+    pub(super) unpromoted: NodeSet,
 }
 
 impl Moment {
@@ -63,6 +65,7 @@ impl Moment {
             caption: Caption::default(),
             cuts: Cuts::default(),
             recent: Recent::default(),
+            unpromoted: NodeSet::default(),
         }
     }
 }
@@ -335,7 +338,7 @@ impl Simulation {
 impl Simulation {
     /// Checks the latest records, adds them to the trace, and packs the messages that were sent.
     fn take_note(&mut self) {
-        let Moment { cluster, checker, meter, script, caption, recent, .. } = &mut self.moment;
+        let Moment { cluster, checker, meter, script, caption, recent, unpromoted, .. } = &mut self.moment;
         if let Some(observer) = &mut self.observer {
             observer.note(cluster, cluster.records());
         }
@@ -350,6 +353,13 @@ impl Simulation {
                 }
                 self.trace.push(record);
                 recent.see(record, cluster);
+                match record.what {
+                    What::Node(Event::ChangeGivenUp { late }) => *unpromoted = unpromoted.with(late),
+                    What::Node(Event::ChangeBegun { voters, learners }) => {
+                        *unpromoted = unpromoted.within(learners).without(voters);
+                    }
+                    _ => {}
+                }
             }
             cluster.clear_records();
         }

@@ -35,7 +35,7 @@ impl Trouble<'_> {
         run
     }
 
-    /// Checks that the first note has these words, and that "Why?" starts with it.
+    /// Checks that the first note has these words, and that the first reason of "Why?" has its remedy.
     #[track_caller]
     fn says(self, words: &str) -> Self {
         let run = self.run(&[], REMEDY_MS);
@@ -43,7 +43,7 @@ impl Trouble<'_> {
         assert!(notes.first().is_some_and(|note| note.text.contains(words)), "{notes:?}");
 
         let answer = explain(Question::Leader, run.cluster(), &run.watcher.trace);
-        assert_eq!(answer.reasons[0], notes[0]);
+        assert!(notes[0].text.ends_with(&answer.reasons[0].text), "{answer:?}");
         self
     }
 
@@ -122,7 +122,8 @@ fn no_majority() {
     ];
 
     Trouble { settings: &[LOAD], faults: &faults }
-        .says("has 2 of 5, and a commit needs 3. To end this, restart S2, and resume S3, and heal the links.")
+        .says("S2 is down, and S3 is frozen, and S4 is cut off, so S1 has no majority.")
+        .says("To end this, restart S2, and resume S3, and heal the links.")
         .ends_with(&[r#""do": "restart", "replica": "S2""#, r#""do": "resume", "replica": "S3""#, HEAL]);
 }
 
@@ -150,7 +151,7 @@ fn a_leader_whose_last_follower_blocks_every_election() {
 #[test]
 fn heavy_loss() {
     Trouble { settings: &[LOAD], faults: &[r#""do": "tune", "network": { "loss": 0.9 }"#] }
-        .says("only 1% of its round trips succeed. To end this, lower the loss.")
+        .says("loses 90% of the messages, so elections and commits often fail. To end this, lower the loss.")
         .ends_with(&[r#""do": "tune", "network": { "loss": 0 }"#]);
 }
 

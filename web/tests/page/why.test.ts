@@ -40,7 +40,7 @@ test('explains why there is no leader, and since when there is one', async ({ vi
   const she = await visit();
   await she.standsAt(5, { ...ORDERLY, actions: [] });
   await she.page.keyboard.press('w');
-  await says(she, /^There is no leader: the next election timer, S\d's, runs out at [\d.]+ ms\.$/);
+  await says(she, /^There is no leader yet: the replicas are waiting for an election timer/);
   await she.play();
   await she.seesLeader();
   // The answer stays fixed while the run plays.

@@ -182,10 +182,10 @@ test('several puts in a row are told together', async () => {
 test.for<[string, Action[]]>([
   ['S1 leads term 3. S3 is down, but four of five are enough.', [{ do: 'crash', replica: 'S3' }]],
   [
-    'No leader can be elected. No three replicas can reach each other.',
+    'No leader can be elected. S1, S2 and S3 are down, so no majority is left.',
     ['S1', 'S2', 'S3'].map((replica) => ({ do: 'crash', replica })),
   ],
-  ['S3 leads term 1. S1 cannot hear S3, but four of five are enough.', [{ do: 'isolate', replica: 'S1' }]],
+  ['S3 leads term 1. S1 is cut off, but four of five are enough.', [{ do: 'isolate', replica: 'S1' }]],
 ])('once its fault has settled, "%s" does not change', async ([sentence, faults]) => {
   const page = await settled();
   for (const fault of faults) await page.run.act(fault);

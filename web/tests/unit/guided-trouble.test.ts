@@ -61,7 +61,7 @@ test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed 
 
 test('a put without a majority is explained, and a pause keeps the explanation', async () => {
   const page = await after([...each('crash', 'S1', 'S2', 'S4'), PUT]);
-  const stuck = 'S3 leads, but has no majority. C1’s put x=1 waits, because only two of five can confirm it.';
+  const stuck = 'S3 leads, but has no majority. C1’s put x=1 waits, because S1, S2 and S4 are down.';
 
   expect(textsOf(await page.watch(LONG))).toEqual([
     'The client C1 sends put x=1 to S3. S3 is the leader. But it reaches only two of five.',
@@ -132,7 +132,7 @@ test.for<[RegExp, Action[]]>([
   ],
   [/^S3 leads, but is frozen\. The others can elect/, [{ do: 'pause', replica: 'S3' }]],
   [
-    /is frozen\..* loses 80%/,
+    /^The network loses 80%/,
     [
       { do: 'tune', network: { loss: 0.8 } },
       { do: 'pause', replica: 'S3' },
@@ -140,8 +140,8 @@ test.for<[RegExp, Action[]]>([
   ],
   [/S1 cannot hear S3, so it will force/, [{ do: 'cut', links: [['S3', 'S1']] }]],
   [/The network loses 30% of the messages/, [{ do: 'tune', network: { loss: 0.3 } }]],
-  [/S1 cannot hear S3, so it forces new elections/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
-  [/S3 cannot hear S1, but four of five/, [{ do: 'cut', links: [['S1', 'S3']] }]],
+  [/The link from S3 to S1 is cut, but .* enough to elect one/, [{ do: 'cut', links: [['S3', 'S1']] }, PUT]],
+  [/The link from S1 to S3 is cut, but four of five/, [{ do: 'cut', links: [['S1', 'S3']] }]],
   [
     /is cut\. S3 leads, but has no majority/,
     [{ do: 'cut', links: ['S1', 'S2', 'S4'].map((from) => [from, 'S3']) }],
@@ -149,7 +149,7 @@ test.for<[RegExp, Action[]]>([
   [/Heartbeats are so rare/, [{ do: 'tune', raft: { heartbeat_ms: 200 } }]],
   [/put x=1 waits, because S1 is down/, [...each('crash', 'S1'), { ...PUT, to: 'S1' }]],
   [
-    /no answer yet, and the network loses 60%/,
+    /^The network loses 60%.* has no answer yet/,
     [{ do: 'tune', network: { loss: 0.6 } }, ...each('crash', 'S3'), PUT],
   ],
 ])('the line says %s', async ([words, actions]) => {
@@ -160,6 +160,7 @@ test.for<[RegExp, Action[]]>([
 test.for<[string, Action[]]>([
   ['Every replica is down.', each('crash', 'S1', 'S2', 'S3', 'S4', 'S5')],
   ['The network loses every message.', [{ do: 'tune', network: { loss: 1 } }]],
+  ['The network loses 80%', [{ do: 'tune', network: { loss: 0.8 } }]],
   ['Every candidate gives up', [{ do: 'tune', network: { latency_ms: [200, 210] } }, ...each('crash', 'S3')]],
   ['S5 keeps forcing new elections. It was removed', [{ do: 'remove', replica: 'S5' }]],
   [
@@ -171,6 +172,12 @@ test.for<[string, Action[]]>([
   await page.watch(LONG, ({ text }) => text.includes(words));
 
   expect(textsOf(await page.watch(LONG / 2))).toEqual([expect.stringContaining(words)]);
+});
+
+test('a put that waits for slow disks is explained', async () => {
+  const page = await after([{ do: 'tune', disk: { sync_ms_of: { S1: 2000, S2: 2000, S4: 2000 } } }, PUT]);
+  const words = /put x=1 waits, because S1, S2 and S4 have slow disks/;
+  expect(textsOf(await page.watch(LONG, says(words))).at(-1)).toMatch(words);
 });
 
 test('a removed replica does not hide that the majority is gone', async () => {
@@ -305,7 +312,7 @@ test('the summary does not reassure while a put is lost for good', async () => {
   await page.run.act({ ...PUT, client: 'C2', key: 'y' });
 
   await page.watch(LONG);
-  expect(page.look().text).toBe('S3 leads term 1. C1’s put x=1 has no answer yet.');
+  expect(page.look().text).toBe('S3 leads term 1. C1’s put x=1 waits, because S1 is down.');
 });
 
 test('adding a replica ends the demonstration’s script', async () => {

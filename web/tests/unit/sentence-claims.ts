@@ -47,7 +47,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
     [/(S\d) .*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
     [
-      /^No leader can be elected/,
+      /^No leader can be elected(?!.* behind)/,
       () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one)),
     ],
     [/^Every replica is down/, () => names.every((name) => !read(name, REPLICA.UP))],
@@ -128,7 +128,10 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       (down) => names.filter((one) => !read(one, REPLICA.UP)).length >= Number(down),
     ],
     [/(S\d) (?:leads, but is|is|are) frozen/, isFrozen],
-    [/partitioned|[Nn]ot every link/, () => frame.cuts.some((bits) => bits !== 0)],
+    [/(?:is|are) cut/, () => frame.cuts.some((bits) => bits !== 0)],
+    [/link from (S\d) to (S\d) is cut/, isCut],
+    [/link between (S\d) and (S\d) is cut/, (one, other) => isCut(one, other) && isCut(other, one)],
+    [/(S\d) still reaches everyone/, (name) => reached(name) === votersOf(name).length],
     [
       /(\w+) of (\w+) (?:voters )?(?:is|are) (not )?enough/,
       (has, of, not) => {

@@ -1,7 +1,9 @@
 /** The summary and "Why?" agree on the leader, the majority and lasting trouble. */
 import { expect, test } from 'vitest';
-import type { Action } from '../../src/engine/protocol';
+import { REPLICA, type Action } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
+import { fieldOf } from '../../src/stage/draw/facts';
+import { NOTES } from '../../src/stage/replicas/role-label';
 import { textOf } from '../../src/stage/guide/sentence';
 import { summaryOf } from '../../src/stage/guide/summary';
 import { newRun } from '../../src/state/scenarios';
@@ -66,12 +68,13 @@ function disagreement(summary: string, why: string): string | undefined {
 
   const disruptors = Array.from(why.matchAll(DISRUPTS), ([, name]) => name);
   const named = /^(S\d) keeps forcing/.exec(summary)?.[1];
-  if (named !== disruptors[0]) return 'lasting trouble';
-  if (named) return undefined;
+  if (named) {
+    const isNamed = /^S\d leads/.test(verdict) || new RegExp(`${named} [^.]* keeps forcing`).test(verdict);
+    return isNamed && (disruptors.length === 0 || disruptors.includes(named)) ? undefined : 'lasting trouble';
+  }
+  if (/keeps forcing/.test(verdict) || (disruptors.length > 0 && /alive/.test(summary))) return 'lasting trouble';
+  if (summary.startsWith('Leaders keep changing')) return /soon deposed/.test(why) ? undefined : 'cut link';
 
-  const cutOff = /(S\d) cannot hear S\d, so it forces/.exec(summary)?.[1];
-  if (cutOff && !why.includes(`${cutOff} gets no heartbeats`)) return 'cut link';
-  if (/gets no heartbeats and/.test(why) && /enough|alive/.test(summary)) return 'cut link';
   if (/^Every replica|loses every message/.test(summary))
     return isPowerless || isHopeless || /paused|frozen|although/.test(verdict) ? undefined : 'majority';
 
@@ -79,7 +82,7 @@ function disagreement(summary: string, why: string): string | undefined {
   if (/^(S\d) leads/.exec(summary)?.[1] !== leader) return 'leader';
   if (summary.includes('but is frozen') || summary.startsWith('There is no leader, but')) return undefined;
 
-  const lacksMajority = /^No leader can|but has no majority|(reaches|because) (only|too few)/.test(summary);
+  const lacksMajority = /^No leader can|but has no majority/.test(summary);
   return lacksMajority === (isPowerless || isHopeless) ? undefined : 'majority';
 }
 
@@ -99,7 +102,7 @@ test.for([
     },
   },
   {
-    inSummary: 'elections keep failing',
+    inSummary: 'Elections keep failing',
     inWhy: /Votes can split again and again/,
     scenario: { replicas: 5, network: { latency_ms: [20, 20] }, raft: { election_timeout_ms: [150, 150] } },
   },
@@ -140,6 +143,57 @@ test.for<[string, boolean, object[]]>([
   expect(textOf(summaryOf(frame, {})).includes('keep failing')).toBe(isBlamed);
 });
 
+const cutBetween = (at_ms: number, one: string, other: string) => ({
+  at_ms,
+  do: 'cut',
+  links: [
+    [one, other],
+    [other, one],
+  ],
+});
+
+/** The frame at 2 s of a run that S1 leads at first. */
+function frameAfter(actions: object[], settings: object = {}) {
+  const session = new Session(load, () => 0);
+  const scenario = { ...newRun('Cause', [10, 10]), ...settings, actions: [at(20, 'time_out', 'S1'), ...actions] };
+  session.answer({ type: 'open', text: JSON.stringify(scenario) });
+  return frameOf(session.answer({ type: 'advance', to: 2_000_000 }));
+}
+
+test.for<[string, object[], object?]>([
+  ['The link between S2 and S3 is cut, but S1 still reaches everyone.', [cutBetween(200, 'S2', 'S3')]],
+  [
+    'No leader can be elected. Only S5 reaches a majority, and its log is behind.',
+    [
+      at(200, 'crash', 'S5'),
+      { at_ms: 220, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'x', value: '1' },
+      at(400, 'crash', 'S1'),
+      cutBetween(400, 'S2', 'S3'),
+      cutBetween(400, 'S2', 'S4'),
+      cutBetween(400, 'S3', 'S4'),
+      at(400, 'restart', 'S5'),
+    ],
+  ],
+  [
+    'S4 and S5 are cut off, but three of four voters are enough.',
+    [at(200, 'remove', 'S5'), { at_ms: 250, do: 'partition', groups: [['S1', 'S2', 'S3'], ['S4', 'S5']] }],
+  ],
+  [
+    'S6 and S7 are down, so the new voters have no majority.',
+    [{ at_ms: 200, do: 'configure', voters: ['S1', 'S6', 'S7'] }, at(250, 'crash', 'S6'), at(250, 'crash', 'S7')],
+    { replicas: 7, voters: 5 },
+  ],
+])('the summary says: %s', ([words, actions, settings]) => {
+  expect(textOf(summaryOf(frameAfter(actions, settings), {}))).toContain(words);
+});
+
+test('a replica with a slow disk is marked', () => {
+  const frame = frameAfter([{ at_ms: 200, do: 'fault', kind: 'slow_disk', target: 'S2', sync_ms: 100 }]);
+
+  expect([0, 1].map((row) => NOTES[fieldOf(frame, row, REPLICA.NOTE)])).toEqual(['', 'slow disk']);
+  expect(textOf(summaryOf(frame, {}))).toContain('S2 has a slow disk, but the others are enough.');
+});
+
 test.for(seeds(6))('with seed %i', (seed) => {
   const moments = OPENINGS.flatMap((opening, nth) => momentsOf(seed + nth, opening));
   const findings = moments.flatMap(([summary, why]) => {
@@ -148,7 +202,7 @@ test.for(seeds(6))('with seed %i', (seed) => {
   });
 
   expect(findings.slice(0, 2)).toEqual([]);
-  for (const words of ['keeps forcing', 'forces new', 'loses every', 'no majority', 'still leads'])
+  for (const words of ['keeps forcing', 'will force', 'loses every', 'no majority', 'still leads'])
     expect(
       moments.some(([summary]) => summary.includes(words)),
       words,

@@ -134,9 +134,9 @@ fn without_a_leader_nothing_is_committed() {
         "Entry 2 of term 1, put x=3, is not committed: there is no leader to commit it.",
         "S1 created it as leader of term 1, but crashed before it had counted enough copies. <- 235.000 S1 crashes",
         "It is on 3 of 3: S1, S2 and S3.",
-        "S1 has been down since 235.000 ms. <- 235.000 S1 crashes",
-        "S3 starts an election at 2,420.341 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]",
         "Earlier, S1 was the leader until it crashed. <- 235.000 S1 crashes",
+        "S3's election timer runs out at 2,420.341 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
+        "S1 has been down since 235.000 ms. <- 235.000 S1 crashes",
     ]);
 }
 

@@ -9,8 +9,26 @@ const DEAF_S3: &str = r#"{ "at_ms": 200, "do": "cut", "links": [["S1", "S3"], ["
 fn explains_a_candidate_whose_requests_arrive_but_whose_answers_are_cut() {
     // §5.2
     let run = led(3, 350, &format!(r#"{DEAF_S3}, {{ "at_ms": 300, "do": "time_out", "replica": "S3" }}"#));
-    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &["S3 is waiting for votes in term 2.", "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link"]);
-    run.says(r#"{ "about": "leader" }"#, &["There is no leader yet: S3 is a candidate in term 2 and has 1 of 3 votes.", "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun", "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link", "S1 starts an election at 1,887.821 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader: S1 steps down: term 2 has begun. S3 had started it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2"]);
+    run.says(r#"{ "about": "replica", "replica": "S3" }"#, &[
+        "S3 is waiting for votes in term 2.",
+        "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun",
+        "S3 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2",
+        "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut",
+        "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
+        "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
+        "Without enough votes, S3 tries again at 2,480.341 ms.",
+    ]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "There is no leader: the links from S1 and S2 to S3 are cut, so S3 hears no leader and keeps forcing new elections.",
+        "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun",
+        "Earlier, S1 was the leader: S1 steps down: term 2 has begun. S3 had started it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2",
+        "S3 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2",
+        "S1's election timer runs out at 1,887.821 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
+        "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut",
+        "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
+        "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
+        "Without enough votes, S3 tries again at 2,480.341 ms.",
+    ]);
     run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["320.000 ms: S2 votes for S3 in term 2.", "S2 had not voted for anyone else in term 2, and S3's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 320.000 S2 votes for S3 in term 2", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link"]);
 }
 
@@ -23,7 +41,17 @@ fn explains_a_candidate_whose_requests_are_cut() {
         r#"{ "at_ms": 200, "do": "cut", "links": [["S3", "S1"], ["S3", "S2"]] }, { "at_ms": 210, "do": "crash", "replica": "S1" },
             { "at_ms": 300, "do": "time_out", "replica": "S3" }"#,
     );
-    run.says(r#"{ "about": "leader" }"#, &["No leader can be elected: no replica reaches and hears enough voters; a majority is 2.", "S1 has been down since 210.000 ms. <- 210.000 S1 crashes", "S2's requests reach S3, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 hears S2, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut", "S3 is a candidate in term 2 with votes from S3: 1 of 3. It needs 2; without them it tries again at 2,480.341 ms. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2", "S3's RequestVote to S2 is blocked by a cut link. <- 310.000 S3's RequestVote to S2 is blocked by a cut link", "S2 starts an election at 2,735.873 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "Earlier, S1 was the leader until it crashed. <- 210.000 S1 crashes"]);
+    run.says(r#"{ "about": "leader" }"#, &[
+        "No leader can be elected: S1 is down, and the link from S3 to S2 is cut, so no majority is left.",
+        "To end this, restart S1, and heal the links.",
+        "Earlier, S1 was the leader until it crashed. <- 210.000 S1 crashes",
+        "S3 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2",
+        "S2's election timer runs out at 2,735.873 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
+        "S1 has been down since 210.000 ms. <- 210.000 S1 crashes",
+        "S3 hears S2, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut",
+        "S3's RequestVote to S2 is blocked by a cut link. <- 310.000 S3's RequestVote to S2 is blocked by a cut link",
+        "Without enough votes, S3 tries again at 2,480.341 ms.",
+    ]);
 }
 
 /// S1 leads and hears nobody, while its heartbeats arrive.
@@ -85,12 +113,14 @@ fn a_request_that_waits_for_answers_that_are_cut_says_so() {
     deaf_leader(400, "").says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 is waiting at S1 until its entry 2 of term 1 is committed there.",
-            "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
-            "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
-            "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut",
-            "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut",
-            "C1 does not retry elsewhere: the request was for this replica only.",
-        ],
+        "C1's put x=3 waits: the links from S2 and S3 to S1 are cut, so S1 has no majority, but its heartbeats prevent an election.",
+        "To end this, heal the links, or turn on CheckQuorum and let clients retry (dissertation §6.2).",
+        "C1's put x=3 is waiting at S1 until its entry 2 of term 1 is committed there.",
+        "Entry 2 of term 1, put x=3, is not committed: as far as S1 knows it is on 1 of 3.",
+        "S1 counts S1: 1 of 3. It needs 2. [MajorityOfVoters, §5.2]",
+        "S2 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S2 to S1 is cut",
+        "S3 gets what S1 sends, but its answers are blocked. <- 200.000 The link from S3 to S1 is cut",
+        "C1 does not retry elsewhere: the request was for this replica only.",
+    ],
     );
 }

@@ -133,7 +133,13 @@ fn a_leader_waits_for_a_snapshot_to_arrive() {
 fn a_candidate_waits_for_votes() {
     // §5.2
     let run = led(3, 75, "");
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for votes in term 1.", "S1 is a candidate in term 1 with votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1", "S2's answer would arrive at 90.000 ms.", "S3's answer would arrive at 90.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for votes in term 1.",
+        "S1 is a candidate in term 1, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1",
+        "S2's answer would arrive at 90.000 ms.",
+        "S3's answer would arrive at 90.000 ms.",
+        "Without enough votes, S1 tries again at 1,556.252 ms.",
+    ]);
 }
 
 #[test]
@@ -143,7 +149,13 @@ fn a_pre_candidate_waits_to_hear_whether_it_would_win() {
         60,
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200, "pre_vote": true }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting to hear whether it would win term 1.", "S1 asks whether it would win term 1, and has pre-votes from S1: 1 of 3. It needs 2; without them it tries again at 1,556.252 ms. [MajorityOfVoters, §5.2] <- 50.000 S1 asks whether it would win term 1", "S2 would get the request at 70.000 ms.", "S3 would get the request at 70.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting to hear whether it would win term 1.",
+        "S1 asks whether it would win term 1, and has pre-votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 50.000 S1 asks whether it would win term 1",
+        "S2 would get the request at 70.000 ms.",
+        "S3 would get the request at 70.000 ms.",
+        "Without enough votes, S1 tries again at 1,556.252 ms.",
+    ]);
 }
 
 #[test]
@@ -213,7 +225,13 @@ fn a_vote_refused_in_an_earlier_term_is_still_outstanding_in_this_one() {
             { "at_ms": 55, "do": "delay", "message": 1, "by_ms": 45 }, { "at_ms": 55, "do": "drop", "message": 2 },
             { "at_ms": 75, "do": "cut", "links": [["S2", "S3"]] }, { "at_ms": 110, "do": "time_out", "replica": "S1" }] }"#,
     );
-    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &["S1 is waiting for votes in term 2.", "S1 is a candidate in term 2 with votes from S1: 1 of 3. It needs 2; without them it tries again at 2,848.174 ms. [MajorityOfVoters, §5.2] <- 110.000 S1 starts an election in term 2", "S2 would get the request at 130.000 ms.", "S3 would get the request at 130.000 ms."]);
+    run.says(r#"{ "about": "replica", "replica": "S1" }"#, &[
+        "S1 is waiting for votes in term 2.",
+        "S1 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 110.000 S1 starts an election in term 2",
+        "S2 would get the request at 130.000 ms.",
+        "S3 would get the request at 130.000 ms.",
+        "Without enough votes, S1 tries again at 2,848.174 ms.",
+    ]);
 }
 
 #[test]

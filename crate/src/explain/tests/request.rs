@@ -129,7 +129,17 @@ fn a_request_waits_while_no_leader_is_known() {
         300,
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }, { "at_ms": 10, "do": "crash", "replica": "S1" }"#,
     );
-    run.says(r#"{ "about": "request", "client": "C1" }"#, &["C1's put x=3 is waiting at S2, which does not know of a leader to redirect it to.", "There is no leader: the next election timer, S3's, runs out at 1,590.040 ms.", "S1 has been down since 10.000 ms. <- 10.000 S1 crashes", "S3 starts an election at 1,590.040 ms, unless it hears from a leader or grants a vote first. [RandomizedTimeouts, §5.2]", "C1 does not retry elsewhere: the request was for this replica only."]);
+    run.says(
+        r#"{ "about": "request", "client": "C1" }"#,
+        &[
+            "C1's put x=3 waits: S1 is down, and a leader has to be elected first.",
+            "C1's put x=3 is waiting at S2, which does not know of a leader to redirect it to.",
+            "There is no leader yet: S1 is down, but a majority can still vote.",
+            "S3's election timer runs out at 1,590.040 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
+            "S1 has been down since 10.000 ms. <- 10.000 S1 crashes",
+            "C1 does not retry elsewhere: the request was for this replica only.",
+        ],
+    );
 }
 
 #[test]
@@ -210,6 +220,7 @@ fn a_crash_loses_pending_requests() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
+            "C1's put x=3 waits: S1 is down, and C1 does not retry.",
             "S1 will not answer the last request for C1's put x=3.",
             "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",
@@ -228,6 +239,7 @@ fn a_request_that_finds_its_replica_down_is_lost() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
+            "C1's put x=3 waits: S1 is down, and C1 does not retry.",
             "S1 will not answer the last request for C1's put x=3.",
             "C1's request finds S1 down. <- 220.000 C1's request finds S1 down",
             "C1 does not retry elsewhere: the request was for this replica only.",
@@ -245,6 +257,8 @@ fn a_client_retries_after_its_timeout() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
+            "C1's put x=3 waits: every replica is down.",
+            "To end this, restart S1, S2 and S3.",
             "S2 will not answer the last request for C1's put x=3.",
             "C1's request finds S2 down. <- 270.000 C1's request finds S2 down",
             "C1 retries at 350.000 ms if no answer comes.",
@@ -375,6 +389,7 @@ fn another_request_of_the_same_client_does_not_explain_this_one() {
     run.says(
         r#"{ "about": "request", "client": "C1", "number": 0 }"#,
         &[
+            "C1's put x=3 waits: S1 is down, and C1 does not retry.",
             "S1 will not answer the last request for C1's put x=3.",
             "S1 crashes. It lost its pending requests. <- 230.000 S1 crashes",
             "C1 does not retry elsewhere: the request was for this replica only.",

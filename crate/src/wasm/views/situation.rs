@@ -6,10 +6,11 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::explain::Law;
-use crate::explain::trouble::{Cause, Trouble};
+use crate::explain::cause::{Cause, CauseKind, CauseRank, CutShape, WaitKind};
+use crate::explain::trouble::Diagnosis;
 use crate::kv::{Command, Op};
-use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, Payload, Role};
-use crate::sim::{Address, Body, Cluster, Record, Reply, Trace, What};
+use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
+use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, What};
 use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
@@ -26,20 +27,13 @@ pub struct SituationView {
     /// The replicas that reach a majority. A frozen one counts itself.
     with_majority: f64,
     can_elect: bool,
-    /// Every candidate gives up before its votes can arrive.
-    are_votes_too_slow: bool,
-    /// Elections can be won, but the timeouts make one after another fail.
-    do_elections_fail: bool,
+    cause: CauseView,
+    /// The request that waits, if it is not simply on its way.
+    wait: Option<WaitView>,
     /// The followers that have lost entries which the leader does not send again.
     stuck: f64,
     /// The learners that a leader has given up making voters.
     unpromoted: f64,
-    /// The replicas whose link from the newest leader is cut, and whose next election will depose it.
-    challengers: f64,
-    /// The share of messages that the best link loses, and the worst.
-    least_loss: f64,
-    most_loss: f64,
-    disruption: Option<DisruptionView>,
     /// The term that none of its candidates can win.
     split_term: Option<f64>,
     /// While several candidates compete: the law that explains the contest, or how a split vote ends.
@@ -59,14 +53,33 @@ pub struct SituationView {
     request: Option<RequestView>,
 }
 
-/// A replica that has deposed a leader, and still gets no heartbeats.
+/// A [`Cause`] with its faults.
+#[derive(Default, Serialize, Tsify)]
+#[serde(rename_all = "camelCase")]
+pub struct CauseView {
+    rank: CauseRank,
+    kind: CauseKind,
+    replicas: f64,
+    term: f64,
+    down: f64,
+    frozen: f64,
+    slow_disks: f64,
+    cut: CutShape,
+    cut_from: f64,
+    cut_to: f64,
+    loss: f64,
+    is_loss_even: bool,
+}
+
+/// Why a request waits.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
-pub struct DisruptionView {
+pub struct WaitView {
+    /// Its place among all requests of the run.
+    number: usize,
+    opens_session: bool,
+    kind: WaitKind,
     replica: f64,
-    is_removed: bool,
-    /// The leader that it cannot hear, if it does hear other voters.
-    cut_from: Option<f64>,
 }
 
 /// A replica that has restarted, and has not yet learned what is committed.
@@ -121,7 +134,7 @@ impl Simulation {
     /// Only if JavaScript is out of memory.
     pub fn situation(&self) -> Result<Ts<SituationView>, JsValue> {
         let cluster = &self.moment.cluster;
-        let mut view = SituationView::new(cluster, &self.trace);
+        let mut view = SituationView::new(cluster, &self.trace, self.moment.unpromoted);
 
         if let Some(leader) = cluster.newest_leader() {
             view.last_entry = EntryKind::at(leader.log(), leader.log().last_index());
@@ -143,37 +156,21 @@ impl Simulation {
 }
 
 impl SituationView {
-    fn new(cluster: &Cluster, trace: &Trace) -> Self {
-        let trouble = Trouble::of(cluster, trace);
+    fn new(cluster: &Cluster, trace: &Trace, unpromoted: NodeSet) -> Self {
+        let diagnosis = Diagnosis::of(cluster, trace);
+        let replicas = cluster.blueprint().roster.replicas;
         let mut view = Self {
-            with_majority: trouble.with_majority.0.into(),
-            can_elect: trouble.can_elect,
-            are_votes_too_slow: trouble.are_votes_too_slow,
-            challengers: trouble.challengers.0.into(),
-            do_elections_fail: trouble.do_elections_fail,
-            unpromoted: trouble.unpromoted.0.into(),
-            stuck: trouble.stuck.0.into(),
-            split_term: trouble.split_term.map(|term| number(term.0)),
+            reach: replicas.iter().map(|id| diagnosis.links.reached_from(id).0.into()).collect(),
+            with_majority: diagnosis.links.with_majority.0.into(),
+            can_elect: diagnosis.can_elect(),
+            cause: CauseView::new(diagnosis.cause),
+            wait: WaitView::new(&diagnosis, cluster),
+            stuck: cluster.newest_leader().map_or(0, |leader| diagnosis.stuck(leader).0).into(),
+            unpromoted: unpromoted.within(cluster.newest_configuration().learners).0.into(),
             request: RequestView::newest(cluster),
             leaders_log_wins: Law::LeadersLogWins.holds(cluster),
-            least_loss: 1.0,
             ..Self::default()
         };
-        for reached in trouble.reach {
-            view.reach.push(reached.0.into());
-        }
-
-        for link in cluster.blueprint().roster.replicas.links() {
-            let loss = cluster.post().network.loss_on(link);
-            view.least_loss = view.least_loss.min(loss);
-            view.most_loss = view.most_loss.max(loss);
-        }
-
-        view.disruption = trouble.disruption.map(|(id, cause)| DisruptionView {
-            replica: id.0.into(),
-            is_removed: matches!(cause, Cause::Removed),
-            cut_from: if let Cause::CutFrom(leader) = cause { Some(leader.0.into()) } else { None },
-        });
 
         let roles = cluster.replicas().iter().filter_map(|replica| replica.node().map(Node::role));
         if roles.filter(|&role| role == Role::Candidate).count() > 1 {
@@ -181,12 +178,48 @@ impl SituationView {
                 matches!(envelope.body, Body::Raft(Message::RequestVote { .. } | Message::Vote { .. }))
             });
             // The stage shows the votes travel before it tells their result.
-            view.split_term = view.split_term.filter(|_| are_votes_in);
+            view.split_term =
+                (diagnosis.cause.kind == CauseKind::SplitVote && are_votes_in).then_some(view.cause.term);
 
             let law = if view.split_term.is_some() { Law::RandomTimers } else { Law::OneVotePerTerm };
             view.election_law = law.holds(cluster).then(|| law.sentence());
         }
         view
+    }
+}
+
+impl CauseView {
+    fn new(Cause { rank, kind, replicas, term, faults }: Cause) -> Self {
+        Self {
+            rank,
+            kind,
+            replicas: replicas.0.into(),
+            term: number(term.0),
+            down: faults.down.0.into(),
+            frozen: faults.frozen.0.into(),
+            slow_disks: faults.slow_disks.0.into(),
+            cut: faults.cut,
+            cut_from: faults.cut_from.0.into(),
+            cut_to: faults.cut_to.0.into(),
+            loss: faults.loss,
+            is_loss_even: faults.is_loss_even,
+        }
+    }
+}
+
+impl WaitView {
+    /// The newest request, or else an older one that has long been waiting.
+    fn new(diagnosis: &Diagnosis<'_>, cluster: &Cluster) -> Option<Self> {
+        let history = cluster.clients().history();
+        let newest = history.len().checked_sub(1).and_then(|last| Some((last, history.get(last)?)));
+        let is_old =
+            |(_, exchange): &(usize, &Exchange)| exchange.asked.after(diagnosis.long_wait()) < cluster.now();
+
+        newest.into_iter().chain(diagnosis.oldest_requests().filter(is_old)).find_map(|(number, exchange)| {
+            let (kind, replica) = diagnosis.wait(exchange)?;
+            let opens_session = matches!(*exchange.op, Op::OpenSession { .. });
+            Some(Self { number, opens_session, kind, replica: replica.0.into() })
+        })
     }
 }
 

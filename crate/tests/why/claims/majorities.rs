@@ -1,6 +1,6 @@
 //! Claims about who can reach a majority, and who can win.
 
-use raft_playground::raft::{Node, NodeId, NodeSet, Role};
+use raft_playground::raft::{Node, NodeId, NodeSet, Role, Rule};
 
 use super::{Claim, Said};
 
@@ -25,34 +25,50 @@ pub(super) const CLAIMS: &[Claim] = &[
     }),
     // `laws.rs` also tests this as a prediction.
     ("No leader can be elected: ", |said, _| {
-        let stands = |id| said.node(id).is_some_and(Node::can_campaign);
-        let may_win = |id: NodeId| {
-            let rejecting = said.replicas(|voter| {
-                let state = said.now(voter);
-                !state.configuration.members().contains(id) && state.log_end > said.now(id).log_end
-            });
-            !said.now(id).is_paused && is_quorum(said, id, said.group_of(id).without(rejecting))
-        };
-        Some(said.replicas(|id| stands(id) && may_win(id)).is_empty())
+        let stands = |id| said.node(id).is_some_and(Node::can_campaign) && !said.now(id).is_paused;
+        let is_too_slow = said.text.contains("gives up before its votes arrive");
+        Some(is_too_slow || said.replicas(|id| stands(id) && has_votes(said, id)).is_empty())
     }),
-    ("Requests wait because no majority can talk", |said, _| {
-        Some(
-            said.replicas(|id| said.now(id).configuration.members().contains(id) && reaches_quorum(said, id))
-                .is_empty(),
-        )
-    }),
-    ("Requests wait because $ gets too few replies", |said, found| {
+    ("no majority is left", |said, _| Some(nobody_reaches_quorum(said))),
+    ("voters have no majority", |said, _| Some(nobody_reaches_quorum(said))),
+    ("$ has no majority", |said, found| {
         Some(said.now(found.ids[0]).leads() && !reaches_quorum(said, found.ids[0]))
     }),
-    ("can win with the current logs. & would get too few votes: ", |said, found| {
-        Some(found.list.iter().all(|id| {
-            let would_vote = said.replicas(|voter| said.now(voter).log_end <= said.now(id).log_end);
-            !is_quorum(said, id, said.group_of(id).within(would_vote))
-        }))
+    ("$ holds it, but has no majority", |said, found| Some(!reaches_quorum(said, found.ids[0]))),
+    ("but a majority can still vote", |said, _| {
+        Some(!said.replicas(|id| said.node(id).is_some() && reaches_quorum(said, id)).is_empty())
     }),
-    ("Every majority needs a link that loses #%", |said, found| {
-        Some((100.0 * said.cluster.post().network.settings().loss).round() as u64 == found.numbers[0])
+    ("only & reach* a majority, but", |said, found| {
+        Some(found.list.iter().all(|id| reaches_quorum(said, id) && !has_votes(said, id)))
     }),
+    ("& would get too few votes: ", |said, found| Some(!found.list.iter().any(|id| has_votes(said, id)))),
+    ("a leader has to be elected first", |said, _| {
+        Some(said.replicas(|id| said.is_leader(id) && reaches_quorum(said, id)).is_empty())
+    }),
+    ("$ leads, but C", |said, found| Some(said.now(found.ids[0]).leads())),
+    ("$ is still waiting for votes", |said, found| {
+        Some(matches!(said.now(found.ids[0]).role, Some(Role::Candidate | Role::PreCandidate)))
+    }),
+    (": & are down, ", |said, found| Some(found.list.iter().all(|id| said.now(id).role.is_none()))),
+    (": $ is down, ", |said, found| Some(said.now(found.ids[0]).role.is_none())),
+    (": $ is frozen, ", |said, found| Some(said.now(found.ids[0]).is_paused)),
+    ("the network loses #% of the messages", |said, found| {
+        let per_mille = (1_000.0 * said.cluster.post().network.settings().loss).round() as u64;
+        Some([found.numbers[0], 10 * found.numbers[0]].contains(&per_mille))
+    }),
+    ("$ has a backlog", |said, found| {
+        let leader = said.now(found.ids[0]);
+        Some(leader.leads() && leader.log_end.1 >= leader.commit + 10)
+    }),
+    ("keeps forcing new elections", |said, _| {
+        let settings = &said.cluster.blueprint().settings;
+        Some(!settings.pre_vote && !settings.check_quorum)
+    }),
+    // A past frame cannot refute these. `src/explain/tests/cause.rs` tests them as predictions.
+    ("elections and commits", |_, _| Some(true)),
+    ("trips are too slow for the election timeout", |_, _| Some(true)),
+    ("every leader is soon deposed", |_, _| Some(true)),
+    ("candidates that cannot win", |_, _| Some(true)),
 ];
 
 fn is_quorum(said: &Said<'_>, id: NodeId, these: NodeSet) -> bool {
@@ -61,4 +77,17 @@ fn is_quorum(said: &Said<'_>, id: NodeId, these: NodeSet) -> bool {
 
 fn reaches_quorum(said: &Said<'_>, id: NodeId) -> bool {
     !said.now(id).is_paused && is_quorum(said, id, said.group_of(id))
+}
+
+fn has_votes(said: &Said<'_>, id: NodeId) -> bool {
+    let checks_logs = said.cluster.blueprint().rules.on(Rule::CandidateLogUpToDate);
+    let would_vote = said.replicas(|voter| !checks_logs || said.now(voter).log_end <= said.now(id).log_end);
+    is_quorum(said, id, said.group_of(id).within(would_vote))
+}
+
+/// A removed replica may reach a majority of its outdated configuration, but does not get its votes.
+fn nobody_reaches_quorum(said: &Said<'_>) -> bool {
+    let takes_part =
+        |id| said.node(id).is_some_and(|node| node.can_campaign() || node.role() == Role::Leader);
+    said.replicas(|id| takes_part(id) && reaches_quorum(said, id) && has_votes(said, id)).is_empty()
 }

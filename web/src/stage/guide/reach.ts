@@ -27,6 +27,10 @@ export function reaches(frame: Frame, from: number, to: number): boolean {
 export const lacksMajority = ({ situation }: Frame, row: number): boolean =>
   situation !== undefined && !hasRow(situation.withMajority, row);
 
+/** Whether the cluster's trouble will not end by itself. */
+export const isLasting = ({ situation }: Frame): boolean =>
+  situation?.cause.rank === 'impossible' || situation?.cause.rank === 'slow';
+
 /** Whether a replica could win an election, or commit as a leader. */
 export const canSucceed = (frame: Frame, row: number): boolean =>
   isRunning(frame, row) && !lacksMajority(frame, row);

@@ -1,66 +1,27 @@
-/**
- * The sentence while there is no step to tell: who leads, and then what waits and why. In each function, the first
- * match wins. Once a fault has settled, neither retries nor a minority's elections change the words.
- */
+/** The sentence while there is no step to tell: who leads, and what waits and why. The core has chosen the cause. */
 
-import { NOTE, REPLICA, type Frame, type Settings } from '../../engine/protocol';
+import { REPLICA, type Frame } from '../../engine/protocol';
 import { isDeposed, isLeader, leaderRow, majority } from '../../state/roles';
 import { lossPercent } from '../../ui/format';
 import { fieldOf, namerOf, type FactOptions, type Namer } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
-import { isBlocked, sidesOf } from '../network/partition';
-import { canSucceed, hasRow, isFrozen, isRunning, lacksMajority, reachedCount } from './reach';
-import { reachedShare, reaches, tooFew, workingLeader } from './reach';
-import { capitalized, fitted, numberWord, type Sentence } from './sentence';
+import { hasRow, isFrozen, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from './reach';
+import { capitalized, fitted, type Sentence } from './sentence';
 
 /** More replicas than this are counted, and not named. */
 const MAX_NAMED = 3;
 
 const rowsOf = ({ cuts }: Frame): number[] => [...cuts.keys()];
 
+const rowsIn = (frame: Frame, set: number): number[] => rowsOf(frame).filter((row) => hasRow(set, row));
+
 const termOf = (frame: Frame, row: number): number => fieldOf(frame, row, REPLICA.TERM);
 
 /** The frame must have a `situation`. */
-export function summaryOf(frame: Frame, options: FactOptions, raft?: Settings['raft']): Sentence {
+export function summaryOf(frame: Frame, options: FactOptions): Sentence {
   const name = namerOf(options);
-  return (
-    lastingTrouble(frame, name) ?? {
-      what: whoLeads(frame, name),
-      claim: waitingRequest(frame, name) ?? stateText(frame, name, raft),
-    }
-  );
-}
-
-/** A state that takes the whole line, because the elections that it causes never end. */
-export function lastingTrouble(frame: Frame, name: Namer): Sentence | undefined {
-  if (!frame.situation) return undefined;
-  const { leastLoss, mostLoss, canElect, areVotesTooSlow, doElectionsFail, disruption } = frame.situation;
-
-  if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP)))
-    return { what: 'Every replica is down.' };
-  if (leastLoss === 1 && mostLoss === 1 && !canElect)
-    return {
-      what: 'The network loses every message.',
-      claim: 'No election can be won, and nothing can be committed.',
-    };
-  if (areVotesTooSlow)
-    return {
-      what: 'No election can be won.',
-      claim: 'Every candidate gives up before its votes can arrive.',
-    };
-  // Lost votes fail elections too, and then the summary names the loss.
-  if (doElectionsFail && mostLoss === 0)
-    return { what: whoLeads(frame, name), claim: 'With these timeouts, elections keep failing.' };
-
-  // A single cut link stops mattering once another replica leads, so those elections are worth telling.
-  if (!disruption || disruption.cutFrom !== undefined) return undefined;
-
-  return {
-    what: `${name(disruption.replica)} keeps forcing new elections.`,
-    claim: disruption.isRemoved
-      ? 'It was removed, but does not know that.'
-      : 'It can send messages, but it hears no leader.',
-  };
+  const { what, claim, because } = causeWords(frame, name);
+  return { what: what ?? whoLeads(frame, name), claim: waitText(frame, name, because) ?? claim };
 }
 
 /** Without the frame's `situation`, this says only what the picture shows anyway. */
@@ -91,193 +52,199 @@ function currentLeader({ replicas }: Frame): number {
   return isDeposed(replicas, row) ? -1 : row;
 }
 
-function waitingRequest(frame: Frame, name: Namer): string | undefined {
-  const { request, canElect, mostLoss, stuck } = frame.situation!;
-  const asked = frame.answers.at(-1);
-  if (!request || asked?.outcome !== '' || request.isDone) return undefined;
+function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): string | undefined {
+  const { wait } = frame.situation!;
+  const request = wait && frame.answers.find(({ number }) => number === wait.number);
+  if (!wait || !request) return undefined;
 
-  // A get may need no majority, for example under a lease.
-  if (request.reads !== undefined && !request.isOverdue) return undefined;
+  const { client } = request;
+  const replica = name(wait.replica);
+  const waits = wait.opensSession ? `${client} waits for its session` : `${client}’s ${fitted(request.op)} waits`;
+  const isUnanswered = wait.opensSession
+    ? `${client} is still waiting for its session`
+    : `${client}’s ${fitted(request.op)} has no answer yet`;
 
-  const subject = `${asked.client}’s ${fitted(asked.op)}`;
+  switch (wait.kind) {
+    case 'cluster':
+      return ofCluster ? `${waits}, because ${ofCluster}.` : `${isUnanswered}.`;
+    case 'down':
+    case 'frozen':
+      return `${waits}, because ${replica} is ${wait.kind}.`;
+    case 'no-majority':
+      return `${waits} at ${replica}, which has no majority.`;
+    case 'cut-off':
+      return `${waits}, because ${client} is cut off from ${replica}.`;
+    case 'retry':
+      return `${isUnanswered}, so ${client} will try again.`;
+    case 'no-retry':
+      return `${isUnanswered}, and ${client} does not try again.`;
+  }
+}
+
+interface CauseWords {
+  /** Takes the place of who leads, which would change with every election. */
+  what?: string;
+  claim?: string | undefined;
+  /** Why a request waits for it, unless `what` says so. */
+  because?: string;
+}
+
+/** The same words serve as the claim, and as the reason why a request waits. */
+const stated = (clause: string): CauseWords => ({ claim: `${capitalized(clause)}.`, because: clause });
+
+function causeWords(frame: Frame, name: Namer): CauseWords {
+  const { cause } = frame.situation!;
+  const rows = rowsIn(frame, cause.replicas);
+  const who = subjectOf(rows, name);
   const leader = currentLeader(frame);
-  const { to = -1 } = request;
 
-  if (leader >= 0 && lacksMajority(frame, leader))
-    return `${subject} waits, because ${tooFew(frame, leader)} can confirm it.`;
-  if (workingLeader(frame) < 0 && !canElect) return `${subject} waits, because ${noMajorityText(frame)}.`;
-  if (request.isHeld && isDeposed(frame.replicas, to) && lacksMajority(frame, to))
-    return `${subject} waits at ${name(to)}, which has no majority.`;
+  const faults = faultsText(frame, name);
+  const so = (effect: string): CauseWords =>
+    faults ? { claim: `${capitalized(faults)}, so ${effect}.`, because: faults } : stated(effect);
 
-  // Without a retry, the client depends on the one replica that it has asked.
-  if (!request.willRetry && request.answer === undefined && to >= 0 && !isRunning(frame, to)) {
-    const state = fieldOf(frame, to, REPLICA.UP) ? 'frozen' : 'down';
-    return `${subject} waits, because ${name(to)} is ${state}.`;
+  switch (cause.kind) {
+    case 'no-majority':
+      if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP))) return { what: 'Every replica is down.' };
+      if (cause.isLossEven && cause.loss === 1)
+        return { what: 'The network loses every message.', claim: 'Nothing can be committed.' };
+      return leader >= 0 && faults ? stated(faults) : so('no majority is left');
+    case 'no-old-majority':
+      return so('the old voters have no majority');
+    case 'no-new-majority':
+      return so('the new voters have no majority');
+    case 'logs-behind':
+      return stated(
+        rows.length > 1
+          ? `only ${who} reach a majority, and their logs are behind`
+          : `only ${who} reaches a majority, and its log is behind`,
+      );
+    case 'blocking-leader':
+      return { claim: `${capitalized(faults)}, and ${who}’s heartbeats prevent an election.`, because: faults };
+    case 'lost-entries':
+      return stated(`${who} lost entries that the leader does not send again`);
+    case 'slow-votes':
+      return cause.rank === 'impossible'
+        ? { ...so('every candidate gives up before its votes arrive'), what: 'No election can be won.' }
+        : { what: 'Round trips are too slow for the election timeout.', claim: 'Elections often fail.' };
+    case 'hopeless-rivals':
+      return so('candidates that cannot win keep interrupting the others');
+    case 'fast-clock':
+      return stated(`${who} has a fast clock, and keeps starting elections that it cannot win`);
+    case 'similar-timeouts':
+      return { ...stated('the timeouts are too similar'), what: 'Elections keep failing.' };
+    case 'loss':
+      return { what: `${capitalized(faults)}.`, claim: 'Elections and commits often fail.' };
+    case 'slow-disks':
+      return so(leader < 0 ? 'elections are slow' : 'commits are slow');
+    case 'latency':
+      return stated('a round trip takes longer than an election timeout');
+    case 'rare-heartbeats':
+      return isLasting(frame)
+        ? { ...stated('heartbeats are too rare'), what: 'Leaders keep changing.' }
+        : stated('heartbeats are so rare that a follower’s timer can run out');
+    case 'removed':
+      return isLasting(frame)
+        ? { what: `${who} keeps forcing new elections.`, claim: 'It was removed, but does not know that.' }
+        : { claim: `${who} was removed, but will force a new election.` };
+    case 'disruption':
+      if (!isLasting(frame)) return { claim: `${who} cannot hear ${name(leaderRow(frame.replicas))}, so it will force a new election.` };
+      return who
+        ? { what: `${who} keeps forcing new elections.`, claim: 'It can send messages, but it hears no leader.' }
+        : { ...stated(faults), what: 'Leaders keep changing.' };
+    case 'backlog':
+      return stated(`${who} has a backlog of entries`);
+    case 'blocking-disk':
+      return { claim: 'It sends no heartbeats while it waits for its disk.' };
+    case 'later-term':
+      return { claim: `${who} steps down when it learns of term ${cause.term}.` };
+    case 'split-vote':
+      return { claim: `The votes of term ${cause.term} are split, so the replicas must vote again.` };
+    case 'election':
+      return { claim: electionText(frame, rows, faults) };
+    case 'working':
+      return { claim: workingText(frame, rows[0]!, name, faults) };
   }
-  if (workingLeader(frame) < 0) {
-    const loss = lossOf(frame);
-    return loss ? `${subject} has no answer yet, and ${loss}.` : `${subject} has no answer yet.`;
+}
+
+function electionText(frame: Frame, candidates: number[], faults: string): string {
+  const { rank, loss } = frame.situation!.cause;
+  const hasForecast = rank === 'under-way' && loss === 0;
+  if (currentLeader(frame) >= 0)
+    return hasForecast ? 'The others can elect a new leader.' : 'The others need a new leader.';
+
+  if (!faults) return 'A replica whose timer runs out asks for votes.';
+  if (!hasForecast) return `${capitalized(faults)}.`;
+
+  const best = candidates.toSorted((a, b) => reachedCount(frame, b) - reachedCount(frame, a))[0]!;
+  return `${capitalized(faults)}, but ${enoughText(frame, best)} to elect one.`;
+}
+
+function workingText(frame: Frame, leader: number, name: Namer, faults: string): string | undefined {
+  const { cause, unpromoted } = frame.situation!;
+
+  if (cause.loss > 0) return `${capitalized(faults)}, so Raft must try again.`;
+  if (cause.slowDisks !== 0) return `${capitalized(faults)}, but the others are enough.`;
+  if (faults) {
+    const reachesAll = rowsOf(frame).every((row) => reaches(frame, leader, row));
+    return `${capitalized(faults)}, but ${reachesAll ? `${name(leader)} still reaches everyone` : enoughText(frame, leader)}.`;
   }
-  if (request.isCutOff) return `${subject} waits, because ${asked.client} is cut off from ${name(leader)}.`;
 
-  // However late it is, a request that has found the leader needs no retry.
-  if (to === leader && request.isHeld) return undefined;
-
-  // If the leader cannot get the entry to its followers, that says more than the retry does.
-  const awaitsRetry = request.isOverdue && request.willRetry && mostLoss === 0 && stuck === 0;
-  return awaitsRetry ? `${subject} has no answer yet, so ${asked.client} will try again.` : undefined;
-}
-
-function noMajorityText(frame: Frame): string {
-  const [voters = [], outgoing] = voterSets(frame);
-  const needed = majority(voters.length);
-  const hasPlainCount =
-    !outgoing &&
-    needed > 1 &&
-    voters.every((row) => !isRunning(frame, row) || voterSets(frame, row).join(';') === voters.join());
-  if (!hasPlainCount) return 'too few voters can reach each other';
-
-  return `no ${numberWord(needed)} ${voters.length < frame.cuts.length ? 'voters' : 'replicas'} can reach each other`;
-}
-
-const stateText = (frame: Frame, name: Namer, raft?: Settings['raft']): string | undefined =>
-  obstacleText(frame, name) ??
-  lossText(frame) ??
-  (raft && timingText(frame, raft)) ??
-  toleratedFault(frame, name) ??
-  unpromotedText(frame, name) ??
-  routineText(frame);
-
-/** A cluster with a majority can still fail its clients. "Why?" has the cause and the remedy. */
-function timingText(frame: Frame, raft: Settings['raft']): string | undefined {
-  const { answers, now } = frame;
-  const [shortest, longest] = raft.election_timeout_ms;
-
-  // An election takes one timeout, and a split vote another. A client that was served since is not stuck.
-  const stuck = answers.find(({ client, asked, outcome }, nth) => {
-    if (outcome !== '' || now - asked <= 2 * 1000 * longest) return false;
-    return answers.slice(nth).every((later) => later.client !== client || later.outcome === '');
-  });
-  if (stuck) return `${stuck.client}’s ${fitted(stuck.op)} has no answer yet.`;
-
-  // With a layout, replicas may have timeouts of their own.
-  const areHeartbeatsRare =
-    !frame.layout && voterSets(frame).flat().length > 1 && raft.heartbeat_ms >= shortest;
-  return areHeartbeatsRare ? 'Heartbeats are so rare that a follower’s timer can run out.' : undefined;
-}
-
-/** What stops the cluster, or is about to. */
-function obstacleText(frame: Frame, name: Namer): string | undefined {
-  const { canElect, challengers, disruption, splitTerm, stuck } = frame.situation!;
-  const leader = currentLeader(frame);
-  const rows = rowsOf(frame);
-
-  if (leader >= 0 && lacksMajority(frame, leader)) return `${name(leader)} reaches ${tooFew(frame, leader)}.`;
-  if (leader >= 0 && isFrozen(frame, leader)) {
-    if (!canElect) return 'Without it, no leader can be elected.';
-
-    const loss = lossOf(frame);
-    return loss ? `The others need a new leader, but ${loss}.` : 'The others can elect a new leader.';
+  const learners = rowsIn(frame, unpromoted);
+  if (learners.length > 0) {
+    const state = learners.length > 1 ? 'stay learners, because they' : 'stays a learner, because it';
+    return `${subjectOf(learners, name)} ${state} did not catch up in time.`;
   }
-  if (leader < 0 && !canElect) return `${capitalized(noMajorityText(frame))}.`;
-  if (disruption?.cutFrom !== undefined)
-    return `${name(disruption.replica)} cannot hear ${name(disruption.cutFrom)}, so it forces new elections.`;
-  if (splitTerm !== undefined)
-    return `The votes of term ${splitTerm} are split, so the replicas must vote again.`;
-  if (leader < 0) return undefined;
-
-  // The reply to its next heartbeat tells a leader of a later term (§5.1).
-  const term = termOf(frame, leader);
-  const ahead = voterSets(frame, leader)
-    .flat()
-    .find((row) => reaches(frame, leader, row) && termOf(frame, row) > term);
-  if (ahead !== undefined)
-    return `${name(leader)} steps down when it learns of term ${termOf(frame, ahead)}.`;
-
-  const old = rows.find((row) => isDeposed(frame.replicas, row));
-  if (old !== undefined) return `${name(old)} steps down when it learns of term ${term}.`;
-
-  const challenger = rows.find((row) => hasRow(challengers, row));
-  if (challenger !== undefined)
-    return `${name(challenger)} cannot hear ${name(leader)}, so it will force a new election.`;
-
-  const behind = rows.filter((row) => hasRow(stuck, row));
-  if (behind.length > 0)
-    return `${subjectOf(behind, name)} lost entries that ${name(leader)} does not send again.`;
-  if (fieldOf(frame, leader, REPLICA.NOTE) === NOTE.WAITS_FOR_DISK)
-    return 'It is waiting for its disk, and sends no heartbeats.';
-  return undefined;
-}
-
-function lossOf({ situation }: Frame): string | undefined {
-  const { leastLoss, mostLoss } = situation!;
-  if (mostLoss === 0) return undefined;
-  if (leastLoss < mostLoss) return 'some links lose messages';
-  return `the network loses ${lossPercent(mostLoss)} of the messages`;
-}
-
-function lossText(frame: Frame): string | undefined {
-  const loss = lossOf(frame);
-  return loss && `${capitalized(loss)}, so Raft must try again.`;
-}
-
-/** "S3 is down, but four of five are enough." */
-function toleratedFault(frame: Frame, name: Namer): string | undefined {
-  const leader = workingLeader(frame);
-  const members = rowsOf(frame).filter((row) => fieldOf(frame, row, REPLICA.MEMBERSHIP) !== 0);
-  const are = (rows: number[], state: string): string[] =>
-    rows.length > 0 ? [`${subjectOf(rows, name)} ${rows.length > 1 ? 'are' : 'is'} ${state}`] : [];
-
-  const down = members.filter((row) => !fieldOf(frame, row, REPLICA.UP));
-  const frozen = members.filter((row) => !down.includes(row) && isFrozen(frame, row));
-  const faults = [...are(down, 'down'), ...are(frozen, 'frozen')];
-
-  const followers = leader < 0 ? [] : members.filter((row) => isRunning(frame, row));
-  const unreached = followers.filter((row) => isBlocked(frame.cuts, leader, row));
-  const unheard = followers.filter((row) => isBlocked(frame.cuts, row, leader));
-  if (unreached.length > 0) faults.push(`${subjectOf(unreached, name)} cannot hear ${name(leader)}`);
-  else if (unheard.length > 0) faults.push(`${name(leader)} cannot hear ${subjectOf(unheard, name)}`);
-  else if (frame.cuts.some((bits) => bits !== 0))
-    faults.push(sidesOf(frame.cuts).length > 1 ? 'the network is partitioned' : 'not every link works');
-  if (faults.length === 0) return undefined;
-
-  const able = leader >= 0 ? [leader] : rowsOf(frame).filter((row) => canSucceed(frame, row));
-  const best = able.sort((a, b) => reachedCount(frame, b) - reachedCount(frame, a))[0];
-  // A candidate may still win with votes that were cast before the fault.
-  if (best === undefined) return `${capitalized(noMajorityText(frame))}.`;
-
-  const reached = reachedShare(frame, best);
-  const fault = capitalized(faults.join(' and '));
-  if (!reached) return `${fault}, but enough voters can answer.`;
-
-  const purpose = leader < 0 ? ' to elect one' : '';
-  return `${fault}, but ${reached} ${reachedCount(frame, best) > 1 ? 'are' : 'is'} enough${purpose}.`;
-}
-
-function unpromotedText(frame: Frame, name: Namer): string | undefined {
-  const learners = rowsOf(frame).filter((row) => hasRow(frame.situation!.unpromoted, row));
-  if (learners.length === 0 || currentLeader(frame) < 0) return undefined;
-
-  const state = learners.length > 1 ? 'stay learners, because they' : 'stays a learner, because it';
-  return `${subjectOf(learners, name)} ${state} did not catch up in time.`;
-}
-
-function routineText(frame: Frame): string | undefined {
-  if (currentLeader(frame) < 0) return 'A replica whose timer runs out asks for votes.';
   return frame.cuts.length > 1 ? 'Its heartbeats tell the others that it is alive.' : undefined;
+}
+
+/** "four of five are enough". */
+function enoughText(frame: Frame, row: number): string {
+  const reached = reachedShare(frame, row);
+  if (!reached) return 'the others are enough';
+  return `${reached} ${reachedCount(frame, row) > 1 ? 'are' : 'is'} enough`;
+}
+
+/** "S3 is down, and the link from S1 to S2 is cut". Empty if the cause needs no fault. */
+function faultsText(frame: Frame, name: Namer): string {
+  const { down, frozen, slowDisks, cut, cutFrom, cutTo, loss, isLossEven } = frame.situation!.cause;
+  const subject = (set: number): string => subjectOf(rowsIn(frame, set), name);
+  const of = (set: number, one: string, several: string): string =>
+    set === 0 ? '' : `${subject(set)} ${rowsIn(frame, set).length > 1 ? several : one}`;
+
+  const isOneLink = rowsIn(frame, cutFrom | cutTo).length === 2;
+  const cuts = {
+    none: '',
+    partition: of(cutTo, 'is cut off', 'are cut off'),
+    'one-way': `the ${isOneLink ? 'link' : 'links'} from ${subject(cutFrom)} to ${subject(cutTo)} ${isOneLink ? 'is' : 'are'} cut`,
+    'both-ways': `the link between ${subject(cutFrom)} and ${subject(cutTo)} is cut`,
+    several: 'several links are cut',
+  };
+  const losses = isLossEven ? `the network loses ${lossPercent(loss)} of the messages` : 'some links lose messages';
+
+  const faults = [
+    of(down, 'is down', 'are down'),
+    of(frozen, 'is frozen', 'are frozen'),
+    cuts[cut],
+    loss > 0 ? losses : '',
+    of(slowDisks, 'has a slow disk', 'have slow disks'),
+  ];
+  return faults.filter(Boolean).join(', and ');
 }
 
 /** "S1, S2 and S4", or "4 replicas". */
 function subjectOf(rows: number[], name: Namer): string {
   const names = rows.map(name);
   if (names.length > MAX_NAMED) return `${names.length} replicas`;
-  return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : names[0]!;
+  return names.length > 1 ? `${names.slice(0, -1).join(', ')} and ${names.at(-1)}` : (names[0] ?? '');
 }
 
 /** Under load, no single request is followed. Undefined unless the cluster is in trouble. */
 export function troubleUnderLoad(frame: Frame, name: Namer): Sentence | undefined {
-  const claim = obstacleText(frame, name) ?? lossText(frame);
-  return lastingTrouble(frame, name) ?? (claim ? { what: whoLeads(frame, name), claim } : undefined);
+  const { kind, loss } = frame.situation!.cause;
+  if (kind === 'working' && loss === 0) return undefined;
+
+  const { what = whoLeads(frame, name), claim } = causeWords(frame, name);
+  return { what, claim };
 }
 
 /** Under load: what every entry waits for, or why it waits in vain. It changes only with the leader or a fault. */

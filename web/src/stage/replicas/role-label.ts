@@ -18,6 +18,7 @@ export const NOTES = [
   'wiped disk',
   'truncated log',
   'restored disk',
+  'slow disk',
   'empty disk',
   'damaged log',
 ];

@@ -6,7 +6,7 @@ import { fieldOf, namerOf } from '../draw/facts';
 import { commandOf } from '../replicas/entries';
 import { replicaName } from '../layout/geometry';
 import { hasLayer } from '../view/layers';
-import { canSucceed, lacksMajority, reaches } from '../guide/reach';
+import { canSucceed, isLasting, lacksMajority, reaches } from '../guide/reach';
 import { fitted, type Sentence } from '../guide/sentence';
 import { isOneOfSeveral, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
@@ -109,9 +109,9 @@ export function copySteps(moment: Moment): Step[] {
   }
 
   const claim = older ?? `It commits the entry once ${neededText(frame, leader, options)} have confirmed it.`;
-  const { request, mostLoss = 0, stuck = 0 } = frame.situation ?? {};
-  // If the entry takes long because the followers do not get it, the summary says why.
-  const isHindered = request?.isOverdue === true && (mostLoss > 0 || stuck !== 0);
+  const { request, cause } = frame.situation ?? {};
+  // If the entry takes long, the summary says why.
+  const isHindered = request?.isOverdue === true && (isLasting(frame) || cause?.loss !== 0);
   return [
     {
       ...appends,

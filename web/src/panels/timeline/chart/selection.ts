@@ -25,6 +25,8 @@ export async function askAt(at: number, asked: Question): Promise<void> {
   question.value = asked;
 }
 
-export function explainOutage(outage: MeasuredOutage): void {
-  void askAt(Math.round(outage.until_ms * 1000), { about: 'outage' });
+/** At the end of an outage, its cause is gone. */
+export function explainOutage({ from_ms, until_ms, over }: MeasuredOutage): void {
+  const ms = over ? (from_ms + until_ms) / 2 : until_ms;
+  void askAt(Math.round(ms * 1000), { about: 'outage' });
 }
