@@ -42,7 +42,10 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
 
   return [
     [/^C1 got no answer, .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
-    [/C1’s .* (?:waits|has no answer yet)/, () => request?.outcome === ''],
+    [
+      /C1’s (.*?)…? (?:waits|has no answer yet)/,
+      (command) => frame.answers.some(({ op, outcome }) => op.startsWith(command) && outcome === ''),
+    ],
     [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
     [/(S\d) .*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],

@@ -72,7 +72,8 @@ function disagreement(summary: string, why: string): string | undefined {
     const isNamed = /^S\d leads/.test(verdict) || new RegExp(`${named} [^.]* keeps forcing`).test(verdict);
     return isNamed && (disruptors.length === 0 || disruptors.includes(named)) ? undefined : 'lasting trouble';
   }
-  if (/keeps forcing/.test(verdict) || (disruptors.length > 0 && /alive/.test(summary))) return 'lasting trouble';
+  if (/keeps forcing/.test(verdict) || (disruptors.length > 0 && /alive/.test(summary)))
+    return 'lasting trouble';
   if (summary.startsWith('Leaders keep changing')) return /soon deposed/.test(why) ? undefined : 'cut link';
 
   if (/^Every replica|loses every message/.test(summary))
@@ -82,7 +83,9 @@ function disagreement(summary: string, why: string): string | undefined {
   if (/^(S\d) leads/.exec(summary)?.[1] !== leader) return 'leader';
   if (summary.includes('but is frozen') || summary.startsWith('There is no leader, but')) return undefined;
 
-  const lacksMajority = /^No leader can|but has no majority/.test(summary);
+  const lacksMajority = /^No leader can|(but has|so) no majority|a new leader|prevent an election/.test(
+    summary,
+  );
   return lacksMajority === (isPowerless || isHopeless) ? undefined : 'majority';
 }
 
@@ -155,7 +158,11 @@ const cutBetween = (at_ms: number, one: string, other: string) => ({
 /** The frame at 2 s of a run that S1 leads at first. */
 function frameAfter(actions: object[], settings: object = {}) {
   const session = new Session(load, () => 0);
-  const scenario = { ...newRun('Cause', [10, 10]), ...settings, actions: [at(20, 'time_out', 'S1'), ...actions] };
+  const scenario = {
+    ...newRun('Cause', [10, 10]),
+    ...settings,
+    actions: [at(20, 'time_out', 'S1'), ...actions],
+  };
   session.answer({ type: 'open', text: JSON.stringify(scenario) });
   return frameOf(session.answer({ type: 'advance', to: 2_000_000 }));
 }
@@ -176,11 +183,25 @@ test.for<[string, object[], object?]>([
   ],
   [
     'S4 and S5 are cut off, but three of four voters are enough.',
-    [at(200, 'remove', 'S5'), { at_ms: 250, do: 'partition', groups: [['S1', 'S2', 'S3'], ['S4', 'S5']] }],
+    [
+      at(200, 'remove', 'S5'),
+      {
+        at_ms: 250,
+        do: 'partition',
+        groups: [
+          ['S1', 'S2', 'S3'],
+          ['S4', 'S5'],
+        ],
+      },
+    ],
   ],
   [
     'S6 and S7 are down, so the new voters have no majority.',
-    [{ at_ms: 200, do: 'configure', voters: ['S1', 'S6', 'S7'] }, at(250, 'crash', 'S6'), at(250, 'crash', 'S7')],
+    [
+      { at_ms: 200, do: 'configure', voters: ['S1', 'S6', 'S7'] },
+      at(250, 'crash', 'S6'),
+      at(250, 'crash', 'S7'),
+    ],
     { replicas: 7, voters: 5 },
   ],
 ])('the summary says: %s', ([words, actions, settings]) => {

@@ -13,7 +13,7 @@ export const hasRow = (set: number | undefined, row: number): boolean => (((set 
 export const isFrozen = (frame: Frame, row: number): boolean =>
   fieldOf(frame, row, REPLICA.NOTE) === NOTE.PAUSED;
 
-export const isRunning = (frame: Frame, row: number): boolean =>
+const isRunning = (frame: Frame, row: number): boolean =>
   fieldOf(frame, row, REPLICA.UP) === 1 && !isFrozen(frame, row);
 
 /** Whether a message from one replica can reach the other, and be answered. */

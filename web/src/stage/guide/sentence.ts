@@ -46,8 +46,6 @@ export function eventSentence(event: EventView): Sentence {
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export const numberWord = (count: number): string => NUMBERS[count] ?? String(count);
-
 /** "three of five", "11 of 21". */
 export const share = (part: number, whole: number): string =>
   whole < NUMBERS.length ? `${NUMBERS[part]} of ${NUMBERS[whole]}` : `${part} of ${whole}`;

@@ -52,6 +52,11 @@ function currentLeader({ replicas }: Frame): number {
   return isDeposed(replicas, row) ? -1 : row;
 }
 
+const isOnlyLeader = (frame: Frame, row: number): boolean =>
+  row >= 0 &&
+  !isFrozen(frame, row) &&
+  rowsOf(frame).every((other) => other === row || !isLeader(frame.replicas, other));
+
 function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): string | undefined {
   const { wait } = frame.situation!;
   const request = wait && frame.answers.find(({ number }) => number === wait.number);
@@ -59,7 +64,9 @@ function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): str
 
   const { client } = request;
   const replica = name(wait.replica);
-  const waits = wait.opensSession ? `${client} waits for its session` : `${client}’s ${fitted(request.op)} waits`;
+  const waits = wait.opensSession
+    ? `${client} waits for its session`
+    : `${client}’s ${fitted(request.op)} waits`;
   const isUnanswered = wait.opensSession
     ? `${client} is still waiting for its session`
     : `${client}’s ${fitted(request.op)} has no answer yet`;
@@ -104,10 +111,13 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
 
   switch (cause.kind) {
     case 'no-majority':
-      if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP))) return { what: 'Every replica is down.' };
+      if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP)))
+        return { what: 'Every replica is down.' };
       if (cause.isLossEven && cause.loss === 1)
         return { what: 'The network loses every message.', claim: 'Nothing can be committed.' };
-      return leader >= 0 && faults ? stated(faults) : so('no majority is left');
+
+      // For a single leader that runs, the first sentence already says that it has no majority.
+      return faults && isOnlyLeader(frame, leader) ? stated(faults) : so('no majority is left');
     case 'no-old-majority':
       return so('the old voters have no majority');
     case 'no-new-majority':
@@ -119,7 +129,10 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
           : `only ${who} reaches a majority, and its log is behind`,
       );
     case 'blocking-leader':
-      return { claim: `${capitalized(faults)}, and ${who}’s heartbeats prevent an election.`, because: faults };
+      return {
+        claim: `${capitalized(faults)}, and ${who}’s heartbeats prevent an election.`,
+        because: faults,
+      };
     case 'lost-entries':
       return stated(`${who} lost entries that the leader does not send again`);
     case 'slow-votes':
@@ -147,9 +160,15 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
         ? { what: `${who} keeps forcing new elections.`, claim: 'It was removed, but does not know that.' }
         : { claim: `${who} was removed, but will force a new election.` };
     case 'disruption':
-      if (!isLasting(frame)) return { claim: `${who} cannot hear ${name(leaderRow(frame.replicas))}, so it will force a new election.` };
+      if (!isLasting(frame))
+        return {
+          claim: `${who} cannot hear ${name(leaderRow(frame.replicas))}, so it will force a new election.`,
+        };
       return who
-        ? { what: `${who} keeps forcing new elections.`, claim: 'It can send messages, but it hears no leader.' }
+        ? {
+            what: `${who} keeps forcing new elections.`,
+            claim: 'It can send messages, but it hears no leader.',
+          }
         : { ...stated(faults), what: 'Leaders keep changing.' };
     case 'backlog':
       return stated(`${who} has a backlog of entries`);
@@ -219,7 +238,9 @@ function faultsText(frame: Frame, name: Namer): string {
     'both-ways': `the link between ${subject(cutFrom)} and ${subject(cutTo)} is cut`,
     several: 'several links are cut',
   };
-  const losses = isLossEven ? `the network loses ${lossPercent(loss)} of the messages` : 'some links lose messages';
+  const losses = isLossEven
+    ? `the network loses ${lossPercent(loss)} of the messages`
+    : 'some links lose messages';
 
   const faults = [
     of(down, 'is down', 'are down'),
