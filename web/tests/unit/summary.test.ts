@@ -83,9 +83,7 @@ function disagreement(summary: string, why: string): string | undefined {
   if (/^(S\d) leads/.exec(summary)?.[1] !== leader) return 'leader';
   if (summary.includes('but is frozen') || summary.startsWith('There is no leader, but')) return undefined;
 
-  const lacksMajority = /^No leader can|(but has|so) no majority|a new leader|prevent an election/.test(
-    summary,
-  );
+  const lacksMajority = /^No leader can|but has no majority/.test(summary);
   return lacksMajority === (isPowerless || isHopeless) ? undefined : 'majority';
 }
 

@@ -36,14 +36,13 @@ export function whoLeads(frame: Frame, name: Namer): string {
   if (rival !== undefined) return `${leader} and ${name(rival)} both lead term ${term}.`;
   if (isDeposed(replicas, row)) return `There is no leader, but ${leader} thinks it still leads.`;
   if (isFrozen(frame, row)) return `${leader} leads, but is frozen.`;
+  if (lacksMajority(frame, row)) return `${leader} leads, but has no majority.`;
 
   if (others.length > 0) {
     const belief = others.length > 1 ? 'think they still lead' : 'thinks it still leads';
     return `${leader} leads term ${term}, but ${subjectOf(others, name)} ${belief}.`;
   }
-  return lacksMajority(frame, row)
-    ? `${leader} leads, but has no majority.`
-    : `${leader} leads term ${term}.`;
+  return `${leader} leads term ${term}.`;
 }
 
 /** The row of the leader that no later one has replaced, or else −1. */
@@ -51,11 +50,6 @@ function currentLeader({ replicas }: Frame): number {
   const row = leaderRow(replicas);
   return isDeposed(replicas, row) ? -1 : row;
 }
-
-const isOnlyLeader = (frame: Frame, row: number): boolean =>
-  row >= 0 &&
-  !isFrozen(frame, row) &&
-  rowsOf(frame).every((other) => other === row || !isLeader(frame.replicas, other));
 
 function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): string | undefined {
   const { wait } = frame.situation!;
@@ -116,8 +110,8 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
       if (cause.isLossEven && cause.loss === 1)
         return { what: 'The network loses every message.', claim: 'Nothing can be committed.' };
 
-      // For a single leader that runs, the first sentence already says that it has no majority.
-      return faults && isOnlyLeader(frame, leader) ? stated(faults) : so('no majority is left');
+      // For a leader that runs, the first sentence already says that it has no majority.
+      return faults && leader >= 0 && !isFrozen(frame, leader) ? stated(faults) : so('no majority is left');
     case 'no-old-majority':
       return so('the old voters have no majority');
     case 'no-new-majority':
