@@ -42,12 +42,16 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
 
   return [
     [/^C1 sends .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],
-    [/C1’s .* (?:waits|has no answer yet)|waiting for its session/, () => request?.outcome === ''],
+    [
+      /C1’s (.*?)…? (?:waits|has no answer yet)/,
+      (command) => frame.answers.some(({ op, outcome }) => op.startsWith(command) && outcome === ''),
+    ],
+    [/waiting for its session/, () => frame.situation?.request?.outcome === ''],
     [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
     [/(S\d) (?:(?!But S).)*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],
     [
-      /^No leader can be elected/,
+      /^No leader can be elected(?!.* behind)/,
       () => running.every((one) => mayLackMajority(one) || !votersOf(one).includes(one)),
     ],
     [/^Every replica is down/, () => names.every((name) => !read(name, REPLICA.UP))],
@@ -138,7 +142,10 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       (down) => names.filter((one) => !read(one, REPLICA.UP)).length >= Number(down),
     ],
     [/(S\d) (?:leads, but is|is|are) frozen/, isFrozen],
-    [/partitioned|[Nn]ot every link/, () => frame.cuts.some((bits) => bits !== 0)],
+    [/(?:is|are) cut/, () => frame.cuts.some((bits) => bits !== 0)],
+    [/link from (S\d) to (S\d) is cut/, isCut],
+    [/link between (S\d) and (S\d) is cut/, (one, other) => isCut(one, other) && isCut(other, one)],
+    [/(S\d) still reaches everyone/, (name) => reached(name) === votersOf(name).length],
     [
       /(\w+) of (\w+) (?:voters )?(?:is|are) (not )?enough/,
       (has, of, not) => {

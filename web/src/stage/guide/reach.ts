@@ -13,7 +13,7 @@ export const hasRow = (set: number | undefined, row: number): boolean => (((set 
 export const isFrozen = (frame: Frame, row: number): boolean =>
   fieldOf(frame, row, REPLICA.NOTE) === NOTE.PAUSED;
 
-export const isRunning = (frame: Frame, row: number): boolean =>
+const isRunning = (frame: Frame, row: number): boolean =>
   fieldOf(frame, row, REPLICA.UP) === 1 && !isFrozen(frame, row);
 
 /** Whether a message from one replica can reach the other, and be answered. */
@@ -26,6 +26,10 @@ export function reaches(frame: Frame, from: number, to: number): boolean {
 
 export const lacksMajority = ({ situation }: Frame, row: number): boolean =>
   situation !== undefined && !hasRow(situation.withMajority, row);
+
+/** Whether the cluster's trouble will not end by itself. */
+export const isLasting = ({ situation }: Frame): boolean =>
+  situation?.cause.rank === 'impossible' || situation?.cause.rank === 'slow';
 
 /** Whether a replica could win an election, or commit as a leader. */
 export const canSucceed = (frame: Frame, row: number): boolean =>
