@@ -26,6 +26,8 @@ export class Person {
   readonly stage: Locator;
   readonly inspector: Locator;
   readonly client: Locator;
+  /** The command field. */
+  readonly request: Locator;
   readonly events: Locator;
   readonly logs: Locator;
   readonly transport: Locator;
@@ -42,6 +44,7 @@ export class Person {
     this.stage = page.getByRole('main', { name: 'Stage' });
     this.inspector = page.getByRole('region', { name: 'Details' });
     this.client = page.getByRole('region', { name: 'Client' });
+    this.request = page.getByRole('textbox', { name: 'Request', exact: true });
     this.events = page.getByRole('region', { name: 'Events' });
     this.logs = this.stage.getByRole('application', { name: /^Log entries/ });
     this.transport = page.getByRole('contentinfo', { name: 'Playback controls' });
@@ -209,7 +212,7 @@ export class Person {
   async shows(panel: Panel): Promise<Locator> {
     if (await this[panel].isVisible()) return this[panel];
     if (panel === 'settings') await this.picks('Tools', 'Settings');
-    else if (panel === 'client') await this.page.keyboard.press('p');
+    else if (panel === 'client') await this.picks('View', 'Client');
     else if (panel in KEYS) await this.page.keyboard.press(KEYS[panel]!);
     await this[panel].waitFor();
     return this[panel];
@@ -233,14 +236,11 @@ export class Person {
     await this.transport.getByLabel('Speed').selectOption({ label: `${wanted}× speed` });
   }
 
-  /** Types a request into the form and sends it. */
-  async asks(op: string, fields: Record<string, string>): Promise<void> {
-    await this.shows('client');
-    await this.client.getByRole('radio', { name: op, exact: true }).check();
-    for (const [label, text] of Object.entries(fields)) {
-      await this.client.getByLabel(label, { exact: true }).fill(text);
-    }
-    await this.client.getByRole('button', { name: 'Send' }).click();
+  /** Types a line into the command field, wherever that is, and sends it. */
+  async asks(line: string): Promise<void> {
+    if (!(await this.request.isVisible())) await this.page.keyboard.press('p');
+    await this.request.fill(line);
+    await this.page.locator('.command').getByRole('button', { name: 'Send' }).click();
   }
 
   /** Pastes text onto the page itself, with the keyboard. */

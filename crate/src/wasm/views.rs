@@ -6,8 +6,10 @@ pub(super) mod mechanisms;
 mod quorums;
 mod repairs;
 pub(super) mod situation;
+pub(super) mod stores;
 pub(super) mod tiles;
 mod values;
+mod words;
 
 use serde::Serialize;
 use tsify::Tsify;
@@ -318,7 +320,7 @@ pub struct EntryView {
     index: f64,
     term: f64,
     text: String,
-    /// For a configuration, the change that it makes.
+    /// Its label, if that differs from its text: the change that a configuration makes, or "cas x 1→2".
     #[tsify(optional)]
     short: Option<String>,
     on: Vec<String>,
@@ -347,7 +349,7 @@ impl EntryView {
             text: entry.text(),
             short: match &entry.payload {
                 Payload::Internal(Some(new)) => Some(changes::label(**new, replica.log(), index, cluster)),
-                _ => None,
+                _ => Some(words::entry_text(entry)).filter(|label| *label != entry.text()),
             },
             on: cluster.replicas().iter().filter(holds).map(|other| other.id().to_string()).collect(),
         })
@@ -380,7 +382,7 @@ impl AnswerView {
         Self {
             number,
             client: exchange.client.to_string(),
-            op: exchange.op.to_string(),
+            op: words::request_text(&exchange.op),
             outcome: answer.map_or("", |(_, _, reply)| reply.name()),
             value,
             from: answer.map(|(_, by, _)| by.to_string()),

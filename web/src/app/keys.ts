@@ -1,7 +1,7 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
 import { redo, stepBack, undo, jumpTo } from '../state/moment';
 import { fetched } from '../state/parts';
-import { act, actionsShown, can, frame, step, toggle, transport } from '../state/run';
+import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
 import { neighbouringSpeed, singleKeys } from '../state/preferences';
 import { tool } from '../stage/input/tool';
@@ -131,7 +131,7 @@ export const BINDINGS: Record<KeyName, Binding> = {
   groups: { on: ['g'], run: () => opens('groups', can('heal')) },
   members: { on: ['m'], run: () => opens('members', can('configure')) },
   heal: { on: ['h'], run: healAll },
-  put: { on: ['p'], run: () => ask({ op: 'put' }) },
+  put: { on: ['p'], run: enterRequest },
   history: { on: ['y'], run: () => toggleBottomPanel('history') },
   branches: { on: ['b'], run: () => toggleBottomPanel('branches') },
   diagram: { on: ['0'], run: () => toggleBottomPanel('diagram') },
@@ -164,6 +164,12 @@ let opened = -Infinity;
 function find(): void {
   toggleBottomPanel('find');
   if (isSeen('find')) opened = performance.now();
+}
+
+function enterRequest(): void {
+  // The forms for students' programs may have no text field.
+  if (!playback.peek()) opened = performance.now();
+  ask({});
 }
 
 /** When presenting, the next step may also be a scripted action. */
@@ -203,7 +209,7 @@ const REPEATED = new Set(['.', 'ArrowRight', ',', 'ArrowLeft', '[', ']']);
 
 export function onKey(e: KeyboardEvent): void {
   // Modal dialogs and menus handle their own keys, and nothing behind them should act.
-  if (document.querySelector('dialog:modal, [popover]:popover-open')) return;
+  if (document.querySelector('dialog:modal, [popover]:popover-open:not(.command-popup)')) return;
   // The stage's shortcuts rest while a place hides it.
   if (openPlace.peek() && e.key !== 'F6') {
     if (e.key === 'Escape' && !e.defaultPrevented && !e.isComposing) leave();

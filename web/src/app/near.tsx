@@ -6,7 +6,7 @@ import { adopt } from '../adopt';
 import type { MessageView } from '../engine/protocol';
 import { Icon } from '../ui/icons';
 import { Offers } from '../panels/inspector/parts';
-import { ask, openRequestMenu, shown, togglePanel, workbench } from '../panels/view';
+import { ask, hasToolbarField, shown, togglePanel, workbench } from '../panels/view';
 import { arrange, boxOfMessage } from '../stage/messages/arrangement';
 import { clamp, type Box, type Layout, type Point } from '../stage/layout/geometry';
 import { centerOf, trayOutlines } from '../stage/layout/label-layout';
@@ -72,7 +72,7 @@ export function NearSelection() {
   const nth = Number(name.slice(1)) - 1;
   if (pick.kind === 'client') {
     return (
-      (details || openRequestMenu.value) && (
+      (details || hasToolbarField.value) && (
         <Near name={name} at={layout.clients[nth]} reach={34}>
           {can('request') && <button onClick={() => ask({ client: name })}>Send a request…</button>}
           {details}
@@ -160,7 +160,7 @@ export function Near({ name, at, reach, size, children }: NearProps) {
 
 /** Elements that the bar should not cover, with the cost per covered pixel. */
 const OBSTACLES = {
-  '.body, .toolbar > button': 40,
+  '.body, .toolbar > :is(button, form)': 40,
   '.name, .notice, .story, [role="alert"]': 60,
   '.say': 0.2,
   '.stage-card': 8,

@@ -9,6 +9,7 @@ import {
   closePanel,
   bottomPanels,
   isGuided,
+  opened,
   room,
   settingsOpen,
   shown,
@@ -81,12 +82,13 @@ export function Panels() {
 
 type FormPlace = 'below-guide' | 'below-workbench' | 'left' | 'right';
 
-/** The client form takes its room from a column that is already there, so that the ring keeps its size. */
+/** The Client panel takes its room from a column that is already there, so that the ring keeps its size. */
 function formPlace(): FormPlace {
   if (presenting.value) return 'right';
 
   const isWide = room.value === 'wide';
-  const others = ORDER.filter((panel) => panel !== 'client' && shown.value.includes(panel));
+  // An answer to "Why?" comes and goes, and must not move the panel that asked for it.
+  const others = ORDER.filter((panel) => panel !== 'client' && opened.value.includes(panel));
   if (workbench.value) return isWide && others.length === 0 ? 'below-workbench' : 'right';
   if (isGuided.value) return isWide ? 'below-guide' : 'right';
 

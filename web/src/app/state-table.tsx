@@ -3,28 +3,32 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
+import type { StoreFacts } from '../engine/mechanisms';
 import { REPLICA, type EntryView, type Frame } from '../engine/protocol';
 import { Announcer } from '../panels/announcer';
 import { clusterStatus } from '../stage/guide/narration';
 import { read, replicaCount, replicaName, replicaNames } from '../panels/packed';
+import { comparedStores, newestOf } from '../stage/draw/store-cards';
 import { cardSentences } from '../stage/view/cards';
 import { standing } from '../stage/input/entry-tip';
 import { inDueOrder } from '../stage/input/message-lines';
 import { sentenceOf } from '../stage/messages/message-names';
 import { networkOf, networkSentences } from '../stage/network/network';
+import { entryText } from '../stage/replicas/entries';
 import { linksText, regionOf, timerText } from '../stage/replicas/replica-words';
 import { shownNotes } from '../stage/view/shown-facts';
 import { entry, stepBack } from '../state/moment';
 import { changedFrame } from '../state/paced-frame';
 import { isDeposed, leaderRow, memberOf, type Member } from '../state/roles';
 import { frame, pauseFor, playback, settings, shownName, step, wallClock } from '../state/run';
+import { useInquiry } from '../state/use-inquiry';
 import { Dialog } from '../ui/dialog';
-import { count, ms } from '../ui/format';
+import { count, ms, plural } from '../ui/format';
 import css from './state-table.css?inline';
 
 adopt(css);
 
-/** How many log indexes are shown at a time. */
+/** How many keys or log indexes are shown at a time. */
 const PAGE = 20;
 
 export function StateDialog() {
@@ -41,6 +45,7 @@ export function StateDialog() {
           <button onClick={() => void stepBack()}>Step back</button>
           <button onClick={() => void step()}>Step</button>
         </div>
+        <Stores now={now} />
         <Replicas now={now} />
         {network.length > 0 && <Sentences title="Regions and links" of={network} />}
         <Logs now={now} />
@@ -57,13 +62,16 @@ interface TableProps {
   /** The heading of the first column. Each replica has one of the others. */
   corner: string;
   now: Frame;
+  /** A sentence above the table. */
+  summary?: string;
   children: ComponentChildren;
 }
 
-function Table({ title, corner, now, children }: TableProps) {
+function Table({ title, corner, now, summary, children }: TableProps) {
   return (
     <>
       <h3>{title}</h3>
+      {summary && <p class="state-summary">{summary}</p>}
       <div class="state-scroller" role="region" aria-label={title} tabIndex={0}>
         <table aria-label={title}>
           <thead>
@@ -163,6 +171,114 @@ function Replicas({ now }: { now: Frame }) {
   );
 }
 
+const storesOf = (now: Frame | null): StoreFacts[] =>
+  now ? comparedStores(now.mechanisms?.stores ?? [], now) : [];
+
+/** A playback tells only of the keys that were used last. */
+function recentKeys(now: Frame) {
+  const stores = storesOf(now);
+  const all = (now.mechanisms?.keys ?? []).map((key, nth) => ({
+    key,
+    values: stores.map(({ values }) => values[nth] ?? ''),
+  }));
+  const differing = all.filter(({ values }) => new Set(values).size > 1);
+  return { rows: [...new Set([...differing, ...all])], total: all.length, differing: differing.length };
+}
+
+function storesSummary(total: number, differing: number): string {
+  const keys = plural(total, playback.value ? 'recently used key' : 'key');
+  if (differing > 0) return `The stores differ on ${count(differing)} of ${keys}.`;
+  return `The stores are equal, with ${keys}.`;
+}
+
+function Stores({ now }: { now: Frame }) {
+  const skipped = useSignal(0);
+  const asked = useInquiry(
+    () => {
+      const replicas = storesOf(frame.value).reduce((bits, { replica }) => bits | (1 << replica), 0);
+      return { ask: 'stores', replicas, skipped: skipped.value, count: PAGE };
+    },
+    () => frame.value?.events,
+  );
+
+  const stores = storesOf(now);
+  const table = playback.value ? recentKeys(now) : asked;
+  useEffect(() => {
+    if (table && skipped.value >= table.total) skipped.value = 0;
+  }, [table]);
+
+  if (!table || (playback.value && stores.length === 0)) return null;
+  if (table.total === 0 || stores.length === 0)
+    return <Sentences title="Stores" of={['No running replica has a key.']} />;
+
+  const { rows, total, differing } = table;
+  const last = skipped.value + rows.length;
+  return (
+    <div class="state-stores">
+      <Table title="Stores" corner="Key" now={now} summary={storesSummary(total, differing)}>
+        {rows.map(({ key, values }, nth) => (
+          <tr key={nth}>
+            <th scope="row">
+              <WrappedText text={key} />
+            </th>
+            {rowsOf(now).map((row) => (
+              <StoreCell key={row} now={now} row={row} stores={stores} values={values} />
+            ))}
+          </tr>
+        ))}
+      </Table>
+      {total > PAGE && (
+        <div class="state-pages">
+          <button disabled={skipped.value === 0} onClick={() => (skipped.value -= PAGE)}>
+            Previous keys
+          </button>
+          <button disabled={skipped.value + PAGE >= total} onClick={() => (skipped.value += PAGE)}>
+            Next keys
+          </button>
+          <span class="quiet-text">{`Keys ${count(skipped.value + 1)} to ${count(last)}, and ${count(total - rows.length)} more`}</span>
+        </div>
+      )}
+    </div>
+  );
+}
+
+interface StoreCellProps {
+  now: Frame;
+  row: number;
+  stores: StoreFacts[];
+  /** One key's value in each of `stores`. */
+  values: string[];
+}
+
+function StoreCell({ now, row, stores, values }: StoreCellProps) {
+  const store = stores.find(({ replica }) => replica === row);
+  if (!store) {
+    const reason = playback.value ? 'unknown' : 'not a member';
+    return (
+      <td>
+        <small>{read(now, row, REPLICA.UP) ? reason : 'down'}</small>
+      </td>
+    );
+  }
+
+  const newest = newestOf(stores);
+  const value = values[stores.indexOf(store)];
+  const differs = value !== values[stores.indexOf(newest)];
+  return (
+    <td data-differs={differs}>
+      {value ? <WrappedText text={value} /> : <i>not set</i>}{' '}
+      {differs && <small>{store.applied < newest.applied ? 'outdated' : 'differs'}</small>}
+    </td>
+  );
+}
+
+/** A longer text gets a wider column before it wraps. */
+const WrappedText = ({ text }: { text: string }) => (
+  <span class="state-text" translate={false} style={{ minWidth: `${Math.min(text.length, 16)}ch` }}>
+    {text}
+  </span>
+);
+
 /** Some indexes of all logs at one moment. */
 interface LogPage {
   of: Frame;
@@ -251,7 +367,7 @@ function Entry({
   const state = playback.value ? ownState : standing(now, row, index);
   return (
     <>
-      <span translate={false}>{found.text}</span> <small>{`term ${found.term}, ${state}`}</small>
+      <span translate={false}>{entryText(found)}</span> <small>{`term ${found.term}, ${state}`}</small>
     </>
   );
 }

@@ -1,5 +1,6 @@
 /** The top of the stage: requests, load, network and faults on the left, the state of the cluster on the right. */
-import { useComputed } from '@preact/signals';
+import { computed, useComputed } from '@preact/signals';
+import { useLayoutEffect } from 'preact/hooks';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Loading } from '../ui/loading';
@@ -11,7 +12,17 @@ import { editRegions } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
 import { embedded } from '../state/storage';
 import { cutCount } from '../panels/packed';
-import { ask, isGuided, room } from '../panels/view';
+import {
+  ask,
+  hasToolbarField,
+  isGuided,
+  presenting,
+  room,
+  settingsOpen,
+  shown,
+  showPanel,
+  workbench,
+} from '../panels/view';
 import { tool } from '../stage/input/tool';
 import { changedFrame, clients } from '../state/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../stage/guide/narration';
@@ -21,7 +32,7 @@ import { question } from '../state/selection';
 import { forbids } from '../state/offers';
 import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
 import { Orders } from '../panels/orders';
-import { hasRequestMenu, RequestMenu } from './request-menu';
+import { CommandField } from '../panels/command/field';
 
 const LoadForm = onDemand<MenuFormProps>(
   () => import('../panels/controls/load').then((m) => m.LoadForm),
@@ -39,7 +50,15 @@ const FaultsForm = onDemand(
   Loading,
 );
 
-export function Toolbar() {
+/** Otherwise the toolbar has only a corner or a narrow row, and the field is in the Client panel. */
+const hasRoomForField = computed(() => {
+  if (!hasRunControls.value || presenting.value || workbench.value) return false;
+  if (room.value === 'wide') return !shown.value.includes('client');
+  return room.value === 'medium' && shown.value.length === 0 && !settingsOpen.value;
+});
+
+/** An embed shows only the panels that its address names, so it decides where the field is. */
+export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boolean }) {
   const hasControls = hasRunControls.value;
   const status = useComputed(networkStatus).value;
   const whole = useComputed(() => !changedFrame.value || cutCount(changedFrame.value) === 0).value;
@@ -81,12 +100,13 @@ export function Toolbar() {
   ];
   return (
     <>
-      {playback.value ? null : <QuickRequests refusal={noPut} />}
+      {playback.value ? null : <QuickRequests refusal={noPut} hasField={hasField} />}
+      {hasField && !playback.value && <ToolbarField />}
       {playback.value && can('request') && (
         <button
           aria-disabled={noPut !== undefined}
           title={noPut ?? (startsCommands ? `${verb} a command (P)` : 'Store or read a value (P)')}
-          onClick={() => (noPut ? notifyAboutMoment(noPut) : ask({ op: 'put' }))}
+          onClick={() => (noPut ? notifyAboutMoment(noPut) : ask({}))}
         >
           <Icon name="key" />
           {startsCommands ? `${verb}…` : 'Put a key…'}
@@ -132,7 +152,26 @@ function FaultsMenu() {
   return <Menu name="Faults" look="" groups={[]} Form={FaultsForm} status={status} />;
 }
 
-function QuickRequests({ refusal }: { refusal: string | undefined }) {
+function ToolbarField() {
+  useLayoutEffect(() => {
+    hasToolbarField.value = true;
+    return () => void (hasToolbarField.value = false);
+  }, []);
+
+  return (
+    <CommandField isCompact>
+      {!embedded && (
+        <footer>
+          <button type="button" class="quiet" tabIndex={-1} onClick={() => showPanel('client')}>
+            Show all answers
+          </button>
+        </footer>
+      )}
+    </CommandField>
+  );
+}
+
+function QuickRequests({ refusal, hasField }: { refusal: string | undefined; hasField: boolean }) {
   const put = nextPut.value;
   const get = nextGet.value;
   const reason = refusal ?? (clients.value === 0 ? 'This run has no clients.' : undefined);
@@ -149,10 +188,9 @@ function QuickRequests({ refusal }: { refusal: string | undefined }) {
         Put {put.key}={put.value}
       </button>
       <button {...button(`${get.client} reads ${get.key}`, () => sendRequest(get))}>Get</button>
-      {hasRequestMenu.value && <RequestMenu />}
-      {/* A phone has a tab for the form. */}
-      {room.value !== 'phone' && !hasRequestMenu.value && (
-        <button aria-label="Another request…" {...button('Another request… (P)', () => ask({ op: 'put' }))}>
+      {/* A phone has a tab for the field. */}
+      {room.value !== 'phone' && !hasField && (
+        <button aria-label="Type a request…" {...button('Type a request… (P)', () => ask({}))}>
           <Icon name="more" size={14} />
         </button>
       )}

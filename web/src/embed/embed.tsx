@@ -109,7 +109,7 @@ function EmbeddedStage({ panels }: Pick<Parameters, 'panels'>) {
     <div class="embed-bar">
       {hasToolbar && (
         <div class="toolbar">
-          <Toolbar />
+          <Toolbar hasField={!panels.includes('client')} />
         </div>
       )}
       {hasSwitch && <ViewSwitch />}

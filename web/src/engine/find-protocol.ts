@@ -5,6 +5,7 @@ import type {
   RequestDot,
   RequestParts,
   SettingView,
+  StoresView,
   SuggestionsView,
 } from './pkg/raft_playground';
 import type { AnswerView, BadInput, EventView } from './protocol';
@@ -18,6 +19,8 @@ export type Inquiry =
   | SettingsInquiry
   | EventsInquiry
   | AnswerInquiry
+  | StoresInquiry
+  | ReplayInquiry
   | MeasureInquiry;
 
 export type MeasureInquiry =
@@ -37,6 +40,15 @@ export type EventsInquiry = { ask: 'events'; before: number; count: number };
 
 /** A request that is too old to be among a frame's `answers`. */
 export type AnswerInquiry = { ask: 'answer'; request: number };
+
+/** Part of a table that compares the stores of some replicas, which are given as bits. */
+export type StoresInquiry = { ask: 'stores'; replicas: number; skipped: number; count: number };
+
+/**
+ * Asks whether the clients' history on this branch stays the same with another scenario. The worker replays for a few
+ * milliseconds per request: ask again until `done`.
+ */
+export type ReplayInquiry = { ask: 'replay'; text: string };
 
 /** How the settings that can change during a run are shown. It is the same for every run. */
 export type SettingsInquiry = { ask: 'settings' };
@@ -119,6 +131,8 @@ export type InquiryAnswer =
   | { ask: 'values'; values: Valued[] }
   | { ask: 'answer'; found: AnswerView | undefined }
   | { ask: 'events'; events: EventView[] }
+  | ({ ask: 'stores' } & StoresView)
+  | { ask: 'replay'; done: boolean; isSame: boolean }
   /** The next part of the journal, and the share of it that is written, from 0 to 1. */
   | { ask: 'journal'; journal: number; text: string; share: number; done: boolean }
   /** In the order of the page. */

@@ -14,6 +14,7 @@ interface Runs {
   journal?: Journal | undefined;
   tour?: Tour | undefined;
   find?: Search | undefined;
+  replay?: SecondRun | undefined;
 }
 
 /**
@@ -89,6 +90,14 @@ export class Inquiries {
         return { ask: 'events', events: on.core.events(inquiry.count, inquiry.before) };
       case 'answer':
         return { ask: 'answer', found: on.core.answer(inquiry.request) };
+      case 'stores':
+        return { ask: 'stores', ...on.core.stores(inquiry.replicas, inquiry.skipped, inquiry.count) };
+      case 'replay': {
+        if (!runs.replay?.isOf(on)) end('replay');
+        const answer = this.#replay(instance, on, inquiry.text, more);
+        if (answer.done) end('replay');
+        return answer;
+      }
       case 'complete':
         return { ask: 'complete', ...on.core.complete(inquiry.text) };
       case 'settings':
@@ -113,6 +122,23 @@ export class Inquiries {
     }
   }
 
+  #replay(instance: Instance, on: Subject, text: string, more: () => boolean) {
+    try {
+      const run = (this.#runs.replay ??= new SecondRun(instance, { ...on, text }));
+      const before = run.queue.processed;
+      run.follow();
+      run.runUpTo(on.timeline.branch.end.processed, more);
+
+      // A different run may have no more events, and then never catches up.
+      const done = !run.isBehind || run.queue.processed === before;
+      const isSame = done && historyOf(run) === readAt(on, () => historyOf(on));
+      return { ask: 'replay', done, isSame } as const;
+    } catch (thrown) {
+      if (!this.#isBadInput(thrown)) throw thrown;
+      return { ask: 'replay', done: true, isSame: false } as const;
+    }
+  }
+
   #valueOf({ core }: Subject, text: string): Valued {
     try {
       return { value: core.evaluate(text) };
@@ -122,6 +148,8 @@ export class Inquiries {
     }
   }
 }
+
+const historyOf = ({ core }: Pick<Subject, 'core'>): string => JSON.stringify(core.history());
 
 /** Reads the core at a moment without staying there. The default is the end of the current branch. */
 function readAt<T>({ timeline }: Subject, read: () => T, to = Infinity, number = timeline.branch.number): T {

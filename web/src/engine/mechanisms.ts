@@ -3,7 +3,7 @@
  * time shows the same picture. A source leaves out what it has not observed. Replicas and clients are counted from 0.
  */
 export interface Mechanisms {
-  /** The most recently used keys, the latest first. At most three. */
+  /** Up to three recently used keys, the latest first, and then those of `StoreFacts.lacks`. */
   keys?: string[];
   stores?: StoreFacts[];
   clients?: ClientFacts[];
@@ -27,6 +27,10 @@ export interface StoreFacts {
   replica: number;
   /** The value of each of `Mechanisms.keys`; "" if it has none. */
   values: string[];
+  /** How many keys it has. A playback does not tell. */
+  size?: number;
+  /** The place in `Mechanisms.keys` of the most recently written key on which it differs from the newest store. */
+  lacks?: number;
   /** Its lastApplied. The store that has applied the most entries has the newest values. */
   applied: number;
   /** It has just answered a get with an outdated value. */
@@ -38,7 +42,7 @@ export interface StoreFacts {
 /** A client's last answer, and what it is waiting for. */
 export interface ClientFacts {
   client: number;
-  /** "x is 1", "put x=1: ok". */
+  /** "x is 1", "ok: put x=1". */
   answer?: string;
   /** The replica that gave the answer. */
   from?: number;

@@ -73,7 +73,7 @@ function announceInTurn(text: string, of: Frame): void {
 
 function describe({ op, outcome, value, from, asked, answered }: AnswerView): string {
   const took = answered === null ? '' : `, after ${duration(answered - asked)}`;
-  return `${op}: ${outcome}${value === null ? '' : ` ${value || 'empty'}`}${from ? ` from ${from}` : ''}${took}.`;
+  return `${op}: ${outcome}${value === null ? '' : ` ${value || 'not set'}`}${from ? ` from ${from}` : ''}${took}.`;
 }
 
 function sayAnswers(answers: AnswerView[]): void {

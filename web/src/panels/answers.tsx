@@ -67,15 +67,13 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       <span class="sign">
         <Icon name={icon} size={14} />
       </span>
-      <span class="op" title={op}>
+      <span class="op" translate={false}>
         {op}
       </span>
       <span class="took">{answered === null ? '…' : duration(answered - asked)}</span>
       <span class="said">
         <b>{word}</b>
-        <span class="value" title={value ?? ''}>
-          {value === '' ? '(empty)' : value}
-        </span>
+        <span class="value">{value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}</span>
         <span class="who">
           {shownName(client)}
           {from ? ` ← ${shownName(from)}` : ''}

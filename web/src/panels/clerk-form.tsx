@@ -24,6 +24,8 @@ const asOptions = (names: string[]) => names.map((name): [string, string] => [na
 
 export function ClerkForm({ hasVersions }: { hasVersions: boolean }) {
   const [verb, key, refused] = [useSignal<Verb>('put'), useSignal('x'), useSignal<string | null>(null)];
+  form.useAsked((asked) => void (form.client.value = asked.client ?? form.client.value));
+
   const clients = clientNames(clientCount.value);
   const client = clients.includes(form.client.value) ? form.client.value : 'C1';
   const op = hasVersions && verb.value === 'append' ? 'put' : verb.value;

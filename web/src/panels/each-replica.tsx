@@ -1,5 +1,6 @@
 /** A column with one choice per replica. */
-import { replicas } from '../state/paced-frame';
+import { changedFrame, replicas } from '../state/paced-frame';
+import { leaderRow } from '../state/roles';
 import { shownName } from '../state/run';
 import { Segments } from '../ui/fields';
 import { replicaNames } from './packed';
@@ -13,11 +14,14 @@ interface Props<T extends string> {
 }
 
 export function EachReplica<T extends string>({ label, options, of, set }: Props<T>) {
+  const leader = changedFrame.value ? leaderRow(changedFrame.value.replicas) : -1;
   return (
     <div class="each-replica">
       {replicaNames(replicas.value).map((name, i) => (
         <div key={name}>
-          <b>{shownName(name)}</b>
+          <span>
+            <b>{shownName(name)}</b> {i === leader && <span class="quiet-text">leader</span>}
+          </span>
           <Segments label={`${label} of ${name}`} value={of(i)} options={options} set={(v) => set(i, v)} />
         </div>
       ))}

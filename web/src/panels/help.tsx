@@ -30,7 +30,7 @@ const SHORTCUTS = {
   groups: { group: 'Network', keys: ['G'], does: 'Partition the network' },
   members: { group: 'Network', keys: ['M'], does: 'Change members' },
   heal: { group: 'Network', keys: ['H'], does: 'Heal all links' },
-  put: { group: 'Page', keys: ['P'], does: 'Put a key' },
+  put: { group: 'Page', keys: ['P'], does: 'Type a request' },
   history: { group: 'Page', keys: ['Y'], does: 'Request history' },
   branches: { group: 'Page', keys: ['B'], does: 'Branches of this run' },
   diagram: { group: 'Page', keys: ['0'], does: 'Message diagram' },

@@ -6,7 +6,7 @@ import { majority, memberOf, type Member } from '../state/roles';
 import { rulesOff } from '../state/rules-off';
 import { act, frame, hidesRules, playback, scenarioText, settings } from '../state/run';
 import { close, Dialog } from '../ui/dialog';
-import { addSpare } from './add-spare';
+import { addSpare } from './add-member';
 import { hasTask } from './view';
 import { EachReplica } from './each-replica';
 import { read, replicaName, replicaNames } from './packed';

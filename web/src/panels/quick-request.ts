@@ -61,8 +61,10 @@ export const nextGet = computed(
     },
 );
 
-export async function sendRequest(request: Request): Promise<void> {
+/** Returns whether the run has accepted the request. */
+export async function sendRequest(request: Request): Promise<boolean> {
   const now = frame.peek()?.now ?? 0;
   const refusal = await act(request);
   if (!refusal) announceAnswer(request.client, now);
+  return !refusal;
 }

@@ -2,7 +2,6 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import type { Origin } from '../engine/playback/origins';
-import type { Op } from '../engine/protocol';
 import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/storage';
 import { regionEditor } from '../state/region-editor';
 import { question, selected } from '../state/selection';
@@ -196,28 +195,22 @@ export function closeAllPanels(): void {
 export const togglePanel = (panel: View): void =>
   (shown.value.includes(panel) ? closePanel : showPanel)(panel);
 
-// The client form's fields that the toolbar, inspector and shortcuts set. The form loads later.
+/** The client or the replica that the next request is for. */
+export interface Asked {
+  client?: string;
+  to?: string;
+}
 
-export type OpName = Op['op'];
+/** A call of `ask` that the command field or a program's form has yet to handle. Both load later. */
+export const asked = signal<Asked | null>(null);
 
-export const client = signal('C1');
-export const to = signal('leader');
-export const op = signal<OpName>('put');
+/** Whether the toolbar has the command field. Otherwise the Client panel has it. */
+export const hasToolbarField = signal(false);
 
-/** Counts requests to open the form. It takes the focus on each. */
-export const asked = signal(0);
-
-/** Opens the form as a menu of the toolbar. Free play provides it while a panel would narrow the stage. */
-export const openRequestMenu = signal<(() => void) | null>(null);
-
-export function ask(what: { client?: string; to?: string; op?: OpName }): void {
-  if (what.client) client.value = what.client;
-  if (what.to) to.value = what.to;
-  if (what.op) op.value = what.op;
-
-  if (openRequestMenu.value) openRequestMenu.value();
-  else showPanel('client');
-  asked.value++;
+/** Moves the focus to where requests are entered. */
+export function ask(what: Asked): void {
+  if (!hasToolbarField.value) showPanel('client');
+  asked.value = what;
 }
 
 export function closeBottomPanel(what: BottomPanel): void {

@@ -40,12 +40,12 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await expect.poll(() => leader(she)).toBeDefined();
     const [first, term] = (await leader(she))!;
     await she.types('p');
-    await she.fills('.request-menu input', 'Key', 'colour');
-    await she.fills('.request-menu input', 'Value', 'green');
-    await she.clicks('.request-menu button', 'Send');
-    await she.sees('.other-requests:not(:has(:popover-open))');
-    await she.types('p');
-    await she.clicks('.other-requests button', 'Keep open, with the answers');
+    await she.sees('.command-popup');
+    await she.types('put colour green');
+    await she.presses('Enter');
+    await she.sees('.command:not(:has(.command-popup))');
+    await she.clicks('.command input', 'Request');
+    await she.clicks('.command-popup button', 'Show all answers');
     await she.sees('.answers li', /put colour=green\s.*ok/s);
     await she.presses('Escape');
     await she.types(`${first.slice(1)}c`);

@@ -218,8 +218,7 @@ test.for([
 
     await button(/^C1/).locator('.body').click();
     await button('Send a request…').click();
-    await frame.getByRole('textbox', { name: 'Key' }).fill('x');
-    await frame.getByRole('textbox', { name: 'Value' }).fill('blue');
+    await frame.getByRole('textbox', { name: 'Request' }).pressSequentially('put x blue');
     await button('Send').click();
     await answer(/^put.*blue.*: ok/m);
     await button('Get').click();

@@ -91,6 +91,7 @@ test('the default page has at most 15 controls below its header, and remembers i
   await she.seesLeader();
   await seesBoth();
   await she.page.keyboard.press('p');
+  await she.page.getByRole('button', { name: 'Show all answers' }).click();
   await she.client.waitFor();
 });
 

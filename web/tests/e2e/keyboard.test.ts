@@ -86,9 +86,14 @@ test('the whole page works without a pointer', async ({ visit }) => {
 
   // Type a request and send it with Enter.
   await keyboard.press('p');
-  await keyboard.type('city');
-  await keyboard.press('Tab');
-  await keyboard.type('Oslo');
+  await keyboard.type('put city Os');
+
+  // The Enter that ends an input method's word sends nothing.
+  const devTools = await she.page.context().newCDPSession(she.page);
+  await devTools.send('Input.imeSetComposition', { text: 'lo', selectionStart: 2, selectionEnd: 2 });
+  await keyboard.press('Enter');
+  await keyboard.insertText('lo');
+  expect(await she.request.inputValue()).toBe('put city Oslo');
   await keyboard.press('Enter');
   await keyboard.press('Escape');
   await keyboard.press('Space');

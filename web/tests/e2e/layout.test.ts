@@ -86,7 +86,7 @@ test('on a laptop, one press lines up all of Figure 7, and a link keeps the tabl
   await expect.poll(() => other.logsOnStage()).toMatch(/^table/);
 });
 
-test('on a laptop, five replicas stay large when the request form opens', async ({ visit }) => {
+test('on a laptop, five replicas stay large when the command field takes the focus', async ({ visit }) => {
   for (const at of ['#play', '#lesson.06-a-cut-network', '#exercise.two-leaders']) {
     const she = await visit({ panels: '', at, viewport: { width: 1366, height: 768 } });
     if (at !== '#play') await she.page.locator('.guide').waitFor();
@@ -94,7 +94,8 @@ test('on a laptop, five replicas stay large when the request form opens', async 
     const ring = () => she.stage.locator('.scene').boundingBox();
     const before = await ring();
 
-    await she.shows('client');
+    await she.page.keyboard.press('p');
+    await she.page.getByRole('group', { name: 'Examples' }).waitFor();
     await she.seesPictures(3);
     await expect.poll(ring, { message: at }).toEqual(before);
     const circle = await she.stage.locator('[data-name="S5"] .body').boundingBox();

@@ -141,7 +141,7 @@ test('a phone in landscape shows lesson, stage and tools side by side, and a pan
   // The form replaces the text until it closes.
   const tab = she.page.getByRole('button', { name: 'Client', exact: true });
   await tab.click();
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('put x 1');
   await tab.click();
   await lesson(she).getByText('Done', { exact: true }).waitFor();
 

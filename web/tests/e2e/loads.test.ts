@@ -39,7 +39,7 @@ test('the rest of the core is fetched when it is first needed', async ({ visit }
   });
   const rest = () => fetched.filter((url) => url.includes('_rest-'));
   await she.seesLeader();
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('put x 1');
   await she.seesAnswer(/put x=1 .*\bok\b/);
   expect(rest()).toEqual([]);
   await she.drops('crash-3.json', COURSE_TEST);

@@ -40,7 +40,7 @@ test('presenter mode has a large stage, few controls and one key for each comman
   await she.inspector.getByText(/S2/).first().waitFor();
   await she.page.locator('body').press('p');
   await expect.poll(() => she.inspector.isVisible()).toBe(false);
-  await she.asks('put', { Key: 'x', Value: '7' });
+  await she.asks('put x 7');
   await she.seesAnswer(/put x=7/);
   await bar.getByRole('button', { name: 'Client' }).click();
   await expect.poll(() => she.client.isVisible()).toBe(false);

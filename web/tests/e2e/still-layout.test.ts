@@ -192,8 +192,8 @@ test('a long command moves nothing', async ({ visit }) => {
   const places = () => Promise.all([she.logsOnStage(), she.placeOf('S2'), she.placeOf('S4')]);
   const before = await places();
 
-  await she.asks('put', { Key: 'color', Value: 'ultramarine' });
-  await she.client.waitFor({ state: 'hidden' });
+  await she.asks('put color ultramarine');
+  await she.page.getByRole('group', { name: 'Examples' }).waitFor({ state: 'hidden' });
   await she.play();
   await expect
     .poll(() => she.stage.locator('.scene-cards').getAttribute('aria-label'))

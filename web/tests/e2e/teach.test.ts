@@ -39,10 +39,9 @@ test('the JSON editor locates an error, and the fixed exercise can be tried and 
 
   const student = new Person(page);
   await student.seesRun('My own');
-  await student.asks('put', { Key: 'x', Value: '1' });
+  await student.asks('put x 1');
   await student.seesNotice(/"My own" does not allow this\. Allowed: only to S1: choose a replica/);
-  await student.client.getByLabel('To', { exact: true }).selectOption('S1');
-  await student.asks('put', { Key: 'x', Value: '1' });
+  await student.asks('to S1: put x 1');
   await card.getByText('1 of 4 actions').waitFor();
 });
 

@@ -71,10 +71,10 @@ test('a history that is not linearizable says why, and links to the offending op
   await expect
     .poll(() => verdict(she).innerText())
     .toMatch(
-      /Key x: the longest valid order covers 1 of 2 operations\. After that, C2 get x → empty fits nowhere\./,
+      /Key x: the longest valid order covers 1 of 2 operations\. After that, C2 get x → not set fits nowhere\./,
     );
   await expect.poll(() => she.history.locator('.history-rows .h-misplaced.h-bar').count()).toBeGreaterThan(0);
-  await verdict(she).getByRole('button', { name: 'C2 get x → empty' }).click();
+  await verdict(she).getByRole('button', { name: 'C2 get x → not set' }).click();
   await expect.poll(() => she.clock()).toBe(400);
 });
 

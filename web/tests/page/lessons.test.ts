@@ -61,7 +61,7 @@ test("a reload and its address restore a lesson's position, but a link to its ru
   const she = await visit();
   await chooses(she, 'Crash the only server');
   await she.setSpeed('1');
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('put x 1');
   await lesson(she).getByRole('button', { name: 'Next' }).click();
   const second = lesson(she).getByRole('heading', { name: 'What survives a crash?' });
   await second.waitFor();
@@ -151,7 +151,7 @@ test('a task stops at the same result, whether by its button or by hand', async 
   await card.getByRole('button', { name: 'Start over' }).click();
   await card.getByRole('button', { name: 'Clear your progress?' }).click();
   await card.getByText('Press the button below').waitFor();
-  await she.asks('put', { Key: 'x', Value: '7' });
+  await she.asks('put x 7');
   await card.getByText('Done', { exact: true }).waitFor();
   await expect.poll(() => she.clock()).toBe(890);
   await she.standsStill();

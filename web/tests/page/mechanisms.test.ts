@@ -59,7 +59,7 @@ test('a log is compacted, and the inspector shows its snapshot', async ({ visit 
   await she.setSpeed('1');
   await she.opens(ORDERLY);
   await she.seesLeader();
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('put x 1');
   await she.seesAnswer(/put x=1 .*\bok\b/);
   await she.clicks('S1');
   await she.inspector.getByRole('button', { name: 'Compact now' }).click();

@@ -11,12 +11,10 @@ for (const [way, name] of [
     await she.setSpeed('1');
     await she.opens({ ...ORDERLY, raft: { ...ORDERLY.raft, reads: 'lease' } });
     await she.seesLeader();
-    await she.asks('put', { Key: 'x', Value: '1' });
+    await she.asks('put x 1');
     await she.seesAnswer(/put x=1 .*\bok\b/);
     const before = await she.fact('committed').innerText();
-    await she.client.getByRole('radio', { name: 'get', exact: true }).check();
-    await she.client.getByLabel('Read', { exact: true }).selectOption(way);
-    await she.asks('get', { Key: 'x' });
+    await she.asks(`get x by ${way}`);
     await she.seesAnswer(/get x .*\bok 1\b/);
     await expect.poll(() => she.fact('committed').innerText()).toBe(before);
   });
@@ -31,7 +29,7 @@ test('in a session, a retried command takes effect once', async ({ visit }) => {
     network: { latency_ms: [60, 60] },
   });
   await she.seesLeader();
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('put x 1');
   await she.seesAnswer(/put x=1 .*\bok\b/);
   await she.clicks('S1');
   await expect.poll(() => she.inspector.innerText()).toMatch(/Sessions 1\s+C1, opened at \d+\s+done up to 1/);

@@ -7,9 +7,9 @@ test('a put is answered ok, and a get returns its value', async ({ visit }) => {
   await she.setSpeed('1');
   await she.opens(ORDERLY);
   await she.seesLeader();
-  await she.asks('put', { Key: 'colour', Value: 'teal' });
+  await she.asks('put colour teal');
   await she.seesAnswer(/put colour=teal .*\bok\b/);
-  await she.asks('get', { Key: 'colour' });
+  await she.asks('get colour');
   await she.seesAnswer(/get colour .*\bok teal\b/);
 });
 
@@ -18,12 +18,49 @@ test('compare-and-set fails on a different value, and a deleted key is gone', as
   await she.setSpeed('1');
   await she.opens(ORDERLY);
   await she.seesLeader();
-  await she.asks('put', { Key: 'n', Value: '1' });
+  await she.asks('put n 1');
   await she.seesAnswer(/put n=1 .*\bok\b/);
-  await she.asks('compare & set', { Key: 'n', Expect: '5', Value: '2' });
+  await she.asks('cas n 5 2');
   await expect.poll(async () => (await she.answers())[0]).toMatch(/\bn\b.*\bfail\b/);
-  await she.asks('delete', { Key: 'n' });
+  await she.asks('delete n');
   await she.seesAnswer(/delete n .*\bok\b/);
+  await she.asks('get n');
+  await she.seesAnswer(/get n .*\bok not set\b/);
+});
+
+test('a mistake keeps its text, an example replaces it, and the up arrow recalls it', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+  await she.standsAt(400, ORDERLY);
+  const before = await she.hash();
+
+  await she.asks('put color');
+  await she.page.getByRole('alert').getByText('Add a value').waitFor();
+  expect([await she.request.inputValue(), await she.hash()]).toEqual(['put color', before]);
+
+  await she.page.getByRole('button', { name: /^put color red/ }).click();
+  await she.page.getByRole('button', { name: 'Send' }).click();
+  await expect.poll(() => she.request.inputValue()).toBe('');
+  await she.request.press('ArrowUp');
+  await expect.poll(() => she.request.inputValue()).toBe('put color red');
+});
+
+test('the state table marks the store that a partition has left behind', async ({ visit }) => {
+  const she = await visit();
+  const put = { do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'color' };
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S1' },
+    { at_ms: 100, ...put, key: 'a', value: '<b>1</b>' },
+    { at_ms: 100, ...put, value: 'red' },
+    { at_ms: 300, do: 'isolate', replica: 'S3' },
+    { at_ms: 300, ...put, value: 'blue' },
+  ];
+  await she.standsAt(500, { title: 'Behind', replicas: 3, clients: 1, seed: 1, actions });
+
+  await she.client.getByRole('button', { name: 'All stores' }).click();
+  const cells = she.page.getByRole('table', { name: 'Stores' }).locator('td');
+  await expect
+    .poll(async () => (await cells.allTextContents()).map((text) => text.trim()))
+    .toEqual(['blue', 'blue', 'red outdated', '<b>1</b>', '<b>1</b>', '<b>1</b>']);
 });
 
 test('a follower redirects requests to the leader', async ({ visit }) => {
@@ -32,8 +69,7 @@ test('a follower redirects requests to the leader', async ({ visit }) => {
   await she.opens(ORDERLY);
   const leader = await she.seesLeader();
   const follower = leader.name === 'S2' ? 'S4' : 'S2';
-  await she.client.getByLabel('To', { exact: true }).selectOption(follower);
-  await she.asks('put', { Key: 'a', Value: '1' });
+  await she.asks(`to ${follower}: put a 1`);
   await she.seesAnswer(/put a=1 .*\bredirect\b/);
 });
 

@@ -32,8 +32,7 @@ async function solves(she: Person, card: Locator): Promise<void> {
   await she.play();
   await expect.poll(() => she.leaders()).toHaveLength(2);
   await she.pause();
-  await she.client.getByLabel('To').selectOption('S1');
-  await she.asks('put', { Key: 'x', Value: '1' });
+  await she.asks('to S1: put x 1');
   await she.play();
   await seesMet(card, 'the older leader has an uncommitted entry');
   await she.pause();

@@ -28,9 +28,7 @@ const meets = (she: Person, parts: number) => async (): Promise<boolean> =>
   (await met(she).count()) === parts;
 
 export async function puts(she: Person, to: string, value: string): Promise<void> {
-  await she.shows('client');
-  await she.client.getByLabel('To', { exact: true }).selectOption(to);
-  await she.asks('put', { Key: 'x', Value: value });
+  await she.asks(`to ${to}: put x ${value}`);
   await she.standsStill();
 }
 
@@ -78,8 +76,7 @@ export async function readsStaleValue(she: Person): Promise<void> {
   await puts(she, 'S3', 'new');
   await stepsUntil(she, hasAnswer(/x=new.*ok/));
 
-  await she.client.getByLabel('To', { exact: true }).selectOption('S1');
-  await she.asks('get', { Key: 'x' });
+  await she.asks('to S1: get x');
   await she.setSpeed('1');
   await she.play();
 }

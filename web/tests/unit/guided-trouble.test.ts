@@ -310,7 +310,7 @@ test('the summary does not reassure while a put is lost for good', async () => {
 
 test('adding a replica ends the demonstration’s script', async () => {
   const page = await guidedPage(JSON.parse(FREE_PLAY) as object);
-  const { addSpare } = await import('../../src/panels/add-spare');
+  const { addSpare } = await import('../../src/panels/add-member');
   await page.watch(LONG, says(/voted for/));
 
   expect(await addSpare()).toBe(true);

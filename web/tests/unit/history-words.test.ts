@@ -27,15 +27,13 @@ describe('an operation in words', () => {
   test('has the request and the value read', () => {
     const put = { ...read, op: 'put', value: '3' } as const;
     expect(operationText(read)).toBe('get x → 3');
-    expect(operationText({ ...read, result: null })).toBe('get x → nothing');
-    expect(operationText({ ...read, result: '' })).toBe('get x → empty');
+    expect(operationText({ ...read, result: null })).toBe('get x → not set');
+    expect(operationText({ ...read, result: '' })).toBe('get x → not set');
     expect(operationText({ ...read, outcome: 'unknown', returned: null })).toBe('get x');
     expect(operationText(put)).toBe('put x=3');
     expect(operationText({ ...put, op: 'append' })).toBe('append x+=3');
     expect(operationText({ ...put, op: 'delete' })).toBe('delete x');
-    expect(operationText({ ...put, op: 'compare_and_set', expected: null })).toBe(
-      'compare & set x: nothing → 3',
-    );
+    expect(operationText({ ...put, op: 'compare_and_set', expected: null })).toBe('cas x not set→3');
   });
 
   test('shortens the course’s keys to their prefixes', () => {

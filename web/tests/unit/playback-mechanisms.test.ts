@@ -196,7 +196,7 @@ test('a variable with the clients’ values is the store, and a read of an overw
     stores: [{ values: ['new'] }, { values: ['old'], stale }],
     clients: [{ answer: 'x is old', stale }],
   });
-  expect(drawn(tape, 65).clients).toEqual([{ client: 0, answer: 'put x=new: ok', waitsFor: 'get x' }]);
+  expect(drawn(tape, 65).clients).toEqual([{ client: 0, answer: 'ok: put x=new', waitsFor: 'get x' }]);
   expect(drawn(tape, 5).stores).toBeUndefined();
 });
 
@@ -212,7 +212,7 @@ test('a read is not stale if the puts overlap', () => {
 
 test.each([
   [{ Err: 'OK', Value: 'v1;', Version: 1 }, KIND.CLIENT_ANSWER, 1, 'x is v1, version 1'],
-  [{ Err: '', Value: '' }, KIND.CLIENT_ANSWER, 1, 'x is empty'],
+  [{ Err: '', Value: '' }, KIND.CLIENT_ANSWER, 1, 'x is not set'],
   [{ Err: 'ErrNoKey' }, KIND.CLIENT_ANSWER, 1, 'ErrNoKey'],
   [{ Err: 'ErrWrongLeader' }, KIND.CLIENT_ANSWER, 0, 'ErrWrongLeader'],
   [{ WrongLeader: true, Err: '' }, KIND.CLIENT_ANSWER, 0, 'GetReply'],

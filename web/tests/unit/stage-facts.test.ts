@@ -45,15 +45,15 @@ describe('stores and answers', () => {
     const at = opened('rules/read-after-confirmation');
     expect(at(205).names).toContain('put x=old');
     expect(at(225).mechanisms?.stores).toEqual([]);
-    expect(at(235).names).toContain('put x=old: ok');
-    expect(said(at(235))).toContain("S1's store: x is old.");
-    expect(said(at(600))).toContain("S1's store: x is old; behind S2.");
+    expect(at(235).names).toContain('ok: put x=old');
+    expect(said(at(235))).toContain("S1's store: x is old; 1 key.");
+    expect(said(at(600))).toContain("S1's store: x is old; 1 key; behind S2.");
   });
 
   test('a stale read is marked at the replica, on its way and at the client', () => {
     const at = opened('rules/read-after-confirmation');
-    expect(said(at(715))).toContain("S1's store: x is old; stale: should be x=new.");
-    expect(at(715).names).toContain('x is old (stale)');
+    expect(said(at(715))).toContain("S1's store: x is old; 1 key; stale: should be x=new.");
+    expect(at(715).names).toContain('stale: x is old');
     expect(said(at(725))).toContain('C1: last answer: x is old; stale, because x=new was already committed.');
   });
 
@@ -74,7 +74,7 @@ describe('stores and answers', () => {
     });
     expect(at(600).mechanisms?.clients?.map(({ answer, stale }) => [answer, stale?.value])).toEqual([
       ['x is old', undefined],
-      ['put x=new: ok', undefined],
+      ['ok: put x=new', undefined],
       ['x is old', 'new'],
     ]);
   });
@@ -83,7 +83,7 @@ describe('stores and answers', () => {
     const at = opened('real/nats-lazy-fsync');
     expect(at(260).violation).not.toBeNull();
     expect(said(at(260)).join()).not.toContain('lost');
-    expect(said(at(800))).toContain("S2's store: x is old; lost the committed x=new.");
+    expect(said(at(800))).toContain("S2's store: x is old; 1 key; lost the committed x=new.");
   });
 
   test('a lease counts down in the time of the run', () => {

@@ -48,8 +48,8 @@ function checkMoment(frame: Frame, truth: Truth, rulesOff: string[]): number {
     if (card.kind === 'note' || card.kind === 'side') notes.push(card);
     const { store, storeSize } = truth.of(replicaName(card.kind === 'store' ? card.owner : 0));
     if (card.kind !== 'store' || store.length < storeSize) continue;
-    values += card.look.pairs.length;
-    for (const { key, value } of card.look.pairs) expect(value).toBe(new Map(store).get(key) ?? '');
+    values += 1;
+    expect(card.look).toMatchObject({ value: new Map(store).get(card.look.key) ?? '', size: storeSize });
   }
   for (const { owner, sentence } of notes) {
     expect(falseClaims(sentence, replicaName(owner), truth), `at ${frame.now} µs: ${sentence}`).toEqual([]);

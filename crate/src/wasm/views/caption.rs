@@ -56,7 +56,8 @@ impl Caption {
 
 /// How far a request has come.
 fn progress_of(exchange: &Exchange, cluster: &Cluster) -> String {
-    let Exchange { client, op, entry, .. } = exchange;
+    let Exchange { client, entry, .. } = exchange;
+    let op = super::words::request_text(&exchange.op);
     if let Some((_, by, reply)) = &exchange.answer {
         return match reply {
             Reply::Ok(_) if entry.0 > 0 => {

@@ -6,6 +6,7 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::kv::Text;
 use crate::raft::{Event, Node, NodeId, NodeSet, ReadWay, Role};
 use crate::sim::{Address, Cluster, Record, Replica, What};
 use crate::wasm::packed::time;
@@ -13,8 +14,10 @@ use crate::wasm::simulation::Moment;
 
 use super::quorums::{DenialView, Denials, LeaderView, TallyView};
 use super::repairs::{RepairView, Repairs};
+use super::stores::lacking_key;
 pub(in crate::wasm) use super::values::LabelView;
 use super::values::{ClientView, StoreView, recent_keys};
+use super::words::label;
 
 /// The events of the current elections and repairs.
 #[derive(Clone, Default)]
@@ -80,15 +83,22 @@ pub struct MechanismsView {
 impl MechanismsView {
     pub(in crate::wasm) fn new(moment: &Moment) -> Self {
         let Moment { cluster, recent, .. } = moment;
-        let keys = recent_keys(cluster);
+        let lacking = lacking_keys(cluster);
+        let mut keys = recent_keys(cluster);
+        for key in lacking.iter().flatten() {
+            if !keys.contains(&key) {
+                keys.push(key);
+            }
+        }
+
         let mut view = Self { clients: ClientView::all(moment), ..Self::default() };
-        for replica in cluster.replicas() {
+        for (replica, lacks) in cluster.replicas().iter().zip(&lacking) {
             let configuration = replica.node().map(Node::configuration).unwrap_or_default();
             view.voters.push(configuration.voters.0.into());
             view.voters.push(configuration.outgoing.0.into());
             let Some(node) = replica.node() else { continue };
             if !keys.is_empty() {
-                view.stores.push(StoreView::new(replica, &keys, moment));
+                view.stores.push(StoreView::new(replica, &keys, lacks.as_ref(), moment));
             }
             match node.role() {
                 Role::Candidate | Role::PreCandidate => {
@@ -111,8 +121,16 @@ impl MechanismsView {
             }
         }
         for key in keys {
-            view.keys.push(key.as_str().into());
+            view.keys.push(label(key));
         }
         view
     }
+}
+
+/// For each replica that is up, the latest write that its store lacks.
+fn lacking_keys(cluster: &Cluster) -> Vec<Option<Text>> {
+    let is_up = |replica: &&Replica| replica.node().is_some();
+    let newest = cluster.replicas().iter().filter(is_up).max_by_key(|replica| replica.applied());
+
+    cluster.replicas().iter().map(|replica| lacking_key(Some(replica).filter(is_up)?, newest?)).collect()
 }

@@ -9,6 +9,8 @@ use crate::raft::{
 use crate::sim::{Address, Body, Cluster};
 use crate::wasm::packed::{number, time};
 
+use super::words::entry_text;
+
 /// How many removed entries are kept to be shown.
 const MAX_REMOVED: usize = 24;
 
@@ -133,7 +135,8 @@ impl Repairs {
                 view.appended = Some(vec![number(first.0), number(last.0)]);
                 view.removed = repair.removed.map(|(first, last)| vec![number(first.0), number(last.0)]);
                 for entry in &repair.removed_entries {
-                    view.removed_entries.push(RemovedView { term: number(entry.term.0), text: entry.text() });
+                    view.removed_entries
+                        .push(RemovedView { term: number(entry.term.0), text: entry_text(entry) });
                 }
             }
             Some(&Repair { appended: None, removed: None, previous, .. })

@@ -7,6 +7,7 @@ use crate::raft::{Entry, Log, LogIndex, Message, Payload, Term};
 use crate::sim::{Body, Cluster, Envelope};
 
 use super::changes;
+use super::words::entry_text;
 
 /// The stage draws a longer batch as a stack, of which only the first entry shows.
 const ENTRIES_PER_MESSAGE: usize = 3;
@@ -68,7 +69,7 @@ fn tile(entry: &Entry, index: LogIndex, log: &Log, cluster: &Cluster) -> (f64, S
         Payload::Internal(Some(new)) if log.entry(index) == Some(entry) => {
             changes::label(**new, log, index, cluster)
         }
-        _ => entry.text(),
+        _ => entry_text(entry),
     };
     (entry.term.0 as f64, text)
 }

@@ -9,6 +9,8 @@ use crate::sim::{Address, Body, ClientId, Cluster, Envelope, Exchange, Replica, 
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Moment;
 
+use super::words::{answer_text, label, request_text};
+
 const MAX_KEYS: usize = 3;
 
 /// How many of the latest operations are searched for keys.
@@ -59,7 +61,7 @@ pub struct MissedView {
 impl MissedView {
     fn new(write: &Exchange) -> Option<Self> {
         let key = write.op.key()?;
-        Some(Self { key: key.as_str().into(), value: written(write, key)?.into() })
+        Some(Self { key: label(key), value: label(written(write, key)?) })
     }
 }
 
@@ -107,7 +109,10 @@ fn stale(get: &Exchange, reply: &Reply, moment: &Moment) -> Option<MissedView> {
 pub struct StoreView {
     replica: f64,
     values: Vec<String>,
+    size: usize,
     applied: f64,
+    #[tsify(optional)]
+    lacks: Option<usize>,
     #[tsify(optional)]
     stale: Option<MissedView>,
     #[tsify(optional)]
@@ -115,13 +120,20 @@ pub struct StoreView {
 }
 
 impl StoreView {
-    pub(super) fn new(replica: &Replica, keys: &[&Text], moment: &Moment) -> Self {
+    pub(super) fn new(replica: &Replica, keys: &[&Text], lacks: Option<&Text>, moment: &Moment) -> Self {
         let mut values = Vec::new();
         for key in keys {
-            values.push(replica.store().get(key).as_str().into());
+            values.push(label(&replica.store().get(key)));
         }
-        let applied = number(replica.applied().0);
-        let mut view = Self { replica: replica.id().0.into(), values, applied, stale: None, lost: None };
+        let mut view = Self {
+            replica: replica.id().0.into(),
+            values,
+            size: replica.store().len(),
+            applied: number(replica.applied().0),
+            lacks: keys.iter().position(|&key| Some(key) == lacks),
+            stale: None,
+            lost: None,
+        };
         if moment.checker.violation().is_some() {
             view.lost = keys.iter().find_map(|key| lost_write(replica, key, moment));
             view.stale = stale_answer(replica, moment);
@@ -178,21 +190,6 @@ fn answered_by<'a>(envelope: &'a Envelope, cluster: &'a Cluster) -> Option<(&'a 
     None
 }
 
-/// "x is 1", "put x=1: ok".
-fn answer_text(op: &Op, reply: &Reply) -> String {
-    let outcome = match (op, reply) {
-        (Op::Get { key }, Reply::Ok(value)) => {
-            let value = value.as_deref().filter(|value| !value.is_empty()).unwrap_or("empty");
-            return format!("{key} is {value}");
-        }
-        (_, Reply::Ok(_) | Reply::Opened(_)) => "ok",
-        (_, Reply::Fail) => "failed",
-        (_, Reply::Redirect) => "not the leader",
-        (_, Reply::SessionExpired) => "session expired",
-    };
-    format!("{op}: {outcome}")
-}
-
 /// A client's last answer, and the operation that it waits for.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
@@ -228,7 +225,7 @@ impl ClientView {
                 && Some(index) > inbox.last()
                 && let Some(open) = clients.history().get(index)
             {
-                view.waits_for = Some(open.op.to_string());
+                view.waits_for = Some(request_text(&open.op));
             }
             views.push(view);
         }
@@ -246,14 +243,11 @@ pub struct LabelView {
 impl LabelView {
     pub(in crate::wasm) fn new(envelope: &Envelope, moment: &Moment) -> Option<Self> {
         let text = if let Body::Request { op, .. } = &envelope.body {
-            op.to_string()
+            request_text(op)
         } else {
             let (exchange, reply) = answered_by(envelope, &moment.cluster)?;
-            let mut text = answer_text(&exchange.op, reply);
-            if stale(exchange, reply, moment).is_some() {
-                text.push_str(" (stale)");
-            }
-            text
+            let text = answer_text(&exchange.op, reply);
+            if stale(exchange, reply, moment).is_some() { format!("stale: {text}") } else { text }
         };
         Some(Self { id: number(envelope.id.0), text })
     }

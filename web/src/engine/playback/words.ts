@@ -28,23 +28,23 @@ export function requestText({ op, key, value, version, call }: Asked, shorten: S
   const subject = value === undefined ? shorten(key) : `${shorten(key)}=${shorten(value)}`;
   // For the checker, a Put with a version is a compare-and-set.
   if (version !== undefined) return followedBy(`put ${subject}`, `if version ${version}`);
-  return `${op.replaceAll('_', ' ')} ${subject}`;
+  return `${op === 'compare_and_set' ? 'cas' : op} ${subject}`;
 }
 
 /** "x is 1". */
 export function readText(key: string, value: string | null, version?: number): string {
-  return `${onStage(key)} is ${value ? withVersion(onStage(value), version) : 'empty'}`;
+  return `${onStage(key)} is ${value ? withVersion(onStage(value), version) : 'not set'}`;
 }
 
-/** "x is 1", "put x=1: ok", "get x: ErrNoKey". */
+/** "x is 1", "ok: put x=1", "ErrNoKey: get x". The outcome comes first, because a label may be cut at its end. */
 export function answerText(request: Asked, { outcome, value, version, error }: EventOf<'answer'>): string {
   const isRead = request.op === 'get' && outcome === 'ok' && error === undefined;
   if (isRead && request.call === undefined) return readText(request.key, value ?? null, version);
   const word = outcome === 'unknown' ? 'no answer' : outcome;
-  // With the version, there would be no room for the outcome.
+  // The version would make the label too long.
   const { version: expected, ...rest } = request;
   const plain: Asked = expected === undefined ? rest : { ...rest, op: 'put' };
-  return `${requestText(plain, onStage)}: ${error ?? (isRead ? (value ?? word) : word)}`;
+  return `${error ?? (isRead ? (value ?? word) : word)}: ${requestText(plain, onStage)}`;
 }
 
 /** Without the ellipsis, a cut value would read as another value. */

@@ -13,7 +13,6 @@ import { ActivityFrame } from '../../site/frame';
 import { CHAPTERS } from '../../state/essay';
 import { slowFrame } from '../../state/paced-frame';
 import { playing } from '../../state/run';
-import { suggestUnusedValues } from '../state/task-requests';
 import { ActionLimit } from './action-limit';
 import { visitCount } from '../state/resume';
 import type { CurrentExercise } from '../state/current';
@@ -37,7 +36,6 @@ import { watchSheet } from '../sheet/work';
 export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
   useEffect(() => watchExercise(exercise), [exercise]);
   useEffect(() => watchSheet(exercise), [exercise]);
-  useEffect(suggestUnusedValues, [exercise]);
   useEffect(() => (isOnStage.value ? hideUntaughtSymbols(exercise) : undefined), [exercise, isOnStage.value]);
 
   // A phone has room for either the whole text or the stage. There, the goal comes first while a panel is open.

@@ -1,7 +1,6 @@
-/** Makes the stage's Put and Get buttons, and the client's form, send what the open task needs. */
+/** Makes the stage's Put and Get buttons send what the open task needs. */
 import { computed, effect } from '@preact/signals';
-import * as form from '../../panels/form';
-import { nextPut, requestsOfTask, type Request } from '../../panels/quick-request';
+import { requestsOfTask, type Request } from '../../panels/quick-request';
 import { actions, frame } from '../../state/run';
 import { step } from './current';
 import type { Lesson, LessonStep } from '../lesson/lesson';
@@ -28,13 +27,3 @@ export const offerTaskRequests = ({ steps }: Lesson): (() => void) =>
     requestsOfTask.value = upToThisStep.slice(Math.max(earlier.length, sentCount.value));
     return () => void (requestsOfTask.value = []);
   });
-
-/** A put of the same value shows nothing, so the form offers a new one until the student types their own. */
-export function suggestUnusedValues(): () => void {
-  let suggested = form.value.peek();
-
-  return nextPut.subscribe(({ value = '' }) => {
-    if (form.value.peek() === suggested) form.value.value = value;
-    suggested = value;
-  });
-}

@@ -12,8 +12,7 @@ function short(text: string): string {
 /** Jepsen's clients are bare numbers, which would not read as names in a sentence. */
 export const clientText = (key: string): string => shownName(key).replace(/^\d+$/, 'client $&');
 
-const or = (value: string | null | undefined): string =>
-  value === null || value === undefined ? 'nothing' : value === '' ? 'empty' : short(value);
+const or = (value: string | null | undefined): string => (value ? short(value) : 'not set');
 
 /** "put x=3", "get x → 3": the request and, for a get, its result. */
 export function operationText({ op, key, value, expected, result, outcome }: HistoryOperation): string {
@@ -28,7 +27,7 @@ export function operationText({ op, key, value, expected, result, outcome }: His
     case 'delete':
       return `delete ${name}`;
     case 'compare_and_set':
-      return `compare & set ${name}: ${or(expected)} → ${or(value)}`;
+      return `cas ${name} ${or(expected)}→${or(value)}`;
   }
 }
 

@@ -2,6 +2,7 @@ import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { REPLICA, type EntryView } from '../../engine/protocol';
+import { entryText } from '../../stage/replicas/entries';
 import { entry } from '../../state/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';
@@ -40,7 +41,7 @@ export function EntryCard({
   return (
     <>
       <CardHead what="Log entry">
-        {view ? view.text : `Entry ${count(index)}`}
+        {view ? entryText(view) : `Entry ${count(index)}`}
         {view ? <TermBadge term={view.term} /> : null}
       </CardHead>
       {view === null ? (

@@ -173,7 +173,7 @@ function Sessions({ view }: { view: ReplicaView }) {
       <h3>
         Sessions <span class="quiet-text">{view.sessions.length}</span>
       </h3>
-      <dl class="store">
+      <dl class="store" translate={false}>
         {view.sessions.map(({ id, client, last }) => (
           <div key={id}>
             <dt>
@@ -202,11 +202,11 @@ function Store({ view }: { view: ReplicaView }) {
       {view.store.length === 0 ? (
         <p class="empty">The store is empty.</p>
       ) : (
-        <dl class="store">
+        <dl class="store" translate={false}>
           {view.store.map(([key, value]) => (
             <div key={key}>
               <dt>{key}</dt>
-              <dd title={value}>{value}</dd>
+              <dd>{value || 'not set'}</dd>
             </div>
           ))}
         </dl>

@@ -70,6 +70,11 @@ export function withSpare(text: string | null, now: Settings): string | null {
   });
 }
 
+/** The scenario with one more client. */
+export function withClient(text: string | null, now: Settings): string {
+  return variation({ ...asObject(text), clients: now.clients + 1 });
+}
+
 /** A changed scenario's text. What a story says about its own run is not true of this one. */
 function variation(scenario: Record<string, unknown>): string {
   const { captions, shows: _shows, about: _about, ...withoutCaptions } = scenario;

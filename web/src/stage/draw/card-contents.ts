@@ -1,9 +1,8 @@
 /** What the cards beside replicas and clients say at one moment. `stage-labels.ts` draws and places them. */
 
-import type { ClientFacts, Commit, Mechanisms, Missed, StoreFacts, Tally } from '../../engine/mechanisms';
+import type { ClientFacts, Commit, Mechanisms, Tally } from '../../engine/mechanisms';
 import { REPLICA, ROLE } from '../../engine/protocol';
 import { clientName } from '../layout/geometry';
-import { isBlocked } from '../network/partition';
 import { pairText, type NoteLook, type StoreLook } from './cards';
 import {
   copies,
@@ -20,7 +19,8 @@ import {
 } from './facts';
 import type { FactFrame, FactOptions, Namer } from './facts';
 import { sideLabels } from './side-labels';
-import { shortened } from './text';
+import { storeCards } from './store-cards';
+import { shortened, shortenedAnswer } from './text';
 
 /** `tight`: a phone or small circles. `crowded`: a large cluster, in which only what stands out is shown. */
 export type Room = 'roomy' | 'tight' | 'crowded';
@@ -44,9 +44,6 @@ export type CardContent = {
 
 type Facts = Required<Mechanisms>;
 
-/** The most characters that the pairs of a store take together. The latest key is always shown. */
-const STORE_LETTERS = 20;
-
 export function cardContents(
   frame: FactFrame,
   room: Room,
@@ -57,7 +54,9 @@ export function cardContents(
   const name = namerOf(options);
   // Around more than five replicas, stores fit only on a large stage, and make way for an election.
   const isFull = frame.replicas.length > 5 * REPLICA.STRIDE && (room === 'tight' || facts.tallies.length > 0);
-  const cards = storeCards(facts, frame, isFull ? 'crowded' : room, name);
+  const hidesStores = isFull || room === 'crowded';
+  const stores = storeCards(facts, frame, room === 'roomy' && !isFull, name);
+  const cards: CardContent[] = stores.map((card) => ({ ...card, isUnseen: hidesStores && !card.isWrong }));
   for (let row = 0; row * REPLICA.STRIDE < frame.replicas.length; row++) {
     const noteFor = (room: Room) =>
       fullSeatsNote(frame, row, options) ??
@@ -88,73 +87,6 @@ export function cardContents(
     cards.push({ kind: 'side', owner: members[0]!, members, look, sentence, isWrong: false });
   }
   return cards;
-}
-
-function storeCards(
-  { keys, stores, repairs }: Facts,
-  { replicas, cuts }: FactFrame,
-  room: Room,
-  name: Namer,
-): CardContent[] {
-  if (stores.length === 0) return [];
-  const letters = room === 'roomy' ? 10 : 6;
-  const newest = stores.reduce((best, store) => (store.applied > best.applied ? store : best));
-  // All stores show the same keys in the same order, so that they are easy to compare.
-  let left = room === 'roomy' && replicas.length <= 7 * REPLICA.STRIDE ? STORE_LETTERS : 0;
-  const fitting = keys.filter((key, nth) => {
-    left -= Math.max(...stores.map(({ values }) => pairText(key, values[nth] ?? '', letters).length));
-    return nth === 0 || left >= 0;
-  });
-  const cards: CardContent[] = [];
-  for (const store of stores) {
-    const missed = store.lost ?? store.stale;
-    const isMember = replicas[store.replica * REPLICA.STRIDE + REPLICA.MEMBERSHIP] !== 0;
-    if (!missed && !isMember && store.applied === 0) continue;
-    const shown =
-      missed && keys.includes(missed.key) && !fitting.includes(missed.key) ? [missed.key] : fitting;
-    const all = pairsOf(store, newest, keys, missed);
-    const pairs = all.filter(({ key }) => shown.includes(key));
-    // In an ordinary put, every follower applies a little after the leader. That is not worth a warning.
-    const isStuck =
-      isBlocked(cuts, newest.replica, store.replica) ||
-      repairs.some(({ follower, step }) => follower === store.replica && step !== 'accepted');
-    const behind = isStuck && pairs.some(({ state }) => state === 'outdated');
-    const note = missed ? missedText(store, missed, letters, room) : behind ? '(outdated)' : undefined;
-    const held = pairs.filter(({ value, state }) => value !== '' || state === 'wrong');
-    const nothing =
-      store.applied === 0 ? 'empty' : `${shown.map((key) => shortened(key, letters)).join(', ')} not set`;
-    const phrases = all.map(
-      ({ key, value }) => `${shortened(key, 40)} is ${shortened(value || 'empty', 40)}`,
-    );
-    if (missed) phrases.push(missedText(store, missed, 40, 'roomy'));
-    else if (isStuck && all.some(({ state }) => state === 'outdated'))
-      phrases.push(`behind ${name(newest.replica)}`);
-    cards.push({
-      kind: 'store',
-      owner: store.replica,
-      look: { pairs: held, nothing, behind, note, inline: room === 'roomy' && !missed, letters },
-      sentence: `${name(store.replica)}'s store: ${phrases.join('; ')}.`,
-      isWrong: missed !== undefined,
-      isUnseen: room === 'crowded' && !missed,
-    });
-  }
-  return cards;
-}
-
-function pairsOf(store: StoreFacts, newest: StoreFacts, keys: string[], missed?: Missed): StoreLook['pairs'] {
-  const pairs = keys.map((key, nth): StoreLook['pairs'][number] => {
-    const value = store.values[nth] ?? '';
-    if (missed?.key === key) return { key, value, state: 'wrong' };
-    const isOutdated = store.applied < newest.applied && value !== newest.values[nth];
-    return isOutdated ? { key, value, state: 'outdated' } : { key, value };
-  });
-  return pairs.sort((a, b) => (a.key < b.key ? -1 : 1));
-}
-
-function missedText({ lost }: StoreFacts, { key, value }: Missed, letters: number, room: Room): string {
-  const pair = pairText(key, value, letters);
-  if (lost) return room === 'roomy' ? `lost the committed ${pair}` : `lost ${pair}`;
-  return room === 'roomy' ? `stale: should be ${pair}` : `should be ${pair}`;
 }
 
 function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, options: FactOptions) {
@@ -282,12 +214,12 @@ function clientCard(
   name: string,
   replicaName: Namer,
 ): CardContent | null {
-  const most = room === 'roomy' ? 32 : 18;
+  const most = room === 'roomy' ? 32 : 20;
   const look: NoteLook = { lines: [], tone: 'client' };
   const phrases: string[] = [];
   if (answer !== undefined) {
     const source = stale && from !== undefined && room === 'roomy' ? `${replicaName(from)} said: ` : '';
-    look.lines.push(source + shortened(answer, most));
+    look.lines.push(source + shortenedAnswer(answer, most));
     phrases.push(`last answer: ${shortened(answer, 100)}`);
   }
   if (stale) {

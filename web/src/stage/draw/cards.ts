@@ -1,6 +1,7 @@
 /** The small cards beside replicas and clients: a store, a count against a majority, or a few words. */
 
 import type { Count } from '../../engine/mechanisms';
+import { plural } from '../../ui/format';
 import { drawSeatRow } from '../scene/notes';
 import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from './shapes';
 import { shortened, textWidth, wrapped } from './text';
@@ -8,7 +9,7 @@ import { shortened, textWidth, wrapped } from './text';
 const PAD = 7;
 const LINE = 15;
 const WORDS = { size: 11.5 };
-const VALUE = { size: 12, mono: true };
+const VALUE = { size: 12, bold: true };
 const ICON = 16;
 
 export type Tone = 'plain' | 'ok' | 'bad' | 'warn' | 'vote' | 'client' | 'accent';
@@ -37,70 +38,71 @@ function framed(width: number, lines: number, tone: Tone, shapes: Shape[], dashe
 const middleOf = (line: number): number => 3.5 + (line + 0.5) * LINE;
 
 export interface StoreLook {
-  /** A key without a value has "". A wrong value is struck through, and an outdated one is lighter. */
-  pairs: { key: string; value: string; state?: 'outdated' | 'wrong' | undefined }[];
-  /** A second line: "(outdated)", "stale: x is already 2". */
-  note?: string | undefined;
-  /** Shown if there are no pairs; "empty" by default. */
-  nothing?: string;
-  /** Puts the note on the first line. */
-  inline?: boolean;
-  /** Whether it lacks a write that another store has. By default, whether a value is outdated. */
-  behind?: boolean;
+  key: string;
+  /** "" if the key is not set. */
+  value: string;
+  /** How many keys the store has. */
+  size?: number | undefined;
+  /** A wrong value is struck through. An outdated one is lighter, or has the color of the warning. */
+  state?: 'outdated' | 'wrong';
+  /** The store is behind, and some store will stay so for a while. */
+  warns: boolean;
+  /** A second line that says what is wrong: "stale: should be x=2". */
+  note?: string;
   /** The most characters of a key or a value. */
-  letters?: number;
+  letters: number;
 }
 
 /** "x=1". */
-export const pairText = (key: string, value: string, letters = 10): string =>
-  `${shortened(key, letters)}=${value === '' ? '∅' : valueText(value, letters)}`;
+export function pairText(key: string, value: string, letters = 10): string {
+  return `${shortened(key, letters)}${value === '' ? ' ' : '='}${valueText(value, letters)}`;
+}
 
 /** A long value ends after its first word, if that fits. */
-function valueText(value: string, letters: number): string {
+export function valueText(value: string, letters: number): string {
+  if (value === '') return 'not set';
+
   const space = value.indexOf(' ');
   if (value.length > letters && space > 0 && space < letters) return `${value.slice(0, space)}…`;
   return shortened(value, letters);
 }
 
-/** A replica's store: a database symbol and its keys. If it is behind, its edge is dashed. */
-export function drawStore({
-  pairs,
-  nothing = 'empty',
-  note,
-  inline,
-  behind,
-  letters = 10,
-}: StoreLook): Drawing {
-  const isWrong = pairs.some(({ state }) => state === 'wrong');
-  const isBehind = !isWrong && (behind ?? pairs.some(({ state }) => state === 'outdated'));
-  const y = middleOf(0);
+/** The parts of a store's line, and their colors: a database symbol, "color is blue", and "· 4 keys". */
+export function storeParts({ key, value, size, state, warns, note, letters }: StoreLook) {
+  let ink: Ink = 'ink-2';
+  if (state === 'wrong') ink = 'bad';
+  else if (state === 'outdated') ink = warns ? 'warn' : 'ink-3';
+
+  const symbolInk: Ink = note ? 'bad' : warns ? 'warn' : ink;
+  const text = `${shortened(key, letters)} is ${valueText(value, letters)}`;
+  return { symbolInk, ink, text, sizeText: size === undefined ? undefined : `· ${plural(size, 'key')}` };
+}
+
+/** A store's line in a frame. If the store is behind, the frame is dashed. */
+export function drawStore(look: StoreLook): Drawing {
+  const { symbolInk, ink, text, sizeText } = storeParts(look);
+  const [x, y] = [PAD + ICON, middleOf(0)];
   const cylinder = `M${PAD} ${y - 3.5}a5 2 0 0 0 10 0a5 2 0 0 0-10 0v7a5 2 0 0 0 10 0v-7M${PAD} ${y}a5 2 0 0 0 10 0`;
-  const shapes: Shape[] = [{ kind: 'path', d: cylinder, stroke: isWrong ? 'bad' : 'ink-3', line: 1.1 }];
-  let x = PAD + ICON;
-  for (const { key, value, state } of pairs) {
-    const text = value === '' ? `${shortened(key, letters)} not set` : pairText(key, value, letters);
-    const width = textWidth(text, VALUE);
-    const fill = state === 'wrong' ? 'bad' : state === 'outdated' || value === '' ? 'ink-3' : 'ink';
-    shapes.push({ kind: 'text', x, y, text, ...VALUE, bold: state === undefined, fill });
-    if (state === 'wrong' && value !== '')
-      shapes.push({ kind: 'path', d: `M${x} ${y}h${width}`, stroke: 'bad', line: 0.9 });
-    x += width + 9;
+  const shapes: Shape[] = [
+    { kind: 'path', d: cylinder, stroke: symbolInk, line: 1.1 },
+    { kind: 'text', x, y, text, ...VALUE, fill: ink },
+  ];
+
+  let width = textWidth(text, VALUE);
+  if (look.state === 'wrong' && look.value !== '')
+    shapes.push({ kind: 'path', d: `M${x} ${y}h${width}`, stroke: 'bad', line: 0.9 });
+
+  if (look.note) {
+    const type = { size: 11, bold: true };
+    shapes.push({ kind: 'text', x: PAD, y: middleOf(1), text: look.note, ...type, fill: 'bad' });
+    return framed(Math.max(ICON + width, textWidth(look.note, type)), 2, 'bad', shapes);
   }
-  if (pairs.length === 0) {
-    shapes.push({ kind: 'text', x, y, text: nothing, ...WORDS, fill: 'ink-3' });
-    x += textWidth(nothing, WORDS) + 9;
+
+  if (sizeText) {
+    shapes.push({ kind: 'text', x: x + width + 4, y, text: sizeText, ...WORDS, fill: 'ink-3' });
+    width += 4 + textWidth(sizeText, WORDS);
   }
-  const width = x - 9 - PAD;
-  const tone = isWrong ? 'bad' : 'plain';
-  if (!note) return framed(width, 1, tone, shapes, isBehind);
-  const type = { size: 11, bold: isWrong };
-  const written = { kind: 'text', text: note, ...type, fill: isWrong ? 'bad' : 'warn' } as const;
-  if (inline) {
-    shapes.push({ ...written, x, y });
-    return framed(x - PAD + textWidth(note, type), 1, tone, shapes, isBehind);
-  }
-  shapes.push({ ...written, x: PAD, y: middleOf(1) });
-  return framed(Math.max(width, textWidth(note, type)), 2, tone, shapes, isBehind);
+  return framed(ICON + width, 1, look.warns ? 'warn' : 'plain', shapes, look.warns);
 }
 
 export interface NoteLook {

@@ -15,8 +15,8 @@ export const IMPORTANCE = {
   /** A request without an answer. */
   waiting: 8,
   comparison: 7,
-  /** A store whose contents no other one has. */
-  uniqueStore: 6,
+  /** All stores, while one of them stays behind. */
+  differingStores: 6,
   side: 5,
   note: 4,
   answer: 3,

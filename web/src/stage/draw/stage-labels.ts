@@ -30,7 +30,7 @@ import {
 import { LEAST_FONT, smallFont } from '../scene/tile';
 import { crosses } from '../input/stroke';
 import { cardContents, type CardContent, type Room } from './card-contents';
-import { drawNote, drawStore } from './cards';
+import { drawNote, drawStore, type StoreLook } from './cards';
 import type { FactFrame, FactOptions } from './facts';
 import { drawNamedSeats, MAX_NAMED_SEATS } from './full-seats';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
@@ -48,7 +48,7 @@ import {
 import { cutLabels, linkLabels, regionLabels } from './network-labels';
 import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from './shapes';
 import { textWidth } from './text';
-import { atTray, linesOf } from './tray-labels';
+import { atTray, noteLines, storeLine } from './tray-labels';
 
 /** What the stage shows below its labels. */
 export interface ShownStage {
@@ -110,29 +110,46 @@ export function stageLabels(
   // For a moment after another run opens, the cards may still be those of a larger cluster.
   const seen = contents.filter((card) => !card.isUnseen && hasOwners(card, layout));
 
-  // What seldom changes comes first, so that it stays where it is while notes come and go.
-  const labels = [
-    ...replicas.map(({ label }, row) => roleOf(label, row, stage)),
-    ...regionLabels(network, layout),
-    ...linkLabels(network, layout),
-    ...seen.map((card) => cardLabel(card, seen, stage)),
+  const roleLabels = replicas.map(({ label }, row) => roleOf(label, row, stage));
+  const networkLabels = [...regionLabels(network, layout), ...linkLabels(network, layout)];
+  const notes = [
+    ...seen.filter((card) => !isStoreLine(card)).map((card) => cardLabel(card, stage)),
     ...cutLabels(network, layout, names),
   ];
-  if (comparison && comparison.replica < replicas.length) labels.push(comparisonLabel(comparison, layout));
+  if (comparison && comparison.replica < replicas.length) notes.push(comparisonLabel(comparison, layout));
 
   // A wall around one circle leaves its labels outside.
   const hasMixedRows = layout.trays?.view === 'table' && !sitTogether(sidesOf(network.cuts));
   const walls = hasMixedRows ? [] : wallsOn(layout, network.cuts);
-  for (const label of labels) {
-    const owners = label.owners?.flatMap((slot) => layout.replicas[slot] ?? []) ?? [];
-    if (owners.length > 0) label.accepts = (place) => owners.some((owner) => !isBehind(walls, place, owner));
-  }
 
   const obstacles = [...crownBoxes(stage), ...wallBoxes(layout, network.cuts)];
   if (layout.hasChips) obstacles.push(...layout.replicas.map((spot) => chipBox(spot, layout)));
   if (layout.trays?.view === 'table') obstacles.push(indexLineBox(layout.replicas[0]!, layout.trays));
   if (scrollbar) obstacles.push(scrollbar);
-  const places = layOutLabels(labels, layout, obstacles);
+
+  const layOutWith = (stores: StageLabel[]) => {
+    // What seldom changes comes first, so that it stays where it is while notes come and go.
+    const labels = [...roleLabels, ...networkLabels, ...stores, ...notes];
+    for (const label of labels) {
+      const owners = label.owners?.flatMap((slot) => layout.replicas[slot] ?? []) ?? [];
+      if (owners.length > 0)
+        label.accepts = (place) => owners.some((owner) => !isBehind(walls, place, owner));
+    }
+    return { labels, places: layOutLabels(labels, layout, obstacles) };
+  };
+
+  // If only some stores had a line, equal stores would look different.
+  const layOutAll = () => {
+    for (const stores of storeForms(
+      seen.filter((card) => isStoreLine(card)),
+      stage,
+    )) {
+      const tried = layOutWith(stores);
+      if (stores.every((store) => tried.places[tried.labels.indexOf(store)])) return tried;
+    }
+    return layOutWith([]);
+  };
+  const { labels, places } = layOutAll();
 
   const roles = replicas.map(({ label }, row) => {
     const place = places[row];
@@ -294,23 +311,58 @@ function hasOwners(card: CardContent, { replicas, clients }: Layout): boolean {
   return card.owner < (card.kind === 'client' ? clients : replicas).length;
 }
 
-function importanceOf(card: CardContent, all: CardContent[]): number {
+function importanceOf(card: CardContent): number {
   if (card.isWrong) return IMPORTANCE.wrong;
   if (card.kind === 'client') return card.isWaiting ? IMPORTANCE.waiting : IMPORTANCE.answer;
-  if (card.kind !== 'store') return IMPORTANCE[card.kind];
-
-  const look = JSON.stringify(card.look);
-  const hasTwin = all.some((other) => other !== card && JSON.stringify(other.look) === look);
-  return hasTwin ? IMPORTANCE.store : IMPORTANCE.uniqueStore;
+  return IMPORTANCE[card.kind];
 }
 
-function repeatsEarlier(card: CardContent, all: CardContent[]): boolean {
-  const look = JSON.stringify(card.look);
-  return all.find((other) => JSON.stringify(other.look) === look) !== card;
+type StoreCard = StageCard & { kind: 'store' };
+
+/** A wrong value has a frame of its own, and never gives way. */
+const isStoreLine = (card: StageCard): card is StoreCard => card.kind === 'store' && !card.isWrong;
+
+/** The labels of all stores, from the longest form to the shortest. All stores use the same form. */
+function* storeForms(stores: StoreCard[], stage: ShownStage): Generator<StageLabel[]> {
+  if (stores.length === 0) return;
+
+  // The size is not worth the place of another label.
+  if (stores.some(({ look }) => look.size !== undefined))
+    yield stores.map((card) => storeLabel(card, card.look, IMPORTANCE.detail, stage));
+
+  const importance = stores.some(({ look }) => look.warns) ? IMPORTANCE.differingStores : IMPORTANCE.store;
+  yield stores.map((card) => storeLabel(card, { ...card.look, size: undefined }, importance, stage));
 }
 
-function cardLabel(card: StageCard, all: StageCard[], stage: ShownStage): StageLabel {
-  const importance = importanceOf(card, all);
+function storeLabel(card: StoreCard, look: StoreLook, importance: number, stage: ShownStage): StageLabel {
+  const { layout } = stage;
+  const { owner } = card;
+  const trays = layout.trays?.hasStubs ? undefined : layout.trays;
+  const drawing = trays ? storeLine(look, trays) : enlarged(drawStore(look), cardScale(layout));
+
+  function* places(): Generator<Placed> {
+    yield* atTray(layout, owner, 'store', drawing, leads(stage, owner));
+
+    // A line rather drops the size than leaves its log. The left of a table is for messages.
+    if (trays && (look.size !== undefined || trays.view === 'table')) return;
+
+    const key = ['store', drawing.width, drawing.height, owner].join();
+    const boxes = cachedPlaces(layout, key, () => replicaPlaces(card, drawing, layout));
+    for (const box of boxes) if (!isOverLinks(box, layout)) yield placedAt(box, drawing);
+    if (look.size !== undefined) return;
+
+    for (const box of boxes) if (isOverLinks(box, layout)) yield placedAt(box, drawing);
+  }
+
+  return { id: idOf(card), importance, owners: [owner], places };
+}
+
+const isOverLinks = (place: Box, layout: Layout): boolean => isInsideRing(pointBox(centerOf(place)), layout);
+
+const cardScale = (layout: Layout): number => Math.max(1, roleFontSize(layout) / 13);
+
+function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
+  const importance = importanceOf(card);
   const { layout } = stage;
   const slot = card.owner + (card.kind === 'client' ? layout.replicas.length : 0);
   const drawings = drawingsOf(card, layout);
@@ -329,19 +381,16 @@ function cardLabel(card: StageCard, all: StageCard[], stage: ShownStage): StageL
   // A narrower card outside the ring is better than a wide one that hides messages.
   function* places(): Generator<Placed> {
     const { trays } = layout;
-    if (trays && (card.kind === 'store' || card.kind === 'note')) {
-      const lines = [card, card.shorter].flatMap((form) => (form ? linesOf(form, trays) : []));
+    if (trays && card.kind === 'note') {
+      const lines = [card, card.shorter].flatMap((form) =>
+        form?.kind === 'note' ? noteLines(form.look, trays) : [],
+      );
       for (const line of lines) yield* atTray(layout, slot, card.kind, line, leads(stage, slot));
-
-      // The left of a table is for messages.
-      if (trays.view === 'table' && importance === IMPORTANCE.store) return;
     }
-
-    if (isCramped(layout) && importance === IMPORTANCE.store && repeatsEarlier(card, all)) return;
 
     const inside: Placed[] = [];
     for (const place of everywhere()) {
-      if (isInsideRing(pointBox(centerOf(place)), layout)) inside.push(place);
+      if (isOverLinks(place, layout)) inside.push(place);
       else yield place;
     }
     yield* inside.sort((a, b) => a.width * a.height - b.width * b.height);
@@ -371,13 +420,11 @@ function drawingsOf(card: CardContent, layout: Layout): Drawing[] {
   const widths = roomOf(layout) === 'roomy' ? [310, 190, 130, 90] : [124, 80, 60];
   const drawings =
     card.kind === 'store'
-      ? [layout.roomy && card.look.inline === true, false].map((inline) =>
-          drawStore({ ...card.look, inline }),
-        )
+      ? [drawStore(card.look)]
       : widths.map((widest) => drawNote({ ...card.look, widest }));
 
   const distinct = drawings.filter(({ width }, nth) => width !== drawings[nth - 1]?.width);
-  return distinct.map((drawing) => enlarged(drawing, Math.max(1, roleFontSize(layout) / 13)));
+  return distinct.map((drawing) => enlarged(drawing, cardScale(layout)));
 }
 
 /** A count without words. The role beside it says whether these are votes or copies. */

@@ -3,16 +3,18 @@
 import { stubIn } from '../replicas/entries';
 import type { Denial, Repair } from '../../engine/mechanisms';
 import type { Layout } from '../layout/geometry';
-import { drawSeats, drawStoreLine, drawWords } from '../scene/notes';
-import type { Comparison, Note } from '../scene/scene';
+import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
+import type { Comparison } from '../scene/scene';
 import { isBeside, labelBox, type LabelKind, type Trays } from '../scene/trays';
-import type { CardContent } from './card-contents';
-import { pairText, type NoteLook, type StoreLook } from './cards';
+import { storeParts, type NoteLook, type StoreLook } from './cards';
 import { factsOf, namerOf, reasonText, type FactFrame, type FactOptions, type Namer } from './facts';
 import { drawFullSeats, MAX_NAMED_SEATS } from './full-seats';
 import { grouped, type Drawing, type Placed } from './shapes';
 
 const STORE_GAP = 6;
+
+/** How far a store's line may move outward, to make way for a long role. */
+const STORE_SHIFTS = [16, 32, 48];
 
 /** A drawing in its own place at a replica's tray, if the layout has such places. */
 export function atTray(
@@ -39,32 +41,27 @@ export function atTray(
   // The store shares its line with the role, and must not read as one phrase with it.
   const indent = spot.side === 'right' ? STORE_GAP : 0;
   const shapes = [grouped(place.shapes, { x: indent, y: 0 })];
-  return [{ ...place, x: place.x - indent, width: place.width + STORE_GAP, shapes }];
+  const usual = { ...place, x: place.x - indent, width: place.width + STORE_GAP, shapes };
+  const outward = spot.side === 'right' ? 1 : -1;
+  const shifted = STORE_SHIFTS.map((shift) => ({
+    ...usual,
+    x: usual.x + outward * shift,
+    isReserved: false,
+  }));
+  return [usual, ...shifted];
 }
 
-/** A card as a single line without a frame, from long to short. What is wrong keeps its frame. */
-export function linesOf(card: CardContent, trays: Trays): Drawing[] {
-  if (card.isWrong) return [];
-  if (card.kind === 'store') {
-    const looks = card.look.note ? [card.look, { ...card.look, note: undefined }] : [card.look];
-    return looks.map((look) => drawStoreLine(storeWords(look), trays));
-  }
-  return card.kind === 'note' ? noteLines(card.look, trays) : [];
+/** A store's line without a frame. */
+export function storeLine(look: StoreLook, trays: Trays): Drawing {
+  const { symbolInk, ink, text, sizeText } = storeParts(look);
+  const line = drawStoreLine([{ text, ink }], trays, symbolInk);
+  if (!sizeText) return line;
+
+  return inLine([line, drawWords({ text: sizeText, ink: 'ink-3' }, trays, false)], trays.font / 4);
 }
 
-function storeWords({ pairs, nothing = 'empty', note, letters }: StoreLook): Note[] {
-  const words = pairs.map(({ key, value, state }): Note => {
-    const pair = pairText(key, value, letters);
-    const isAlone = pairs.length === 1 && !key.includes('=');
-    return { text: isAlone ? pair.replace('=', ' is ') : pair, ink: state ? 'ink-3' : 'ink-2' };
-  });
-
-  if (words.length === 0) words.push({ text: nothing, ink: 'ink-3' });
-  if (note) words.push({ text: note, ink: 'warn' });
-  return words;
-}
-
-function noteLines({ lines, counts = [], tone, names }: NoteLook, trays: Trays): Drawing[] {
+/** A note as a single line without a frame, from long to short. */
+export function noteLines({ lines, counts = [], tone, names }: NoteLook, trays: Trays): Drawing[] {
   if (names && names.length <= MAX_NAMED_SEATS) return drawFullSeats(names, lines[0]!, trays);
   if (counts.length > 0 && counts.length === lines.length)
     return [stacked(counts.map((count, nth) => drawSeats([{ ...count, text: lines[nth] }], trays)))];

@@ -158,7 +158,7 @@ function titleOf(
   return cargo.isPreVote ? 'PreVote' : `RequestVote for term ${flights[at + FLIGHT.TERM]!}`;
 }
 
-/** In characters. "put color=green: not the leader" fits. */
+/** In characters. "not the leader: put color=green" fits. */
 const LONGEST_PILL = 32;
 
 function cargoOf(traffic: Traffic, at: number, isMarked: boolean): Cargo {

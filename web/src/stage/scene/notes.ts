@@ -30,9 +30,9 @@ export function inLine(drawings: Drawing[], gap: number): Drawing {
 const CYLINDER =
   'M-6-5v10c0 3.4 12 3.4 12 0v-10M-6 0c0 3.4 12 3.4 12 0M-6-5c0-3.4 12-3.4 12 0c0 3.4-12 3.4-12 0';
 
-export function drawStoreLine(notes: Note[], sizes: Sizes): Drawing {
+export function drawStoreLine(notes: Note[], sizes: Sizes, symbolInk = notes[0]?.ink): Drawing {
   const [width, height] = [0.82 * sizes.font, labelHeight(sizes)];
-  const path: Shape = { kind: 'path', d: CYLINDER, stroke: notes[0]?.ink ?? 'ink-2', line: 1.4 };
+  const path: Shape = { kind: 'path', d: CYLINDER, stroke: symbolInk ?? 'ink-2', line: 1.4 };
   const icon = { ...grouped([path], { x: width / 2, y: height / 2 }), scale: sizes.font / 17 };
   return inLine(
     [{ width, height, shapes: [icon] }, ...notes.map((note) => drawWords(note, sizes))],

@@ -59,8 +59,8 @@ export function requestSteps(moment: Moment): Step[] {
     const answered = { ...common, id: `answered ${number}`, at: request.answered };
     if (progress.reads !== undefined) {
       // The value is news every time, so it is part of no story.
-      const what = `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.value || 'empty')}.`;
-      return [{ ...answered, what, story: undefined }];
+      const what = `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.value || 'not set')}.`;
+      return [{ ...answered, what: what.replace(/…\.$/, '…'), story: undefined }];
     }
     // The brief sentence is about a request that still waits.
     return [

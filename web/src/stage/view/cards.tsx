@@ -3,7 +3,9 @@
 import { computed, effect, useSignalEffect } from '@preact/signals';
 import { canEditRegions, editRegions } from '../../state/region-editor';
 import { frame, transport } from '../../state/run';
+import { embedded } from '../../state/storage';
 import { captionAt } from '../../state/tour';
+import { openDialog } from '../../ui/dialogs';
 import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../draw/stage-labels';
 import { Shapes } from '../draw/svg';
 import { comparisonOf } from '../draw/tray-labels';
@@ -54,6 +56,9 @@ export function Cards() {
   const inFront = pictures.filter((card) => layout && isInFront(card, layout));
   const behind = pictures.filter((card) => !inFront.includes(card));
 
+  // An embed has no state table.
+  const opensStores = !embedded && tool.value === 'select';
+
   const network = shownStage.value ? networkSentences(shownStage.value.network) : [];
   const unsaid = network.filter((sentence) => !buttons.some(({ button }) => button?.name === sentence));
   const label = [...cardSentences.value, ...unsaid].join(' ');
@@ -61,7 +66,7 @@ export function Cards() {
   return (
     <>
       <svg class="scene-cards" role="img" aria-label={label} aria-hidden={label === ''}>
-        {behind.map(pictureOf)}
+        {behind.map((card) => (opensStores && card.id.startsWith('store') ? storeOf(card) : pictureOf(card)))}
       </svg>
       {inFront.length > 0 && (
         <svg class="scene-front" aria-hidden="true">
@@ -82,6 +87,14 @@ export function Cards() {
 const pictureOf = (card: Card) => (
   <g key={card.id} class="stage-card" data-card={card.id}>
     <Shapes {...card} />
+  </g>
+);
+
+/** The keyboard reaches the same table through the View menu. */
+const storeOf = (card: Card) => (
+  <g key={card.id} class="stage-card" data-card={card.id} onClick={() => (openDialog.value = 'state')}>
+    <Shapes {...card} />
+    <path class="store-target" d={`M${card.x} ${card.y}h${card.width}v${card.height}h${-card.width}z`} />
   </g>
 );
 

@@ -1,0 +1,239 @@
+/** The command field, with its examples. It is in the toolbar or in the Client panel, and keeps its text in both. */
+import { useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { adopt } from '../../adopt';
+import { forbids } from '../../state/offers';
+import { Icon } from '../../ui/icons';
+import { line, ownKey, useAsked } from '../form';
+import { room } from '../view';
+import { examplePut, examples } from './examples';
+import css from './field.css?inline';
+import { splitPrefix } from './parse';
+import { sendLine, type Refusal } from './send';
+
+adopt(css);
+
+/** The lines that were sent, oldest first. */
+const sentLines: string[] = [];
+
+/** The space around the list of examples, in pixels. */
+const GAP = 6;
+
+interface Props {
+  /** The toolbar has room only for an arrow in place of "Send". */
+  isCompact?: boolean;
+  /** Shown below the examples. */
+  children?: ComponentChildren;
+}
+
+export function CommandField({ isCompact = false, children }: Props) {
+  const id = useId();
+  const input = useRef<HTMLInputElement>(null);
+  const isOpen = useSignal(false);
+  const refusal = useSignal<Refusal | null>(null);
+  const isSending = useRef(false);
+
+  /** How far the arrow keys have moved from the typed text: up to sent lines, or down to examples. */
+  const recall = useRef({ offset: 0, typed: '' });
+
+  const edit = (text: string): void => {
+    line.value = text;
+    recall.current = { offset: 0, typed: text };
+    refusal.value = null;
+  };
+  const open = (): void => {
+    input.current?.focus();
+    isOpen.value = true;
+  };
+
+  useAsked(({ client, to }) => {
+    const prefix = client ?? (to && `to ${to}`);
+    if (prefix) edit(`${prefix}: ${splitPrefix(line.peek()).command}`);
+    open();
+  });
+
+  const send = async (): Promise<void> => {
+    const text = line.peek();
+    if (text.trim() === '') open();
+    if (text.trim() === '' || isSending.current) return;
+
+    isSending.current = true;
+    const result = await sendLine(text).finally(() => (isSending.current = false));
+    if (!('do' in result)) {
+      refusal.value = result;
+      if (result.text) open();
+      else isOpen.value = false;
+      return;
+    }
+
+    if (sentLines.at(-1) !== text) sentLines.push(text);
+    ownKey.value = result.key;
+    // Adding a client takes a moment, in which the next line may have begun.
+    if (line.peek() === text) edit('');
+
+    // The examples and a phone's keyboard would hide the request and its answer. The toolbar's arrow is about to go.
+    if (room.peek() === 'phone') input.current?.blur();
+    else if (isCompact) input.current?.focus();
+    isOpen.value = false;
+  };
+
+  const move = (by: number): void => {
+    if (recall.current.offset === 0) recall.current.typed = line.peek();
+
+    const { offset, typed } = recall.current;
+    const below = examples(ownKey.peek()).map((example) => withPrefixOf(typed, example.line));
+    const next = [...sentLines, typed, ...below][sentLines.length + offset + by];
+    if (next === undefined) return;
+
+    recall.current.offset += by;
+    line.value = next;
+    refusal.value = null;
+    isOpen.value = true;
+  };
+
+  const onKeyDown = (event: KeyboardEvent): void => {
+    // Safari ends a composition before its Enter arrives, and marks that key only with this code.
+    if (event.isComposing || event.keyCode === 229) {
+      if (event.key === 'Enter') event.preventDefault();
+      return;
+    }
+
+    if (event.key === 'Escape') isOpen.value = false;
+    if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
+    event.preventDefault();
+    move(event.key === 'ArrowUp' ? -1 : 1);
+  };
+
+  const forbidden = forbids.value?.kinds('request');
+  const { text: mistake, remedy } = refusal.value ?? {};
+  return (
+    <form
+      class={isCompact ? 'command compact' : 'command'}
+      onSubmit={(event) => {
+        event.preventDefault();
+        void send();
+      }}
+      onFocusOut={({ currentTarget, relatedTarget }) => {
+        if (!currentTarget.contains(relatedTarget as Node | null)) isOpen.value = false;
+      }}
+    >
+      <input
+        ref={input}
+        type="text"
+        class="mono"
+        aria-label="Request"
+        aria-description="The down arrow fills in an example, and the up arrow an earlier request."
+        aria-invalid={mistake !== undefined}
+        aria-describedby={mistake && id}
+        placeholder={examplePut()}
+        autoComplete="off"
+        autoCapitalize="off"
+        autoCorrect="off"
+        spellcheck={false}
+        enterKeyHint="send"
+        value={line.value}
+        onFocus={() => (isOpen.value = true)}
+        onClick={open}
+        onKeyDown={onKeyDown}
+        onInput={(event) => {
+          edit(event.currentTarget.value);
+          isOpen.value = true;
+        }}
+      />
+      {(!isCompact || line.value !== '') && (
+        <button
+          class="primary"
+          type="submit"
+          aria-label="Send"
+          aria-disabled={forbidden !== undefined}
+          title={forbidden}
+        >
+          {isCompact ? <Icon name="right" size={14} /> : 'Send'}
+        </button>
+      )}
+      {isOpen.value && (
+        <Popup>
+          {mistake && (
+            <p id={id} class="wrong" role="alert">
+              {mistake}
+            </p>
+          )}
+          {remedy && (
+            <button
+              type="button"
+              class="remedy"
+              onClick={() => {
+                remedy.press();
+                edit(line.peek());
+                open();
+              }}
+            >
+              {remedy.text}
+            </button>
+          )}
+          <Examples choose={(example) => edit(withPrefixOf(line.peek(), example))} />
+          {children}
+        </Popup>
+      )}
+    </form>
+  );
+}
+
+/** An example keeps the client or replica that "Send a request…" has typed, unless it names its own. */
+function withPrefixOf(typed: string, example: string): string {
+  const { prefix, command } = splitPrefix(typed);
+  const keepsPrefix = prefix !== '' && command === '' && splitPrefix(example).prefix === '';
+  return keepsPrefix ? `${prefix} ${example}` : example;
+}
+
+function Examples({ choose }: { choose(line: string): void }) {
+  return (
+    <div role="group" aria-label="Examples">
+      {examples(ownKey.value).map((example) => (
+        <button
+          key={example.does}
+          type="button"
+          class="quiet example"
+          tabIndex={-1}
+          data-chosen={example.line === line.value}
+          onClick={() => choose(example.line)}
+        >
+          <code translate={false}>{example.line}</code> <span>{example.does}</span>
+        </button>
+      ))}
+    </div>
+  );
+}
+
+/** A popover, because the stage and the panels clip their content. */
+function Popup({ children }: { children: ComponentChildren }) {
+  const box = useRef<HTMLDivElement>(null);
+
+  useLayoutEffect(() => {
+    const popup = box.current!;
+    const follow = () => place(popup);
+    popup.showPopover();
+    addEventListener('resize', follow);
+    return () => removeEventListener('resize', follow);
+  }, []);
+  useLayoutEffect(() => place(box.current!));
+
+  return (
+    // A press leaves the focus in the field.
+    <div ref={box} class="command-popup" popover="manual" onMouseDown={(event) => event.preventDefault()}>
+      {children}
+    </div>
+  );
+}
+
+/** Below the field, unless that is in the lower half of the window, where a phone's keyboard opens. */
+function place(popup: HTMLElement): void {
+  const field = popup.parentElement!.getBoundingClientRect();
+  const isAbove = field.top > innerHeight / 2;
+  const left = Math.max(GAP, Math.min(field.left, innerWidth - popup.offsetWidth - GAP));
+
+  popup.style.maxHeight = `${(isAbove ? field.top : innerHeight - field.bottom) - 2 * GAP}px`;
+  popup.style.left = `${left}px`;
+  popup.style.top = `${isAbove ? field.top - GAP - popup.offsetHeight : field.bottom + GAP}px`;
+}

@@ -1,0 +1,66 @@
+/** Sends a typed line, if the run has its client and its replica. */
+import { isTestFile } from '../../engine/test-file';
+import type { Remedy } from '../../state/notices';
+import { fetched } from '../../state/parts';
+import { hidesRules, scenarioText, settings } from '../../state/run';
+import { hasRunControls } from '../../state/run-controls';
+import { clientName, clientNames, replicaNames } from '../packed';
+import { sendRequest, type Request } from '../quick-request';
+import { currentCluster, startOver } from '../settings/start-over';
+import { hasTask } from '../view';
+import { parseRequest } from './parse';
+
+/** Why a line was not sent. It has no text if the run has refused the request, because a notice then says why. */
+export interface Refusal {
+  text?: string;
+  remedy?: Remedy;
+}
+
+/** The client that joins when a line names it. Only free play has one. */
+export function nextClient(): string | undefined {
+  const run = settings.value;
+  const isFixed = !hasRunControls.value || hasTask.value || hidesRules.value;
+  if (!run || isFixed || isTestFile(scenarioText.value ?? '')) return undefined;
+
+  return run.clients < run.most.clients ? clientName(run.clients) : undefined;
+}
+
+export async function sendLine(line: string): Promise<Request | Refusal> {
+  const request = parseRequest(line);
+  if (typeof request === 'string') return { text: request };
+
+  const run = settings.peek()!;
+  const [replicas, clients] = [replicaNames(run.replicas), clientNames(run.clients)];
+  const { client, to } = request;
+  if (to !== 'leader' && !replicas.includes(to))
+    return { text: `There is no ${to}: this run has ${listed(replicas, 'replica')}.` };
+
+  if (client === nextClient()) {
+    const refusal = await join(client);
+    if (refusal) return refusal;
+  } else if (!clients.includes(client)) {
+    const next = nextClient() ? `, and you can add ${nextClient()}` : '';
+    return { text: `There is no ${client}: this run has ${listed(clients, 'client')}${next}.` };
+  }
+
+  return (await sendRequest(request)) ? request : {};
+}
+
+async function join(client: string): Promise<Refusal | undefined> {
+  const joined = await (await fetched(() => import('../add-member')))?.addClient();
+  if (joined === 'joined') return undefined;
+  if (joined !== 'changes-history') return { text: `${client} was not added, so send the request again.` };
+
+  const cluster = currentCluster();
+  const press = () => void startOver({ ...cluster, clients: cluster.clients + 1 });
+  return {
+    text: `Adding ${client} would change what has already happened in this run.`,
+    remedy: { text: `Start over with ${client}`, press },
+  };
+}
+
+function listed(names: string[], kind: string): string {
+  if (names.length === 0) return `no ${kind}s`;
+  if (names.length === 1) return `only the ${kind} ${names[0]}`;
+  return `the ${kind}s ${names[0]} ${names.length === 2 ? 'and' : 'to'} ${names.at(-1)}`;
+}
