@@ -93,7 +93,7 @@ test('the whole page works without a pointer', async ({ visit }) => {
   await devTools.send('Input.imeSetComposition', { text: 'lo', selectionStart: 2, selectionEnd: 2 });
   await keyboard.press('Enter');
   await keyboard.insertText('lo');
-  expect(await she.request.inputValue()).toBe('put city Oslo');
+  await expect.poll(() => she.request.inputValue()).toBe('put city Oslo');
   await keyboard.press('Enter');
   await keyboard.press('Escape');
   await keyboard.press('Space');

@@ -29,13 +29,14 @@ test('compare-and-set fails on a different value, and a deleted key is gone', as
 });
 
 test('a mistake keeps its text, an example replaces it, and the up arrow recalls it', async ({ visit }) => {
-  const she = await visit({ panels: '' });
+  const she = await visit({ panels: 'time' });
   await she.standsAt(400, ORDERLY);
   const before = await she.hash();
 
   await she.asks('put color');
   await she.page.getByRole('alert').getByText('Add a value').waitFor();
-  expect([await she.request.inputValue(), await she.hash()]).toEqual(['put color', before]);
+  await expect.poll(() => she.request.inputValue()).toBe('put color');
+  await expect.poll(() => she.hash()).toBe(before);
 
   await she.page.getByRole('button', { name: /^put color red/ }).click();
   await she.page.getByRole('button', { name: 'Send' }).click();

@@ -11,18 +11,8 @@ const { sendLine } = await import('../../src/panels/command/send');
 const { examples } = await import('../../src/panels/command/examples');
 const { hasTask } = await import('../../src/panels/view');
 
-const PIECES = [
-  ...'ab1 =:"“”\'‘\\\t　：→',
-  '""',
-  '色',
-  '😀',
-  '<b>',
-  '$&',
-  'by lease',
-  'C2:',
-  'to S1',
-  'not set',
-];
+const LETTERS = Array.from('ab1 =:"“”\'‘\\\t　：→色😀');
+const PIECES = [...LETTERS, '""', '<b>', '$&', 'by lease', 'C2:', 'to S1', 'not set'];
 const WORDS = ['put ', 'get ', 'delete ', 'cas ', 'C1: ', 'C7: ', 'to S9: ', '\ud83d', ...PIECES];
 
 function randomText(pieces: string[], below: (limit: number) => number): string {

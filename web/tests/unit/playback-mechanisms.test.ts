@@ -234,7 +234,7 @@ test.each([
   expect(frame(tape, 10).answers).toMatchObject([
     { op: 'put x=v3; if version 2', word: error, answered: 10 },
   ]);
-  expect(drawn(tape, 10).clients).toEqual([{ client: 0, answer: `put x=v3: ${error}` }]);
+  expect(drawn(tape, 10).clients).toEqual([{ client: 0, answer: `${error}: put x=v3` }]);
   expect(tape.lines.at(-1)!.text).toBe(`Client k hears ${error} for put x=v3; if version 2`);
 });
 

@@ -4,6 +4,7 @@ use crate::raft::{AppendRefusal, ChangeRefusal, Event, Node, NodeId, Pace, Role,
 use crate::sim::{Address, Cluster, Exchange, Record, Replica, Reply, Topic, Trace, Wait, What};
 
 use super::EventView;
+use super::words::{answer_text, request_text};
 
 /// The candidates for the caption.
 #[derive(Clone, Default)]
@@ -57,13 +58,13 @@ impl Caption {
 /// How far a request has come.
 fn progress_of(exchange: &Exchange, cluster: &Cluster) -> String {
     let Exchange { client, entry, .. } = exchange;
-    let op = super::words::request_text(&exchange.op);
+    let op = request_text(&exchange.op);
     if let Some((_, by, reply)) = &exchange.answer {
         return match reply {
             Reply::Ok(_) if entry.0 > 0 => {
                 format!("{client}'s {op} is done: {by} applied it as entry {entry}")
             }
-            _ => format!("{by} has answered {client}'s {op}: {}", reply.name()),
+            _ => format!("{by} has answered {client}: {}", answer_text(&exchange.op, reply)),
         };
     }
 

@@ -29,7 +29,7 @@ export function examples(ownKey = examplePair().key): Example[] {
     { line: examplePut(), does: 'store a value' },
     { line: `get ${key}`, does: 'read it' },
     { line: `delete ${key}`, does: 'remove it' },
-    { line: 'cas lock "" me', does: 'set it if not set' },
+    { line: 'cas lock "" me', does: 'take a free lock' },
   ];
 
   if ((settings.value?.clients ?? 0) > 1 || nextClient() === 'C2')

@@ -94,6 +94,7 @@ export function CommandField({ isCompact = false, children }: Props) {
 
   const onKeyDown = (event: KeyboardEvent): void => {
     // Safari ends a composition before its Enter arrives, and marks that key only with this code.
+    // oxlint-disable-next-line typescript/no-deprecated
     if (event.isComposing || event.keyCode === 229) {
       if (event.key === 'Enter') event.preventDefault();
       return;

@@ -1,8 +1,7 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { REPLICA, type EntryView } from '../../engine/protocol';
-import { entryText } from '../../stage/replicas/entries';
+import { entryText, REPLICA, type EntryView } from '../../engine/protocol';
 import { entry } from '../../state/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';

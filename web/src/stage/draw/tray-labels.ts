@@ -2,7 +2,8 @@
 
 import { stubIn } from '../replicas/entries';
 import type { Denial, Repair } from '../../engine/mechanisms';
-import type { Layout } from '../layout/geometry';
+import type { Layout, ReplicaSpot } from '../layout/geometry';
+import { SPACING } from '../layout/label-layout';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
 import type { Comparison } from '../scene/scene';
 import { isBeside, labelBox, type LabelKind, type Trays } from '../scene/trays';
@@ -14,7 +15,7 @@ import { grouped, type Drawing, type Placed } from './shapes';
 const STORE_GAP = 6;
 
 /** How far a store's line may move outward, to make way for a long role. */
-const STORE_SHIFTS = [16, 32, 48];
+const STORE_SHIFTS = [16, 32, 48, 64, 80];
 
 /** A drawing in its own place at a replica's tray, if the layout has such places. */
 export function atTray(
@@ -36,19 +37,31 @@ export function atTray(
     shapes: drawing.shapes,
     isReserved: !trays.hasStubs,
   };
-  if (kind !== 'store' || trays.view === 'table' || !isBeside(spot) || trays.columns < 3) return [place];
+  return kind === 'store' ? storePlaces(place, spot, trays) : [place];
+}
+
+/** A store's usual place, and those that it takes where a long role is in the way. */
+function storePlaces(usual: Placed, spot: ReplicaSpot, trays: Trays): Placed[] {
+  const moved = (from: Placed, x: number, y = 0) => ({
+    ...from,
+    x: from.x + x,
+    y: from.y + y,
+    isReserved: false,
+  });
+
+  if (trays.view === 'table') return [usual, ...STORE_SHIFTS.map((shift) => moved(usual, shift))];
+
+  if (!isBeside(spot) || trays.columns < 3) {
+    const role = labelBox(spot, trays, 'role', usual);
+    return [usual, moved(usual, role.x - usual.x, usual.height + SPACING + 1)];
+  }
 
   // The store shares its line with the role, and must not read as one phrase with it.
   const indent = spot.side === 'right' ? STORE_GAP : 0;
-  const shapes = [grouped(place.shapes, { x: indent, y: 0 })];
-  const usual = { ...place, x: place.x - indent, width: place.width + STORE_GAP, shapes };
+  const shapes = [grouped(usual.shapes, { x: indent, y: 0 })];
+  const spaced = { ...usual, x: usual.x - indent, width: usual.width + STORE_GAP, shapes };
   const outward = spot.side === 'right' ? 1 : -1;
-  const shifted = STORE_SHIFTS.map((shift) => ({
-    ...usual,
-    x: usual.x + outward * shift,
-    isReserved: false,
-  }));
-  return [usual, ...shifted];
+  return [spaced, ...STORE_SHIFTS.map((shift) => moved(spaced, outward * shift))];
 }
 
 /** A store's line without a frame. */

@@ -1,6 +1,6 @@
 /** What a tile says about an entry. */
 
-import { REPLICA, type EntryView, type Frame } from '../../engine/protocol';
+import { REPLICA, type Frame } from '../../engine/protocol';
 import type { Stub } from '../scene/scene';
 
 /** No tile has room for more, and a value may have thousands of characters. */
@@ -14,9 +14,6 @@ export const commandOf = (text: string): string =>
     .replace(/^add (?=learner )/, '')
     .replace(/^only (?=S\d)/, 'voters ')
     .slice(0, MAX_LETTERS);
-
-/** An entry in full. The page says "cas" where a trace says "compare-and-set". */
-export const entryText = ({ text, short }: EntryView): string => (short?.startsWith('cas ') ? short : text);
 
 export const NO_OP = 'no-op';
 
