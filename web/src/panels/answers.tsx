@@ -73,7 +73,10 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       <span class="took">{answered === null ? '…' : duration(answered - asked)}</span>
       <span class="said">
         <b>{word}</b>
-        <span class="value">{value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}</span>
+        <span class="value">
+          {outcome === 'redirect' && 'not the leader'}
+          {value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}
+        </span>
         <span class="who">
           {shownName(client)}
           {from ? ` ← ${shownName(from)}` : ''}

@@ -68,7 +68,8 @@ export function fitted(text: string, type: Type, width: number): string {
 /** Breaks a text between words into lines of at most `width`. */
 export function wrapped(text: string, type: Type, width: number): string[] {
   const lines: string[] = [];
-  for (const word of text.split(' ')) {
+  // "not set" stands for one value, so it stays together.
+  for (const word of text.split(/(?<!\bnot) | (?!set\b)/)) {
     const last = lines.at(-1);
     if (last !== undefined && textWidth(`${last} ${word}`, type) <= width)
       lines[lines.length - 1] = `${last} ${word}`;
