@@ -55,14 +55,15 @@ test('the introduction resumes after a reload, with its button in the same place
   await she.stage.getByRole('button', { name: 'Get', exact: true }).waitFor();
 });
 
-test('the default page has at most 15 controls below its header, and remembers its panels', async ({
+test('the default page has the command field and at most 15 other controls below its header, and remembers its panels', async ({
   visit,
 }) => {
   const she = await visit({ panels: '' });
   await she.stage.getByText(/leads term 1/).waitFor();
   const controls = she.page.locator(
-    ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *):visible',
+    ':is(button, input, select, a:not(.skip), [role="slider"]):not(.top *, .command input):visible',
   );
+  await she.request.waitFor();
   for (const size of [PHONE, LAPTOP]) {
     await she.page.setViewportSize(size);
     await she.seesPictures(2);
