@@ -67,14 +67,15 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       <span class="sign">
         <Icon name={icon} size={14} />
       </span>
-      <span class="op" title={op}>
+      <span class="op" translate={false}>
         {op}
       </span>
       <span class="took">{answered === null ? '…' : duration(answered - asked)}</span>
       <span class="said">
         <b>{word}</b>
-        <span class="value" title={value ?? ''}>
-          {value === '' ? '(empty)' : value}
+        <span class="value">
+          {outcome === 'redirect' && 'not the leader'}
+          {value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}
         </span>
         <span class="who">
           {shownName(client)}
