@@ -1,6 +1,6 @@
 /**
- * The assignment remembers what students saw. An edit that replaces a shared question or run keeps the task's whole
- * text, with its sealed keys. Each edit is compared with the one before, so saving in between changes nothing.
+ * The assignment remembers what students saw. An edit that replaces or removes a shared question or run keeps the task's
+ * whole text, with its sealed keys. Each edit is compared with the one before, so saving in between changes nothing.
  */
 import type { AnswerKey } from '../engine/exercise-protocol';
 import { isSameJson } from '../lessons/answers/same-json';
@@ -8,6 +8,7 @@ import { examine } from '../lessons/exercise/examiner';
 import { nameOf, ownTexts } from '../share/course';
 import {
   inDoubt,
+  removesQuestion,
   replacesQuestion,
   replacesRun,
   withVersions,
@@ -15,7 +16,7 @@ import {
   type TaskFile,
 } from './ask/changed-questions';
 import type { Ask } from './ask/task-file';
-import { earlier, identity, own } from './course-form';
+import { earlier, identity, own, removeOwn } from './course-form';
 import { keysOf, resealed } from './keys';
 import { isFilesOnly } from './salt-storage';
 import { isBlank } from './salts';
@@ -28,15 +29,40 @@ function sharedText(id: string): string | undefined {
   return shared ? ownTexts(shared).find((text) => nameOf(text)?.id === id) : undefined;
 }
 
+/** Newest first. Leaves out what is damaged, because an assignment's file may be. */
+function earlierVersions(id: string): { file: TaskFile; text: string; position: number }[] {
+  const all = (earlier.value ?? []).map((text, position) => ({ file: fileIn(text), text, position }));
+  const isWhole = ({ asks }: TaskFile): boolean =>
+    Array.isArray(asks) && asks.every((ask: Ask | null) => typeof ask?.says === 'string');
+
+  return all.filter(({ file }) => file.id === id && isWhole(file)).toReversed();
+}
+
 /** The teacher may have removed a task that students still have. */
 export const textBeforeEdit = (id: string): string | undefined =>
-  own.peek().find((one) => one.id === id)?.text ?? sharedText(id);
+  own.peek().find((one) => one.id === id)?.text ?? earlierVersions(id)[0]?.text ?? sharedText(id);
 
 /** Null for a new task. */
 function editTo(text: string): Edit | null {
   const after = fileIn(text);
   const before = textBeforeEdit(after.id);
-  return before ? { after, before: fileIn(before), shared: fileIn(sharedText(after.id) ?? '{}') } : null;
+  if (!before) return null;
+
+  const shared = fileIn(sharedText(after.id) ?? '{}');
+  return {
+    after,
+    before: fileIn(before),
+    shared,
+    earlier: earlierVersions(after.id).map(({ file }) => file),
+  };
+}
+
+/** Keeps the questions that students may have answered, in case the task comes back with other words. */
+export function removeTask(id: string): void {
+  const text = textBeforeEdit(id)!;
+  const wasShared = sharedText(id) !== undefined || earlierVersions(id).length > 0;
+  if (wasShared && fileIn(text).asks) earlier.value = [...(earlier.peek() ?? []), text];
+  removeOwn(id);
 }
 
 /** Takes a valid task. Returns the IDs of the questions that may be new ones, or only have better wording. */
@@ -52,7 +78,7 @@ export function replaceVersion(text: string, reworded?: ReadonlySet<string>) {
 
   const versioned = { ...edit, after: withVersions(edit, reworded) };
   const hasNewQuestion = replacesQuestion(versioned);
-  const isKept = hasNewQuestion || replacesRun(versioned);
+  const isKept = hasNewQuestion || removesQuestion(versioned) || replacesRun(versioned);
   return {
     text: isSameJson(versioned.after, edit.after) ? text : JSON.stringify(versioned.after),
     earlier: isKept ? [...(earlier.peek() ?? []), textBeforeEdit(edit.after.id)!] : earlier.peek(),
@@ -73,12 +99,8 @@ export function earlierQuestions(task: string): EarlierQuestion[] {
   const seen = [...asks];
   const found: EarlierQuestion[] = [];
 
-  for (const [position, text] of [...(earlier.value ?? []).entries()].toReversed()) {
-    const file = fileIn(text);
-    if (file.id !== task || !Array.isArray(file.asks)) continue;
-
-    // The assignment's file may be damaged.
-    for (const ask of file.asks.filter((one: Ask | null) => typeof one?.says === 'string')) {
+  for (const { file, text, position } of earlierVersions(task)) {
+    for (const ask of file.asks!) {
       const versions = seen.filter(({ id }) => id === ask.id);
       if (versions.length === 0 || versions.some(({ version }) => version === ask.version)) continue;
       seen.push(ask);

@@ -17,7 +17,8 @@ import { questionIn } from '../share/single-question';
 import { KIND_NAMES, type Activity } from '../site/activity';
 import { NumberField } from '../ui/fields';
 import { Select } from '../ui/select';
-import { budgets, exercises, lessons, own, removeOwn, replaceExercise, steps } from './course-form';
+import { budgets, exercises, lessons, own, replaceExercise, steps } from './course-form';
+import { removeTask } from './earlier-tasks';
 import { removeStep, toggleStep } from './course-steps';
 import { FilePicker } from './parts';
 import { QuestionAdders, OwnQuestions } from './question-lists';
@@ -211,7 +212,7 @@ export function OwnRows() {
                 : factsOfExercise(id, (JSON.parse(text) as { kind: ExerciseKind }).kind, hasSalt.value)
             }
             previewed={{ exercise: text }}
-            remove={() => removeOwn(id)}
+            remove={() => removeTask(id)}
             edit={() => void editOwn(text)}
             graded={id}
           />

@@ -15,7 +15,12 @@ import { newTask, type Task } from '../../src/teach/ask/task';
 import { fileOf, keysOfTask } from '../../src/teach/ask/task-file';
 import { openAssignment, switchTo } from '../../src/teach/assignments';
 import * as form from '../../src/teach/course-form';
-import { correctEarlierKey, earlierQuestions, questionsInDoubt } from '../../src/teach/earlier-tasks';
+import {
+  correctEarlierKey,
+  earlierQuestions,
+  questionsInDoubt,
+  removeTask,
+} from '../../src/teach/earlier-tasks';
 import { choices, choose } from '../../src/teach/grading-choices';
 import * as handIns from '../../src/teach/hand-ins';
 import * as overrule from '../../src/teach/marking/overrule';
@@ -483,6 +488,49 @@ test('an answer to an earlier version is graded and explained by that version', 
     '-',
   ]);
   expect(JSON.parse(stdout)).toMatchObject({ score: 6 });
+});
+
+/** Like the editor, whose draft may have any version. Every changed question is new. */
+function askWhen(says: string, value: number, version?: string, isFile = false) {
+  const asks = STRAGGLER.asks.map((ask) => (ask.number ? { ...ask, says, version } : ask));
+  const keys = { ...KEYS, asks: KEYS.asks.with(1, { id: 'when', value }) };
+  return addOwn('task', sealed({ asks }, '', keys), isFile ? undefined : new Set());
+}
+
+test.for(['question', 'task'])('a %s that is removed and comes back keeps its versions', async (removed) => {
+  async function removeAndSave(): Promise<void> {
+    const asks = STRAGGLER.asks.toSpliced(1, 1);
+    const keys = { ...KEYS, asks: KEYS.asks.toSpliced(1, 1) };
+    if (removed === 'task') removeTask('straggler');
+    else await addOwn('task', sealed({ asks }, '', keys), new Set());
+    await saveCourse();
+  }
+
+  await saveCourse();
+  await upload('Ana', { when: '7' }, {});
+  await removeAndSave();
+  await askWhen('When is x=2 committed?', 8);
+  await saveCourse();
+  await upload('Ben', { when: '8' }, {});
+  expect(totals()).toEqual([1, 1]);
+
+  await removeAndSave();
+  await askWhen('When is x=2 committed?', 8);
+  await askWhen('When is x=3 committed?', 9);
+  await upload('Cy', { when: '9' }, {});
+  expect(totals()).toEqual([1, 1, 1]);
+  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+});
+
+test('a file cannot give other words to a version that students have answered', async () => {
+  await askWhen('When is x=2 committed?', 8, 'b', true);
+  await saveCourse();
+  await upload('Ana', { when: '8' }, {});
+
+  await askWhen('When is x=3 committed?', 9);
+  await askWhen('When is x=3 committed?', 9, 'b', true);
+  await showTable();
+  expect(totals()).toEqual([1]);
 });
 
 test('without the salt of an earlier version, the total stays blank', async () => {

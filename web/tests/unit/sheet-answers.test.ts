@@ -163,7 +163,7 @@ test.each<[string, Partial<Choice>, { asks: boolean; isNew: boolean }]>([
 ])('after a change to %s, the editor knows whether to ask about earlier answers', (_, change, expected) => {
   const before = taskWith('Yes', 'No');
   const edited = { ...before, items: [{ ...(before.items[0] as Choice), ...change }] };
-  const edit = { after: fileOf(edited), before: fileOf(before), shared: fileOf(before) };
+  const edit = { after: fileOf(edited), before: fileOf(before), shared: fileOf(before), earlier: [] };
 
   const { asks } = withVersions(edit, new Set());
   expect({ asks: inDoubt(edit).length > 0, isNew: asks![0]!.version !== undefined }).toEqual(expected);

@@ -13,18 +13,31 @@ export interface Edit {
   after: TaskFile;
   before: TaskFile;
   shared: TaskFile;
+  /** Its earlier versions, newest first. */
+  earlier: readonly TaskFile[];
 }
 
 const askIn = ({ asks }: TaskFile, id: string): Ask | undefined => asks?.find((ask) => ask.id === id);
 
-function changeOf({ after, before, shared }: Edit, ask: Ask): 'words' | 'form' | null {
-  const [old, seen] = [askIn(before, ask.id), askIn(shared, ask.id)];
-  // Nobody has answered a version that was never shared.
-  if (!old || !seen || seen.version !== old.version) return null;
+/** The question as `file` has it. If the teacher had removed it by then, its last version is an earlier one. */
+function lastVersion(id: string, file: TaskFile, earlier: Edit['earlier']) {
+  const found = [file, ...earlier].find((one) => askIn(one, id));
+  return found && { file: found, ask: askIn(found, id)! };
+}
+
+/** The question before the edit, if students may have answered it. */
+function answerable({ before, shared, earlier }: Edit, id: string) {
+  const [old, seen] = [lastVersion(id, before, earlier), lastVersion(id, shared, earlier)];
+  return seen && seen.ask.version === old?.ask.version ? old : undefined;
+}
+
+function changeOf(edit: Edit, ask: Ask): 'words' | 'form' | null {
+  const old = answerable(edit, ask.id);
+  if (!old) return null;
 
   // An earlier answer does not fit other options or another unit, whatever the teacher would say.
-  if (!isSameJson(formOf(ask), formOf(old))) return 'form';
-  return isSameJson(wordsOf(after, ask), wordsOf(before, old)) ? null : 'words';
+  if (!isSameJson(formOf(ask), formOf(old.ask))) return 'form';
+  return isSameJson(wordsOf(edit.after, ask), wordsOf(old.file, old.ask)) ? null : 'words';
 }
 
 /** The IDs of the questions that the teacher must be asked about. */
@@ -35,12 +48,15 @@ export function inDoubt(edit: Edit): string[] {
 
 /** Without `reworded`, the task comes from a file. Nobody was asked then, but the file may set versions itself. */
 export function withVersions(edit: Edit, reworded?: ReadonlySet<string>): TaskFile {
-  const { after, before } = edit;
+  const { after, before, earlier } = edit;
 
   function versionOf(ask: Ask): string | undefined {
-    const old = askIn(before, ask.id);
-    const isSetByHand = !reworded && ask.version !== undefined && ask.version !== old?.version;
-    if (!old || isSetByHand) return ask.version;
+    const old = lastVersion(ask.id, before, earlier)?.ask;
+    if (!old) return ask.version;
+
+    // A file may have other words under a version that students have already answered.
+    const isUsed = [before, ...earlier].some((file) => askIn(file, ask.id)?.version === ask.version);
+    if (!reworded && ask.version !== undefined && !isUsed) return ask.version;
 
     const change = changeOf(edit, ask);
     if (change === null || (change === 'words' && reworded?.has(ask.id))) return old.version;
@@ -58,12 +74,18 @@ export function withVersions(edit: Edit, reworded?: ReadonlySet<string>): TaskFi
 }
 
 /** Whether students may have answered a question that the edit replaces. `after` must have its versions. */
-export function replacesQuestion({ after, before, shared }: Edit): boolean {
-  const { asks = [] } = after;
+export function replacesQuestion(edit: Edit): boolean {
+  const { asks = [] } = edit.after;
   return asks.some(({ id, version }) => {
-    const [old, seen] = [askIn(before, id), askIn(shared, id)];
-    return old && seen && seen.version === old.version && version !== old.version;
+    const old = answerable(edit, id);
+    return old && old.ask.version !== version;
   });
+}
+
+/** Whether students may have answered a question that the edit removes. Undo can bring it back. */
+export function removesQuestion(edit: Edit): boolean {
+  const { asks = [] } = edit.before;
+  return asks.some(({ id }) => !askIn(edit.after, id) && answerable(edit, id));
 }
 
 /** Whether students may have played a run or a goal that the edit replaces, in a task with questions. */

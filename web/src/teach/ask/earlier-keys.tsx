@@ -10,16 +10,16 @@ import { NumberInput } from './inputs';
 import { MAX, toggledKey } from './task';
 import type { Ask } from './task-file';
 
-/** `isNew`: whether an update has just replaced a question. The teacher may have changed its key before its words. */
-export function EarlierKeys({ isNew }: { isNew: boolean }) {
+/** An update `opens` them, because the teacher may have changed a question's key before its words. */
+export function EarlierKeys({ opens }: { opens: boolean }) {
   const box = useRef<HTMLDetailsElement>(null);
   const questions = earlierQuestions(task.value.id);
 
   useEffect(() => {
-    if (!isNew || !box.current) return;
+    if (!opens || !box.current) return;
     box.current.open = true;
     box.current.querySelector('summary')?.focus();
-  }, [isNew]);
+  }, [opens]);
 
   if (questions.length === 0) return null;
   return (

@@ -15,6 +15,7 @@ import { earlierQuestions, questionsInDoubt, textBeforeEdit } from '../earlier-t
 import { Feedback } from '../parts';
 import { addOwn, type FeedbackMessage } from '../set-up';
 import { copyExercise, noteShared } from '../write/draft';
+import type { TaskFile } from './changed-questions';
 import { closeEditor, deleteDraft, openDraft, storageKeyOf, storeDraft, task } from './drafts';
 import { EarlierKeys } from './earlier-keys';
 import { fieldErrors } from './inputs';
@@ -62,8 +63,23 @@ type Decisions = ReadonlyMap<string, boolean>;
 /** An update that waits for the teacher's decisions about these questions. A further edit cancels it. */
 const pending = signal<{ about: Task; questions: string[]; decisions: Decisions } | null>(null);
 
-/** The task whose update has just made a question new. */
-const renewed = signal<Task | null>(null);
+/** The task whose earlier keys the teacher should check after its update. */
+const keysToCheck = signal<Task | null>(null);
+
+/** A file that is saved from the draft must not give its words an earlier question's version. */
+function withVersionsIn(text: string, draft: Task): Task {
+  const { asks = [] } = JSON.parse(text) as TaskFile;
+  const items = draft.items.map((item) =>
+    item.kind === 'goal' ? item : { ...item, version: asks.find(({ id }) => id === item.id)?.version },
+  );
+  return { ...draft, items };
+}
+
+/** An earlier version with the same words looks like the same question, but a corrected key does not reach it. */
+const repeatsEarlier = ({ id, items }: Task): boolean =>
+  earlierQuestions(id).some(({ ask }) =>
+    items.some((item) => item.kind !== 'goal' && item.id === ask.id && item.says.trim() === ask.says.trim()),
+  );
 
 async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | null> {
   const typed = task.peek();
@@ -81,10 +97,13 @@ async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | 
   const result = await addOwn('The task', text, new Set(reworded));
   if (!result?.good) return result;
 
-  if (task.peek() === typed) storeDraft({ ...added, isAdded: true });
-  if (earlierQuestions(typed.id).length > versionsBefore) renewed.value = task.peek();
+  const updated = textBeforeEdit(typed.id)!;
+  if (task.peek() === typed) storeDraft({ ...withVersionsIn(updated, added), isAdded: true });
 
-  const rewording = before && reworded.length > 0 && rewordingWarning(before, textBeforeEdit(typed.id)!);
+  const hasNewQuestion = earlierQuestions(typed.id).length > versionsBefore;
+  if (hasNewQuestion || repeatsEarlier(added)) keysToCheck.value = task.peek();
+
+  const rewording = before && reworded.length > 0 && rewordingWarning(before, updated);
   return {
     ...result,
     warning: [rewording, result.warning].filter(Boolean).join(' '),
@@ -156,7 +175,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
           }}
         />
       ) : (
-        <EarlierKeys isNew={renewed.value === task.value} />
+        <EarlierKeys opens={keysToCheck.value === task.value} />
       )}
       <div class="ask-ready" data-ready={proof !== null} role="status">
         {proof && <Ready proof={proof} />}
