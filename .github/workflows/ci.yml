@@ -1,4 +1,4 @@
-# All logic is in xtask, so each command also runs on your own machine. See crate/CONTRIBUTING.md.
+# All logic is in xtask, so each command also runs on your own machine. See .github/CONTRIBUTING.md.
 name: Test and publish
 
 on:

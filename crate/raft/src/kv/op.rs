@@ -1,6 +1,6 @@
 //! The operations that clients can request, and their encoding in log entries.
 //!
-//! `crate/CONTRIBUTING.md` has a recipe for adding one in your own copy.
+//! `.github/CONTRIBUTING.md` has a recipe for adding one in your own copy.
 
 use std::fmt;
 use std::rc::Rc;
