@@ -8,8 +8,9 @@ import { spellingFor } from '../share/salt-spellings';
 import { EvictionNote } from '../ui/eviction-note';
 import { Switch } from '../ui/fields';
 import { hasSalt } from './assignments';
+import { title as formTitle } from './course-form';
 import { SaltField } from './salt-field';
-import { keepInFilesOnly } from './salt-files';
+import { keepInFilesOnly, saveSaltFile } from './salt-files';
 import { isFilesOnly, setFilesOnly } from './salt-storage';
 import { freshSalt, isBlank, salt, saltOf, storeSalt } from './salts';
 import { sharedVersion } from './shared-version';
@@ -28,7 +29,7 @@ export function AssignmentSalt() {
       ) : (
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
-      {!isFilesOnly.value && hasSalt.value && <EvictionNote of="salt" />}
+      {!isFilesOnly.value && !isBlank(salt.value) && <EvictionNote of="salt" />}
       <StorageChoice />
     </>
   );
@@ -50,6 +51,9 @@ function KnownSalt({ sharedSalt }: { sharedSalt: string | undefined }) {
     >
       {hasChanged && <button onClick={() => set(sharedSalt)}>Undo the change</button>}
       {!hasChanged && !hasSalt.value && <button onClick={() => set(freshSalt())}>Generate</button>}
+      {!hasChanged && !isBlank(salt.value) && (
+        <button onClick={() => saveSaltFile(formTitle.value, salt.value)}>Save the salt</button>
+      )}
     </SaltField>
   );
 }

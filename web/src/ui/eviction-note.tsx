@@ -8,7 +8,7 @@ const SENTENCES = {
     'This browser may delete your answers if space runs low or you stay away for a week, so save a submission.',
   salt: 'This browser may delete your salt if space runs low or you stay away for a week, so save it as a file.',
   marks:
-    'This browser may delete your marks if space runs low or you stay away for a week, so save them as a file.',
+    'This browser may delete your marks if space runs low or you stay away for a week, so press “Save marks”.',
 };
 
 /** `otherwise` shows if the storage is persistent. */

@@ -93,3 +93,14 @@ test('a salt is generated, and can be typed only to reopen an assignment that ha
   const sharedAgain = await readFile(await saved(page, save), 'utf8');
   expect(sharedAgain).toBe(assignment);
 });
+
+test('a salt that the browser may delete can be saved beside that warning', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const dialog = await picksTasks(page);
+  await dialog.getByText('Grading options').click();
+  await usesSalt(page);
+  await dialog.getByText(/^This browser may delete your salt/).waitFor();
+
+  const file = await saved(page, () => dialog.getByRole('button', { name: 'Save the salt' }).click());
+  expect(await readFile(file, 'utf8')).toBe(`${SALT}\n`);
+});

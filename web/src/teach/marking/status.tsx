@@ -116,9 +116,8 @@ function Backup() {
           This browser can’t store them. Press “Save marks” before you close the page.
         </p>
       ) : (
-        <p>Only this browser has them. Press “Save marks” for a backup.</p>
+        <EvictionNote of="marks" otherwise="Only this browser has them. Press “Save marks” for a backup." />
       )}
-      {!isStorageRefusing.value && <EvictionNote of="marks" />}
     </>
   );
 }
