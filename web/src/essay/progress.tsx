@@ -56,9 +56,13 @@ function trackChapter(chapter: ChapterTasks, course: ChapterTasks[], players: Pl
     mountCountedQuestion(document.getElementById(`question-${id}`)!.parentElement!, { id, record, lack });
 
     const player = players.find(({ text }) => text.prediction?.id === id);
+    let hasGuessed = false;
     player?.guess.subscribe((nth) => {
-      // Trying the other choices of an earned prediction costs nothing.
-      if (nth !== null && lack() !== undefined) record(player.text.prediction!.choices[nth]!.isRight);
+      if (nth === null) return;
+
+      // A reader who has just earned a prediction may try its other choices.
+      if (!hasGuessed || lack() !== undefined) record(player.text.prediction!.choices[nth]!.isRight);
+      hasGuessed = true;
     });
   }
 

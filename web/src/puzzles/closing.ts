@@ -96,6 +96,8 @@ function kindsLeftIn(chapter: string): string[] {
 
 export const puzzlesLeftIn = (chapter: string): number => kindsLeftIn(chapter).length;
 
+export const hasTriedPuzzle = (chapter: string): boolean => chapter in stored();
+
 export interface DrawnPuzzle {
   kind: string;
   spec: PuzzleSpec;

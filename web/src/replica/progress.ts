@@ -59,6 +59,9 @@ export const neededFor = (branch: ReplicaBranch): number =>
 export const casesLeftIn = (ideas: number[]): number =>
   branchesOf(ideas).reduce((sum, branch) => sum + neededFor(branch), 0);
 
+export const hasTriedCases = (ideas: number[]): boolean =>
+  branchesOf(ideas).some((branch) => neededFor(branch) === 0 || progressIn(branch).misses > 0);
+
 export const hasLearned = (idea: number): boolean =>
   branchesOf([idea]).every((branch) => neededFor(branch) === 0);
 

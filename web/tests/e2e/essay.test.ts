@@ -144,7 +144,7 @@ test.for([{ width: 1366, height: 768 }, PHONE])(
     const press = (name: string) => pressIn(figure, name);
     const stored = () => page.evaluate(() => localStorage.getItem('raft-playground.essay'));
     const steps = ['Cut off S1', 'Write x = B', 'Read x from S1'];
-    await page.locator('.contents .read.right[href="#failover"]').waitFor();
+    await page.locator('.contents .right[href="#failover"]').waitFor();
 
     await skipThrough(figure, [...steps, 'Skip the question']);
     await figure.getByText('Broken.').waitFor();

@@ -254,10 +254,12 @@ class Learner {
     if (left === 0 && chapter.tasks!.every((task) => this.#hasPassed(task.id))) this.earned.add(chapter.id);
   }
 
-  /** Does what Continue opens. */
+  /** Does what Continue opens. In a new chapter, she reads on to its first requirement. */
   continues(isRight: boolean): void {
     const chapter = activityToContinue()!;
-    this.answer(chapter, chapter.address.split('#')[1]!, isRight);
+    const opened = chapter.address.split('#')[1]!;
+    const anchor = opened === chapter.id ? anchorOf(requirementsOf(chapter)[0]!) : opened;
+    this.answer(chapter, anchor, isRight);
   }
 }
 
@@ -308,7 +310,22 @@ test('Continue returns to the chapter of the last answer, and then to the first 
     expect(activityToContinue()!.address).toBe('raft.html#cases-elections');
     she.continues(true);
   }
-  expect(activityToContinue()!.address).toBe('raft.html#question-one-server.1');
+  expect(activityToContinue()!.address).toBe('raft.html#one-server');
+});
+
+test.for([true, false])('Continue opens a chapter’s text until her first answer in it is %s', (isRight) => {
+  for (const chapter of CORE) {
+    for (const anchor of requirementsOf(chapter).map(anchorOf)) {
+      storeMarks();
+      setLastActivity(chapter.key);
+      markChapterRead(chapter.id);
+      expect(activityToContinue()!.address).toBe(`raft.html#${chapter.id}`);
+
+      new Learner().answer(chapter, anchor, isRight);
+      expect(activityToContinue()!.address, anchor).toBe(`raft.html#${anchorOf(unmetIn(chapter)[0]!)}`);
+      storage.clear();
+    }
+  }
 });
 
 test.for(['null', '[1]', '{"missed":7,"chapters":3}', '{"missed":{"copies.1":{"misses":"x","streak":-4}}}'])(

@@ -1,10 +1,10 @@
 /** What each chapter still lacks. The map, its counts, Continue and the essay all come from this one list. */
-import { CLOSING_PUZZLES, puzzlesLeftIn, resetClosingPuzzles } from '../../puzzles/closing';
+import { CLOSING_PUZZLES, hasTriedPuzzle, puzzlesLeftIn, resetClosingPuzzles } from '../../puzzles/closing';
 import { ideasOf } from '../../replica/branches';
-import { casesLeftIn, resetIdeas } from '../../replica/progress';
+import { casesLeftIn, hasTriedCases, resetIdeas } from '../../replica/progress';
 import type { Activity } from '../../site/activity';
 import { wasAnswered, wasAssisted } from '../../site/position';
-import { answersLeftFor, chapterNumber, resetEssay } from '../../state/essay';
+import { answersLeftFor, chapterNumber, isAnsweredRight, resetEssay, wasMissed } from '../../state/essay';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { resetEarlierMarks, wasEarnedEarlier } from './earlier-marks';
 
@@ -51,6 +51,14 @@ export function requirementsOf({ id: chapter, tasks = [] }: ChapterTasks): Requi
 
 export const unmetIn = (chapter: ChapterTasks): Requirement[] =>
   requirementsOf(chapter).filter(({ left }) => left > 0);
+
+/** Whether the learner has answered anything in it, right or wrong. */
+export function hasBegunChapter({ id: chapter, tasks = [] }: ChapterTasks): boolean {
+  const hasTriedTask = tasks.some(({ kind, id }) =>
+    kind === 'level' ? wasAnswered(id) : isAnsweredRight(id) || wasMissed(id),
+  );
+  return hasTriedTask || hasTriedCases(ideasOf(chapterNumber(chapter))) || hasTriedPuzzle(chapter);
+}
 
 export const hasMark = (chapter: ChapterTasks): boolean => unmetIn(chapter).length === 0;
 

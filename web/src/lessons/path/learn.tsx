@@ -14,6 +14,7 @@ import { AskFirst } from '../../ui/fields';
 import { isFocusFree } from '../../ui/focus';
 import { ManualLink } from '../../ui/manual-link';
 import { StorageNote } from '../answers/storage-note';
+import { hasBegunChapter } from './chapter-progress';
 import { awaitsLanguage } from './code-steps';
 import { CourseList } from '../assignment/course-list';
 import css from './learn.css?inline';
@@ -128,13 +129,15 @@ function NextStep({ next }: { next: Activity | undefined }) {
   );
 }
 
-function NextChapter({ chapter: { id, title, minutes } }: { chapter: Activity }) {
+function NextChapter({ chapter }: { chapter: Activity }) {
+  const { id, title, minutes } = chapter;
+
   return (
     <>
       <p class="eyebrow">{`Next · Chapter ${chapterNumber(id)} · ${minutes} min`}</p>
       <h3>{title}</h3>
       {/* Continue leads past the chapter's text. */}
-      {hasBegunPath() && <a href={addressOf('read', id)}>Read the chapter from its start</a>}
+      {hasBegunChapter(chapter) && <a href={addressOf('read', id)}>Read the chapter from its start</a>}
     </>
   );
 }

@@ -7,7 +7,14 @@ import { addressOf, type Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';
 import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/essay';
-import { anchorOf, hasMark, resetChapters, unmetIn, type Requirement } from './chapter-progress';
+import {
+  anchorOf,
+  hasBegunChapter,
+  hasMark,
+  resetChapters,
+  unmetIn,
+  type Requirement,
+} from './chapter-progress';
 import { solvedCodeSteps } from './code-steps';
 import { resolveExercise } from '../assignment/course-exercise';
 import { doneIn, finish, isSolved, missedIn, startOver } from '../state/progress';
@@ -54,7 +61,7 @@ export function progressOf(activity: Activity): ActivityProgress {
 
   switch (kind) {
     case 'read':
-      return doneIf(hasMark(activity));
+      return doneIf(hasMark(activity), 'Got it right');
     case 'lesson':
       return lessonProgress(id, steps);
     case 'replica': {
@@ -103,7 +110,10 @@ export function activityToContinue(): Activity | undefined {
   const unfinished = CORE.filter((chapter) => !hasMark(chapter));
   const chapter =
     unfinished.find(({ key }) => key === lastActivity()) ?? unfinished.find(isOpen) ?? unfinished[0];
-  return chapter && { ...chapter, address: addressOfRequirement(unmetIn(chapter)[0]!) };
+
+  // The requirements come after the text that teaches them, so a new chapter opens at its start.
+  if (!chapter || !hasBegunChapter(chapter)) return chapter;
+  return { ...chapter, address: addressOfRequirement(unmetIn(chapter)[0]!) };
 }
 
 export const canSkip = (chapter: Activity): boolean =>
