@@ -6,8 +6,9 @@ import { useEffect, useState } from 'preact/hooks';
 import { EvictionNote } from '../ui/eviction-note';
 import { Switch } from '../ui/fields';
 import { hasSalt } from './assignments';
+import { title as formTitle } from './course-form';
 import { SaltField } from './salt-field';
-import { fillInSalt, keepInFilesOnly } from './salt-files';
+import { fillInSalt, keepInFilesOnly, saveSaltFile } from './salt-files';
 import { isFilesOnly, setFilesOnly } from './salt-storage';
 import { freshSalt, isBlank, salt, saltOf } from './salts';
 import { sharedVersion } from './shared-version';
@@ -26,7 +27,7 @@ export function AssignmentSalt() {
       ) : (
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
-      {!isFilesOnly.value && hasSalt.value && <EvictionNote of="salt" />}
+      {!isFilesOnly.value && !isBlank(salt.value) && <EvictionNote of="salt" />}
       <StorageChoice />
     </>
   );
@@ -48,6 +49,9 @@ function KnownSalt({ sharedSalt }: { sharedSalt: string | undefined }) {
     >
       {hasChanged && <button onClick={() => set(sharedSalt)}>Undo the change</button>}
       {!hasChanged && !hasSalt.value && <button onClick={() => set(freshSalt())}>Generate</button>}
+      {!hasChanged && !isBlank(salt.value) && (
+        <button onClick={() => saveSaltFile(formTitle.value, salt.value)}>Save the salt</button>
+      )}
     </SaltField>
   );
 }
