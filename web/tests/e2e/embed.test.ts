@@ -30,8 +30,9 @@ const test = base.extend<Fixtures>({
     const server = createServer((request, response) => {
       const given = new URL(request.url!, 'http://elsewhere').searchParams;
       response.setHeader('content-type', 'text/html');
+      // Chromium gives a frame in an unpainted page only one animation frame per second.
       response.end(
-        `<!doctype html><meta name="viewport" content="width=device-width"><title>A course</title>${given.get('html')}`,
+        `<!doctype html><html data-painted><meta name="viewport" content="width=device-width"><title>A course</title>${given.get('html')}`,
       );
     });
     await new Promise<void>((ready) => server.listen(0, ready));
