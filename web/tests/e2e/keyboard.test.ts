@@ -107,6 +107,21 @@ test('the whole page works without a pointer', async ({ visit }) => {
   await sheet.waitFor({ state: 'detached' });
 });
 
+test('in a narrow window, the line after a sent one is typed into the field too', async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#play', viewport: { width: 600, height: 800 } });
+  const { keyboard } = she.page;
+  await she.seesLeader();
+
+  await keyboard.press('p');
+  await she.page.getByRole('group', { name: 'Examples' }).waitFor();
+  await keyboard.type('put city Oslo');
+  await keyboard.press('Enter');
+  await expect.poll(() => she.request.inputValue()).toBe('');
+
+  await keyboard.type('get city');
+  await expect.poll(() => she.request.inputValue()).toBe('get city');
+});
+
 test('Tab reaches the replicas, the messages, the logs and the events, and each shows its focus', async ({
   visit,
 }) => {

@@ -11,7 +11,7 @@ const { sendLine } = await import('../../src/panels/command/send');
 const { examples } = await import('../../src/panels/command/examples');
 const { hasTask } = await import('../../src/panels/view');
 
-const LETTERS = Array.from('ab1 =:"“”\'‘\\\t　：→色😀');
+const LETTERS = Array.from('ab1 =:"“”„\'‘\\\t　：→色😀');
 const PIECES = [...LETTERS, '""', '<b>', '$&', 'by lease', 'C2:', 'to S1', 'not set'];
 const WORDS = ['put ', 'get ', 'delete ', 'cas ', 'C1: ', 'C7: ', 'to S9: ', '\ud83d', ...PIECES];
 
@@ -40,6 +40,7 @@ test.each([
   ['cas lock "" me', { op: 'compare_and_set', key: 'lock', expect: '', value: 'me' }],
   ['cas lock ”” me', { expect: '', value: 'me' }],
   ['cas lock ‘’ me', { expect: '', value: 'me' }],
+  ['cas lock „“ ‚me too‘', { expect: '', value: 'me too' }],
   ['c2 to s1: get color', { client: 'C2', to: 'S1', op: 'get' }],
   ['C2：put　颜色＝红', { client: 'C2', to: 'leader', key: '颜色', value: '红' }],
   ['S3: get color', { client: 'C1', to: 'S3' }],

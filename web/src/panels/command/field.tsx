@@ -20,6 +20,9 @@ const sentLines: string[] = [];
 /** The space around the list of examples, in pixels. */
 const GAP = 6;
 
+/** A narrow window on a laptop has none. Outside the field, its next line would be read as shortcuts. */
+const hasPhoneKeyboard = (): boolean => room.peek() === 'phone' && matchMedia('(pointer: coarse)').matches;
+
 interface Props {
   /** The toolbar has room only for an arrow in place of "Send". */
   isCompact?: boolean;
@@ -72,8 +75,9 @@ export function CommandField({ isCompact = false, children }: Props) {
     // Adding a client takes a moment, in which the next line may have begun.
     if (line.peek() === text) edit('');
 
-    // The examples and a phone's keyboard would hide the request and its answer. The toolbar's arrow is about to go.
-    if (room.peek() === 'phone') input.current?.blur();
+    // The examples and a phone's keyboard would hide the request and its answer.
+    if (hasPhoneKeyboard()) input.current?.blur();
+    // The toolbar's arrow is about to go.
     else if (isCompact) input.current?.focus();
     isOpen.value = false;
   };

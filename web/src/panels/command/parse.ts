@@ -10,7 +10,7 @@ const MAX_BYTES = 10_000;
 const PREFIX = /^(C\d+)?\s*(?:(?:to\s*)?(S\d+|leader))?(?:\s*[:：]\s*|\s+|$)/i;
 const EQUALS = /^[=＝]\s*/;
 
-const OPENING_QUOTE = /^["“”]/;
+const OPENING_QUOTE = /^["“”„]/;
 
 /** What ends a word, as a character class. */
 const SPACE = '\\s';
@@ -49,7 +49,7 @@ export function parseRequest(line: string): Request | string {
 
 /** Writes a key or a value so that `parseRequest` reads it back. */
 export const typed = (text: string): string =>
-  /^[^\s"“”'‘’=＝]+$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`;
+  /^[^\s"“”„'‘’‚=＝]+$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`;
 
 function operationOf(command: string): Op {
   const verb = /^\S*/.exec(command)![0];
@@ -125,8 +125,8 @@ function quotedAtStart(text: string, end: string): { source: string; content: st
   const straight = new RegExp(`^"([^"]*(?:""[^"]*)*)"${end}`).exec(text);
   if (straight) return { source: straight[0], content: straight[1]!.replaceAll('""', '"') };
 
-  // Phones and input methods curl quotes, and not always in pairs.
-  const curly = new RegExp(`^(?:["“”](.*?)["“”]|['‘’](.*?)['‘’])${end}`, 's').exec(text);
+  // Phones and input methods curl quotes, and not always in pairs. German and Polish open them below the line.
+  const curly = new RegExp(`^(?:["“”„](.*?)["“”„]|['‘’‚](.*?)['‘’‚])${end}`, 's').exec(text);
   if (curly) return { source: curly[0], content: curly[1] ?? curly[2]! };
 
   if (OPENING_QUOTE.test(text)) throw new Mistake('Put the closing quote at the end of the key or value.');
