@@ -22,8 +22,9 @@ import { isDeposed, leaderRow, memberOf, type Member } from '../state/roles';
 import { frame, pauseFor, playback, settings, shownName, step, wallClock } from '../state/run';
 import { useInquiry } from '../state/use-inquiry';
 import { Dialog } from '../ui/dialog';
-import { count, ms, plural } from '../ui/format';
+import { count, ms } from '../ui/format';
 import css from './state-table.css?inline';
+import { allKeysSummary, recentKeysSummary } from './stores-summary';
 
 adopt(css);
 
@@ -184,12 +185,6 @@ function recentKeys(now: Frame) {
   return { rows: [...new Set([...differing, ...all])], total: all.length, differing: differing.length };
 }
 
-function storesSummary(total: number, differing: number): string {
-  const keys = plural(total, playback.value ? 'recently used key' : 'key');
-  if (differing > 0) return `The stores differ on ${count(differing)} of ${keys}.`;
-  return `The stores are equal, with ${keys}.`;
-}
-
 function Stores({ now }: { now: Frame }) {
   const skipped = useSignal(0);
   const asked = useInquiry(
@@ -206,15 +201,18 @@ function Stores({ now }: { now: Frame }) {
     if (table && skipped.value >= table.total) skipped.value = 0;
   }, [table]);
 
-  if (!table || (playback.value && stores.length === 0)) return null;
-  if (table.total === 0 || stores.length === 0)
-    return <Sentences title="Stores" of={['No running replica has a key.']} />;
+  if (!table) return null;
+  if (table.total === 0 || stores.length === 0) {
+    // A playback may have keys that it does not tell of.
+    return playback.value ? null : <Sentences title="Stores" of={['No running replica has a key.']} />;
+  }
 
   const { rows, total, differing } = table;
   const last = skipped.value + rows.length;
+  const summary = playback.value ? recentKeysSummary(total, differing) : allKeysSummary(total, differing);
   return (
     <div class="state-stores">
-      <Table title="Stores" corner="Key" now={now} summary={storesSummary(total, differing)}>
+      <Table title="Stores" corner="Key" now={now} summary={summary}>
         {rows.map(({ key, values }, nth) => (
           <tr key={nth}>
             <th scope="row">

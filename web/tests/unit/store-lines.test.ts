@@ -1,5 +1,6 @@
 /** On seeded runs with faults, the stores' lines and their table agree with each replica's own list of keys. */
 import { beforeAll, expect, test } from 'vitest';
+import { allKeysSummary, recentKeysSummary } from '../../src/app/stores-summary';
 import type { Core, Instance } from '../../src/engine/core';
 import type { Action, Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
@@ -82,7 +83,7 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
   const count = seed % 3 === 0 ? 3 : 5;
   const { session, core, frame: first } = opened({ replicas: count, seed, actions: [FIRST_PUT] });
   let frame = first;
-  const onLaptop = { wanted: 0, shown: 0 };
+  const onLaptop: { view: string; hasLines: boolean }[] = [];
 
   for (let moment = 0; moment < 30; moment++) {
     session.answer({ type: 'act', action: randomAction(count, below) });
@@ -93,7 +94,8 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
     if (!newest || frame.mechanisms?.keys?.length === 0) continue;
 
     for (const size of [LAPTOP, OTHER_STAGES[moment % OTHER_STAGES.length]!]) {
-      const stage = labelsOf(frame, size, { view: moment % 5 === 0 ? 'table' : 'ring' });
+      const view = moment % 5 === 0 ? 'table' : 'ring';
+      const stage = labelsOf(frame, size, { view });
       const lines = linesOn(stage);
       const where = `${size.width}×${size.height} at ${frame.now} µs`;
       expect(
@@ -101,9 +103,8 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
         where,
       ).toEqual([]);
 
-      if (size === LAPTOP) onLaptop.wanted += 1;
+      if (size === LAPTOP) onLaptop.push({ view, hasLines: lines.length > 0 });
       if (lines.length === 0) continue;
-      if (size === LAPTOP) onLaptop.shown += 1;
 
       const key = lines[0]!.text.split(' ')[0]!;
       const hasSize = lines[0]!.text.includes('·');
@@ -133,8 +134,17 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
     });
   }
 
-  // Leaving out every line would satisfy the laws too.
-  expect(onLaptop.shown / onLaptop.wanted).toBeGreaterThan(0.9);
+  // Leaving out every line would satisfy the laws too. In a table's row, a note may need the line's place.
+  const shareWithLines = (all: typeof onLaptop) => all.filter(({ hasLines }) => hasLines).length / all.length;
+  expect(shareWithLines(onLaptop.filter(({ view }) => view === 'ring'))).toBeGreaterThan(0.95);
+  expect(shareWithLines(onLaptop)).toBeGreaterThan(0.9);
+});
+
+test('stores are called equal only if all their keys were compared', () => {
+  expect(allKeysSummary(3, 0)).toBe('The stores are equal, with 3 keys.');
+  expect(recentKeysSummary(3, 0)).toBe(
+    'No difference shows in 3 recently used keys. Other keys are not compared.',
+  );
 });
 
 test('the lines name the latest write that a cut-off store lacks, also after other keys were read', () => {
