@@ -54,7 +54,8 @@ for (const { viewport, circle } of SCREENS) {
 
       for (const [key, panel] of Object.entries(PANELS)) {
         await she.stage.press(key);
-        if (key === 'p' && viewport !== PHONE) await she.item('Keep open').click();
+        if (key === 'p' && viewport !== PHONE)
+          await she.page.getByRole('button', { name: 'Show all answers' }).click();
         await she.page.locator(panel).waitFor();
         await seesClearStage(she, least, panel);
         await she.stage.press('Escape');

@@ -4,6 +4,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { expect } from 'vitest';
 import { test } from '../e2e/browser';
 
 const ANIMATION = fileURLToPath(new URL('../../docs/stage.webp', import.meta.url));
@@ -19,6 +20,12 @@ const REST_MS = 4000;
 
 /** In virtual time. */
 const [ISOLATE_MS, PUT_MS] = [400, 410];
+
+/** It names S1, or else the client would soon try the new leader. */
+const TYPED = 'to S1: put x 2';
+
+/** How long the typed line can be read before it is sent. */
+const READING_MS = 1000;
 
 const put = (at_ms: number, key: string, value: string) => ({
   at_ms,
@@ -40,7 +47,6 @@ const SCENARIO = {
     { at_ms: 20, do: 'time_out', replica: 'S1' },
     put(150, 'x', '1'),
     { at_ms: ISOLATE_MS, do: 'isolate', replica: 'S1' },
-    put(PUT_MS, 'x', '2'),
   ],
 };
 
@@ -81,16 +87,31 @@ test("the README's animation", async ({ visit, onTestFinished }) => {
 
   const says = async (words: string) =>
     (await she.page.locator('.scene-caption').innerText()).includes(words);
-  while (!(await says('sends put x=2'))) await playFor(TICK_MS);
+  while ((await she.clock()) < PUT_MS) await playFor(TICK_MS);
 
   const frames: { path: string; ms: number }[] = [];
+  async function film(ms: number): Promise<void> {
+    const path = join(folder, `${frames.length}.png`);
+    await she.page.screenshot({ path, animations: 'disabled' });
+    frames.push({ path, ms });
+  }
+
+  // The clocks stand still meanwhile.
+  await she.request.focus();
+  for (const letter of TYPED) {
+    await she.page.keyboard.type(letter);
+    await film(FRAME_MS);
+  }
+  await film(READING_MS);
+
+  await she.page.keyboard.press('Enter');
+  await expect.poll(() => she.request.inputValue()).toBe('');
+  await she.request.blur();
+
   for (let isExplained = false; !isExplained;) {
     isExplained = await says('waits at S1');
     await playFor(FRAME_MS);
-
-    const path = join(folder, `${frames.length}.png`);
-    await she.page.screenshot({ path, animations: 'disabled' });
-    frames.push({ path, ms: isExplained ? REST_MS : FRAME_MS });
+    await film(isExplained ? REST_MS : FRAME_MS);
   }
 
   const timed = frames.flatMap(({ path, ms }) => ['-d', String(ms), path]);
