@@ -70,7 +70,7 @@ fn names_who_deposed_the_last_leader_even_while_nobody_leads() {
     let run = after(1600, &of_the_menu("returning-replica"));
     run.says(r#"{ "about": "leader" }"#, &[
         "There is no leader yet: S5 is still waiting for votes.",
-        "Earlier, S1 was the leader: S1 steps down: term 6 has begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6",
+        "S1 stepped down: term 6 had begun. S5 had started it. [StepDownOnHigherTerm, §5.1] <- 1,552.242 S1 steps down: term 6 has begun <- 1,443.453 S5 starts an election in term 6",
         "S5 is a candidate in term 7, and has votes from 1 of 5. It needs 3. [MajorityOfVoters, §5.2] <- 1,593.626 S5 starts an election in term 7",
         "S4's election timer runs out at 1,764.284 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
         "S5 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
@@ -203,8 +203,8 @@ fn the_links_let_nobody_reach_a_majority() {
         "To end this, heal the links.",
         "S1 is a candidate in term 1, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 50.000 S1 starts an election in term 1",
         "S3's election timer runs out at 1,590.040 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
-        "S1's RequestVote to S2 is blocked by a cut link. <- 60.000 S1's RequestVote to S2 is blocked by a cut link",
-        "S1's RequestVote to S3 is blocked by a cut link. <- 60.000 S1's RequestVote to S3 is blocked by a cut link",
+        "S1's RequestVote to S2 was blocked by a cut link. <- 60.000 S1's RequestVote to S2 is blocked by a cut link",
+        "S1's RequestVote to S3 was blocked by a cut link. <- 60.000 S1's RequestVote to S3 is blocked by a cut link",
         "Without enough votes, S1 tries again at 1,556.252 ms.",
     ]);
 }
@@ -237,7 +237,7 @@ fn a_candidate_lists_the_outstanding_votes() {
         "S5 has been down since 20.000 ms. <- 20.000 S5 crashes",
         "S2's answer would arrive at 90.000 ms.",
         "S3's answer would arrive at 90.000 ms.",
-        "S1's RequestVote to S4 is blocked by a cut link. <- 60.000 S1's RequestVote to S4 is blocked by a cut link",
+        "S1's RequestVote to S4 was blocked by a cut link. <- 60.000 S1's RequestVote to S4 is blocked by a cut link",
         "Without enough votes, S1 tries again at 1,556.252 ms.",
     ]);
 }
@@ -289,7 +289,7 @@ fn a_pre_candidate_lists_who_would_not_vote_for_it() {
         "S2's election timer runs out at 2,968.345 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
         "S3 would get too few votes: its log is behind. [CandidateLogUpToDate, §5.4.1]",
         "S1 has been down since 500.000 ms. <- 500.000 S1 crashes",
-        "S2 would not vote for S3: S2 has heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader",
+        "S2 would not vote for S3: S2 had heard from S1 as leader. <- 525.000 S2 would not vote for S3: S2 has heard from S1 as leader",
         "Without enough votes, S3 tries again at 3,049.599 ms.",
     ]);
 }
@@ -385,7 +385,7 @@ fn followers_disk_waits_explain_why_nobody_answered_the_leader() {
         "To end this, give S2 and S3 faster disks.",
         "Earlier, S1 was the leader, but S2 did not answer it: S2 waits for its disk until 2,216.290 ms and cannot send or receive. <- 1,016.290 S2 waits for its disk until 2,216.290 ms and cannot send or receive",
         "Earlier, S1 was the leader, but S3 did not answer it: S3 waits for its disk until 2,210.036 ms and cannot send or receive. <- 1,010.036 S3 waits for its disk until 2,210.036 ms and cannot send or receive",
-        "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1. <- 2,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
+        "S1 stepped down in term 1, because no majority answered it in time. <- 2,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
         "S3's election timer runs out at 2,563.861 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
     ]);
     // The same holds once there is a new leader.
@@ -401,7 +401,7 @@ fn disk_waits_that_left_time_to_answer_do_not_explain_silence() {
     run.says(r#"{ "about": "leader" }"#, &[
         "There is no leader: S2 and S3 have slow disks, so elections and commits are slow.",
         "To end this, give S2 and S3 faster disks.",
-        "Earlier, S1 was the leader: S1 steps down in term 1: no majority answered within an election timeout, only S1. <- 3,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
+        "S1 stepped down in term 1, because no majority answered it in time. <- 3,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
         "S2's election timer runs out at 3,937.926 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
     ]);
 }

@@ -14,22 +14,26 @@ fn explains_a_candidate_whose_requests_arrive_but_whose_answers_are_cut() {
         "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun",
         "S3 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2",
         "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut",
-        "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
-        "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
+        "S1's vote to S3 was blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
+        "S2's vote to S3 was blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
         "Without enough votes, S3 tries again at 2,480.341 ms.",
     ]);
     run.says(r#"{ "about": "leader" }"#, &[
         "There is no leader: the links from S1 and S2 to S3 are cut, so S3 hears no leader and keeps forcing new elections.",
         "S3 can send, but the links to it are cut. So it keeps starting elections, and has deposed a leader once. To end this, heal those links, stop S3 or turn on PreVote (dissertation §9.6). <- 200.000 The link from S2 to S3 is cut <- 320.000 S1 steps down: term 2 has begun",
-        "Earlier, S1 was the leader: S1 steps down: term 2 has begun. S3 had started it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2",
+        "S1 stepped down: term 2 had begun. S3 had started it. [StepDownOnHigherTerm, §5.1] <- 320.000 S1 steps down: term 2 has begun <- 300.000 S3 starts an election in term 2",
         "S3 is a candidate in term 2, and has votes from 1 of 3. It needs 2. [MajorityOfVoters, §5.2] <- 300.000 S3 starts an election in term 2",
         "S1's election timer runs out at 1,887.821 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
         "S3's requests reach S1 and S2, but the answers are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S2 to S3 is cut",
-        "S1's vote to S3 is blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
-        "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
+        "S1's vote to S3 was blocked by a cut link. <- 330.000 S1's vote to S3 is blocked by a cut link",
+        "S2's vote to S3 was blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
         "Without enough votes, S3 tries again at 2,480.341 ms.",
     ]);
-    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &["320.000 ms: S2 votes for S3 in term 2.", "S2 had not voted for anyone else in term 2, and S3's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 320.000 S2 votes for S3 in term 2", "S2's vote to S3 is blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link"]);
+    run.says(r#"{ "about": "vote", "voter": "S2", "candidate": "S3" }"#, &[
+        "320.000 ms: S2 voted for S3 in term 2.",
+        "S2 had not voted for anyone else in term 2, and S3's log was not behind its own. [CandidateLogUpToDate, §5.4.1] <- 320.000 S2 votes for S3 in term 2",
+        "S2's vote to S3 was blocked by a cut link. <- 330.000 S2's vote to S3 is blocked by a cut link",
+    ]);
 }
 
 #[test]
@@ -49,7 +53,7 @@ fn explains_a_candidate_whose_requests_are_cut() {
         "S2's election timer runs out at 2,735.873 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
         "S1 has been down since 210.000 ms. <- 210.000 S1 crashes",
         "S3 hears S2, but its own requests are blocked: it cannot win. [MajorityOfVoters, §5.2] <- 200.000 The link from S3 to S2 is cut",
-        "S3's RequestVote to S2 is blocked by a cut link. <- 310.000 S3's RequestVote to S2 is blocked by a cut link",
+        "S3's RequestVote to S2 was blocked by a cut link. <- 310.000 S3's RequestVote to S2 is blocked by a cut link",
         "Without enough votes, S3 tries again at 2,480.341 ms.",
     ]);
 }
