@@ -136,10 +136,14 @@ fn lost_entries(diagnosis: &Diagnosis<'_>, id: NodeId) -> Option<Reason> {
         _ => case.is_incident(record, id, |incident| incident.what.loses_entries()),
     })?;
 
-    let text = format!(
-        "{id} is not catching up: it lost entry {matched} after acknowledging it, so {} does not send it again. To end this, remove {id} and add it again, or transfer leadership.",
+    let mut text = format!(
+        "{id} is not catching up: it lost entry {matched} after acknowledging it, so {} does not send it again.",
         leader.id()
     );
+    // Otherwise the majority needs this replica, and the cluster's cause has the remedy.
+    if !(diagnosis.cause.kind == CauseKind::LostEntries && diagnosis.cause.is_lasting()) {
+        text = format!("{text} To end this, remove {id} and add it again, or transfer leadership.");
+    }
     Some(Reason::of(text).by(Rule::MatchNeverFalls).since(case.moment(loss)))
 }
 

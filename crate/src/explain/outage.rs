@@ -1,12 +1,16 @@
 //! Why did no request succeed?
 
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
-use crate::raft::{Event, Micros};
+use crate::raft::{Event, Micros, NodeId, NodeSet};
+use crate::sim::faults::Happened;
 use crate::sim::{ClientId, Exchange, What};
 
 use super::case::Case;
+use super::cause::Faults;
+use super::past::in_past_tense;
 use super::timing::ms;
 use super::trouble::{Diagnosis, is_fault_or_repair};
+use super::unserved::{fault_words, without_majority};
 use super::{Answer, Reason, lasting, leader, request};
 
 /// The most failovers, and the most faults, that an answer lists.
@@ -36,9 +40,53 @@ pub(super) fn explain(case: Case<'_>, measured: &Measurement) -> Answer {
         return Answer::of("There has been no outage so far.").because(lasting::all(&diagnosis));
     };
     let (length, from, until) = (ms(outage.length()), ms(outage.from), ms(outage.until));
-    Answer::of(format!("No request succeeded for {length}, from {from} to {until}."))
+    let duration = format!("No request succeeded for {length}, from {from} to {until}.");
+    let answer = match missing_majority(case, Micros(outage.from.0.midpoint(outage.until.0))) {
+        Some(cause) => Answer::of(cause).because([Reason::of(duration)]),
+        None => Answer::of(duration),
+    };
+    answer
         .because(history(case, measured, outage.from, outage.until))
         .because(after_election(case, measured, outage))
+}
+
+/// The voters that were down or frozen at an earlier time, if the others were too few. Any other cause needs the state
+/// of that time, which the trace does not hold.
+fn missing_majority(case: Case<'_>, at: Micros) -> Option<String> {
+    let end = case.last(|record| record.at <= at)? + 1;
+    let everyone = case.cluster.blueprint().roster.replicas;
+
+    let was_down = |&id: &NodeId| {
+        let restart = case.last_before(end, |record| {
+            record.subject == Some(id.into()) && matches!(record.what, What::Restarted { .. })
+        });
+        case.crash_before(end, id) > restart
+    };
+    let down: NodeSet = everyone.iter().filter(was_down).collect();
+    let pauses = case.cluster.incidents().iter().filter(|one| one.what == Happened::Paused);
+    let frozen: NodeSet =
+        pauses.filter(|one| (one.at..one.until).contains(&at)).map(|one| one.replica).collect();
+    let running = everyone.without(down).without(frozen);
+
+    let mut voters = NodeSet::default();
+    for id in everyone.iter() {
+        let (configuration, _) = case.configuration_at(id, end);
+        let has_majority =
+            !configuration.voters.is_empty() && configuration.is_quorum(running, case.nobody(), case.rules());
+        if has_majority && running.contains(id) {
+            return None;
+        }
+        voters = voters.with(configuration.all_voters());
+    }
+
+    let faults = Faults {
+        down: down.within(voters),
+        frozen: frozen.within(voters).without(down),
+        ..Faults::default()
+    };
+    let leader = running.iter().filter_map(|id| Some((case.led(id, end)?, id))).max();
+    let clause = format!("{}, so {}", fault_words(&faults), without_majority(leader.map(|(_, id)| id)));
+    (faults != Faults::default()).then(|| lasting::sentence(&in_past_tense(&clause)))
 }
 
 /// The cluster's cause, or that of the first request that waited if the cluster works.

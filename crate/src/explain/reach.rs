@@ -28,8 +28,21 @@ impl Reach {
 
 impl Case<'_> {
     pub(super) fn reach(self, id: NodeId) -> Reach {
+        self.reach_among(id, self.running())
+    }
+
+    /// The replicas that are up and not frozen.
+    fn running(self) -> NodeSet {
+        self.nodes().map(Node::id).filter(|&id| !self.is_paused(id)).collect()
+    }
+
+    fn reach_among(self, id: NodeId, mut others: NodeSet) -> Reach {
+        if self.is_up(id) {
+            others.insert(id);
+        }
+
         let mut reach = Reach { heard_by: NodeSet::default(), hears: NodeSet::default() };
-        for other in self.nodes().map(Node::id).filter(|&other| other == id || !self.is_paused(other)) {
+        for other in others.iter() {
             if self.is_open(id, other) {
                 reach.heard_by.insert(other);
             }
@@ -117,8 +130,9 @@ pub(crate) struct Links<'a> {
 
 impl<'a> Links<'a> {
     pub(super) fn of(case: Case<'a>) -> Self {
+        let running = case.running();
         let reach: Vec<Reach> =
-            case.cluster.replicas().iter().map(|replica| case.reach(replica.id())).collect();
+            case.cluster.replicas().iter().map(|replica| case.reach_among(replica.id(), running)).collect();
         let has_majority = |node: &&Node| case.suffice(node, reach[node.id().index()].both_ways());
 
         // If only spares are up, they know of no voters.
@@ -137,7 +151,7 @@ impl<'a> Links<'a> {
         Self {
             case,
             configuration,
-            running: case.nodes().map(Node::id).filter(|&id| !case.is_paused(id)).collect(),
+            running,
             with_majority: case.nodes().filter(has_majority).map(Node::id).collect(),
             reach,
         }

@@ -4,7 +4,7 @@
 
 use crate::raft::{Configuration, Event, Micros, Node, NodeId, NodeSet, Role, Rule};
 use crate::sim::faults::Rate;
-use crate::sim::{Address, Cluster, Kind, Record, Trace, What};
+use crate::sim::{Address, Cluster, Kind, Record, Replica, Trace, What};
 
 use super::case::Case;
 use super::cause::CauseKind::{self, *};
@@ -93,6 +93,7 @@ impl<'a> Diagnosis<'a> {
 
         // If this leader falls or removes itself, there may not be another.
         let is_unsure = !leader.configuration().voters.contains(id)
+            || self.may_inherit_change(leader)
             || (!stays || takes(shortest)) && self.election_timing(self.links.able()).is_some();
         let [under_way, tolerated] = if is_unsure { [Unknown; 2] } else { [UnderWay, Tolerated] };
 
@@ -122,6 +123,17 @@ impl<'a> Diagnosis<'a> {
         }
     }
 
+    /// Whether a new leader may be asked to repeat a membership change that its predecessor could not finish.
+    fn may_inherit_change(&self, leader: &Node) -> bool {
+        let cluster = self.case.cluster;
+        let is_new = leader.log().term_at(leader.commit_index()) != Some(leader.term());
+        let differs = |replica: &Replica| {
+            let own = cluster.blueprint().roster.configuration_with(replica.id(), replica.log());
+            !own.voters.is_empty() && own != leader.configuration()
+        };
+        is_new && cluster.replicas().iter().any(differs)
+    }
+
     fn without_leader(&self) -> Cause {
         let (case, faults) = (self.case, self.cause.faults);
         let able = self.links.able();
@@ -145,7 +157,8 @@ impl<'a> Diagnosis<'a> {
         };
 
         // Logs that are still growing can change who wins.
-        let (now, later) = (winners(NodeSet::default()), winners(growing));
+        let now = winners(NodeSet::default());
+        let later = if growing.is_empty() { now } else { winners(growing) };
         let candidates = now.with(later);
         if candidates.is_empty() {
             return self.without_candidates(loyal);
@@ -289,7 +302,7 @@ impl<'a> Diagnosis<'a> {
 
         // A candidate waits for its own disk, but a leader need not.
         let needs_slow_disk = |node: &Node| {
-            !self.case.suffice(node, self.links.reached_from(node.id()).without(slow_disks))
+            !self.case.suffice(node, self.supporters(node).without(slow_disks))
                 || self.leader.is_none() && slow_disks.contains(node.id())
         };
         if !slow_disks.is_empty() && self.links.nodes(replicas).all(needs_slow_disk) {
@@ -301,6 +314,15 @@ impl<'a> Diagnosis<'a> {
         };
         (self.are_heartbeats_rare() && self.recent().filter(is_deposal).nth(1).is_some())
             .then(|| Cause::new(Slow, RareHeartbeats, replicas, Faults::default()))
+    }
+
+    /// The replicas whose answers count for a leader or candidate. A quick voter is no help if it refuses its vote.
+    fn supporters(&self, node: &Node) -> NodeSet {
+        let voters = self.links.voters_for(node, NodeSet::default());
+        if self.leader.is_none() && self.case.suffice(node, voters) {
+            return voters;
+        }
+        self.links.reached_from(node.id())
     }
 
     /// The replica that deposes whoever leads, once it has begun to.

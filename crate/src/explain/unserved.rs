@@ -16,6 +16,10 @@ use super::trouble::Diagnosis;
 impl<'a> Diagnosis<'a> {
     /// Why a request waits, unless it is simply on its way.
     pub(crate) fn wait(&self, exchange: &Exchange) -> Option<Wait> {
+        if exchange.answer.is_some() {
+            return None;
+        }
+
         let (case, cluster) = (self.case, self.case.cluster);
         let Some((id, to)) = exchange.last_request() else {
             // It is queued until its client has a session.
@@ -30,10 +34,7 @@ impl<'a> Diagnosis<'a> {
         });
         // A get may need no majority, for example under a lease.
         let is_new_get = matches!(*exchange.op, Op::Get { .. }) && !is_overdue;
-        if exchange.answer.is_some()
-            || is_new_get
-            || reply.is_some_and(|reply| !matches!(reply, Reply::Redirect))
-        {
+        if is_new_get || reply.is_some_and(|reply| !matches!(reply, Reply::Redirect)) {
             return None;
         }
 
@@ -92,7 +93,10 @@ impl<'a> Diagnosis<'a> {
         let who = names(replicas);
         let (conjunction, effect) = match kind {
             NoMajority if self.case.nodes().next().is_none() => return "every replica is down".into(),
-            NoMajority => ("so", self.without_majority()),
+            NoMajority => {
+                let leader = self.case.leader().map(Node::id);
+                ("so", without_majority(leader.filter(|&id| self.links.running.contains(id))))
+            }
             NoOldMajority => ("so", "the old voters have no majority".into()),
             NoNewMajority => ("so", "the new voters have no majority".into()),
             LogsBehind if replicas.len() == 1 => {
@@ -132,14 +136,7 @@ impl<'a> Diagnosis<'a> {
         }
     }
 
-    fn without_majority(&self) -> String {
-        match self.case.leader().filter(|leader| self.links.running.contains(leader.id())) {
-            Some(leader) => format!("{} has no majority", leader.id()),
-            None => "no majority is left".into(),
-        }
-    }
-
-    /// What ends a lasting cause. `lasting.rs` has the remedies for disruptive and stuck replicas.
+    /// What ends a lasting cause. `lasting.rs` has the remedies for disruptive replicas.
     pub(super) fn remedy(&self) -> Option<String> {
         let Cause { kind, replicas, faults, .. } = self.cause;
         let timing = Timing { cluster: self.case.cluster, replicas: self.links.running };
@@ -154,7 +151,9 @@ impl<'a> Diagnosis<'a> {
             RareHeartbeats => timing.slow_heartbeat(),
             Backlog => backlog::cause(self.case, self.leader?),
             FastClock => Some(format!("To end this, correct {}'s clock.", names(replicas))),
-            Removed | LostEntries => None,
+            // Neither a removal nor a transfer can succeed without a majority that catches up.
+            LostEntries => Some(format!("To end this, crash and restart {}, so that a new term begins.", self.leader?.id())),
+            Removed => None,
             Disruption if !replicas.is_empty() => None,
             _ => self.repairs(),
         }
@@ -215,8 +214,12 @@ impl<'a> Diagnosis<'a> {
     }
 }
 
+pub(super) fn without_majority(leader: Option<NodeId>) -> String {
+    leader.map_or_else(|| "no majority is left".into(), |id| format!("{id} has no majority"))
+}
+
 /// "S3 is down, and the link from S1 to S2 is cut".
-fn fault_words(faults: &Faults) -> String {
+pub(super) fn fault_words(faults: &Faults) -> String {
     let of = |replicas: NodeSet, one: &str, several: &str| {
         (!replicas.is_empty())
             .then(|| format!("{} {}", names(replicas), if replicas.len() == 1 { one } else { several }))

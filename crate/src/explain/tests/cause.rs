@@ -133,8 +133,12 @@ impl Frame {
             }
             FastClock => self.act(&json!({ "do": "clock", "replica": replicas.names()[0], "rate": 1 })),
             Removed => self.act_on("crash", replicas),
-            // Nothing brings lost entries back but a new term.
-            LostEntries => self.act_on("time_out", replicas),
+            // Nothing brings lost entries back but a new term. This is the remedy that "Why?" gives.
+            LostEntries => {
+                let leader = self.run.cluster().newest_leader().map(Node::id).into_iter().collect();
+                self.act_on("crash", leader);
+                self.act_on("restart", leader);
+            }
             _ => {}
         }
     }
@@ -267,7 +271,7 @@ fn removing_a_cause_helps_and_its_answer_is_short() {
     }
 
     words.sort_unstable();
-    let median = words[words.len() / 2];
+    let median = words.get(words.len() / 2).copied().unwrap_or_default();
     eprintln!("{found:?}\n{} answers without a leader, with a median of {median} words", words.len());
     assert!(wrong.is_empty(), "{} wrong causes:\n{}", wrong.len(), wrong.join("\n"));
     assert!(median <= 60, "{median} words");
@@ -276,6 +280,46 @@ fn removing_a_cause_helps_and_its_answer_is_short() {
     for rank in [Impossible, Slow, UnderWay, Tolerated] {
         assert!(count(rank) > count(Unknown), "too few forecasts: {found:?}");
     }
+    let frames: usize = found.values().flat_map(BTreeMap::values).sum();
+    assert!(20 * count(Unknown) <= frames, "over 5% of the frames have no forecast: {found:?}");
+}
+
+#[test]
+fn a_majority_that_lost_entries_needs_a_new_term() {
+    let scenario = r#"{ "revision": 3, "replicas": 3, "raft": { "pre_vote": true }, "actions": [
+        { "at_ms": 20, "do": "time_out", "replica": "S1" }, { "at_ms": 400, "do": "crash", "replica": "S2" },
+        { "at_ms": 400, "do": "restore", "replica": "S3" }] }"#;
+    let frame = Frame::first(scenario).after(600);
+    assert_eq!((frame.cause().rank, frame.cause().kind), (Impossible, LostEntries));
+
+    let answer = format!("{:?}", frame.answer(Question::Leader));
+    assert!(answer.contains("crash and restart S1") && !answer.contains("add it again"), "{answer}");
+}
+
+#[test]
+fn a_new_leader_that_may_have_to_remove_itself_gets_no_forecast() {
+    let scenario = r#"{ "revision": 3, "replicas": 3, "network": { "latency_ms": [10, 10] }, "actions": [
+        { "at_ms": 20, "do": "time_out", "replica": "S3" }, { "at_ms": 200, "do": "isolate", "replica": "S3" },
+        { "at_ms": 210, "do": "remove", "replica": "S2" }, { "at_ms": 220, "do": "time_out", "replica": "S2" }] }"#;
+    let frame = Frame::first(scenario).after(245);
+
+    assert_eq!(frame.run.cluster().newest_leader().map(|leader| leader.id().to_string()), Some("S2".into()));
+    assert_eq!(frame.cause().rank, Unknown);
+}
+
+#[test]
+fn a_slow_disk_is_blamed_if_the_quick_voters_refuse() {
+    // S3 reaches three quick voters, but S2 is ahead of it. So every candidate needs S1's vote.
+    let scenario = r#"{ "revision": 3, "network": { "latency_ms": [10, 10] }, "actions": [
+        { "at_ms": 20, "do": "time_out", "replica": "S5" },
+        { "at_ms": 200, "do": "partition", "groups": [["S2", "S5"], ["S1", "S3", "S4"]] },
+        { "at_ms": 200, "do": "request", "client": "C1", "to": "S5", "op": "put", "key": "x", "value": "1" },
+        { "at_ms": 250, "do": "crash", "replica": "S5" }, { "at_ms": 250, "do": "heal" },
+        { "at_ms": 250, "do": "cut", "links": [["S2", "S4"], ["S4", "S2"]] },
+        { "at_ms": 250, "do": "tune", "disk": { "sync_ms_of": { "S1": 500 } } }] }"#;
+    let cause = Frame::first(scenario).after(260).cause();
+
+    assert_eq!((cause.rank, cause.kind), (Slow, SlowDisks));
 }
 
 const BEHIND: &str = r#"{ "revision": 3, "network": { "latency_ms": [10, 10] }, "actions": [
@@ -352,17 +396,20 @@ fn a_removed_replica_disrupts_nobody_from_behind_a_partition() {
 fn an_outage_is_explained_by_all_the_crashes_that_it_needs() {
     let scenario = r#"{ "revision": 3, "asking": { "retry_ms": 300 }, "workload": { "rate": 20 }, "actions": [
         { "at_ms": 20, "do": "time_out", "replica": "S1" }, { "at_ms": 500, "do": "crash", "replica": "S3" },
-        { "at_ms": 1000, "do": "crash", "replica": "S4" }, { "at_ms": 1500, "do": "crash", "replica": "S5" }] }"#;
+        { "at_ms": 1000, "do": "crash", "replica": "S4" }, { "at_ms": 1500, "do": "crash", "replica": "S5" },
+        { "at_ms": 2500, "do": "restart", "replica": "S5" }] }"#;
     let mut metered =
         Run::extended(&ExtendedScenario::read(scenario).expect("it is valid"), Meter::default());
 
     // At the first of these times, the wait is too short to count as an outage.
-    for millis in [1_650, 2_000] {
+    let present = "S3, S4 and S5 are down, so S1 has no majority.";
+    let past = "S3, S4 and S5 were down, so S1 had no majority.";
+    for (millis, verdict) in [(1_650, present), (2_000, present), (3_200, past)] {
         let frame = Frame::first(scenario).after(millis);
         metered.run_until(frame.now);
 
         let measured = metered.watcher.measurement(metered.cluster(), frame.now);
         let answer = explain_outage(&measured, frame.run.cluster(), &frame.run.watcher.0);
-        assert_eq!(answer.verdict, "S3, S4 and S5 are down, so S1 has no majority.");
+        assert_eq!(answer.verdict, verdict);
     }
 }

@@ -35,6 +35,18 @@ pub(super) const CLAIMS: &[Claim] = &[
         }
         Some(entries.first() != entries.last())
     }),
+    ("Two entries were created with index # and term #: ", |said, found| {
+        let (index, term) = (found.numbers[0], found.numbers[1]);
+        let creates = |step: usize, id| {
+            let (before, after) = (said.before(step, id), said.after(step, id));
+            after.leads() && after.term == term && before.log_end.1 < index && index <= after.log_end.1
+        };
+        let creators = said.replicas(|id| (1..=said.last_step()).any(|step| creates(step, id)));
+
+        let id = find("$ has compacted its entry", said.text)?.ids[0];
+        let has_compacted = index <= said.cluster.replica(id)?.log().base().0;
+        Some(creators.len() > 1 && creators.contains(id) && has_compacted)
+    }),
     ("Term # was won more than once", |said, found| {
         let wins = |step: usize| {
             let leads = |state: &State| state.leads() && state.term == found.numbers[0];
@@ -43,7 +55,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some((1..=said.last_step()).filter(|&step| wins(step)).count() > 1)
     }),
     ("$ * its entry as committed", |said, found| {
-        let index = said.elsewhere("Two different entries have index #")?.numbers[0];
+        let index = said.elsewhere("index # and term #: ")?.numbers[0];
         Some((said.now(found.ids[0]).commit < index) == said.text.contains("does not"))
     }),
     ("$ created it as leader of term #, but", |said, found| {
