@@ -5,6 +5,7 @@ import type { Action } from '../../src/engine/protocol';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { sideLabels } from '../../src/stage/draw/side-labels';
 import { reasonOf } from '../../src/stage/guide/sentence';
+import { isSummary } from '../../src/stage/steps/step';
 import { stepsAt } from '../../src/stage/steps/steps';
 import { leaderRow } from '../../src/state/roles';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
@@ -179,6 +180,15 @@ test.for<[string, Action[]]>([
   await page.watch(LONG, ({ text }) => text.includes(words));
 
   expect(textsOf(await page.watch(LONG / 2))).toEqual([expect.stringContaining(words)]);
+});
+
+test('a lasting cause keeps the line while a put seeks the leader', async () => {
+  const slowDisks: Action = { do: 'tune', disk: { sync_ms_of: { S1: 100, S2: 100, S4: 100 } } };
+  const page = await after([slowDisks, ...each('crash', 'S3'), PUT]);
+  const summaries = (await page.watch(10_000)).filter(({ step }) => isSummary(step));
+
+  expect(textsOf(summaries)).not.toEqual([]);
+  expect(textsOf(summaries).filter((text) => !text.includes('slow disks'))).toEqual([]);
 });
 
 test('a put that waits for slow disks is explained', async () => {

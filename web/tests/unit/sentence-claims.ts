@@ -46,7 +46,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       /C1’s (.*?)…? (?:waits|has no answer yet)/,
       (command) => frame.answers.some(({ op, outcome }) => op.startsWith(command) && outcome === ''),
     ],
-    [/waiting for its session/, () => frame.situation?.request?.outcome === ''],
+    [/(?:waits|waiting) for its session/, () => frame.answers.some(({ outcome }) => outcome === '')],
     [/(S\d)(?: leads, but|, which) has no majority/, (name) => leads(name) && mayLackMajority(name)],
     [/^(S\d) .* too few of them can answer/, mayLackMajority],
     [/(S\d) (?:(?!But S).)*?(?:reaches|because) only (\w+) of/, (name, has) => reached(name) === count(has)],

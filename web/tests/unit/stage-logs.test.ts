@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
 import { REPLICA, type Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { fieldOf } from '../../src/stage/draw/facts';
+import { fieldOf, namerOf } from '../../src/stage/draw/facts';
 import { isCommitted } from '../../src/stage/replicas/entries';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { entryAt } from '../../src/stage/input/hit';
@@ -11,7 +11,7 @@ import { centerOf } from '../../src/stage/layout/label-layout';
 import { markScene } from '../../src/stage/replicas/scene-marks';
 import { restingShapes } from '../../src/stage/scene/resting';
 import { tileBox } from '../../src/stage/scene/trays';
-import { loadSummary } from '../../src/stage/guide/summary';
+import { loadSummary, troubleUnderLoad } from '../../src/stage/guide/summary';
 import { layOutScene } from '../../src/stage/scene/layout';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
@@ -138,10 +138,11 @@ test('under load, the sentence says what each entry waits for', () => {
   }));
   const at = opened(crashes);
 
-  expect([115, 125, 135].map((ms) => loadSummary(at(ms), {}))).toEqual([
-    'S1 commits each entry once 2 of its 4 followers have stored it.',
-    'S1 needs 2 of its 4 followers to store each entry, but reaches only 1.',
-    'No replica leads, so no new entry can be committed.',
+  expect(loadSummary(at(115), {})).toBe('S1 commits each entry once 2 of its 4 followers have stored it.');
+  expect([115, 125, 135].map((ms) => troubleUnderLoad(at(ms), namerOf({})))).toEqual([
+    undefined,
+    { what: 'S1 leads, but has no majority.', claim: 'S2, S3 and S4 are down.' },
+    { what: 'No leader can be elected.', claim: '4 replicas are down, so no majority is left.' },
   ]);
   expect(loadSummary(opened([], { voters: 3 })(100), {})).toContain('1 of its 2 voting followers');
   expect(loadSummary(opened([], { replicas: 1 })(100), {})).toContain('without waiting');

@@ -123,6 +123,7 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
           : `only ${who} reaches a majority, and its log is behind`,
       );
     case 'blocking-leader':
+      if (!faults) return stated(`${who}’s heartbeats prevent an election`);
       return {
         claim: `${capitalized(faults)}, and ${who}’s heartbeats prevent an election.`,
         because: faults,
@@ -163,11 +164,11 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
             what: `${who} keeps forcing new elections.`,
             claim: 'It can send messages, but it hears no leader.',
           }
-        : { ...stated(faults), what: 'Leaders keep changing.' };
+        : { ...stated(faults || 'some follower hears no leader'), what: 'Leaders keep changing.' };
     case 'backlog':
       return stated(`${who} has a backlog of entries`);
     case 'blocking-disk':
-      return { claim: 'It sends no heartbeats while it waits for its disk.' };
+      return { claim: `${who} sends no heartbeats while it waits for its disk.` };
     case 'later-term':
       return { claim: `${who} steps down when it learns of term ${cause.term}.` };
     case 'split-vote':
@@ -262,11 +263,9 @@ export function troubleUnderLoad(frame: Frame, name: Namer): Sentence | undefine
   return { what, claim };
 }
 
-/** Under load: what every entry waits for, or why it waits in vain. It changes only with the leader or a fault. */
+/** Under load, while the cluster works: what every entry waits for. */
 export function loadSummary(frame: Frame, options: FactOptions): string {
-  const leader = currentLeader(frame);
-  if (leader < 0) return 'No replica leads, so no new entry can be committed.';
-
+  const leader = leaderRow(frame.replicas);
   const name = namerOf(options)(leader);
   const [voters = [], outgoing] = voterSets(frame, leader);
   if (outgoing) return `${name} needs a majority of both the old and the new voters for each entry.`;
@@ -275,11 +274,7 @@ export function loadSummary(frame: Frame, options: FactOptions): string {
   const needed = majority(voters.length, options.rulesOff) - (voters.length - followers.length);
   if (needed <= 0) return `${name} commits each entry without waiting for a follower.`;
 
-  const reached = followers.filter((row) => reaches(frame, leader, row)).length;
   const noun = followers.length + 1 < frame.cuts.length ? 'voting follower' : 'follower';
   const quorum = followers.length === 1 ? `its ${noun}` : `${needed} of its ${followers.length} ${noun}s`;
-
-  if (reached < needed)
-    return `${name} needs ${quorum} to store each entry, but reaches ${reached > 0 ? `only ${reached}` : 'none'}.`;
   return `${name} commits each entry once ${quorum} ${needed === 1 ? 'has' : 'have'} stored it.`;
 }
