@@ -62,11 +62,11 @@ export function CommandField({ isCompact = false, children }: Props) {
     if (text.trim() === '' || isSending.current) return;
 
     isSending.current = true;
+    isOpen.value = false;
     const result = await sendLine(text).finally(() => (isSending.current = false));
     if (!('do' in result)) {
       refusal.value = result;
       if (result.text) open();
-      else isOpen.value = false;
       return;
     }
 
@@ -74,6 +74,9 @@ export function CommandField({ isCompact = false, children }: Props) {
     ownKey.value = result.key;
     // Adding a client takes a moment, in which the next line may have begun.
     if (line.peek() === text) edit('');
+
+    // The reader has returned to the field meanwhile, and may be about to press an example.
+    if (isOpen.peek()) return;
 
     // The examples and a phone's keyboard would hide the request and its answer.
     if (hasPhoneKeyboard()) input.current?.blur();
