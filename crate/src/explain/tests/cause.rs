@@ -129,7 +129,7 @@ impl Frame {
             })),
             // The remedy names both the load and the limit on entries.
             Backlog => {
-                self.act(&json!({ "do": "tune", "workload": { "rate": 0 }, "raft": { "max_batch": 64 } }))
+                self.act(&json!({ "do": "tune", "workload": { "rate": 0 }, "raft": { "max_batch": 64 } }));
             }
             FastClock => self.act(&json!({ "do": "clock", "replica": replicas.names()[0], "rate": 1 })),
             Removed => self.act_on("crash", replicas),
@@ -345,7 +345,8 @@ fn blaming(rank: CauseRank, kind: CauseKind) -> Cause {
 
 #[test]
 fn the_check_rejects_plausible_but_wrong_causes() {
-    let mistakes: [(&str, fn(&Frame) -> Cause); 3] = [
+    type WrongDiagnosis = fn(&Frame) -> Cause;
+    let mistakes: [(&str, WrongDiagnosis); 3] = [
         // Four of five are up, so an election seems to be under way.
         (BEHIND, |_| blaming(UnderWay, Election)),
         // Too few voters seem to be connected, but nobody is said to be down.

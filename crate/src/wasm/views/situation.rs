@@ -248,8 +248,6 @@ fn commit_answered(leader: &Node, cluster: &Cluster) -> Option<f64> {
     Some(number(answer.sent.0))
 }
 
-// Not inlined, so that it stays out of the page's first load.
-#[inline(never)]
 fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
     // A client learns the entry from its answer, which may still be in flight.
     let entry_of = |exchange: &Exchange| {
