@@ -4,7 +4,7 @@
 
 use crate::raft::{Configuration, Event, Micros, Node, NodeId, NodeSet, Role, Rule};
 use crate::sim::faults::Rate;
-use crate::sim::{Address, Cluster, Kind, Record, Replica, Trace, What};
+use crate::sim::{Address, Cluster, Kind, Record, Trace, What};
 
 use super::case::Case;
 use super::cause::CauseKind::{self, *};
@@ -92,8 +92,7 @@ impl<'a> Diagnosis<'a> {
         }
 
         // If this leader falls or removes itself, there may not be another.
-        let is_unsure = !leader.configuration().voters.contains(id)
-            || self.may_inherit_change(leader)
+        let is_unsure = self.may_step_down(leader)
             || (!stays || takes(shortest)) && self.election_timing(self.links.able()).is_some();
         let [under_way, tolerated] = if is_unsure { [Unknown; 2] } else { [UnderWay, Tolerated] };
 
@@ -123,15 +122,27 @@ impl<'a> Diagnosis<'a> {
         }
     }
 
-    /// Whether a new leader may be asked to repeat a membership change that its predecessor could not finish.
-    fn may_inherit_change(&self, leader: &Node) -> bool {
+    /// Whether a leader that reaches a majority may still step down.
+    fn may_step_down(&self, leader: &Node) -> bool {
         let cluster = self.case.cluster;
+
+        // Only a new leader is asked to repeat a change.
         let is_new = leader.log().term_at(leader.commit_index()) != Some(leader.term());
-        let differs = |replica: &Replica| {
-            let own = cluster.blueprint().roster.configuration_with(replica.id(), replica.log());
-            !own.voters.is_empty() && own != leader.configuration()
-        };
-        is_new && cluster.replicas().iter().any(differs)
+        let may_leave =
+            !leader.configuration().voters.contains(leader.id()) || is_new && self.has_risky_change(leader);
+
+        // A fast clock shortens the time in which a majority must answer.
+        let has_fast_clock = cluster.replica(leader.id()).is_some_and(|one| one.clock_rate() > Rate::RIGHT);
+        may_leave || has_fast_clock && cluster.blueprint().settings.check_quorum
+    }
+
+    /// Whether an unfinished membership change would remove this replica, or leave it without a majority.
+    fn has_risky_change(&self, node: &Node) -> bool {
+        let Some(change) = self.case.cluster.unfinished_change() else { return false };
+        let voters = change.of(node.configuration()).voters;
+        let reached = self.links.reached_from(node.id()).within(voters);
+
+        !voters.contains(node.id()) || 2 * reached.len() <= voters.len()
     }
 
     fn without_leader(&self) -> Cause {
@@ -185,8 +196,10 @@ impl<'a> Diagnosis<'a> {
         }
 
         // The winner may be asked to finish a membership change that costs it its majority.
-        let is_settled =
-            self.links.nodes(candidates).all(|node| node.configuration() == self.links.configuration);
+        let is_settled = self
+            .links
+            .nodes(candidates)
+            .all(|node| node.configuration() == self.links.configuration && !self.has_risky_change(node));
         let can_win = !now.is_empty() && !later.is_empty();
         let is_sure = can_win && is_settled && timing.is_none() && !self.are_heartbeats_rare();
         let rank = if is_sure { UnderWay } else { Unknown };

@@ -81,6 +81,10 @@ impl Operator {
         self.unfinished.is_some()
     }
 
+    pub fn unfinished_change(&self) -> Option<Change> {
+        self.unfinished.map(|unfinished| unfinished.change)
+    }
+
     /// Whether to request the change again now: as soon as another leader accepts changes.
     pub fn should_retry(&mut self, leader: Option<&Node>) -> bool {
         let Some(Unfinished { change, accepted_by }) = self.unfinished else { return false };

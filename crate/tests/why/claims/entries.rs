@@ -99,6 +99,7 @@ pub(super) const CLAIMS: &[Claim] = &[
                 && (is_clock || loss.is_none_or(|(_, step)| holds(step - 1) && !holds(step))),
         )
     }),
+    ("crash and restart $, so that a new term begins", |said, found| Some(said.is_leader(found.ids[0]))),
     ("$ is not catching up: it lost entry # after acknowledging it, so $", |said, found| {
         Some(has_acknowledged(said, found.ids[0], found.ids[1], found.numbers[0]))
     }),
