@@ -27,6 +27,22 @@ export function quickCore(): Plugin[] {
   ];
 }
 
+/** Lets the command line and the tests load without the debugger's core. What they import from it is undefined. */
+export function withoutDebuggerCore(): Plugin[] {
+  if (!IS_EARLY) return [];
+
+  const empty = '\0no-debugger';
+  return [
+    {
+      name: 'without-debugger-core',
+      enforce: 'pre',
+      config: () => ({ build: { rolldownOptions: { shimMissingExports: true } } }),
+      resolveId: (id) => (id.includes('pkg/raft_debugger') ? empty : undefined),
+      load: (id) => (id === empty ? 'export {};' : undefined),
+    },
+  ];
+}
+
 /** `crate/cli/build.rs` knows a quick build by this file. */
 const LABEL_FILE = 'quick-build.css';
 

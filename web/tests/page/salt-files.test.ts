@@ -102,5 +102,6 @@ test('a salt that the browser may delete can be saved beside that warning', asyn
   await dialog.getByText(/^This browser may delete your salt/).waitFor();
 
   const file = await saved(page, () => dialog.getByRole('button', { name: 'Save the salt' }).click());
-  expect(await readFile(file, 'utf8')).toBe(`${SALT}\n`);
+  const text = await readFile(file, 'utf8');
+  expect(text).toBe(`${SALT}\n`);
 });
