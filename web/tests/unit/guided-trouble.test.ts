@@ -195,6 +195,9 @@ test('a put that waits for slow disks is explained', async () => {
   const page = await after([{ do: 'tune', disk: { sync_ms_of: { S1: 2000, S2: 2000, S4: 2000 } } }, PUT]);
   const words = /put x=1 waits, because S1, S2 and S4 have slow disks/;
   expect(textsOf(await page.watch(LONG, says(words))).at(-1)).toMatch(words);
+
+  page.run.pause();
+  expect(page.look().text).toMatch(words);
 });
 
 test('a removed replica does not hide that the majority is gone', async () => {

@@ -116,10 +116,13 @@ export function copySteps(moment: Moment): Step[] {
   }
 
   const rule = `It commits once ${neededText(frame, leader, options)} have confirmed.`;
-  const reason = older ? { claim: older } : { generalReason: rule };
+  const explanation = older ? { claim: older } : { generalReason: rule };
+  const reason = hasLayer(options.choice ?? {}, 'commit') && explanation;
   const { request, cause } = frame.situation ?? {};
-  // If the entry takes long, the summary says why.
+  // If the entry takes long, the summary says why, also in a paused frame.
   const isHindered = request?.isOverdue === true && (isLasting(frame) || cause?.loss !== 0);
+  if (isHindered && !isNew) return [{ ...copying, ...reason, at: LONG_AGO, isQuiet: true }];
+
   return [
     {
       ...copying,
@@ -127,7 +130,7 @@ export function copySteps(moment: Moment): Step[] {
       at: frame.now,
       goesOn: true,
       later: isNew ? undefined : later,
-      ...(hasLayer(options.choice ?? {}, 'commit') && reason),
+      ...reason,
       isQuiet: isHindered || (frame.answers.at(-1)?.outcome === '' && isOneOfSeveral(frame)),
     },
   ];
