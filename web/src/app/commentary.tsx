@@ -13,6 +13,7 @@ import { bottomPanels, closeAllPanels, room, runNote, shown } from '../panels/vi
 import { Caption } from '../stage/guide/caption';
 import { RepairBar, RepairButton } from '../stage/input/repair-bar';
 import { repairFocus } from '../stage/input/repair-steps';
+import { stageChoice } from '../stage/view/layers';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/view-choice';
@@ -69,13 +70,21 @@ function ShowLogsButton() {
   );
 }
 
+/** Whether the run has gone on since its violation. In a lesson or a playback, the violation remains the subject. */
+function isViolationOld(): boolean {
+  const { violation, now = 0 } = frame.value ?? {};
+  if (!violation || playback.value || stageChoice.value.layers) return false;
+  return now > violation.at;
+}
+
 /** The banner stays for as long as the run that violated the invariant. */
 export function ViolationBanner() {
   // Compared as a string, so that the same violation in the next frame does not re-render.
   const text = useComputed(() => JSON.stringify(frame.value?.violation ?? null)).value;
   const violation = JSON.parse(text) as Violation | null;
+  const isOld = useComputed(isViolationOld).value;
   return (
-    <div class="violation" role="alert">
+    <div class="violation" role="alert" data-old={isOld}>
       {violation && <Broken {...violation} />}
     </div>
   );

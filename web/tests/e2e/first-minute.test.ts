@@ -138,6 +138,10 @@ test('violations and notices cause no layout shift', async ({ visit }) => {
   await she.page.setViewportSize(PHONE);
   await she.stage.getByRole('alert').getByText('Two votes in one term').click({ trial: true });
   await she.seesNotice(/nothing to redo/);
+
+  // On a phone, the banner has the line only at its own moment.
+  await she.page.keyboard.type('....');
+  await she.stage.locator('.scene-words').waitFor();
 });
 
 test('without a majority, the stage and a waiting replica say so', async ({ visit }) => {
