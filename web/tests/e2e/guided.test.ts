@@ -90,7 +90,7 @@ test.for([
       };
     const startsFault = (kind: string, command: string) => async () => {
       const menu = await she.opensMenu('Faults');
-      await menu.locator('.fault-kinds').getByText(kind).click();
+      await menu.getByRole('radio', { name: kind }).check();
       await menu.getByRole('button', { name: command }).click();
       if (await menu.isVisible()) await she.page.keyboard.press('Escape');
     };
