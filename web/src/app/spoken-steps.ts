@@ -10,7 +10,7 @@ import { textOf, withPeriod } from '../stage/guide/sentence';
 import { isSummary, type Step } from '../stage/steps/step';
 import { inquire } from '../state/find';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';
-import { ms } from '../ui/format';
+import { eventText, ms } from '../ui/format';
 
 /** A step seldom has more. The event list has them all. */
 const MAX_EVENTS = 6;
@@ -58,7 +58,7 @@ const whereNow = (now: Frame): string => `Now at ${timeOf(now)}. ${clusterStatus
 async function whatHappened({ by, before, after }: Move): Promise<string> {
   const count = Math.min(after.events - before.events, MAX_EVENTS);
   const events = count > 0 ? await eventsBefore(after.events, count) : [];
-  const sentences = [...arrivals(before, after), ...events.map(({ text }) => withPeriod(text))];
+  const sentences = [...arrivals(before, after), ...events.map((event) => withPeriod(eventText(event)))];
 
   // The trace leaves out routine messages, such as heartbeats.
   if (events.length === 0) sentences.push(...departures(before, after));

@@ -6,7 +6,7 @@
 import { effect, signal, untracked } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import type { AnswerView, EventKind, Frame } from '../engine/protocol';
-import { duration, withoutMicroseconds } from '../ui/format';
+import { duration, eventText, withoutMicroseconds } from '../ui/format';
 import { inquire } from '../state/find';
 import { slowFrame } from '../state/paced-frame';
 import { actions, frame, lastMove, playback, playing, runsSeen } from '../state/run';
@@ -119,7 +119,7 @@ function listenForEvents(shown: Frame): void {
   const { caption } = shown;
   if (!caption || caption.number === lastEvent) return;
   lastEvent = caption.number;
-  if (SPOKEN.has(caption.kind) && !announcesSteps.peek()) announceInTurn(caption.text, shown);
+  if (SPOKEN.has(caption.kind) && !announcesSteps.peek()) announceInTurn(eventText(caption), shown);
 }
 
 effect(() => {

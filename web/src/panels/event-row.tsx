@@ -1,6 +1,6 @@
 import { Component } from 'preact';
 import type { EventKind, EventView } from '../engine/protocol';
-import { ms, withoutMicroseconds } from '../ui/format';
+import { eventText, ms } from '../ui/format';
 import { ruleSentence } from '../engine/rule-sentences';
 import { wallClock } from '../state/run';
 
@@ -48,7 +48,7 @@ export class EventRow extends Component<EventRowProps> {
   }
 
   override render({ event, active }: EventRowProps) {
-    const { number, at, kind, text, rule, reason, subject, message } = event;
+    const { number, at, kind, rule, reason, subject, message } = event;
     return (
       <li
         id={`event-${number}`}
@@ -67,7 +67,7 @@ export class EventRow extends Component<EventRowProps> {
         </svg>
         <time>{wallClock(at) ?? ms(at)}</time>
         <span class="text">
-          {withoutMicroseconds(text)}{' '}
+          {eventText(event)}{' '}
           {rule ? (
             <span class="rule" title={reason}>
               {ruleSentence(event)}

@@ -61,6 +61,17 @@ export const placeName = (place: { file: string; line: number; function?: string
 /** Shortens the times in one of the core's sentences as `ms` does. */
 export const withoutMicroseconds = (text: string): string => text.replace(/(\d\.\d)\d\d(?= ms)/g, '$1');
 
+/** The core's sentences call a freeze a pause, as scenarios do. On the page, only the playback pauses. */
+export const withFreezes = (text: string): string =>
+  text
+    .replace(/\b(is|is not|was|been|be|a) paused\b/g, '$1 frozen')
+    .replace(/\b(A|a|the) pause\b/g, '$1 freeze')
+    .replace(/^Pause /, 'Freeze ');
+
+/** An event in the page's words. Only a fault is reworded, since other events quote keys and values. */
+export const eventText = ({ kind, text }: { kind: string; text: string }): string =>
+  withoutMicroseconds(kind === 'fault' ? withFreezes(text) : text);
+
 /** Replaces half of a surrogate pair, which a cut or a paste can leave behind, and which the core refuses. */
 export const wellFormed = (text: string): string => text.replace(/\p{Surrogate}/gu, '\ufffd');
 

@@ -3,6 +3,7 @@ import { expect, test, vi } from 'vitest';
 import { REPLICA, type Action } from '../../src/engine/protocol';
 import { leaderRow } from '../../src/state/roles';
 import { newRun } from '../../src/state/scenarios';
+import { eventText, withFreezes } from '../../src/ui/format';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
 import { randomBelow, seeds } from './random';
 import { randomAction } from './random-action';
@@ -147,6 +148,9 @@ test('a request for a session is worded as a noun', async () => {
 
   await page.watch(LONG, says(/again/));
   expect(page.look().text).toMatch(/^C1 sends a session request again/);
+
+  await page.watch(LONG, says(/its session/));
+  expect(page.look().text).toContain('C1 waits for its session, because S1, S2 and S4 are down.');
 });
 
 test('a frozen replica is never called paused', async () => {
@@ -156,4 +160,9 @@ test('a frozen replica is never called paused', async () => {
   const texts = textsOf(await page.watch(8000));
   expect(texts[0]).toMatch(/^S3 is frozen/);
   expect(texts.join()).not.toMatch(/pause/i);
+
+  const why = await page.run.ask({ type: 'explain', question: { about: 'replica', replica: 'S3' } });
+  expect(withFreezes(JSON.stringify(why))).toContain('S3 has been frozen since');
+  expect(withFreezes(JSON.stringify(why))).not.toMatch(/pause/i);
+  expect(eventText({ kind: 'client', text: 'C1 asks S1: put job=is paused' })).toContain('is paused');
 });

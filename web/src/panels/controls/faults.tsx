@@ -69,7 +69,7 @@ export function FaultsForm({ close }: MenuFormProps) {
       <hr />
       <RunningFaults />
       <button
-        title="Stops all faults, heals links, restarts or resumes replicas, and resets slow disks"
+        title="Stops all faults, heals links, restarts or unfreezes replicas, and resets slow disks"
         onClick={repair}
       >
         Repair everything

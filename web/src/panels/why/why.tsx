@@ -5,7 +5,7 @@ import type { Explanation, Question, Reason } from '../../engine/protocol';
 import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
-import { count } from '../../ui/format';
+import { count, withFreezes } from '../../ui/format';
 import { room, view } from '../view';
 import { answer, follow, held, syncAnswer, wanted } from './answer';
 import { timesOf, type Times } from './times';
@@ -55,7 +55,7 @@ function Answer({ at, explanation }: { at: number; explanation: Explanation }) {
   return (
     <>
       <p class="why-verdict" role="status">
-        {times.shorten(verdict)}
+        {withFreezes(times.shorten(verdict))}
       </p>
       <Asked at={at} times={times} />
       <ul class="why-reasons" aria-label="Reasons">
@@ -132,7 +132,7 @@ function Because({
 }) {
   return (
     <li>
-      <p>{times.shorten(text)}</p>
+      <p>{withFreezes(times.shorten(text))}</p>
       {rule ? (
         <details class="why-rule">
           <summary>{ruleSentence({ rule, section })}</summary>
@@ -142,7 +142,7 @@ function Because({
       {moments.map(({ at, event, text: what }) => (
         <button key={event} class="go why-moment" onClick={() => follow(at)}>
           <span class="mono">{times.format(at)} ms</span>
-          {text.startsWith(what) ? null : ` ${times.shorten(what)}`}
+          {text.startsWith(what) ? null : ` ${withFreezes(times.shorten(what))}`}
         </button>
       ))}
     </li>

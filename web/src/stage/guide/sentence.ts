@@ -1,7 +1,7 @@
 /** The sentence below the stage. */
 
 import type { AnswerView, EventView, Question } from '../../engine/protocol';
-import { withoutMicroseconds } from '../../ui/format';
+import { eventText } from '../../ui/format';
 import { shortened } from '../draw/text';
 
 export interface Sentence {
@@ -42,10 +42,7 @@ export const periodAfter = (text: string): string => (/[.!?…]$/.test(text) ? '
 export const withPeriod = (text: string): string => text + periodAfter(text);
 
 export function eventSentence(event: EventView): Sentence {
-  let text = withoutMicroseconds(event.text);
-  // On the page, only the playback pauses.
-  if (event.kind === 'fault') text = text.replace(' is paused', ' is frozen');
-
+  const text = eventText(event);
   return {
     // A playback's event may be a line that a program printed, which stays as it is.
     ...partsOf(event.kind === 'output' ? text : withPeriod(text)),
