@@ -92,7 +92,12 @@ const pictureOf = (card: Card) => (
 
 /** The keyboard reaches the same table through the View menu. */
 const storeOf = (card: Card) => (
-  <g key={card.id} class="stage-card" data-card={card.id} onClick={() => (openDialog.value = 'state')}>
+  <g
+    key={card.id}
+    class="stage-card store-card"
+    data-card={card.id}
+    onClick={() => (openDialog.value = 'state')}
+  >
     <Shapes {...card} />
     <path class="store-target" d={`M${card.x} ${card.y}h${card.width}v${card.height}h${-card.width}z`} />
   </g>
