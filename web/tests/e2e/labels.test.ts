@@ -39,7 +39,13 @@ function randomFaults(seed: number, replicas: number): object[] {
 
 async function seesClearStage(she: Person, circle: number, message: string): Promise<void> {
   await she.seesPictures(3);
-  await expect.poll(() => she.page.evaluate(problemsOnStage, circle), { message }).toEqual([]);
+
+  const problems = async () => {
+    // Like a menu, the command field's examples lie over the stage for as long as the field has the focus.
+    await she.stage.focus();
+    return she.page.evaluate(problemsOnStage, circle);
+  };
+  await expect.poll(problems, { message }).toEqual([]);
 }
 
 for (const { viewport, circle } of SCREENS) {

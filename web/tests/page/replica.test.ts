@@ -40,12 +40,10 @@ test('a mistake shows its rule and a run that loses data, which Raft’s answer 
   const card = replicaCard(she.page);
 
   // She votes for a candidate whose log is behind.
-  let steps = await rightSteps(card);
-  while (JSON.stringify(steps.at(-1)).includes('yes')) {
-    await answers(card, steps);
-    await goesOn(card);
-    steps = await rightSteps(card);
-  }
+  const steps = await findsCase(card, ({ votedFor, term, messageTerm }, right) => {
+    const hasFreeVote = messageTerm > term || !votedFor;
+    return hasFreeVote && right.at(-1) === NO;
+  });
   const { isRight, text } = await answers(card, [...steps.slice(0, -1), { press: '.replica-yes' }]);
   expect(isRight).toBe(false);
   expect(text).toMatch(/Refuse\..*at least as up to date/s);
