@@ -1,16 +1,15 @@
 //! Why did no request succeed?
 
+use std::collections::BTreeSet;
+
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
-use crate::raft::{Event, Micros, NodeId, NodeSet};
-use crate::sim::faults::Happened;
+use crate::raft::{Event, Micros, NodeId};
+use crate::sim::faults::{Happened, Incident};
 use crate::sim::{ClientId, Exchange, What};
 
 use super::case::Case;
-use super::cause::Faults;
-use super::past::in_past_tense;
 use super::timing::ms;
 use super::trouble::{Diagnosis, is_fault_or_repair};
-use super::unserved::{fault_words, without_majority};
 use super::{Answer, Reason, lasting, leader, request};
 
 /// The most failovers, and the most faults, that an answer lists.
@@ -40,53 +39,11 @@ pub(super) fn explain(case: Case<'_>, measured: &Measurement) -> Answer {
         return Answer::of("There has been no outage so far.").because(lasting::all(&diagnosis));
     };
     let (length, from, until) = (ms(outage.length()), ms(outage.from), ms(outage.until));
-    let duration = format!("No request succeeded for {length}, from {from} to {until}.");
-    let answer = match missing_majority(case, Micros(outage.from.0.midpoint(outage.until.0))) {
-        Some(cause) => Answer::of(cause).because([Reason::of(duration)]),
-        None => Answer::of(duration),
-    };
-    answer
+
+    // Only the state of that time could show the cause. So this lists the faults, and blames none of them.
+    Answer::of(format!("No request succeeded for {length}, from {from} to {until}."))
         .because(history(case, measured, outage.from, outage.until))
         .because(after_election(case, measured, outage))
-}
-
-/// The voters that were down or frozen at an earlier time, if the others were too few. Any other cause needs the state
-/// of that time, which the trace does not hold.
-fn missing_majority(case: Case<'_>, at: Micros) -> Option<String> {
-    let end = case.last(|record| record.at <= at)? + 1;
-    let everyone = case.cluster.blueprint().roster.replicas;
-
-    let was_down = |&id: &NodeId| {
-        let restart = case.last_before(end, |record| {
-            record.subject == Some(id.into()) && matches!(record.what, What::Restarted { .. })
-        });
-        case.crash_before(end, id) > restart
-    };
-    let down: NodeSet = everyone.iter().filter(was_down).collect();
-    let pauses = case.cluster.incidents().iter().filter(|one| one.what == Happened::Paused);
-    let frozen: NodeSet =
-        pauses.filter(|one| (one.at..one.until).contains(&at)).map(|one| one.replica).collect();
-    let running = everyone.without(down).without(frozen);
-
-    let mut voters = NodeSet::default();
-    for id in everyone.iter() {
-        let (configuration, _) = case.configuration_at(id, end);
-        let has_majority =
-            !configuration.voters.is_empty() && configuration.is_quorum(running, case.nobody(), case.rules());
-        if has_majority && running.contains(id) {
-            return None;
-        }
-        voters = voters.with(configuration.all_voters());
-    }
-
-    let faults = Faults {
-        down: down.within(voters),
-        frozen: frozen.within(voters).without(down),
-        ..Faults::default()
-    };
-    let leader = running.iter().filter_map(|id| Some((case.led(id, end)?, id))).max();
-    let clause = format!("{}, so {}", fault_words(&faults), without_majority(leader.map(|(_, id)| id)));
-    (faults != Faults::default()).then(|| lasting::sentence(&in_past_tense(&clause)))
 }
 
 /// The cluster's cause, or that of the first request that waited if the cluster works.
@@ -113,7 +70,8 @@ fn history(case: Case<'_>, measured: &Measurement, from: Micros, until: Micros) 
     let start = Micros(from.0.saturating_sub(measured.normal_wait.0));
     let start = failovers.first().map_or(start, |first| start.min(first.from));
 
-    failovers.iter().map(|failover| describe(case, failover)).chain(faults(case, start, until)).collect()
+    let failovers = failovers.iter().map(|failover| describe(case, failover));
+    failovers.chain(faults(case, start, until)).chain(earlier_faults(case, start)).collect()
 }
 
 fn describe(case: Case<'_>, failover: &Failover) -> Reason {
@@ -162,4 +120,26 @@ fn faults(case: Case<'_>, from: Micros, until: Micros) -> Option<Reason> {
     let moments: Vec<_> = found.take(MAX_LISTED).filter_map(|(number, _)| case.moment(number)).collect();
 
     (!moments.is_empty()).then(|| Reason::of("Faults and changes around that time:").since(moments))
+}
+
+/// The crashes, freezes and cuts that still lasted at a time. Without them, one crash would seem to stop five replicas.
+fn earlier_faults(case: Case<'_>, at: Micros) -> Option<Reason> {
+    let end = case.last(|record| record.at < at)? + 1;
+    let everyone = case.cluster.blueprint().roster.replicas;
+
+    let crash = |id: NodeId| {
+        let restart = case.last_before(end, |record| {
+            record.subject == Some(id.into()) && matches!(record.what, What::Restarted { .. })
+        });
+        case.crash_before(end, id).filter(|&crash| Some(crash) > restart)
+    };
+    let is_freeze = |incident: &Incident| incident.what == Happened::Paused && incident.until >= at;
+    let freeze = |id| case.last_before(end, |record| case.is_incident(record, id, is_freeze));
+
+    let stops = everyone.iter().filter_map(|id| crash(id).or_else(|| freeze(id)));
+    let cuts = everyone.links().filter_map(|link| case.unhealed(link, end));
+    let records: BTreeSet<usize> = stops.chain(cuts).collect();
+
+    let moments: Vec<_> = records.into_iter().filter_map(|number| case.moment(number)).collect();
+    (!moments.is_empty()).then(|| Reason::of("Earlier faults that had not been repaired:").since(moments))
 }

@@ -48,7 +48,7 @@ fn is_label(record: &Record, cluster: &Cluster) -> bool {
     }
 }
 
-pub(super) fn in_past_tense(text: &str) -> String {
+fn in_past_tense(text: &str) -> String {
     let mut past = String::new();
     let mut previous = "";
 

@@ -93,10 +93,10 @@ impl<'a> Diagnosis<'a> {
         let who = names(replicas);
         let (conjunction, effect) = match kind {
             NoMajority if self.case.nodes().next().is_none() => return "every replica is down".into(),
-            NoMajority => {
-                let leader = self.case.leader().map(Node::id);
-                ("so", without_majority(leader.filter(|&id| self.links.running.contains(id))))
-            }
+            NoMajority => match self.case.leader().map(Node::id) {
+                Some(id) if self.links.running.contains(id) => ("so", format!("{id} has no majority")),
+                _ => ("so", "no majority is left".into()),
+            },
             NoOldMajority => ("so", "the old voters have no majority".into()),
             NoNewMajority => ("so", "the new voters have no majority".into()),
             LogsBehind if replicas.len() == 1 => {
@@ -214,12 +214,8 @@ impl<'a> Diagnosis<'a> {
     }
 }
 
-pub(super) fn without_majority(leader: Option<NodeId>) -> String {
-    leader.map_or_else(|| "no majority is left".into(), |id| format!("{id} has no majority"))
-}
-
 /// "S3 is down, and the link from S1 to S2 is cut".
-pub(super) fn fault_words(faults: &Faults) -> String {
+fn fault_words(faults: &Faults) -> String {
     let of = |replicas: NodeSet, one: &str, several: &str| {
         (!replicas.is_empty())
             .then(|| format!("{} {}", names(replicas), if replicas.len() == 1 { one } else { several }))

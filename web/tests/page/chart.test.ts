@@ -64,6 +64,32 @@ test('an outage leads to its explanation, and the chart keeps the whole run', as
   await expect.poll(() => chart(she).innerText()).toContain('to 1,200 ms');
 });
 
+test('the answer about an outage keeps its cause when the run goes on', async ({ visit }) => {
+  const crashes = ['S3', 'S4', 'S5'].map((replica, nth) => ({
+    at_ms: 200 + 100 * nth,
+    do: 'crash',
+    replica,
+  }));
+  const actions = [S1_LEADS, ...crashes, { at_ms: 1200, do: 'restart', replica: 'S5' }];
+  const she = await visit();
+  await she.standsAt(1600, { ...LOADED, actions });
+  await chart(she)
+    .getByRole('button', { name: /outage · Why\?/ })
+    .click();
+
+  const why = she.page.locator('.why');
+  const cause = 'S3, S4 and S5 are down, so S1 has no majority.';
+  await expect.poll(() => why.innerText()).toContain(cause);
+
+  await she.play();
+  await expect.poll(() => she.clock()).toBeGreaterThan(1500);
+  await she.pause();
+  expect(await why.innerText()).toContain(cause);
+
+  await why.getByRole('button', { name: 'Ask here' }).click();
+  await expect.poll(() => why.innerText()).toContain('No request succeeded for');
+});
+
 test('the keyboard selects a request, whose parts add up', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(400, LOADED);

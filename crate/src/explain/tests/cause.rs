@@ -402,15 +402,23 @@ fn an_outage_is_explained_by_all_the_crashes_that_it_needs() {
     let mut metered =
         Run::extended(&ExtendedScenario::read(scenario).expect("it is valid"), Meter::default());
 
-    // At the first of these times, the wait is too short to count as an outage.
-    let present = "S3, S4 and S5 are down, so S1 has no majority.";
-    let past = "S3, S4 and S5 were down, so S1 had no majority.";
-    for (millis, verdict) in [(1_650, present), (2_000, present), (3_200, past)] {
+    let mut answer_at = |millis| {
         let frame = Frame::first(scenario).after(millis);
         metered.run_until(frame.now);
 
         let measured = metered.watcher.measurement(metered.cluster(), frame.now);
-        let answer = explain_outage(&measured, frame.run.cluster(), &frame.run.watcher.0);
-        assert_eq!(answer.verdict, verdict);
+        explain_outage(&measured, frame.run.cluster(), &frame.run.watcher.0)
+    };
+
+    // At the first of these times, the wait is too short to count as an outage.
+    for millis in [1_650, 2_000] {
+        assert_eq!(answer_at(millis).verdict, "S3, S4 and S5 are down, so S1 has no majority.");
     }
+
+    let afterward = answer_at(3_200);
+    let moments = afterward.reasons.iter().flat_map(|reason| &reason.moments);
+    let crashed: Vec<&str> =
+        moments.filter_map(|moment| Some(moment.text.split_once(" crashed")?.0)).collect();
+    assert!(afterward.verdict.starts_with("No request succeeded for"), "{afterward:?}");
+    assert_eq!(crashed, ["S5", "S3", "S4"]);
 }

@@ -7,7 +7,7 @@ import { ask, frame, playing } from '../../state/run';
 import { question, selected, type Pick } from '../../state/selection';
 
 /** Whether to fetch an answer even though the run plays. */
-export const wanted = signal(false);
+const wanted = signal(false);
 
 interface Answered {
   /** The moment that the answer describes, in µs. */
@@ -25,8 +25,16 @@ export function follow(at: number): void {
   void goTo(at);
 }
 
+export function askHere(): void {
+  held.value = false;
+  wanted.value = true;
+}
+
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
+  // An outage's cause is gone once it is over, so that answer stays with its moment.
+  const staysAtItsMoment = question.about === 'outage';
+
   let answeredHash = '';
   answer.value = null;
   wanted.value = true;
@@ -35,15 +43,18 @@ export function syncAnswer(question: Question): () => void {
     pace: 0,
     query: () => {
       const now = frame.value;
-      if (playing.value) held.value = false;
+      if (playing.value && !staysAtItsMoment) held.value = false;
       if (playing.value && !wanted.value) return null;
-      return now === null || held.value || now.hash === answeredHash ? null : { hash: now.hash, at: now.now };
+      if (now === null || held.value) return null;
+
+      return now.hash === answeredHash && !wanted.value ? null : { hash: now.hash, at: now.now };
     },
     ask: async ({ hash, at }, ended) => {
       const reply = await ask({ type: 'explain', question });
       answeredHash = hash;
       if (ended()) return false;
       wanted.value = false;
+      if (staysAtItsMoment) held.value = true;
       if (reply?.type === 'explained') answer.value = { at, explanation: reply.answer };
       return true;
     },

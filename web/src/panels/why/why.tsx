@@ -7,7 +7,7 @@ import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { count, withFreezes } from '../../ui/format';
 import { room, view } from '../view';
-import { answer, follow, held, syncAnswer, wanted } from './answer';
+import { answer, askHere, follow, held, syncAnswer } from './answer';
 import { timesOf, type Times } from './times';
 import css from './why.css?inline';
 import { ruleSentence } from '../../engine/rule-sentences';
@@ -107,14 +107,14 @@ function Asked({ at, times }: { at: number; times: Times }) {
           <button class="go" onClick={() => follow(at)}>
             Go back there
           </button>{' '}
-          <button class="go" onClick={() => (held.value = false)}>
+          <button class="go" onClick={askHere}>
             Ask here
           </button>
         </>
       ) : playing.value ? (
         <>
           {' '}
-          <button class="go" onClick={() => (wanted.value = true)}>
+          <button class="go" onClick={askHere}>
             Ask again
           </button>
         </>
