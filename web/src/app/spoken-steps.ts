@@ -37,7 +37,7 @@ function speakLine(step: Step | undefined): void {
   if (ownSummary.peek() || step.id.startsWith(CAPTION)) return;
 
   const kind = isSummary(step) ? 'summary' : 'step';
-  const said = `${step.id} ${textOf(step)}`;
+  const said = `${step.id} ${textOf({ ...step, generalReason: undefined })}`;
   if (said !== lastSaid[kind]) announce(textOf(step));
   lastSaid[kind] = said;
 }

@@ -95,7 +95,7 @@ async function checkHeldFrame(bench: Bench): Promise<void> {
   await page.locator('.scene-caption', { hasText: 'leads' }).waitFor({ state: 'attached' });
   await page.getByRole('combobox', { name: 'Speed' }).selectOption({ label: 'Guided pace' });
 
-  await page.locator('.scene-caption', { hasText: 'heartbeats' }).waitFor();
+  await page.locator('.scene-caption', { hasText: 'leads term' }).waitFor();
   await page.locator('.toolbar').getByRole('button', { name: /^Put/ }).click();
   await page.locator('.scene-caption', { hasText: 'commits it' }).waitFor();
 

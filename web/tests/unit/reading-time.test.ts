@@ -81,11 +81,15 @@ test('a general reason is given once in a run', async () => {
   const page = await afterFirstPut();
   await page.run.act(put('2'));
   await page.watch(LONG, says(/confirmed x=2/));
+  await page.watch(LONG, says(/^S3 leads term/));
+  expect(page.look().text).toBe('S3 leads term 1.');
+
   const reasons = () =>
     sentencesOf(page.pictures).flatMap(({ pictures }) => pictures[0]!.step!.generalReason ?? []);
 
   expect(reasons()).toEqual([
     'A majority elects the leader.',
+    'Its heartbeats tell the others that it is alive.',
     'Clients talk to the leader.',
     'It commits once 3 of 5 have confirmed.',
     'A majority is enough.',

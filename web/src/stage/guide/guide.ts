@@ -201,7 +201,7 @@ export class Guide {
 
     const isInFull = this.isReplaying || this.#narrator.mode() === 'paused';
     const sentence = this.#narrator.summary(frame);
-    const summary = sentence && { ...sentence, id: SUMMARY, at: LONG_AGO };
+    const summary = sentence && this.stories.withoutKnownReason({ ...sentence, id: SUMMARY, at: LONG_AGO });
     return { frame, before, steps: isInFull ? steps : this.stories.shorten(steps), summary };
   }
 
@@ -270,7 +270,11 @@ export class Guide {
     const isGuided = this.#narrator.mode() === 'guided';
 
     const next = choosePlaying(this.#readerAt(shown), shown);
-    if (next && next !== this.current) this.#begin(next, now);
+    if (next && next !== this.current) {
+      this.#begin(next, now);
+      // The summary may return before the next frame is narrated.
+      shown.summary &&= this.stories.withoutKnownReason(shown.summary);
+    }
     this.current = next;
     this.seats = this.#lingering.update(next, shown, this.#clock);
 
@@ -288,6 +292,7 @@ export class Guide {
   #begin(step: Step, now: number): void {
     const hasSameWords = this.current !== undefined && textOf(this.current) === textOf(step);
     if (!hasSameWords) this.#clock.begin(step);
+    this.stories.tell(step, now);
     if (isSummary(step)) return;
 
     const history = this.#history;
@@ -295,6 +300,5 @@ export class Guide {
     history.newestAt = Math.max(history.newestAt, step.at);
     history.summedUpAt = Math.min(history.summedUpAt, step.at);
     history.midway = step.hop ? now + step.hop / 2 : Infinity;
-    this.stories.tell(step, now);
   }
 }

@@ -20,9 +20,13 @@ const termOf = (frame: Frame, row: number): number => fieldOf(frame, row, REPLIC
 /** The frame must have a `situation`. */
 export function summaryOf(frame: Frame, options: FactOptions): Sentence {
   const name = namerOf(options);
-  const { what, claim, because } = causeWords(frame, name);
-  return { what: what ?? whoLeads(frame, name), claim: waitText(frame, name, because) ?? claim };
+  const { what = whoLeads(frame, name), because, ...reasons } = causeWords(frame, name);
+
+  const wait = waitText(frame, name, what, because);
+  return wait ? { what, claim: wait } : { what, ...reasons };
 }
+
+const leadsWithoutMajority = (leader: string): string => `${leader} leads, but has no majority.`;
 
 /** Without the frame's `situation`, this says only what the picture shows anyway. */
 export function whoLeads(frame: Frame, name: Namer): string {
@@ -36,7 +40,7 @@ export function whoLeads(frame: Frame, name: Namer): string {
   if (rival !== undefined) return `${leader} and ${name(rival)} both lead term ${term}.`;
   if (isDeposed(replicas, row)) return `There is no leader, but ${leader} thinks it still leads.`;
   if (isFrozen(frame, row)) return `${leader} leads, but is frozen.`;
-  if (lacksMajority(frame, row)) return `${leader} leads, but has no majority.`;
+  if (lacksMajority(frame, row)) return leadsWithoutMajority(leader);
 
   if (others.length > 0) {
     const belief = others.length > 1 ? 'think they still lead' : 'thinks it still leads';
@@ -51,7 +55,13 @@ function currentLeader({ replicas }: Frame): number {
   return isDeposed(replicas, row) ? -1 : row;
 }
 
-function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): string | undefined {
+/** Why a request waits, without repeating the first sentence, `what`. */
+function waitText(
+  frame: Frame,
+  name: Namer,
+  what: string,
+  ofCluster: string | undefined,
+): string | undefined {
   const { wait } = frame.situation!;
   const request = wait && frame.answers.find(({ number }) => number === wait.number);
   if (!wait || !request) return undefined;
@@ -72,6 +82,7 @@ function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): str
     case 'frozen':
       return `${waits}, because ${replica} is ${wait.kind}.`;
     case 'no-majority':
+      if (what === leadsWithoutMajority(replica)) return `${waits} at ${replica}.`;
       return `${waits} at ${replica}, which has no majority.`;
     case 'cut-off':
       return `${waits}, because ${client} is cut off from ${replica}.`;
@@ -82,10 +93,9 @@ function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): str
   }
 }
 
-interface CauseWords {
+interface CauseWords extends Pick<Sentence, 'claim' | 'generalReason'> {
   /** Takes the place of who leads, which would change with every election. */
   what?: string;
-  claim?: string | undefined;
   /** Why a request waits for it, unless `what` says so. */
   because?: string;
 }
@@ -174,9 +184,13 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
     case 'split-vote':
       return { claim: `The votes of term ${cause.term} are split, so the replicas must vote again.` };
     case 'election':
+      if (leader < 0 && !faults) return { generalReason: 'A replica whose timer runs out asks for votes.' };
       return { claim: electionText(frame, rows, faults) };
-    case 'working':
-      return { claim: workingText(frame, rows[0]!, name, faults) };
+    case 'working': {
+      const claim = workingText(frame, rows[0]!, name, faults);
+      if (claim || frame.cuts.length === 1) return { claim };
+      return { generalReason: 'Its heartbeats tell the others that it is alive.' };
+    }
   }
 }
 
@@ -186,7 +200,6 @@ function electionText(frame: Frame, candidates: number[], faults: string): strin
   if (currentLeader(frame) >= 0)
     return hasForecast ? 'The others can elect a new leader.' : 'The others need a new leader.';
 
-  if (!faults) return 'A replica whose timer runs out asks for votes.';
   if (!hasForecast) return `${capitalized(faults)}.`;
 
   const best = candidates.toSorted((a, b) => reachedCount(frame, b) - reachedCount(frame, a))[0]!;
@@ -204,11 +217,10 @@ function workingText(frame: Frame, leader: number, name: Namer, faults: string):
   }
 
   const learners = rowsIn(frame, unpromoted);
-  if (learners.length > 0) {
-    const state = learners.length > 1 ? 'stay learners, because they' : 'stays a learner, because it';
-    return `${subjectOf(learners, name)} ${state} did not catch up in time.`;
-  }
-  return frame.cuts.length > 1 ? 'Its heartbeats tell the others that it is alive.' : undefined;
+  if (learners.length === 0) return undefined;
+
+  const state = learners.length > 1 ? 'stay learners, because they' : 'stays a learner, because it';
+  return `${subjectOf(learners, name)} ${state} did not catch up in time.`;
 }
 
 /** "four of five are enough". */
@@ -259,8 +271,8 @@ export function troubleUnderLoad(frame: Frame, name: Namer): Sentence | undefine
   const { kind, loss } = frame.situation!.cause;
   if (kind === 'working' && loss === 0) return undefined;
 
-  const { what = whoLeads(frame, name), claim } = causeWords(frame, name);
-  return { what, claim };
+  const { what = whoLeads(frame, name), claim, generalReason } = causeWords(frame, name);
+  return { what, claim, generalReason };
 }
 
 /** Under load, while the cluster works: what every entry waits for. */

@@ -1,6 +1,6 @@
 /** Remembers the stories that the reader has seen: to shorten repeats, and to play the last one again. */
 
-import type { Step, Story } from '../steps/step';
+import { SUMMARY, type Step, type Story } from '../steps/step';
 
 /** A kind of story is told in full this many times in a visit. */
 const FULL_TELLINGS = 2;
@@ -21,8 +21,8 @@ export class ToldStories {
 
   /** For each kind of story, those that were told in full. */
   readonly #tellings = new Map<string, string[]>();
-  /** For each general reason, the ID of the step that gave it in this run. */
-  readonly #reasons = new Map<string, string>();
+  /** For each general reason, the ID of the step that gave it in this run. Null if none may give it again. */
+  readonly #reasons = new Map<string, string | null>();
   #run = 0;
 
   /** Another run reuses terms and indexes for other stories. */
@@ -32,8 +32,13 @@ export class ToldStories {
     this.last = this.#open = undefined;
   }
 
-  /** A step comes on screen. */
+  /** A step or the summary comes on screen. */
   tell({ id, generalReason, story }: Step, now: number): void {
+    // Unlike a step, the summary keeps returning under the same ID.
+    for (const [reason, givenBy] of this.#reasons) {
+      if (givenBy === SUMMARY && reason !== generalReason) this.#reasons.set(reason, null);
+    }
+
     if (generalReason && !this.#reasons.has(generalReason)) this.#reasons.set(generalReason, id);
     if (story) this.#tellStory(story, now);
   }
@@ -58,7 +63,7 @@ export class ToldStories {
 
   withoutKnownReason(step: Step): Step {
     const givenBy = step.generalReason && this.#reasons.get(step.generalReason);
-    return givenBy && givenBy !== step.id ? { ...step, generalReason: undefined } : step;
+    return givenBy !== undefined && givenBy !== step.id ? { ...step, generalReason: undefined } : step;
   }
 
   /** Makes the steps of each repeated story quiet, and adds the story's brief sentence in their place. */
