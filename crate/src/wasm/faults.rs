@@ -95,7 +95,7 @@ impl Cuts {
                 FaultView::Band {
                     at: time(pause.at),
                     until: time(pause.until),
-                    text: format!("{} paused", pause.replica),
+                    text: format!("{} frozen", pause.replica),
                 }
             });
         let mut faults: Vec<FaultView> = trace.filter_map(of_record).chain(links).chain(pauses).collect();

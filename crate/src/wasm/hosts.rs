@@ -81,7 +81,7 @@ pub(super) fn facts(replica: &Replica, cluster: &Cluster) -> Vec<(String, String
     let (rate, unread) = (replica.clock_rate(), cluster.unread(replica.id()));
     let paused = at(|what| what == Happened::Paused).filter(|_| replica.is_paused());
     let rows = [
-        ("paused", paused.map(|at| format!("since {at} ms; unread messages: {unread}"))),
+        ("frozen", paused.map(|at| format!("since {at} ms; unread messages: {unread}"))),
         ("refuses to start", replica.damage().map(Damage::text)),
         ("clock speed", (rate != Rate::RIGHT).then(|| rate.text())),
         ("wall clock jumped", by(replica.clock_jumped(), "back", "ahead")),

@@ -4,7 +4,7 @@ import { FLIGHT, isClients, KIND } from '../engine/protocol';
 import { addressName } from '../stage/layout/geometry';
 import { FAMILIES, MESSAGE_KINDS } from '../stage/messages/message-kinds';
 import { nameOf } from '../stage/messages/message-names';
-import { count, duration, ms, plural } from '../ui/format';
+import { count, duration, ms, plural, withFreezes } from '../ui/format';
 import type { CellAt } from './lines';
 import { OUTCOME } from '../engine/outcomes';
 import { fieldsOf } from '../engine/playback/messages';
@@ -125,7 +125,7 @@ export function describeSpan({ spans, waits, incidents, upTo }: Stretch, at: num
   const own = incidents.filter(
     (one) => one.replica === spans[at + SPAN.REPLICA] && from <= one.from && one.from < to,
   );
-  lines.push(...own.slice(-MAX_INCIDENTS).map((one) => `${ms(one.from)} ms: ${one.text}`));
+  lines.push(...own.slice(-MAX_INCIDENTS).map((one) => `${ms(one.from)} ms: ${withFreezes(one.text)}`));
   return { title: `${name} ${STATES[spans[at + SPAN.STATE]!]}, term ${spans[at + SPAN.TERM]}`, lines };
 }
 

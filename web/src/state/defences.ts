@@ -5,9 +5,9 @@ import { scenarioText } from './run';
 
 export const DEFENCES: Record<Defence, { sentence: string; whenOff: string; without: string }> = {
   ClockRunsInPause: {
-    sentence: 'The clock keeps running during a pause',
-    whenOff: 'The clock stops during a pause',
-    without: 'Without it, time is counted in ticks, and a lease outlives a pause.',
+    sentence: 'The clock keeps running during a freeze',
+    whenOff: 'The clock stops during a freeze',
+    without: 'Without it, time is counted in ticks, and a lease outlives a freeze.',
   },
   MonotonicClock: {
     sentence: 'Timers and leases use a monotonic clock',

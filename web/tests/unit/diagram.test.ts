@@ -296,8 +296,11 @@ describe('descriptions', () => {
   });
 
   test('a fault of a host is labelled in the picture', () => {
-    const incidents = [{ replica: 1, from: 100, to: 800, label: 'paused', text: 'S2 is paused' }];
-    expect(picture(drawing(stretch([], { incidents })))).toContain('>paused<');
+    const incidents = [{ replica: 1, from: 100, to: 800, label: 'frozen', text: 'S2 is paused' }];
+    expect(picture(drawing(stretch([], { incidents })))).toContain('>frozen<');
+
+    const ofLeader = stretch([], { incidents: [{ ...incidents[0]!, replica: 0, text: 'S1 is paused' }] });
+    expect(describeSpan(ofLeader, 0).lines).toContain('0.1 ms: S1 is frozen');
   });
 
   test('a span includes the hovered disk wait', () => {

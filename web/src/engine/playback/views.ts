@@ -331,7 +331,7 @@ export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): St
           replica: row,
           from: at,
           to: until,
-          label: 'paused',
+          label: 'frozen',
           text: `${tape.header.members[row]} is paused`,
         };
       }),

@@ -57,8 +57,8 @@ const MARK_STYLES: readonly MarkStyle[] = [
     shape: (x) => `M${x - 3} 6a3 3 0 1 0 6 0a3 3 0 1 0-6 0`,
   },
   { what: MARKED.CRASH, look: 'crash', name: 'a crash', shape: (x) => `M${x - 3} 3l6 6m0-6l-6 6` },
-  { what: MARKED.PAUSE, look: 'host-pause', name: 'a pause', shape: (x) => `M${x - 2} 2v8m4 0v-8` },
-  { what: MARKED.RESUME, look: 'host-resume', name: 'a pause ends', shape: (x) => `M${x - 2} 2l5 4l-5 4` },
+  { what: MARKED.PAUSE, look: 'host-pause', name: 'a freeze', shape: (x) => `M${x - 2} 2v8m4 0v-8` },
+  { what: MARKED.RESUME, look: 'host-resume', name: 'a freeze ends', shape: (x) => `M${x - 2} 2l5 4l-5 4` },
   { what: MARKED.CLOCK, look: 'host-clock', name: 'a clock changes', shape: (x) => `M${x - 3} 2h6l-6 8h6z` },
   { what: MARKED.DISK, look: 'host-disk', name: 'a disk loses data', shape: (x) => `M${x - 3} 1h6v10h-6z` },
   {

@@ -83,7 +83,7 @@ function missingInGoal(goal: Goal, start: Start | null): string | null {
     return 'This goal needs no action. Act on the stage, and then tick what has changed.';
 
   if (goal.solution.some((action) => !Object.hasOwn(ACTIONS, action.do))) {
-    return 'Students cannot use timed faults, pauses, regions, or clock and disk faults. Redo your solution without them.';
+    return 'Students cannot use timed faults, freezes, regions, or clock and disk faults. Redo your solution without them.';
   }
 
   const { allowed } = limitsOf(goal, start);

@@ -114,7 +114,7 @@ impl Happened {
     #[must_use]
     pub fn label(self) -> Option<&'static str> {
         Some(match self {
-            Self::Paused => "paused",
+            Self::Paused => "frozen",
             Self::ClockRuns(Rate::RIGHT) => "clock normal",
             Self::ClockRuns(rate) if rate > Rate::RIGHT => "clock fast",
             Self::ClockRuns(_) => "clock slow",
