@@ -52,9 +52,9 @@ test('a program and a seed give one hash, also beside other clusters, and its li
   }
 });
 
-// If free play's defaults change, `Cluster` must keep the old ones for this revision.
-test('a program that sets `revision` keeps its run across releases', async () => {
-  const { cluster, client } = start({ revision: 3 });
+// If free play's defaults change, `Cluster` must keep the old ones for these revisions.
+test.for([3, 4])('a program that sets revision %i keeps its run across releases', async (revision) => {
+  const { cluster, client } = start({ revision });
   await client.put('x', '1');
   cluster.crash(await cluster.leader());
   await client.get('x');

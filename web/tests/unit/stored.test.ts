@@ -1,6 +1,6 @@
 /**
- * Data stored by the first release, made with its page in Chromium (`tests/stored`): links, files and browser
- * storage. All of it must open, and keep fields that a later version may have added.
+ * Data stored by earlier releases (`tests/stored`): links, files and browser storage. All of it must open, and
+ * keep fields that a later version may have added.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -10,7 +10,7 @@ import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { BadInput } from '../../src/engine/protocol';
 import { Queue } from '../../src/engine/queue';
-import type { Course } from '../../src/share/course';
+import { ownTexts, type Course } from '../../src/share/course';
 import { courseFileOf, courseFragment, readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { fragmentOf, readLink } from '../../src/share/link';
 import { readRunFile, runFileOf, type SharedRun } from '../../src/share/shared-run';
@@ -169,10 +169,22 @@ describe('a hand-in', () => {
     const judged = judge(stored('two-leaders-of-course.json'), stored('week-5.salt.txt').trim(), own);
     expect(judged).toMatchObject({ verdict: 'solved', tag: 'José Müller' });
   });
+
+  test('for a question that was replaced is graded by the earlier key', () => {
+    const course = good(readCourseFile(stored('edited-1.6.course.json')));
+    const hand_in = stored('answer-before-edit-1.6.json');
+    const verdictWith = (earlier: string[]) =>
+      askExercise({ ask: 'judge', hand_in, salt: 'between us', own: ownTexts(course), earlier }).verdict;
+
+    expect(verdictWith(course.earlier!)).toBe('solved');
+    expect(verdictWith([])).toBe('other-version');
+  });
 });
 
-/** A student's or teacher's localStorage. */
-const storedBy = (whose: 'student' | 'teacher'): [string, string][] =>
+type Owner = 'student' | 'teacher' | 'learner-1.6';
+
+/** That person's localStorage. */
+const storedBy = (whose: Owner): [string, string][] =>
   Object.entries(JSON.parse(stored(`browser-of-${whose}.json`)) as Record<string, string>);
 
 async function pageOfTeacher() {
@@ -188,7 +200,7 @@ describe('browser storage', () => {
     browser = stubStorage('localStorage');
   });
 
-  const comesBack = (whose: 'student' | 'teacher') => {
+  const comesBack = (whose: Owner) => {
     for (const [name, text] of storedBy(whose)) browser.set(name, text);
   };
 
@@ -220,6 +232,18 @@ describe('browser storage', () => {
     expect(withVersions(courseFileOf((await setUp.courseSetUp())!))).toEqual(
       withVersions(stored('week-5.course.json')),
     );
+  });
+
+  test('restores what is left after a missed question, puzzle and case', async () => {
+    comesBack('learner-1.6');
+    const { answersLeftFor, choicesToShow } = await import('../../src/state/essay');
+    const { puzzlesLeftIn } = await import('../../src/puzzles/closing');
+    const { neededFor } = await import('../../src/replica/progress');
+
+    expect(answersLeftFor('copies.1')).toBe(1);
+    expect(choicesToShow('copies.1', ['a', 'b', 'c'])).toEqual(['c', 'a', 'b']);
+    expect(puzzlesLeftIn('figure-8')).toBe(4);
+    expect(neededFor('stale-leader-at-follower')).toBe(2);
   });
 
   test('restores test files', async () => {
