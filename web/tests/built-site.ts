@@ -11,6 +11,14 @@ const uncompressed: Plugin = {
   },
 };
 
+/** Tests fill the storage from a picture's address. Chromium then asks for this icon, and may log a 404 too late. */
+const emptyIcon: Plugin = {
+  name: 'empty-icon',
+  configurePreviewServer: ({ middlewares }) => {
+    middlewares.use('/favicon.ico', (_, response) => response.writeHead(204).end());
+  },
+};
+
 /** Serves a built site below a sub-path, since the page must run from any. */
 export async function builtSite(
   headers: Record<string, string> = {},
@@ -19,7 +27,7 @@ export async function builtSite(
   const server = await preview({
     base: '/any/sub-path/',
     build: folder === undefined ? {} : { outDir: folder },
-    plugins: [uncompressed],
+    plugins: [uncompressed, emptyIcon],
     preview: { port: 4173, strictPort: false, open: false, headers },
     logLevel: 'warn',
   });
