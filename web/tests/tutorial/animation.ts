@@ -15,6 +15,9 @@ const TICK_MS = 100;
 /** Few enough frames to keep the file under 1 MB. */
 const FRAME_MS = 125;
 
+/** Ends the filming if the last sentence never comes. */
+const MAX_FRAMES = 250;
+
 /** How long the animation rests on its last frame. */
 const REST_MS = 4000;
 
@@ -24,7 +27,7 @@ const [ISOLATE_MS, PUT_MS] = [400, 410];
 /** It names S1, or else the client would soon try the new leader. */
 const TYPED = 'to S1: put x 2';
 
-/** How long the typed line can be read before it is sent. */
+/** How long the first frame and the typed line can be read. */
 const READING_MS = 1000;
 
 const put = (at_ms: number, key: string, value: string) => ({
@@ -96,6 +99,9 @@ test("the README's animation", async ({ visit, onTestFinished }) => {
     frames.push({ path, ms });
   }
 
+  // A viewer that does not animate shows only this frame, so the field's examples must not cover it.
+  await film(READING_MS);
+
   // The clocks stand still meanwhile.
   await she.request.focus();
   for (const letter of TYPED) {
@@ -109,7 +115,9 @@ test("the README's animation", async ({ visit, onTestFinished }) => {
   await she.request.blur();
 
   for (let isExplained = false; !isExplained;) {
-    isExplained = await says('waits at S1');
+    expect(frames.length, 'the sentence should say why the put waits').toBeLessThan(MAX_FRAMES);
+    // The put also waits before the election.
+    isExplained = (await says('term 2')) && (await says('waits at S1'));
     await playFor(FRAME_MS);
     await film(isExplained ? REST_MS : FRAME_MS);
   }
