@@ -1,9 +1,10 @@
 /** Explains the diagram's bars, arrows and signs. */
 import { ARROW } from '../engine/diagram-protocol';
+import { KIND } from '../engine/protocol';
 import { grouped, termFill, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
-import { kindOf, type Sign } from '../stage/messages/message-kinds';
-import { layerShapes, SIGNS } from '../stage/messages/signs';
+import { INKS, lookOf, type Look, type Sign } from '../stage/messages/message-kinds';
+import { layerShapes, layersOf } from '../stage/messages/signs';
 import { stretch } from '../state/diagram';
 import { scaleOf, SQUARE } from './signs';
 
@@ -39,33 +40,33 @@ const SENT: Mark[] = [
 const CUT: Mark = ['cut', 'M2 1h14v12H2z', 'links cut'];
 
 /** These are always listed, so that the legend keeps its height while the run plays. */
-const USUAL_SIGNS: [Sign, string][] = [
-  ['ring', 'heartbeat'],
-  ['tiles', 'entries'],
-  ['dot', 'accepted'],
-  ['cross', 'rejected'],
-  ['diamond', 'vote request'],
-  ['vote-check', 'vote'],
-  ['arrow', 'client'],
+const USUAL_SIGNS: [Look, string][] = [
+  [lookOf(KIND.HEARTBEAT), 'heartbeat'],
+  [lookOf(KIND.APPEND), 'entries'],
+  [lookOf(KIND.APPEND_ANSWER), 'accepted'],
+  [lookOf(KIND.APPEND_ANSWER, 0), 'rejected'],
+  [lookOf(KIND.REQUEST_VOTE), 'vote request'],
+  [lookOf(KIND.VOTE), 'vote'],
+  [lookOf(KIND.CLIENT_REQUEST), 'client'],
 ];
 
 /** Each of these is listed while the diagram has one. */
 const RARE_SIGNS = new Set<Sign>(['hollow-diamond', 'pre-vote-check', 'crown', 'hexagon']);
 
-function signsIn(arrows: ArrayLike<number> = []): [Sign, string][] {
+function signsIn(arrows: ArrayLike<number> = []): [Look, string][] {
   const signs = new Map(USUAL_SIGNS);
   for (let at = 0; at < arrows.length; at += ARROW.STRIDE) {
-    const { sign, name } = kindOf(arrows[at + ARROW.KIND]!);
-    if (RARE_SIGNS.has(sign)) signs.set(sign, name);
+    const look = lookOf(arrows[at + ARROW.KIND]!);
+    if (RARE_SIGNS.has(look.sign)) signs.set(look, look.name);
   }
   return [...signs];
 }
 
-function SignMark({ sign }: { sign: Sign }) {
+function SignMark({ look }: { look: Look }) {
   const shape: Shape =
-    sign === 'tiles'
-      ? { kind: 'path', d: SQUARE.d, fill: 'k-append' }
-      : { ...grouped(layerShapes(SIGNS[sign])), scale: scaleOf(sign) };
+    look.sign === 'tiles'
+      ? { kind: 'path', d: SQUARE.d, fill: INKS[look.colour] }
+      : { ...grouped(layerShapes(layersOf(look))), scale: scaleOf(look.sign) };
   return (
     <svg width="14" height="12" viewBox="-8 -7 16 14" aria-hidden="true">
       <Shapes shapes={[shape]} />
@@ -102,9 +103,9 @@ export function Legend() {
         bar color = term
       </li>
       {[...(dense ? SENT : ARROWS), CUT].map(itemOf)}
-      {signs.map(([sign, means]) => (
-        <li key={sign}>
-          <SignMark sign={sign} />
+      {signs.map(([look, means]) => (
+        <li key={means}>
+          <SignMark look={look} />
           {means}
         </li>
       ))}

@@ -1,7 +1,8 @@
 /** Draws the stage's signs of messages, a little smaller. */
+import { KIND } from '../engine/protocol';
 import { lookOf, type Sign } from '../stage/messages/message-kinds';
 import type { Palette } from '../stage/painter/palette';
-import { SIGNS } from '../stage/messages/signs';
+import { layersOf } from '../stage/messages/signs';
 import type { Pen, Style } from './pen';
 
 /** Every heartbeat has a reply, so a dot of the stage's size would drown the other signs. */
@@ -14,14 +15,14 @@ const TRAY = 'M-9 -6H9V6H-9Z';
 
 /** Draws a message's sign centered on (x, y). */
 export function drawSign(pen: Pen, palette: Palette, kind: number, note: number, x: number, y: number): void {
-  const { sign } = lookOf(kind, note);
-  if (sign === 'tiles') {
+  const look = lookOf(kind, note);
+  if (look.sign === 'tiles') {
     drawEntries(pen, palette, Math.max(note, 1), x, y);
     return;
   }
 
-  for (const { d, fill, stroke, width = 0, dash } of SIGNS[sign]) {
-    const style: Style = { width, scale: scaleOf(sign) };
+  for (const { d, fill, stroke, width = 0, dash } of layersOf(look)) {
+    const style: Style = { width, scale: scaleOf(look.sign) };
     if (fill) style.fill = palette.inks[fill]!;
     if (stroke) style.stroke = palette.inks[stroke]!;
     if (dash) style.dash = dash;
@@ -30,7 +31,7 @@ export function drawSign(pen: Pen, palette: Palette, kind: number, note: number,
 }
 
 function drawEntries(pen: Pen, palette: Palette, count: number, x: number, y: number): void {
-  const style = { fill: palette.append, stroke: palette.surface, width: 1 };
+  const style = { fill: palette[lookOf(KIND.APPEND).colour], stroke: palette.surface, width: 1 };
   if (count > MAX_SQUARES) {
     pen.shape(TRAY, x, y, style);
     const text = count > 999 ? '1k+' : String(count);

@@ -1,4 +1,6 @@
 /** A film's messages as the scene's flights. */
+import { KIND } from '../../engine/protocol';
+import { inkOf } from '../../stage/messages/message-kinds';
 import { stubOf } from '../../stage/figure/refusal';
 import type { Cargo, Flight, Tile } from '../../stage/scene/scene';
 import { watchedIn, type Figure } from '../figures/figure';
@@ -113,17 +115,19 @@ function cargoOf(message: Message, hasLogs: boolean): Cargo {
     case 'snapshot':
       return { kind };
     case 'vote':
-      return { kind: 'reply', isYes: true, word: WORDS.scene.granted };
-    case 'stored':
+      return { kind: 'reply', isYes: true, word: WORDS.scene.granted, messageKind: KIND.VOTE };
     case 'denied':
+      return { kind: 'reply', isYes: false, word: WORDS.scene.denied, messageKind: KIND.VOTE };
+    case 'stored':
     case 'rejected':
       return { kind: 'reply', isYes: kind === 'stored', word: WORDS.scene[kind] };
     case 'put':
     case 'get':
+      return { kind: 'pill', text: filled(WORDS.message[kind], { value }), ink: inkOf(KIND.CLIENT_REQUEST) };
     case 'ok':
     case 'value':
     case 'refusal':
-      return { kind: 'pill', text: filled(WORDS.message[kind], { value }), ink: 'k-client' };
+      return { kind: 'pill', text: filled(WORDS.message[kind], { value }), ink: inkOf(KIND.CLIENT_ANSWER) };
   }
 }
 

@@ -6,7 +6,7 @@ import { shortened } from '../draw/text';
 import { commandOf, stubIn } from '../replicas/entries';
 import type { Layout } from '../layout/geometry';
 import { fractionGone, slotOf } from '../layout/lane-position';
-import { lookOf } from './message-kinds';
+import { INKS, lookOf } from './message-kinds';
 import { nameOf } from './message-names';
 import { isBlocked } from '../network/partition';
 import type { Traffic } from '../painter/picture';
@@ -196,11 +196,10 @@ function cargoOf(traffic: Traffic, at: number, isMarked: boolean): Cargo {
         word: (isYes ? undefined : endedTermWord(traffic, at)) ?? word,
       };
     default: {
-      if (word) return { kind: 'reply', isYes, word };
+      if (word) return { kind: 'reply', isYes, word, messageKind: kind };
 
       const { short, colour } = nameOf(flights, at, [], names);
-      const ink = colour === 'bad' ? 'bad' : isClients(kind) ? 'k-client' : 'k-vote';
-      return { kind: 'pill', text: shortened(short, LONGEST_PILL), ink };
+      return { kind: 'pill', text: shortened(short, LONGEST_PILL), ink: INKS[colour] };
     }
   }
 }

@@ -1,11 +1,25 @@
-/** Each kind of message, once: its name, its color and its sign, for the stage, the lists and the diagram. */
+/**
+ * Each kind of message, once: its name, its color and its sign, for the stage, the lists and the diagram.
+ *
+ * Entries, snapshots and the crown keep their own colors in flight, so that the reader recognizes them when they land.
+ */
 
 import { KIND } from '../../engine/protocol';
+import type { Ink } from '../draw/shapes';
 
 type Kind = (typeof KIND)[keyof typeof KIND];
 
 /** A color of the palette. */
 export type Colour = 'vote' | 'append' | 'beat' | 'client' | 'ok' | 'bad';
+
+export const INKS: Record<Colour, Ink> = {
+  vote: 'k-vote',
+  append: 'k-append',
+  beat: 'k-beat',
+  client: 'k-client',
+  ok: 'ok',
+  bad: 'bad',
+};
 
 /** `signs.ts` draws these. Tiles show how many entries there are, and arrows point along their way. */
 export type Sign =
@@ -150,10 +164,16 @@ export const kindOf = (kind: number): MessageKind =>
 export const isReply = (kind: number): boolean => kindOf(kind).refusal !== undefined;
 
 /** A reply's `note` is 1 if it says yes. */
-export function lookOf(kind: number, note: number): Look {
+export function lookOf(kind: number, note = 1): Look {
   const own = kindOf(kind);
   return own.refusal && !note ? own.refusal : own;
 }
+
+export const inkOf = (kind: number, isYes = true): Ink => INKS[lookOf(kind, Number(isYes)).colour];
+
+export const LOOKS: Look[] = [...Object.values(MESSAGE_KINDS), UNKNOWN].flatMap((kind) =>
+  kind.refusal ? [kind, kind.refusal] : [kind],
+);
 
 const FAMILY_ORDER: Colour[] = ['append', 'ok', 'beat', 'vote', 'client'];
 

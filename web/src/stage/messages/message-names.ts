@@ -21,7 +21,7 @@ export function nameOf(
   asked: readonly string[],
   names?: Frame['names'],
 ): Named {
-  const { name, colour } = lookOf(flights[at + FLIGHT.KIND]!, flights[at + FLIGHT.NOTE]!);
+  const { name, colour } = lookOf(flights[at + FLIGHT.KIND]!, flights[at + FLIGHT.NOTE]);
   const own = names?.[at / FLIGHT.STRIDE]?.slice(0, LONGEST_NAME);
   return { short: own ?? withDetail(name, flights, at, asked), colour };
 }

@@ -1,7 +1,8 @@
 /** The signs of messages, for the diagram and for those that the stage does not draw whole. */
 
+import { KIND } from '../../engine/protocol';
 import { termFill, termLine, type Ink, type Shape } from '../draw/shapes';
-import { lookOf, type Sign } from './message-kinds';
+import { inkOf, INKS, lookOf, LOOKS, type Look, type Sign } from './message-kinds';
 import { hueOf, HUES } from '../painter/palette';
 
 /** A shape, filled and then outlined. One sign unit is a CSS pixel at full size; (0, 0) is the centre of the sign. */
@@ -51,20 +52,21 @@ const solid = (d: string, fill: Ink, width = 0): Layer[] => [
   { d, fill, ...(width > 0 ? { stroke: fill, width, round: true } : {}) },
 ];
 
-const tiles = (entries: number, term = 0): Layer[] =>
+const tiles = (ink: Ink, entries = 1, term = 0): Layer[] =>
   Array.from({ length: entries }, (_, nth) => {
     const offset = 3 * ((entries - 1) / 2 - nth);
     const d = `M${offset - 4} ${-offset - 6.5}h8q4 0 4 4v5q0 4-4 4h-8q-4 0-4-4v-5q0-4 4-4z`;
     const isInFront = nth === entries - 1;
     if (isInFront && term > 0) return { d, fill: termFill(term), stroke: termLine(term), width: 2 };
-    return { d, fill: 'surface', stroke: 'k-append', width: 1.75 };
+    return { d, fill: 'surface', stroke: ink, width: 1.75 };
   });
 
-const answer = (good: boolean, stroke: Ink, dash?: number[]): Layer[] => [
-  { d: circle(6.75), fill: 'surface', stroke, width: 1.75, ...(dash ? { dash } : {}) },
+/** A vote's ring has the color of its request, which sets it apart from other replies. */
+const answer = (good: boolean, ink: Ink, ring = ink, dash?: number[]): Layer[] => [
+  { d: circle(6.75), fill: 'surface', stroke: ring, width: 1.75, ...(dash ? { dash } : {}) },
   {
     d: good ? 'M-3.1 .2L-.9 2.6L3.2-2.5' : 'M-2.5-2.5L2.5 2.5M2.5-2.5L-2.5 2.5',
-    stroke: good ? 'ok' : 'bad',
+    stroke: ink,
     width: 2,
     round: true,
   },
@@ -82,29 +84,29 @@ const CROWN = 'M-9.6 5.5L-11.2-3.7L-4.8 1.1L0-5.7L4.8 1.1L11.2-3.7L9.6 5.5Z';
 const DASHES = [2.4, 1.9];
 const DIAMOND = 'M0-7.5L7.5 0L0 7.5L-7.5 0Z';
 
-export const SIGNS: Record<Sign, Layer[]> = {
-  ring: [{ d: circle(5.25), fill: 'surface', stroke: 'k-beat', width: 2.5 }],
-  diamond: solid('M0-8.5L8.5 0L0 8.5L-8.5 0Z', 'k-vote'),
-  'hollow-diamond': [
+const SIGNS: Record<Sign, (ink: Ink) => Layer[]> = {
+  ring: (ink) => [{ d: circle(5.25), fill: 'surface', stroke: ink, width: 2.5 }],
+  diamond: (ink) => solid('M0-8.5L8.5 0L0 8.5L-8.5 0Z', ink),
+  'hollow-diamond': (ink) => [
     { d: DIAMOND, stroke: 'bg', width: 3 },
-    { d: DIAMOND, fill: 'surface', stroke: 'k-vote', width: 2 },
+    { d: DIAMOND, fill: 'surface', stroke: ink, width: 2 },
   ],
-  crown: [
+  crown: () => [
     { d: CROWN, stroke: 'bg', width: 3.2 },
     { d: CROWN, fill: 'ink' },
   ],
-  hexagon: solid('M0-9L7.8-4.5V4.5L0 9L-7.8 4.5V-4.5Z', 'k-append'),
-  tiles: tiles(1),
-  dot: [{ d: circle(6), fill: 'ok' }],
-  cross: answer(false, 'bad'),
-  'vote-check': answer(true, 'k-vote'),
-  'vote-cross': answer(false, 'k-vote'),
-  'pre-vote-check': answer(true, 'k-vote', DASHES),
-  'pre-vote-cross': answer(false, 'k-vote', DASHES),
-  arrow: arrow('k-client', 'k-client'),
-  'hollow-arrow': arrow('surface', 'k-client'),
+  hexagon: (ink) => solid('M0-9L7.8-4.5V4.5L0 9L-7.8 4.5V-4.5Z', ink),
+  tiles,
+  dot: (ink) => [{ d: circle(6), fill: ink }],
+  cross: (ink) => answer(false, ink),
+  'vote-check': (ink) => answer(true, ink, inkOf(KIND.REQUEST_VOTE)),
+  'vote-cross': (ink) => answer(false, ink, inkOf(KIND.REQUEST_VOTE)),
+  'pre-vote-check': (ink) => answer(true, ink, inkOf(KIND.PRE_VOTE), DASHES),
+  'pre-vote-cross': (ink) => answer(false, ink, inkOf(KIND.PRE_VOTE), DASHES),
+  arrow: (ink) => arrow(ink, ink),
+  'hollow-arrow': (ink) => arrow('surface', ink),
   // A refusal differs in more than its color.
-  'struck-arrow': [...arrow('surface', 'bad'), { d: 'M-1-7V7', stroke: 'bad', width: 1.75 }],
+  'struck-arrow': (ink) => [...arrow('surface', ink), { d: 'M-1-7V7', stroke: ink, width: 1.75 }],
 };
 
 const HIGHEST_STACK = 4;
@@ -116,32 +118,37 @@ interface Sprite {
 }
 
 /** An arrow has a sprite for every direction. Tiles have one for every height, without a hue and in each hue. */
-function spritesOf(sign: Sign): Sprite[] {
-  const layers = SIGNS[sign];
+function spritesOf({ sign, colour }: Look): Sprite[] {
+  const ink = INKS[colour];
+  const layers = SIGNS[sign](ink);
   if (sign.endsWith('arrow')) return Array.from({ length: ANGLES }, (_, turn) => ({ layers, turn }));
   if (sign !== 'tiles') return [{ layers, turn: 0 }];
 
   return Array.from({ length: (HUES + 1) * HIGHEST_STACK }, (_, nth) => ({
-    layers: tiles(1 + (nth % HIGHEST_STACK), Math.floor(nth / HIGHEST_STACK)),
+    layers: tiles(ink, 1 + (nth % HIGHEST_STACK), Math.floor(nth / HIGHEST_STACK)),
     turn: 0,
   }));
 }
 
 const SPRITES: Sprite[] = [];
-const FIRST_SPRITE = new Map<Sign, number>();
-for (const sign of Object.keys(SIGNS) as Sign[]) {
-  FIRST_SPRITE.set(sign, SPRITES.length);
-  SPRITES.push(...spritesOf(sign));
+const FIRST_SPRITE = new Map<Look, number>();
+for (const look of LOOKS) {
+  // Kinds that look alike share their sprites.
+  const alike = LOOKS.find(({ sign, colour }) => sign === look.sign && colour === look.colour)!;
+  const shared = FIRST_SPRITE.get(alike);
+
+  FIRST_SPRITE.set(look, shared ?? SPRITES.length);
+  if (shared === undefined) SPRITES.push(...spritesOf(look));
 }
 
 export const SIGN_COUNT = SPRITES.length;
 
 /** The number of a message's sprite. `angle` is its direction of travel in radians, which only arrows may have. */
 export function signOf(kind: number, note: number, angle: number, entryTerm = 0): number {
-  const { sign } = lookOf(kind, note);
-  const first = FIRST_SPRITE.get(sign)!;
+  const look = lookOf(kind, note);
+  const first = FIRST_SPRITE.get(look)!;
 
-  if (sign === 'tiles') {
+  if (look.sign === 'tiles') {
     const hue = entryTerm > 0 ? 1 + hueOf(entryTerm) : 0;
     return first + hue * HIGHEST_STACK + Math.min(HIGHEST_STACK, Math.max(1, note)) - 1;
   }
@@ -151,3 +158,5 @@ export function signOf(kind: number, note: number, angle: number, entryTerm = 0)
 }
 
 export const shapeOf = (sprite: number): Sprite => SPRITES[sprite]!;
+
+export const layersOf = (look: Look): Layer[] => shapeOf(FIRST_SPRITE.get(look)!).layers;

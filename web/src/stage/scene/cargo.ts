@@ -1,5 +1,6 @@
 /** What a message looks like. A yes is round and a no has corners, so color never tells them apart alone. */
 
+import { KIND } from '../../engine/protocol';
 import {
   checkMark,
   crossMark,
@@ -12,6 +13,7 @@ import {
   type Shape,
 } from '../draw/shapes';
 import { textWidth } from '../draw/text';
+import { inkOf } from '../messages/message-kinds';
 import { filled, type Cargo, type Flight, type Stub, type Tile, type Words } from './scene';
 import { centered, cornerOf, LEAST_STUB, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
 import { TWO_LINES, type Sizes } from './trays';
@@ -32,6 +34,9 @@ export const MAX_TILES = 3;
 const PILL_LINES = { message: 1.85, count: 1.45, tag: 1.35 };
 
 const DOT = 12;
+
+/** A reply that tells nothing new is as quiet as its heartbeat. */
+const QUIET_INK = inkOf(KIND.HEARTBEAT);
 
 const around = (width: number, height: number): Box => ({ x: -width / 2, y: -height / 2, width, height });
 
@@ -56,28 +61,29 @@ function cargoBody({ cargo, isBrief, fansOut }: Flight, sender: string, sizes: S
   switch (cargo.kind) {
     case 'entries':
       return entriesBody(cargo, sizes, words, isInTable);
-    case 'vote-request':
-      if (isBrief || !cargo.last)
-        return pillBody(cargo.isPreVote ? words.preVote : words.vote, 'k-vote', sizes);
-      return ballotBody(cargo, sender, sizes, words);
+    case 'vote-request': {
+      const ink = inkOf(cargo.isPreVote ? KIND.PRE_VOTE : KIND.REQUEST_VOTE);
+      if (isBrief || !cargo.last) return pillBody(cargo.isPreVote ? words.preVote : words.vote, ink, sizes);
+      return ballotBody(cargo, ink, sender, sizes, words);
+    }
     case 'reply':
       // A table's links are close together, so most replies there have only their sign.
       return replyBody(isBrief && isInTable ? { ...cargo, word: '' } : cargo, sizes);
     case 'pill':
-      return pillBody(cargo.text, cargo.ink ?? 'k-client', sizes);
+      return pillBody(cargo.text, cargo.ink ?? inkOf(KIND.CLIENT_REQUEST), sizes);
     case 'snapshot': {
       const box = around(1.6 * sizes.tile.width, sizes.tile.height);
       const shapes = [...shadowOf(box, cornerOf(box), 4), ...tileShapes({ state: 'snapshot' }, box, words)];
       return { box, shapes, ink: 'ink-3', wake: { fill: 'line-strong', width: 20, opacity: 0.6 } };
     }
     case 'heartbeat':
-      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 5.5, fill: 'bg', stroke: 'k-beat', line: 2 });
+      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 5.5, fill: 'bg', stroke: QUIET_INK, line: 2 });
     case 'heartbeat-reply':
-      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 3.5, fill: 'k-beat', opacity: 0.6 });
+      return quietBody({ kind: 'circle', x: 0, y: 0, radius: 3.5, fill: QUIET_INK, opacity: 0.6 });
   }
 }
 
-const quietBody = (shape: Shape): Body => ({ box: around(13, 13), shapes: [shape], ink: 'k-beat' });
+const quietBody = (shape: Shape): Body => ({ box: around(13, 13), shapes: [shape], ink: QUIET_INK });
 
 /** Filled, unlike a heartbeat. As with replies, a no has corners. */
 function dotBody(ink: Ink, sizes: Sizes): Body {
@@ -195,12 +201,13 @@ export function pillBody(text: string, ink: Ink, sizes: Sizes, lines = PILL_LINE
 export const tagBody = (word: string, sizes: Sizes): Body =>
   pillBody(word, 'bad', { ...sizes, font: smallFont(sizes.tile) }, PILL_LINES.tag);
 
-function replyBody({ isYes, word }: Cargo & { kind: 'reply' }, sizes: Sizes): Body {
+function replyBody(reply: Cargo & { kind: 'reply' }, sizes: Sizes): Body {
+  const { isYes, word, messageKind = KIND.APPEND_ANSWER } = reply;
   const type = { size: sizes.font, bold: true };
   const height = Math.round(1.9 * sizes.font);
   const box = around(word ? textWidth(word, type) + 1.35 * height : height, height);
   const radius = isYes ? height / 2 : 5;
-  const ink = isYes ? 'ok' : 'bad';
+  const ink = inkOf(messageKind, isYes);
   const x = box.x + height / 2;
 
   const shapes: Shape[] = [
@@ -219,6 +226,7 @@ function replyBody({ isYes, word }: Cargo & { kind: 'reply' }, sizes: Sizes): Bo
 
 function ballotBody(
   { last, isPreVote }: Cargo & { kind: 'vote-request' },
+  ink: Ink,
   sender: string,
   sizes: Sizes,
   words: Words,
@@ -236,10 +244,10 @@ function ballotBody(
 
   const shapes: Shape[] = [
     ...shadowOf(box, 13, 4),
-    { kind: 'rect', ...box, radius: 13, fill: 'k-vote', stroke: 'bg', line: 1 },
+    { kind: 'rect', ...box, radius: 13, fill: ink, stroke: 'bg', line: 1 },
     { kind: 'text', x: box.x + 12, y: detail ? -0.62 * sizes.font : 0, text: question, ...large, fill: 'bg' },
     { kind: 'text', x: box.x + 12, y: 0.68 * sizes.font, text: detail, ...small, fill: 'bg' },
   ];
   if (!isEmpty) shapes.push(...stubShapes(last, { x: box.x + textRoom, y: box.y + 6, ...stub }, words));
-  return { box, shapes, ink: 'k-vote', wake: { fill: 'k-vote', width: 1.2 * sizes.font, opacity: 0.4 } };
+  return { box, shapes, ink, wake: { fill: ink, width: 1.2 * sizes.font, opacity: 0.4 } };
 }

@@ -103,7 +103,8 @@ export type Cargo =
       previous?: Stub | undefined;
     }
   | { kind: 'vote-request'; last?: Stub | undefined; isPreVote?: boolean | undefined }
-  | { kind: 'reply'; isYes: boolean; word: string }
+  /** `messageKind` is a `KIND`, which chooses the color. By default, it is a reply to AppendEntries. */
+  | { kind: 'reply'; isYes: boolean; word: string; messageKind?: number }
   | { kind: 'heartbeat' | 'heartbeat-reply' | 'snapshot' }
   | { kind: 'pill'; text: string; ink?: Ink | undefined };
 

@@ -1,4 +1,5 @@
 /** A step's RPC and the held messages as the scene's flights. The model has no clock, so a step lasts from 0 to 1. */
+import { KIND } from '../../engine/protocol';
 import type { WhatIfMessage, WhatIfState } from '../../engine/pkg/raft_playground';
 import { stubOf } from '../../stage/figure/refusal';
 import { WAITS_AT, type FigureFlight } from '../../stage/figure/waiting';
@@ -140,5 +141,6 @@ function requestCargo(
 /** Under changed rules a follower may accept entries without storing them, so the reply never says "stored". */
 function replyCargo({ name, accepted = false }: WhatIfMessage, { scene }: Words): Cargo {
   const [yes, no] = name === 'RequestVote' ? [scene.granted, scene.denied] : [scene.accepted, scene.rejected];
-  return { kind: 'reply', isYes: accepted, word: accepted ? yes : no };
+  const messageKind = name === 'RequestVote' ? KIND.VOTE : KIND.APPEND_ANSWER;
+  return { kind: 'reply', isYes: accepted, word: accepted ? yes : no, messageKind };
 }
