@@ -1,8 +1,16 @@
 /** The story of the first visit. Each beat follows from the state of the cluster, whichever replicas the visitor crashes. */
-import { REPLICA, ROLE, type Frame, type Stamped } from '../engine/protocol';
-import { read, replicaCount, replicaName } from '../panels/packed';
+import {
+  commitIndexOf,
+  lastIndexOf,
+  leaderRow,
+  replicaCount,
+  replicaName,
+  roleOf,
+  upRowsOf,
+  voteOf,
+} from '../engine/packed';
+import { ROLE, type Frame, type Stamped } from '../engine/protocol';
 import { lostQuorum } from '../panels/cluster-status';
-import { leaderRow } from '../state/roles';
 
 export const CHAPTERS = 4;
 
@@ -28,16 +36,15 @@ export function followsStory(taken: readonly Stamped[], { answers }: Frame): boo
 }
 
 export function beatOf(now: Frame): Beat {
-  const rows = Array.from({ length: replicaCount(now) }, (_, row) => row);
-  const up = rows.filter((row) => read(now, row, REPLICA.UP) === 1);
-  const leader = leaderRow(now.replicas);
-  if (up.length < rows.length) return crashes(now, up, leader);
+  const up = upRowsOf(now);
+  const leader = leaderRow(now);
+  if (up.length < replicaCount(now)) return crashes(now, up, leader);
   return leader < 0 ? election(now, up) : put(now, up, leader);
 }
 
 function election(now: Frame, up: number[]): Beat {
-  const votes = (row: number) => up.filter((voter) => read(now, voter, REPLICA.VOTED_FOR) === row).length;
-  const candidate = up.find((row) => read(now, row, REPLICA.ROLE) === ROLE.CANDIDATE);
+  const votes = (row: number) => up.filter((voter) => voteOf(now, voter) === row).length;
+  const candidate = up.find((row) => roleOf(now, row) === ROLE.CANDIDATE);
   if (candidate === undefined) {
     return {
       chapter: 1,
@@ -68,7 +75,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
       speed,
       next: 'put',
     };
-  const isEverywhere = up.every((row) => read(now, row, REPLICA.COMMIT) === read(now, leader, REPLICA.LAST));
+  const isEverywhere = up.every((row) => commitIndexOf(now, row) === lastIndexOf(now, leader));
   if (request.outcome !== 'ok') {
     const rest = `You are the client, C1. ${name} commits the put once a majority, 3 of 5, has stored it.`;
     return { chapter: 2, lead: `${name} handles your put.`, rest, speed };
@@ -88,7 +95,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
 
 function crashes(now: Frame, up: number[], leader: number): Beat {
   const speed = SPEED.timers;
-  if (lostQuorum(now.replicas)) {
+  if (lostQuorum(now)) {
     return {
       chapter: 4,
       lead: `${up.length} of 5 ${up.length === 1 ? 'is' : 'are'} up; 3 are needed.`,

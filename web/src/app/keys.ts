@@ -1,4 +1,5 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
+import { cutCount, replicaName } from '../engine/packed';
 import { redo, stepBack, undo, jumpTo } from '../state/moment';
 import { fetched } from '../state/parts';
 import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run';
@@ -18,7 +19,6 @@ import {
 } from '../panels/view';
 import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
 import type { KeyName } from '../panels/help';
-import { cutCount, replicaName } from '../panels/packed';
 import { startOver } from '../panels/settings/start-over';
 import { copyLink } from '../panels/share/copy-link';
 import { toNextCaption } from '../state/tour';

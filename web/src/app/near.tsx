@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
+import { rowOf } from '../engine/packed';
 import type { MessageView } from '../engine/protocol';
 import { Icon } from '../ui/icons';
 import { Offers } from '../panels/inspector/parts';
@@ -69,7 +70,7 @@ export function NearSelection() {
     );
   }
   const { name } = pick;
-  const nth = Number(name.slice(1)) - 1;
+  const nth = rowOf(name);
   if (pick.kind === 'client') {
     return (
       (details || hasToolbarField.value) && (

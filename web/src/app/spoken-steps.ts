@@ -1,9 +1,9 @@
 /** Tells screen readers each step of guided pace, what a manual step or action did, and where a move through time has led. */
 import { effect } from '@preact/signals';
-import { FLIGHT, flightOf, type EventView, type Frame } from '../engine/protocol';
+import { addressName, flightOf } from '../engine/packed';
+import { FLIGHT, type EventView, type Frame } from '../engine/protocol';
 import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
 import { announce, announcesSteps } from '../panels/announcer';
-import { addressName } from '../stage/layout/geometry';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
 import { textOf, withPeriod } from '../stage/guide/sentence';

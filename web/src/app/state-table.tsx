@@ -4,10 +4,26 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import type { StoreFacts } from '../engine/mechanisms';
+import {
+  commitIndexOf,
+  fieldOf,
+  firstIndexOf,
+  highestOf,
+  isDeposed,
+  isUp,
+  lastIndexOf,
+  leaderRow,
+  membershipOf,
+  replicaCount,
+  replicaName,
+  replicaNames,
+  roleOf,
+  rowsOf,
+  voteOf,
+} from '../engine/packed';
 import { entryText, REPLICA, type EntryView, type Frame } from '../engine/protocol';
 import { Announcer } from '../panels/announcer';
 import { clusterStatus } from '../stage/guide/narration';
-import { read, replicaCount, replicaName, replicaNames } from '../panels/packed';
 import { comparedStores, newestOf } from '../stage/draw/store-cards';
 import { cardSentences } from '../stage/view/cards';
 import { standing } from '../stage/input/entry-tip';
@@ -18,7 +34,7 @@ import { linksText, regionOf, timerText } from '../stage/replicas/replica-words'
 import { shownNotes } from '../stage/view/shown-facts';
 import { entry, stepBack } from '../state/moment';
 import { changedFrame } from '../state/paced-frame';
-import { isDeposed, leaderRow, memberOf, type Member } from '../state/roles';
+import { memberOf, type Member } from '../state/roles';
 import { frame, pauseFor, playback, settings, shownName, step, wallClock } from '../state/run';
 import { useInquiry } from '../state/use-inquiry';
 import { Dialog } from '../ui/dialog';
@@ -110,28 +126,28 @@ const MEMBERS: Record<Member, string> = {
 };
 
 function roleText(now: Frame, row: number): string {
-  if (!read(now, row, REPLICA.UP)) return 'crashed';
-  if (isDeposed(now.replicas, row)) return 'deposed leader';
-  return ROLES[read(now, row, REPLICA.ROLE)] ?? 'unknown';
+  if (!isUp(now, row)) return 'crashed';
+  if (isDeposed(now, row)) return 'deposed leader';
+  return ROLES[roleOf(now, row)] ?? 'unknown';
 }
 
 function voteText(now: Frame, row: number): string {
-  const candidate = read(now, row, REPLICA.VOTED_FOR);
+  const candidate = voteOf(now, row);
   return candidate < 0 ? 'none' : replicaName(candidate);
 }
 
 const numberIn = (field: number) => (now: Frame, row: number) => {
-  const value = read(now, row, field);
+  const value = fieldOf(now, row, field);
   return value < 0 ? 'unknown' : count(value);
 };
 
 /** A crash loses what is not on disk. */
 const whileUp = (value: Field['value']) => (now: Frame, row: number) =>
-  read(now, row, REPLICA.UP) ? value(now, row) : 'none';
+  isUp(now, row) ? value(now, row) : 'none';
 
 /** The newest leader's nextIndex (0) or matchIndex (1) for a follower. */
 const progressIn = (position: 0 | 1) => (now: Frame, row: number) => {
-  const isTracked = (now.progress[2 * row] ?? 0) > 0 && row !== leaderRow(now.replicas);
+  const isTracked = (now.progress[2 * row] ?? 0) > 0 && row !== leaderRow(now);
   return isTracked ? count(now.progress[2 * row + position]!) : 'none';
 };
 
@@ -146,12 +162,10 @@ const FIELDS: Field[] = [
   { name: "Leader's matchIndex", value: progressIn(1), isOnlyOurs: true },
   { name: 'Timer', value: (now, row) => timerText(now, row, false) || 'none', isOnlyOurs: true },
   { name: 'Links', value: (now, row) => linksText(now.cuts, row) || 'connected' },
-  { name: 'Membership', value: (now, row) => MEMBERS[memberOf(read(now, row, REPLICA.MEMBERSHIP))] },
+  { name: 'Membership', value: (now, row) => MEMBERS[memberOf(membershipOf(now, row))] },
 ];
 
 const REGION: Field = { name: 'Region', value: (now, row) => regionOf(now, replicaName(row)) ?? 'none' };
-
-const rowsOf = (now: Frame): number[] => Array.from({ length: replicaCount(now) }, (_, row) => row);
 
 function Replicas({ now }: { now: Frame }) {
   const fields = FIELDS.filter(({ isOnlyOurs }) => !isOnlyOurs || !playback.value);
@@ -253,7 +267,7 @@ function StoreCell({ now, row, stores, values }: StoreCellProps) {
     const reason = playback.value ? 'unknown' : 'not a member';
     return (
       <td>
-        <small>{read(now, row, REPLICA.UP) ? reason : 'down'}</small>
+        <small>{isUp(now, row) ? reason : 'down'}</small>
       </td>
     );
   }
@@ -282,8 +296,7 @@ interface LogPage {
   lines: { index: number; entries: (EntryView | null)[] }[];
 }
 
-const lastIndexOf = (now: Frame): number =>
-  Math.max(0, ...rowsOf(now).map((row) => read(now, row, REPLICA.LAST)));
+const longestLog = (now: Frame): number => highestOf(now, REPLICA.LAST);
 
 async function fetchPage(now: Frame, last: number): Promise<LogPage> {
   const first = Math.max(1, last - PAGE + 1);
@@ -303,16 +316,16 @@ function Logs({ now }: { now: Frame }) {
   useSignalEffect(() => {
     const moment = changedFrame.value;
     if (!moment) return undefined;
-    if (skipped.value > 0 && skipped.value >= lastIndexOf(moment)) skipped.value = 0;
+    if (skipped.value > 0 && skipped.value >= longestLog(moment)) skipped.value = 0;
 
     let isWanted = true;
-    void fetchPage(moment, lastIndexOf(moment) - skipped.value).then((fetched) => {
+    void fetchPage(moment, longestLog(moment) - skipped.value).then((fetched) => {
       if (isWanted) page.value = fetched;
     });
     return () => void (isWanted = false);
   });
 
-  const total = lastIndexOf(now);
+  const total = longestLog(now);
   if (total === 0) return <Sentences title="Logs" of={['All logs are empty.']} />;
 
   const shown = page.value;
@@ -356,11 +369,11 @@ function Entry({
   found: EntryView | null;
 }) {
   if (!found) {
-    const isCompacted = index < read(now, row, REPLICA.FIRST) && index <= read(now, row, REPLICA.LAST);
+    const isCompacted = index < firstIndexOf(now, row) && index <= lastIndexOf(now, row);
     return <small>{isCompacted ? 'in the snapshot' : 'no entry'}</small>;
   }
 
-  const ownState = index <= read(now, row, REPLICA.COMMIT) ? 'committed' : 'not known to be committed';
+  const ownState = index <= commitIndexOf(now, row) ? 'committed' : 'not known to be committed';
   const state = playback.value ? ownState : standing(now, row, index);
   return (
     <>

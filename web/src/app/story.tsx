@@ -3,9 +3,9 @@ import { computed, effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { REPLICA, type Frame } from '../engine/protocol';
+import { isDown, replicaName, rowsOf } from '../engine/packed';
+import type { Frame } from '../engine/protocol';
 import { openDialog } from '../ui/dialogs';
-import { read, replicaCount, replicaName } from '../panels/packed';
 import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
 import { textOf, type Sentence } from '../stage/guide/sentence';
 import { fetched } from '../state/parts';
@@ -89,8 +89,7 @@ async function finish(then?: () => unknown): Promise<void> {
   if (!then) await nextLine();
 
   // All at one moment, so that one sentence names them.
-  const rows = Array.from({ length: replicaCount(now) }, (_, row) => row);
-  const down = rows.filter((row) => read(now, row, REPLICA.UP) === 0);
+  const down = rowsOf(now).filter((row) => isDown(now, row));
   await Promise.all(down.map((row) => act({ do: 'restart', replica: replicaName(row) })));
   then?.();
 }

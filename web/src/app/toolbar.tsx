@@ -1,6 +1,7 @@
 /** The top of the stage: requests, load, network and faults on the left, the state of the cluster on the right. */
 import { computed, useComputed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
+import { cutCount } from '../engine/packed';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Loading } from '../ui/loading';
@@ -11,7 +12,6 @@ import { fetched } from '../state/parts';
 import { editRegions } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
 import { embedded } from '../state/storage';
-import { cutCount } from '../panels/packed';
 import {
   ask,
   hasToolbarField,

@@ -2,7 +2,7 @@
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { ARROW, SPAN, WAIT } from '../engine/diagram-protocol';
-import { flightOf } from '../engine/protocol';
+import { flightOf } from '../engine/packed';
 import { syncStretch } from '../state/diagram';
 import { goTo } from '../state/moment';
 import { frame, playback, playing, settings, shownName } from '../state/run';

@@ -1,7 +1,7 @@
 /** Text descriptions of arrows, spans and histogram cells. */
 import { ARROW, OPERATION, SHADE, SPAN, STATE, WAIT, type Stretch } from '../engine/diagram-protocol';
+import { addressName } from '../engine/packed';
 import { FLIGHT, isClients, KIND } from '../engine/protocol';
-import { addressName } from '../stage/layout/geometry';
 import { FAMILIES, MESSAGE_KINDS } from '../stage/messages/message-kinds';
 import { nameOf } from '../stage/messages/message-names';
 import { count, duration, ms, plural } from '../ui/format';

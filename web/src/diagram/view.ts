@@ -2,11 +2,11 @@
 import { computed, effect, signal } from '@preact/signals';
 import { highestLatency } from '../engine/layout';
 import { ARROW, SPAN, type Stretch } from '../engine/diagram-protocol';
-import { carries, CLIENT_BASE } from '../engine/protocol';
+import { addressName, carries } from '../engine/packed';
+import { CLIENT_BASE } from '../engine/protocol';
 import { opening, stretch, type Wanted } from '../state/diagram';
 import { frame, playback, runsSeen, settings } from '../state/run';
 import { hovered } from '../state/selection';
-import { addressName } from '../stage/layout/geometry';
 import { palette } from '../stage/painter/palette';
 import { panned, showing, whole, within, zoomed, type Span } from '../panels/history/span';
 import { clients, slowFrame, replicas } from '../state/paced-frame';

@@ -1,6 +1,7 @@
 /** Reads what the messages in flight carry, for those that the stage can draw whole. */
 import type { Core } from './core';
-import { FLIGHT, flightOf, KIND, MAX_WHOLE, type Frame } from './protocol';
+import { flightOf } from './packed';
+import { FLIGHT, KIND, MAX_WHOLE, type Frame } from './protocol';
 
 export class CargoReader {
   #followed = -1;

@@ -1,6 +1,7 @@
 /** Chooses the entry whose copies the stage counts, for the built-in Raft and for playbacks alike. */
 import type { Core } from './core';
 import type { Commit, Mechanisms } from './mechanisms';
+import { replicaName } from './packed';
 
 /** What a leader knows about its log. */
 export interface Leading {
@@ -48,8 +49,8 @@ export function mechanismsOf(core: Core): Mechanisms {
   const { leaders, ...facts } = core.mechanisms();
   const commits = leaders.flatMap((leading) => {
     const entryAt: EntryAt = (index) => {
-      const entry = core.entry(`S${leading.leader + 1}`, index);
-      return entry && { term: entry.term, isOn: (row) => entry.on.includes(`S${row + 1}`) };
+      const entry = core.entry(replicaName(leading.leader), index);
+      return entry && { term: entry.term, isOn: (row) => entry.on.includes(replicaName(row)) };
     };
     return commitOf(leading, entryAt) ?? [];
   });

@@ -3,6 +3,7 @@ import { mechanismsOf } from './counted-entry';
 import { BEGINNING, Branches, type Moment } from './branches';
 import { isBadInput, type Core, type Instance } from './core';
 import type { InquiryAnswer } from './find-protocol';
+import { highestOf } from './packed';
 import {
   FLIGHT,
   MAX_WHOLE,
@@ -263,7 +264,7 @@ export class Session {
   #landmarkAfter(run: Run, to: Landmark): number | undefined {
     const { core, queue, timeline } = run;
     if (to === 'action') return timeline.branch.actions.find(({ at }) => at > queue.now)?.at;
-    const committed = greatest(core, REPLICA.COMMIT);
+    const committed = highestOf({ replicas: core.replicas() }, REPLICA.COMMIT);
     const deadline = this.#clock() + TIME_SLICE;
     do {
       const from = queue.events;
@@ -358,7 +359,7 @@ export class Session {
     }
     if (trays !== undefined) {
       const count = Math.min(trays.count, MAX_PER_FRAME.entries);
-      const first = trays.first ?? firstInTrays(core.replicas(), count);
+      const first = trays.first ?? firstInTrays({ replicas: core.replicas() }, count);
       parts.trays = traysOf(core, first, count);
       Object.assign(parts, this.#cargo.read(core, flights, parts.trays.logs.length, message));
     }
@@ -439,16 +440,6 @@ function namesOf(core: Core, flights: Float64Array): (string | undefined)[] {
 function landmarkBefore({ core, queue, timeline }: Run, to: Landmark): number | undefined {
   if (to === 'action') return timeline.branch.actions.findLast(({ at }) => at < queue.now)?.at;
   return core.last_landmark(to, queue.now);
-}
-
-/** The greatest value of a `REPLICA` field, such as the commit index, over all replicas. */
-function greatest(core: Core, of: number): number {
-  const replicas = core.replicas();
-  let most = 0;
-  for (let at = of; at < replicas.length; at += REPLICA.STRIDE) {
-    most = Math.max(most, replicas[at]!);
-  }
-  return most;
 }
 
 function timelineOf(timeline: Timeline): Reply {

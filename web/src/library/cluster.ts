@@ -1,6 +1,7 @@
 import { newRun } from '../engine/new-run';
+import { leaderRow } from '../engine/packed';
 import type { History } from '../engine/pkg/raft_playground.js';
-import { REPLICA, ROLE, type Action } from '../engine/protocol';
+import type { Action } from '../engine/protocol';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
 import { checkDuration, checkReplica, isObject, jsonCopy } from './arguments';
@@ -137,19 +138,8 @@ export class Cluster {
   }
 
   #currentLeader(): string | undefined {
-    const packed = this.#driver.read((run) => run.replicas());
-    let leader: string | undefined;
-    let highestTerm = -1;
-
-    for (const [nth, replica] of this.replicas.entries()) {
-      const fields = packed.subarray(nth * REPLICA.STRIDE);
-      const term = fields[REPLICA.TERM]!;
-      if (fields[REPLICA.UP] === 1 && fields[REPLICA.ROLE] === ROLE.LEADER && term > highestTerm) {
-        leader = replica;
-        highestTerm = term;
-      }
-    }
-    return leader;
+    const replicas = this.#driver.read((run) => run.replicas());
+    return this.replicas[leaderRow({ replicas })];
   }
 }
 

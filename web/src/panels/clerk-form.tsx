@@ -1,5 +1,6 @@
 /** The form with which a clerk of a student's key-value service calls Get, Put or Append. */
 import { useSignal } from '@preact/signals';
+import { clientNames } from '../engine/packed';
 import type { Action } from '../engine/protocol';
 import { clients as clientCount } from '../state/paced-frame';
 import { act, frame } from '../state/run';
@@ -7,7 +8,6 @@ import { Segments } from '../ui/fields';
 import { Select } from '../ui/select';
 import { announceAnswer } from './announcer';
 import * as form from './form';
-import { clientNames } from './packed';
 
 type Verb = 'put' | 'get' | 'append';
 

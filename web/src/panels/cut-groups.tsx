@@ -1,8 +1,9 @@
 /** The dialog that cuts every link between two groups of replicas. */
 import { useSignal } from '@preact/signals';
+import { replicaNames } from '../engine/packed';
 import { majority } from '../state/roles';
 import { act } from '../state/run';
-import { crossing, type Direction, replicaNames } from './packed';
+import { crossing, type Direction } from './crossing';
 import { close, Dialog } from '../ui/dialog';
 import { Segments } from '../ui/fields';
 import { EachReplica } from './each-replica';

@@ -1,9 +1,8 @@
 /** A column with one choice per replica. */
+import { leaderRow, replicaNames } from '../engine/packed';
 import { changedFrame, replicas } from '../state/paced-frame';
-import { leaderRow } from '../state/roles';
 import { shownName } from '../state/run';
 import { Segments } from '../ui/fields';
-import { replicaNames } from './packed';
 
 interface Props<T extends string> {
   /** The name of the choice, such as "Group" in "Group of S1". */
@@ -14,7 +13,7 @@ interface Props<T extends string> {
 }
 
 export function EachReplica<T extends string>({ label, options, of, set }: Props<T>) {
-  const leader = changedFrame.value ? leaderRow(changedFrame.value.replicas) : -1;
+  const leader = changedFrame.value ? leaderRow(changedFrame.value) : -1;
   return (
     <div class="each-replica">
       {replicaNames(replicas.value).map((name, i) => (

@@ -2,13 +2,13 @@
 import { batch, useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { inFlight, replicaNames, sentWith } from '../engine/packed';
 import type { EventKind, EventView } from '../engine/protocol';
 import { replicas } from '../state/paced-frame';
 import { frame, shownName } from '../state/run';
 import { hovered, question, selected, type Hover, type Pick } from '../state/selection';
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from '../ui/select';
-import { inFlight, replicaNames, sentWith } from './packed';
 import { follow, following, held, syncEvents, kind, readBack, who } from './event-window';
 import { adopt } from '../adopt';
 import css from './events.css?inline';

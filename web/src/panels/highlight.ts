@@ -1,12 +1,12 @@
 /** Highlights events while their subject is hovered elsewhere. */
 import { effect } from '@preact/signals';
 import type { Stretch } from '../engine/diagram-protocol';
-import { CLIENT_BASE, FLIGHT, flightOf, type EventView, type Frame } from '../engine/protocol';
+import { clientName, flightOf, replicaName } from '../engine/packed';
+import { CLIENT_BASE, FLIGHT, type EventView, type Frame } from '../engine/protocol';
 import { stretch } from '../state/diagram';
 import { frame } from '../state/run';
 import { hovered, type Hover } from '../state/selection';
 import { held } from './event-window';
-import { clientName, replicaName } from './packed';
 
 const LOOK = '{ background: var(--accent-soft); }';
 

@@ -1,6 +1,6 @@
 /** The dialog that changes the membership, through a joint configuration if needed (§6). */
 import { useSignal } from '@preact/signals';
-import { REPLICA } from '../engine/protocol';
+import { membershipOf, replicaName, replicaNames } from '../engine/packed';
 import { isTestFile } from '../engine/test-file';
 import { majority, memberOf, type Member } from '../state/roles';
 import { rulesOff } from '../state/rules-off';
@@ -9,7 +9,6 @@ import { close, Dialog } from '../ui/dialog';
 import { addSpare } from './add-member';
 import { hasTask } from './view';
 import { EachReplica } from './each-replica';
-import { read, replicaName, replicaNames } from './packed';
 import { Select } from '../ui/select';
 import { replicas } from '../state/paced-frame';
 
@@ -32,7 +31,7 @@ const OPTIONS: [Part, string][] = [
 
 function partOf(i: number): Part {
   const now = frame.peek();
-  return PARTS[memberOf(now ? read(now, i, REPLICA.MEMBERSHIP) : 0)];
+  return PARTS[memberOf(now ? membershipOf(now, i) : 0)];
 }
 
 function AddReplica() {

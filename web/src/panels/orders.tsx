@@ -1,9 +1,8 @@
 /** The menu for a program whose leader takes orders: a transfer of leadership, and a change of members. */
 import { useComputed } from '@preact/signals';
-import { REPLICA } from '../engine/protocol';
-import { read, replicaNames } from './packed';
+import { isLeader, membershipOf, replicaNames, rowsOf } from '../engine/packed';
 import { changedFrame } from '../state/paced-frame';
-import { isLeader, memberOf } from '../state/roles';
+import { memberOf } from '../state/roles';
 import { act, shownName } from '../state/run';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
@@ -13,10 +12,10 @@ export function Orders() {
   // As a text, so that the menus only change when a replica's part does.
   const parts = useComputed(() => {
     const now = changedFrame.value;
-    const count = (now?.replicas.length ?? 0) / REPLICA.STRIDE;
-    const partOf = (row: number) =>
-      isLeader(now!.replicas, row) ? 'leader' : memberOf(read(now!, row, REPLICA.MEMBERSHIP));
-    return Array.from({ length: count }, (_, row) => partOf(row)).join();
+    if (!now) return '';
+
+    const partOf = (row: number) => (isLeader(now, row) ? 'leader' : memberOf(membershipOf(now, row)));
+    return rowsOf(now).map(partOf).join();
   }).value.split(',');
   const items = (what: 'transfer' | 'add' | 'remove', text: string, ...fitting: string[]) =>
     replicaNames(parts.length).map(

@@ -2,6 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
+import { clientNames, replicaNames } from '../engine/packed';
 import type { Action, Op } from '../engine/protocol';
 import { forbids } from '../state/offers';
 import { clients as clientCount, replicas as replicaCount } from '../state/paced-frame';
@@ -10,7 +11,6 @@ import { Segments } from '../ui/fields';
 import { Select } from '../ui/select';
 import { announceAnswer } from './announcer';
 import * as form from './form';
-import { clientNames, replicaNames } from './packed';
 
 const OPS: ['put' | 'get', string][] = [
   ['put', 'put'],

@@ -1,4 +1,5 @@
 /** Changes to drawn logs. Each returns a new puzzle, or the same one if nothing changes. */
+import { replicaName } from '../engine/packed';
 import type { Puzzle, PuzzleMark, PuzzleReplica } from './types';
 
 export const logOf = ({ replicas }: Puzzle, replica: number): number[] => replicas[replica]?.log ?? [];
@@ -42,5 +43,8 @@ export function withoutReplica(puzzle: Puzzle, replica: number): Puzzle {
 }
 
 export function emptied({ replicas }: Puzzle): Puzzle {
-  return { replicas: replicas.map((_, at) => ({ name: `S${at + 1}`, log: [], down: false })), leader: null };
+  return {
+    replicas: replicas.map((_, at) => ({ name: replicaName(at), log: [], down: false })),
+    leader: null,
+  };
 }

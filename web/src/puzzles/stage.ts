@@ -1,12 +1,20 @@
 /** Takes logs from the stage, and puts a puzzle's run on it. */
 import { effect } from '@preact/signals';
 import type { Refusable } from '../engine/core';
-import { REPLICA } from '../engine/protocol';
+import {
+  isDown,
+  lastIndexOf,
+  leaderRow,
+  membershipOf,
+  replicaCount,
+  replicaName,
+  termOf,
+} from '../engine/packed';
 import { openText } from '../panels/open-text';
 import { room } from '../panels/view';
 import { chosenView } from '../state/view-choice';
 import { entry } from '../state/moment';
-import { leaderRow, memberOf } from '../state/roles';
+import { memberOf } from '../state/roles';
 import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../state/run';
 import { goesOn, toNextCaption } from '../state/tour';
 import { close } from '../ui/dialog';
@@ -21,19 +29,18 @@ export async function logsOnStage(limits: PuzzleLimits): Promise<Refusable<Puzzl
   pause();
   // A frame may still be on its way.
   await ask({ type: 'advance', to: 0 });
-  const packed = frame.peek()?.replicas ?? new Float64Array();
-  const count = packed.length / REPLICA.STRIDE;
-  const field = (replica: number, offset: number) => packed[replica * REPLICA.STRIDE + offset]!;
+  const packed = frame.peek() ?? { replicas: new Float64Array() };
+  const count = replicaCount(packed);
   if (count < limits.least_replicas || count > limits.most_replicas) {
     const range = `${limits.least_replicas} to ${limits.most_replicas}`;
     return refused(`a puzzle has ${range} replicas, and this run has ${count}.`);
   }
   const replicas: PuzzleReplica[] = [];
   for (let replica = 0; replica < count; replica++) {
-    const key = `S${replica + 1}`;
+    const key = replicaName(replica);
     const name = shownName(key, limits.longest_name);
-    const last = field(replica, REPLICA.LAST);
-    if (memberOf(field(replica, REPLICA.MEMBERSHIP)) !== 'voter')
+    const last = lastIndexOf(packed, replica);
+    if (memberOf(membershipOf(packed, replica)) !== 'voter')
       return refused(`${name} is not an ordinary voter, and puzzles have no membership changes.`);
     if (last > limits.most_entries)
       return refused(
@@ -42,10 +49,10 @@ export async function logsOnStage(limits: PuzzleLimits): Promise<Refusable<Puzzl
     const entries = await Promise.all(Array.from({ length: last }, (_, at) => entry(key, at + 1)));
     const log = entries.flatMap((found) => found?.term ?? []);
     // A snapshot has replaced some entries, or a playback does not record them.
-    replicas.push({ name, log: log.length === last ? log : null, down: field(replica, REPLICA.UP) === 0 });
+    replicas.push({ name, log: log.length === last ? log : null, down: isDown(packed, replica) });
   }
   const leading = leaderRow(packed);
-  const leader = leading < 0 ? null : { replica: leading, term: field(leading, REPLICA.TERM) };
+  const leader = leading < 0 ? null : { replica: leading, term: termOf(packed, leading) };
   const checked = await writeLogs({ replicas, leader });
   return 'refused' in checked ? refused(checked.refused.message) : { answer: { replicas, leader } };
 }
@@ -75,7 +82,7 @@ export async function showRun(puzzle: Puzzle, run: PuzzleRun, start: Start): Pro
   // On a phone, a notice would take the place of the captions.
   if (room.peek() === 'phone') return;
   const renamed = puzzle.replicas.flatMap(({ name }, replica) =>
-    name === `S${replica + 1}` ? [] : `${name} is S${replica + 1}`,
+    name === replicaName(replica) ? [] : `${name} is S${replica + 1}`,
   );
   const names = renamed.length > 0 ? ` Here, ${renamed.join(', ')}.` : '';
   notifyAboutRun(`This run comes from your logs.${names}`, {

@@ -1,12 +1,13 @@
 /** A run from her answer to lost data or two leaders, or the same moves after Raft's answer. */
 import { useEffect, useRef } from 'preact/hooks';
+import { replicaName } from '../engine/packed';
 import type { ReplicaCase, ReplicaConsequence } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { StepCaption } from '../what-if/figure/captions';
 import { longestLog, type Moment } from '../what-if/figure/moment';
 import { Picture } from '../what-if/figure/picture';
 import { usePlayback } from '../what-if/figure/player';
-import { replicaName, useWords } from '../what-if/figure/words';
+import { useWords } from '../what-if/figure/words';
 import { answerText } from './answer';
 import type { Judged } from './model';
 import { storyOf } from './story';

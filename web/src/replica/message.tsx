@@ -1,9 +1,10 @@
 /** The arriving message. Its term, and the entries of an AppendEntries, are buttons. */
+import { replicaName } from '../engine/packed';
 import type { ReplicaCase, ReplicaMessage } from '../engine/pkg/raft_playground';
 import { termFill } from '../stage/draw/shapes';
 import { filled } from '../ui/filled';
 import { Icon } from '../ui/icons';
-import { replicaName, useWords } from '../what-if/figure/words';
+import { useWords } from '../what-if/figure/words';
 import { withAppendToggled, withTermToggled } from './answer';
 import { EntryTile, StubTile, type Size } from './drawings';
 import { letterOf, type CaseView } from './view';

@@ -1,7 +1,7 @@
 /** Two sentences that lead from a wrong answer to its harm. Every statement is read from the run. */
+import { replicaName } from '../engine/packed';
 import type { ReplicaPart, WhatIfLoss, WhatIfReplica, WhatIfRun } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
-import { replicaName } from '../what-if/figure/words';
 import { indexAfter, keptCount, logAfter } from './answer';
 import type { Judged } from './model';
 import type { Words } from './words';

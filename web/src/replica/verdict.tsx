@@ -1,11 +1,12 @@
 /** Whether an answer is right, why, and the line of the rules that decides it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { replicaName } from '../engine/packed';
 import type { ReplicaCase, ReplicaVerdict } from '../engine/pkg/raft_playground';
 import { withPage } from '../site/activity';
 import { RULE_COLUMNS } from '../site/rule-lines';
 import { filled } from '../ui/filled';
-import { replicaName, useWords } from '../what-if/figure/words';
+import { useWords } from '../what-if/figure/words';
 import { branchesOf, ideasOf } from './branches';
 import { Mark } from './drawings';
 import { useReplicaWords } from './words';

@@ -1,4 +1,5 @@
 /** A program with its test and seed: in a link (`#program.2.…`), in a `.program.json`, and in the browser's storage. */
+import { replicaNames } from '../engine/packed';
 import type { BadInput, Stamped } from '../engine/protocol';
 import type { GoBuild, Program, ServiceBuild } from '../engine/program';
 import { MAX_CHARACTERS, programOf } from './program-files';
@@ -148,7 +149,7 @@ function serviceAt(value: unknown, place: string): ServiceBuild {
  */
 function withWholePartitions({ test, actions }: SharedProgram): Stamped[] {
   const count = Number(/"replicas"\s*:\s*"?(\d\d?)\b/.exec(test?.text ?? '')?.[1] ?? 5);
-  const all = Array.from({ length: count }, (_, nth) => `S${nth + 1}`);
+  const all = replicaNames(count);
   return actions.map((stamped) => {
     const { action } = stamped;
     if (action.do !== 'partition' || !Array.isArray(action.groups)) return stamped;

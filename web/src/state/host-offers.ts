@@ -1,17 +1,26 @@
 /** The faults that the page offers for the host of a replica: freezes, wrong clocks and lost disks. */
+import {
+  durableIndexOf,
+  fieldOf,
+  firstIndexOf,
+  isFrozen,
+  isUp,
+  membershipOf,
+  replicaName,
+  rowOf,
+  termOf,
+  upRowsOf,
+} from '../engine/packed';
 import { MEMBERSHIP, NOTE, REPLICA, type Frame } from '../engine/protocol';
 import type { Offer } from './offers';
 
-const fieldOf = ({ replicas }: Frame, replica: string, field: number): number =>
-  replicas[(Number(replica.slice(1)) - 1) * REPLICA.STRIDE + field]!;
-
 /** Files call this `pause`. On the page, "Pause" stops the whole run. */
 export function freezeOffer(now: Frame, replica: string): Offer {
-  if (fieldOf(now, replica, REPLICA.NOTE) === NOTE.PAUSED) {
+  if (isFrozen(now, rowOf(replica))) {
     return { text: 'Unfreeze', does: { do: 'resume', replica } };
   }
-  const isUp = fieldOf(now, replica, REPLICA.UP) === 1;
-  return { text: 'Freeze', does: { do: 'pause', replica }, not: isUp ? undefined : `${replica} is down.` };
+  const not = isUp(now, rowOf(replica)) ? undefined : `${replica} is down.`;
+  return { text: 'Freeze', does: { do: 'pause', replica }, not };
 }
 
 export const clockOffers = (replica: string): Offer[] => [
@@ -23,7 +32,7 @@ export const clockOffers = (replica: string): Offer[] => [
 ];
 
 export function diskOffers(now: Frame, replica: string): Offer[] {
-  const isEmpty = fieldOf(now, replica, REPLICA.DURABLE) < fieldOf(now, replica, REPLICA.FIRST);
+  const isEmpty = durableIndexOf(now, rowOf(replica)) < firstIndexOf(now, rowOf(replica));
   return [
     { text: 'Wipe its disk', does: { do: 'wipe', replica } },
     {
@@ -43,25 +52,23 @@ export const refusesToStart = (note: number | undefined): boolean =>
  * What an operator does about a member that refuses to start: a spare takes its place, if there is one. A removed replica
  * can come back with an empty disk.
  */
-export function repairOffers({ replicas }: Frame, replica: string): Offer[] {
-  const read = (row: number, field: number) => replicas[row * REPLICA.STRIDE + field]!;
-  const own = Number(replica.slice(1)) - 1;
-  const refuses = refusesToStart(read(own, REPLICA.NOTE));
+export function repairOffers(now: Frame, replica: string): Offer[] {
+  const own = rowOf(replica);
+  const refuses = refusesToStart(fieldOf(now, own, REPLICA.NOTE));
 
-  if (read(own, REPLICA.MEMBERSHIP) === 0) {
-    if (refuses || read(own, REPLICA.DURABLE) > 0) {
+  if (membershipOf(now, own) === 0) {
+    if (refuses || durableIndexOf(now, own) > 0) {
       return [{ text: 'Rejoin with an empty disk', does: { do: 'rejoin', replica } }];
     }
 
     // Unlike a spare, a replica that has rejoined already knows a term.
-    return read(own, REPLICA.TERM) > 0 ? [{ text: 'Add it again', does: { do: 'add', replica } }] : [];
+    return termOf(now, own) > 0 ? [{ text: 'Add it again', does: { do: 'add', replica } }] : [];
   }
   if (!refuses) return [];
 
-  const rows = Array.from({ length: replicas.length / REPLICA.STRIDE }, (_, row) => row);
-  const spare = rows.find((row) => read(row, REPLICA.MEMBERSHIP) === 0 && read(row, REPLICA.UP) === 1);
-  if (spare === undefined || !(read(own, REPLICA.MEMBERSHIP) & MEMBERSHIP.VOTER))
+  const spare = upRowsOf(now).find((row) => membershipOf(now, row) === 0);
+  if (spare === undefined || !(membershipOf(now, own) & MEMBERSHIP.VOTER))
     return [{ text: 'Remove it', does: { do: 'remove', replica } }];
-  const by = `S${spare + 1}`;
+  const by = replicaName(spare);
   return [{ text: `Replace it with ${by}`, does: { do: 'replace', replica, by } }];
 }

@@ -2,8 +2,8 @@
  * The actions and questions that the page offers for a replica or a message: beside it, in its menu, in the details and
  * on the keyboard. Each list always has the same entries in the same order, so that buttons keep their place.
  */
+import { fieldOf, isLeader, isUp, replicaName, roleOf, rowOf, rowsOf } from '../engine/packed';
 import { REPLICA, ROLE, type Action, type Frame, type Question, type Tuning } from '../engine/protocol';
-import { isLeader } from './roles';
 import { act, can, notifyAboutMoment } from './run';
 import { question } from './selection';
 import { signal } from '@preact/signals';
@@ -40,14 +40,16 @@ export function take({ does, not }: Offer): void {
 export const isCut = (now: Frame, from: number, to: number): boolean =>
   (((now.cuts[from] ?? 0) >>> to) & 1) === 1;
 
-export const linkNames = ([from, to]: [number, number]): [string, string] => [`S${from + 1}`, `S${to + 1}`];
+export const linkNames = ([from, to]: [number, number]): [string, string] => [
+  replicaName(from),
+  replicaName(to),
+];
 
 export type ReplicaOffer = 'power' | 'network' | 'timeOut' | 'transfer' | 'compact' | 'tear' | 'heal';
 
 export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer, Offer> {
-  const row = Number(replica.slice(1)) - 1;
-  const read = (field: number) => now.replicas[row * REPLICA.STRIDE + field];
-  const links = Array.from({ length: now.replicas.length / REPLICA.STRIDE }, (_, other) => other)
+  const row = rowOf(replica);
+  const links = rowsOf(now)
     .filter((other) => other !== row)
     .flatMap((other): [number, number][] => [
       [row, other],
@@ -56,8 +58,8 @@ export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer,
   const cut = links.filter(([from, to]) => isCut(now, from, to));
   const heal: Action = { do: 'heal', links: cut.map(linkNames) };
   const when = (holds: boolean, reason: string) => (holds ? `${replica} ${reason}.` : undefined);
-  const down = when(read(REPLICA.UP) !== 1, 'is down');
-  const leads = isLeader(now.replicas, row);
+  const down = when(!isUp(now, row), 'is down');
+  const leads = isLeader(now, row);
   return {
     power: down
       ? { text: 'Restart', does: { do: 'restart', replica } }
@@ -80,18 +82,18 @@ export function replicaOffers(now: Frame, replica: string): Record<ReplicaOffer,
     tear: {
       text: 'Crash mid-write',
       does: { do: 'crash', replica, torn: true },
-      not: down ?? when(read(REPLICA.UNSYNCED) === 0, 'is not writing to its disk'),
+      not: down ?? when(fieldOf(now, row, REPLICA.UNSYNCED) === 0, 'is not writing to its disk'),
     },
     heal: { text: 'Heal its links', does: heal, not: when(cut.length === 0, 'has no cut links') },
   };
 }
 
 export function replicaQuestions(now: Frame, replica: string): Offer[] {
-  const row = Number(replica.slice(1)) - 1;
-  const isCandidate = now.replicas[row * REPLICA.STRIDE + REPLICA.ROLE] === ROLE.CANDIDATE;
+  const row = rowOf(replica);
+  const isCandidate = roleOf(now, row) === ROLE.CANDIDATE;
 
   let aboutElection = isCandidate ? 'Why is it a candidate?' : 'Did it start an election?';
-  if (isLeader(now.replicas, row)) aboutElection = 'Why did it run for leader?';
+  if (isLeader(now, row)) aboutElection = 'Why did it run for leader?';
 
   return [
     { text: 'What is it waiting for?', does: { about: 'replica', replica } },

@@ -4,7 +4,8 @@
  * and painted once every few frames, and not in each frame for a different piece of text.
  */
 import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
-import { REPLICA, type Frame } from '../engine/protocol';
+import { replicaCount } from '../engine/packed';
+import type { Frame } from '../engine/protocol';
 import { frame, playing, transport } from './run';
 
 /** Min time between text updates while the run plays, in ms. */
@@ -17,7 +18,7 @@ export const slowFrame: ReadonlySignal<Frame | null> = paced();
 export const changedFrame: ReadonlySignal<Frame | null> = changed();
 
 /** These change only from run to run, so what depends on them alone is drawn once per run. */
-export const replicas = computed(() => (changedFrame.value?.replicas.length ?? 0) / REPLICA.STRIDE);
+export const replicas = computed(() => replicaCount(changedFrame.value));
 export const clients = computed(() => changedFrame.value?.clients ?? 0);
 
 /** While nothing happens, frames share their records and differ only in time. */

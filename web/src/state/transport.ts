@@ -1,5 +1,6 @@
 import { computed, signal } from '@preact/signals';
-import { REPLICA, ROLE } from '../engine/protocol';
+import { isUp, replicaCount, roleOf } from '../engine/packed';
+import { ROLE } from '../engine/protocol';
 import type { Frame } from '../engine/protocol';
 
 /** The steps of the speed control, in virtual seconds per real second. Each reads as n or 1/n. */
@@ -227,9 +228,9 @@ export function speedName(speed: number): string {
 }
 
 /** Whether some running replica has reached a role or a later one, in the order of `ROLE`. */
-function isAnyone({ replicas }: Frame, role: number): boolean {
-  for (let at = 0; at < replicas.length; at += REPLICA.STRIDE) {
-    if (replicas[at + REPLICA.UP] === 1 && replicas[at + REPLICA.ROLE]! >= role) return true;
+function isAnyone(now: Frame, role: number): boolean {
+  for (let row = 0; row < replicaCount(now); row++) {
+    if (isUp(now, row) && roleOf(now, row) >= role) return true;
   }
   return false;
 }

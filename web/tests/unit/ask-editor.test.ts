@@ -1,11 +1,11 @@
 /** Tasks that are written through the editor's own functions mean what the teacher saw and did. */
 import { expect, test, vi } from 'vitest';
 import type { Done, ExerciseQuestion } from '../../src/engine/exercise-protocol';
+import { leaderRow } from '../../src/engine/packed';
 import type { Puzzle } from '../../src/puzzles/types';
 import { splitAtLogs, splitAtTables } from '../../src/share/text-blocks';
 import { courseFragment, withoutKeys } from '../../src/share/course-link';
 import { MAX_LINK_LENGTH } from '../../src/share/link';
-import { leaderRow } from '../../src/state/roles';
 import type { Question } from '../../src/teach/ask/task';
 import { randomBelow, seeds } from './random';
 import { randomAction } from './random-action';
@@ -224,7 +224,7 @@ test('“nobody has led” lasts until the later ticks, and is not offered once 
 
 test('ticks at several moments have to be met in their order, within limits that she can narrow', async () => {
   await beginGoal(1000);
-  const leader = `S${leaderRow(run.frame.value!.replicas) + 1}`;
+  const leader = `S${leaderRow(run.frame.value!) + 1}`;
   await run.act({ do: 'request', client: 'C1', to: leader, op: 'put', key: 'y', value: '1' });
   await run.act({ do: 'isolate', replica: leader });
   await playOn(40);
@@ -315,7 +315,7 @@ test('after a task from drawn logs, an ordinary cluster elects a leader by itsel
   await playOn(1000);
 
   expect(run.settings.value!.raft.election_timeout_ms).toEqual([150, 300]);
-  expect(leaderRow(run.frame.value!.replicas)).not.toBe(-1);
+  expect(leaderRow(run.frame.value!)).not.toBe(-1);
 });
 
 test('a goal can ask for a split vote, and for a term that ended without a leader', async () => {

@@ -53,10 +53,10 @@ test('the run keeps its speed after the exercise closes, until another run opens
   await import('../../src/lessons/state/opening-speed');
   const { beginExercise, leaveExercise } = await import('./exercise-modules');
   const { OPENING_SPEED, SETTLED_SPEED } = await import('../../src/state/transport');
-  const { leaderRow } = await import('../../src/state/roles');
+  const { leaderRow } = await import('../../src/engine/packed');
   const elects = async (): Promise<void> => {
     await run.ask({ type: 'advance', to: (run.frame.value?.now ?? 0) + 3_500_000 });
-    expect(leaderRow(run.frame.value!.replicas)).not.toBe(-1);
+    expect(leaderRow(run.frame.value!)).not.toBe(-1);
   };
   await beginExercise({ exercise: 'two-leaders' });
   await elects();

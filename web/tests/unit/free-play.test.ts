@@ -1,11 +1,11 @@
 /** Free play off the script: whatever the reader does, the cluster works again once it is repaired. */
 import { expect, test } from 'vitest';
 import { layoutKeys } from '../../src/engine/layout';
+import { cutCount, fieldOf, leaderRow, replicaName, replicaNames } from '../../src/engine/packed';
 import { REPLICA, type Action } from '../../src/engine/protocol';
 import { actionOf, FAULT_KINDS, FIRST_CHOICE, type FaultKind } from '../../src/panels/controls/fault-choice';
-import { cutCount, read, replicaName, replicaNames } from '../../src/panels/packed';
 import { matches, presetsFor } from '../../src/panels/regions/presets';
-import { leaderRow, memberOf } from '../../src/state/roles';
+import { memberOf } from '../../src/state/roles';
 import { FREE_PLAY, isFreePlay } from '../../src/state/scenarios';
 import { randomBelow, seeds } from './random';
 import { realPage } from './real-page';
@@ -21,7 +21,7 @@ const { replicaOffers } = await import('../../src/state/offers');
 const frame = () => run.frame.value!;
 const settings = () => run.settings.value!;
 const wait = (ms: number) => moment.goTo(frame().now + ms * 1000);
-const leader = () => replicaName(leaderRow(frame().replicas));
+const leader = () => replicaName(leaderRow(frame()));
 const put = (value: string): Action => ({
   do: 'request',
   client: 'C1',
@@ -48,11 +48,11 @@ async function expectPutSucceeds(withinMs: number): Promise<void> {
 
 test('the first put is one request and one log entry', async () => {
   await openFreePlay();
-  const before = read(frame(), 0, REPLICA.LAST);
+  const before = fieldOf(frame(), 0, REPLICA.LAST);
   await expectPutSucceeds(200);
 
   expect(frame().answers).toHaveLength(1);
-  expect(read(frame(), 0, REPLICA.LAST)).toBe(before + 1);
+  expect(fieldOf(frame(), 0, REPLICA.LAST)).toBe(before + 1);
 });
 
 test('the client leaves an isolated leader', async () => {
@@ -115,7 +115,7 @@ test('a sixth replica can join after the leader was isolated and has rejoined', 
 
   await act({ do: 'add', replica: 'S6' });
   await expectPutSucceeds(2000);
-  expect(memberOf(read(frame(), 5, REPLICA.MEMBERSHIP))).toBe('voter');
+  expect(memberOf(fieldOf(frame(), 5, REPLICA.MEMBERSHIP))).toBe('voter');
 });
 
 test('adding a replica keeps the other branches, and the rest of the current one', async () => {

@@ -1,9 +1,9 @@
 /** Guided pace and its sentences, in virtual real time. */
 import { describe, expect, test, vi } from 'vitest';
+import { leaderRow } from '../../src/engine/packed';
 import replacingAReplica from '../../../crate/scenarios/replacing-a-replica.json';
 import type { Action } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { leaderRow } from '../../src/state/roles';
 import { newRun } from '../../src/state/scenarios';
 import { ORDERLY } from '../clusters';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
@@ -148,7 +148,7 @@ test('the brief sentence is not told of a put that is answered, or that the lead
 
 test('the opening election runs as fast as without a guide, and only its win is held', async () => {
   const page = await guidedPage(PLAY);
-  const opening = await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) >= 0);
+  const opening = await page.watch(LONG, ({ frame }) => leaderRow(frame) >= 0);
   expect(opening.length * TICK).toBeLessThan((4 * page.look().frame.now) / 1000 + 500);
 
   await page.watch(LONG, says(/voted for/));

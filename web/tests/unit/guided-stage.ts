@@ -1,8 +1,9 @@
 /** What the painter is given during a random visit at guided pace. */
+import { replicaName } from '../../src/engine/packed';
 import type { Frame } from '../../src/engine/protocol';
 import { layOutFrame, layoutKey } from '../../src/stage/layout/frame-layout';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
-import { replicaName, type Layout } from '../../src/stage/layout/geometry';
+import type { Layout } from '../../src/stage/layout/geometry';
 import { exportedMoment } from '../../src/stage/export/moving-shapes';
 import { lastCutOf, type StageMoment } from '../../src/stage/painter/picture';
 import { markScene } from '../../src/stage/replicas/scene-marks';

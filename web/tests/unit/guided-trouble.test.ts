@@ -1,13 +1,13 @@
 /** What guided pace says when things go wrong, in virtual real time. */
 import { expect, test, vi } from 'vitest';
 import { beatOf } from '../../src/app/beats';
+import { leaderRow } from '../../src/engine/packed';
 import type { Action } from '../../src/engine/protocol';
 import { cardContents } from '../../src/stage/draw/card-contents';
 import { sideLabels } from '../../src/stage/draw/side-labels';
 import { reasonOf } from '../../src/stage/guide/sentence';
 import { isSummary } from '../../src/stage/steps/step';
 import { stepsAt } from '../../src/stage/steps/steps';
-import { leaderRow } from '../../src/state/roles';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
 import { randomBelow, seeds } from './random';
@@ -45,7 +45,7 @@ test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed 
 
   // A majority fails, with or without the leader. Six seeds in a row cover every combination.
   const fault = (['crash', 'isolate', 'pause'] as const)[seed % 3]!;
-  const first = leaderRow(page.look().frame.replicas) + (seed % 2);
+  const first = leaderRow(page.look().frame) + (seed % 2);
   for (let nth = 0; nth <= replicas / 2; nth++) {
     await page.run.act({ do: fault, replica: `S${((first + nth) % replicas) + 1}` });
   }
@@ -212,10 +212,10 @@ test('a removed replica does not hide that the majority is gone', async () => {
 test('the votes of a win that is not told do not stand beside the leader’s entries', async () => {
   const page = await after([{ do: 'remove', replica: 'S5' }]);
   await page.watch(LONG, says(/keeps forcing/));
-  await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) < 0);
-  await page.watch(LONG, ({ frame }) => leaderRow(frame.replicas) >= 0);
+  await page.watch(LONG, ({ frame }) => leaderRow(frame) < 0);
+  await page.watch(LONG, ({ frame }) => leaderRow(frame) >= 0);
 
-  expect(leaderRow(page.look().frame.replicas)).not.toBe(-1);
+  expect(leaderRow(page.look().frame)).not.toBe(-1);
   expect(page.look().seats).toBeUndefined();
 });
 

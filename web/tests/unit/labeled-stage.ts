@@ -1,16 +1,16 @@
 /** The labels that the stage gives a frame, and a check of their places that shares no code with their layout. */
+import { isLeader, replicaName } from '../../src/engine/packed';
 import type { Frame } from '../../src/engine/protocol';
 import type { FactOptions } from '../../src/stage/draw/facts';
 import { stageCards, stageLabels, wallBoxes } from '../../src/stage/draw/stage-labels';
 import { layOutFrame } from '../../src/stage/layout/frame-layout';
-import { controlBoxes, replicaName, type Box, type StageSize } from '../../src/stage/layout/geometry';
+import { controlBoxes, type Box, type StageSize } from '../../src/stage/layout/geometry';
 import { scrollbarBox } from '../../src/stage/layout/log-window';
 import { networkOf } from '../../src/stage/network/network';
 import { roleLabel, statesOf } from '../../src/stage/replicas/role-label';
 import type { Comparison } from '../../src/stage/scene/scene';
 import { trayBox } from '../../src/stage/scene/trays';
 import type { LayoutOptions } from '../../src/stage/layout/stage-layout';
-import { isLeader } from '../../src/state/roles';
 
 export function labelsOf(
   frame: Frame,
@@ -21,10 +21,10 @@ export function labelsOf(
   layout = layOutFrame(size, frame, options),
 ) {
   const network = networkOf(frame);
-  const replicas = statesOf(frame.replicas).map((state, row) => ({
+  const replicas = statesOf(frame).map((state, row) => ({
     name: replicaName(row),
     label: roleLabel(state),
-    hasCrown: isLeader(frame.replicas, row),
+    hasCrown: isLeader(frame, row),
   }));
 
   const wanted = stageCards(frame, layout, facts).filter(({ isUnseen }) => !isUnseen);

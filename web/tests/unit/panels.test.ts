@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { cutCount } from '../../src/engine/packed';
 import { REPLICA, type EventView, type Frame, type Settings } from '../../src/engine/protocol';
-import { crossing, cutCount } from '../../src/panels/packed';
+import { crossing } from '../../src/panels/crossing';
 import { merge } from '../../src/panels/event-window';
 import { readNumber, duration, exactMs, ms, termClass } from '../../src/ui/format';
 import { scenarioWith, withoutScript, withRules } from '../../src/panels/settings/rewrite-scenario';

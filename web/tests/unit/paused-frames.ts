@@ -2,13 +2,14 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Core, Instance } from '../../src/engine/core';
 import type { CaptionMoment } from '../../src/engine/find-protocol';
+import { replicaName } from '../../src/engine/packed';
 import type { Action, Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import type { Lesson } from '../../src/lessons/lesson/lesson';
 import { comparisonOf } from '../../src/stage/draw/tray-labels';
 import { layOutFrame } from '../../src/stage/layout/frame-layout';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
-import { replicaName, type StageSize } from '../../src/stage/layout/geometry';
+import type { StageSize } from '../../src/stage/layout/geometry';
 import type { StageChoice } from '../../src/stage/view/layers';
 import { exportedMoment, movingShapes } from '../../src/stage/export/moving-shapes';
 import { markScene } from '../../src/stage/replicas/scene-marks';

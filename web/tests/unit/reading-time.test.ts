@@ -1,7 +1,7 @@
 /** How many words guided pace asks the reader to read, and how fast. `STORIES=100` runs a larger sample. */
 import { expect, test, vi } from 'vitest';
+import { leaderRow } from '../../src/engine/packed';
 import { REPLICA, type Action } from '../../src/engine/protocol';
-import { leaderRow } from '../../src/state/roles';
 import { newRun } from '../../src/state/scenarios';
 import { eventText, withFreezes } from '../../src/ui/format';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
@@ -39,7 +39,7 @@ async function afterFirstPut(scenario: object = PLAY): Promise<GuidedPage> {
 
 /** The pictures from the put to its answer. */
 async function putAfterCrash(page: GuidedPage): Promise<Picture[]> {
-  await page.run.act({ do: 'crash', replica: `S${leaderRow(page.look().frame.replicas) + 1}` });
+  await page.run.act({ do: 'crash', replica: `S${leaderRow(page.look().frame) + 1}` });
   await page.run.act(put('2'));
   return page.watch(LONG, isAnswered);
 }
@@ -121,7 +121,7 @@ test.for([
   await page.run.act({ do: 'isolate', replica: 'S3' });
   await page.run.act(put('2'));
   await page.watch(LONG, says(/voted for/));
-  await page.run.act({ ...PUT, to: `S${leaderRow(page.look().frame.replicas) + 1}`, key, value: '3' });
+  await page.run.act({ ...PUT, to: `S${leaderRow(page.look().frame) + 1}`, key, value: '3' });
 
   const texts = textsOf(await page.watch(LONG, isAnswered));
   const [, earlier, later] = page.look().frame.answers;

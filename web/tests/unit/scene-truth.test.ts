@@ -1,13 +1,13 @@
 /** After seeded random actions in every bundled scenario, also with rules off, the scene agrees with the run. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Core, Instance } from '../../src/engine/core';
+import { fieldOf, replicaName } from '../../src/engine/packed';
 import { FLIGHT, REPLICA, type Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { factsOf, fieldOf } from '../../src/stage/draw/facts';
+import { factsOf } from '../../src/stage/draw/facts';
 import { comparisonOf } from '../../src/stage/draw/tray-labels';
 import { flightsOf, offsetsIn } from '../../src/stage/messages/frame-flights';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
-import { replicaName } from '../../src/stage/layout/geometry';
 import { trafficOf } from '../../src/stage/painter/picture';
 import { discardedBy, replyOf } from '../../src/stage/messages/discarded';
 import { centerOf, nearestReplicaIn, touches } from '../../src/stage/layout/label-layout';

@@ -1,4 +1,5 @@
 import { describe, expect, it, vi } from 'vitest';
+import { isDeposed, leaderRow } from '../../src/engine/packed';
 import { partsOf } from '../../src/stage/guide/sentence';
 import { firstInTrays } from '../../src/engine/followed-index';
 import { REPLICA, type Frame } from '../../src/engine/protocol';
@@ -6,7 +7,6 @@ import { standing } from '../../src/stage/input/entry-tip';
 import { scrolledStart } from '../../src/stage/layout/log-window';
 import { hueOf } from '../../src/stage/painter/palette';
 import { askedIn } from '../../src/stage/painter/picture';
-import { isDeposed, leaderRow } from '../../src/state/roles';
 import { frameOf } from './frames';
 
 // There is no document to style here.
@@ -18,7 +18,7 @@ function withLogs(...lengths: number[]): Frame {
   for (const [row, length] of lengths.entries()) frame.replicas[row * REPLICA.STRIDE + REPLICA.LAST] = length;
 
   const logs = lengths.map((index) => ({ index, term: 1, commit: 0, entries: [] }));
-  return { ...frame, trays: { first: firstInTrays(frame.replicas, 10), logs } };
+  return { ...frame, trays: { first: firstInTrays(frame, 10), logs } };
 }
 
 describe('the window of a log', () => {
@@ -66,23 +66,23 @@ describe('an entry', () => {
 
 describe('the leader whose marks are shown', () => {
   it('is the one of the newest term', () => {
-    const { replicas } = frameOf({
+    const frame = frameOf({
       replicas: [{ role: 'LEADER', term: 3 }, {}, { role: 'LEADER', term: 5 }],
     });
-    expect(leaderRow(replicas)).toBe(2);
-    expect([0, 1, 2].map((row) => isDeposed(replicas, row))).toEqual([true, false, false]);
+    expect(leaderRow(frame)).toBe(2);
+    expect([0, 1, 2].map((row) => isDeposed(frame, row))).toEqual([true, false, false]);
   });
 
   it('is not deposed by another of the same term', () => {
-    const { replicas } = frameOf({
+    const frame = frameOf({
       replicas: [{ role: 'LEADER', term: 3 }, {}, { role: 'LEADER', term: 3 }],
     });
-    expect([0, 1, 2].map((row) => isDeposed(replicas, row))).toEqual([false, false, false]);
+    expect([0, 1, 2].map((row) => isDeposed(frame, row))).toEqual([false, false, false]);
   });
 
   it('is up', () => {
-    const { replicas } = frameOf({ replicas: [{ role: 'LEADER', term: 3, downSince: 9 }, {}] });
-    expect(leaderRow(replicas)).toBe(-1);
+    const frame = frameOf({ replicas: [{ role: 'LEADER', term: 3, downSince: 9 }, {}] });
+    expect(leaderRow(frame)).toBe(-1);
   });
 });
 

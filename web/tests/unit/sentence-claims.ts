@@ -1,8 +1,7 @@
 /** Reads a sentence as a person would, and compares it with the frame beside it. */
+import { fieldOf, isDeposed, isLeader } from '../../src/engine/packed';
 import { FLIGHT, KIND, NOTE, REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
-import { fieldOf } from '../../src/stage/draw/facts';
 import { offsetsIn } from '../../src/stage/messages/frame-flights';
-import { isDeposed, isLeader } from '../../src/state/roles';
 import type { Picture } from './guided-page';
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five'];
@@ -12,7 +11,7 @@ const row = (name = ''): number => Number(name.slice(1)) - 1;
 /** Each kind of sentence, and whether its parts are true of the frame. */
 function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
   const read = (name: string | undefined, field: number): number => fieldOf(frame, row(name), field);
-  const leads = (name?: string): boolean => isLeader(frame.replicas, row(name));
+  const leads = (name?: string): boolean => isLeader(frame, row(name));
   const names = Array.from(frame.cuts, (_, nth) => `S${nth + 1}`);
   const flies = (kind: number, end: number, name?: string): boolean =>
     offsetsIn(frame.flights).some(
@@ -38,7 +37,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
   const isJoint = (name: string): boolean => frame.mechanisms!.voters![2 * row(name) + 1] !== 0;
   const mayLackMajority = (name: string): boolean =>
     isJoint(name) || 2 * reached(name) <= votersOf(name).length;
-  const isReplaced = (name: string): boolean => leads(name) && isDeposed(frame.replicas, row(name));
+  const isReplaced = (name: string): boolean => leads(name) && isDeposed(frame, row(name));
 
   return [
     [/^C1 sends .* again, to (S\d)\./, (to) => flies(KIND.CLIENT_REQUEST, FLIGHT.TO, to)],

@@ -1,12 +1,11 @@
 /** The caption and the labels of the stage stay true as a run goes on. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
+import { isDeposed, replicaName } from '../../src/engine/packed';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { replicaName } from '../../src/stage/layout/geometry';
 import { whoLeads } from '../../src/stage/guide/summary';
 import { cardContents, type Room } from '../../src/stage/draw/card-contents';
-import { isDeposed } from '../../src/state/roles';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
 
@@ -78,7 +77,7 @@ describe('an isolated leader whose successor crashes', () => {
       { at_ms: 400, do: 'time_out', replica: 'S3' },
       { at_ms: 600, do: 'time_out', replica: 'S1' },
     ]);
-    expect([110, 190, 240].map((ms) => isDeposed(at(ms).replicas, 0))).toEqual([false, true, true]);
+    expect([110, 190, 240].map((ms) => isDeposed(at(ms), 0))).toEqual([false, true, true]);
     expect(whoLeads(at(240), replicaName)).toBe('There is no leader, but S1 thinks it still leads.');
     expect(whoLeads(at(700), replicaName)).toBe('S1 leads term 4.');
   });

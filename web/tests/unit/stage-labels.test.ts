@@ -1,9 +1,10 @@
 /** The layout of labels and regions. `e2e/labels.test.ts` checks the same with real fonts and panels. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
+import { clientName, replicaName } from '../../src/engine/packed';
 import type { Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { clientName, linkCurve, replicaName, type Box } from '../../src/stage/layout/geometry';
+import { linkCurve, type Box } from '../../src/stage/layout/geometry';
 import { layOutLabels } from '../../src/stage/layout/label-layout';
 import { alongLane } from '../../src/stage/layout/lane-position';
 import { networkOf, networkSentences, singleCuts } from '../../src/stage/network/network';

@@ -1,9 +1,10 @@
 /** Which entries the logs show, and what they claim about them, in runs of the real core. */
 import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
+import { fieldOf } from '../../src/engine/packed';
 import { REPLICA, type Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { fieldOf, namerOf } from '../../src/stage/draw/facts';
+import { namerOf } from '../../src/stage/draw/facts';
 import { isCommitted } from '../../src/stage/replicas/entries';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import { entryAt } from '../../src/stage/input/hit';

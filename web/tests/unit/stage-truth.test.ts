@@ -4,12 +4,11 @@
  */
 import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../src/engine/core';
+import { fieldOf, replicaName } from '../../src/engine/packed';
 import { NOTE, REPLICA, type Frame, type Settings } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import { cardContents } from '../../src/stage/draw/card-contents';
-import { fieldOf } from '../../src/stage/draw/facts';
 import { logNotes } from '../../src/stage/draw/log-notes';
-import { replicaName } from '../../src/stage/layout/geometry';
 import { scenarios } from '../../src/state/scenario-list';
 import { randomBelow } from './random';
 import { randomAction } from './random-action';

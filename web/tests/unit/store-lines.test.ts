@@ -2,11 +2,11 @@
 import { beforeAll, expect, test } from 'vitest';
 import { allKeysSummary, recentKeysSummary } from '../../src/app/stores-summary';
 import type { Core, Instance } from '../../src/engine/core';
+import { replicaName } from '../../src/engine/packed';
 import type { Action, Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import type { Shape } from '../../src/stage/draw/shapes';
 import { shortenedAnswer } from '../../src/stage/draw/text';
-import { replicaName } from '../../src/stage/layout/geometry';
 import { newRun } from '../../src/state/scenarios';
 import { labelProblems, labelsOf } from './labeled-stage';
 import { randomBelow, seeds } from './random';

@@ -1,8 +1,8 @@
 /** The summary and "Why?" agree on the leader, the majority and lasting trouble. */
 import { expect, test } from 'vitest';
+import { fieldOf } from '../../src/engine/packed';
 import { REPLICA, type Action } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
-import { fieldOf } from '../../src/stage/draw/facts';
 import { NOTES } from '../../src/stage/replicas/role-label';
 import { textOf } from '../../src/stage/guide/sentence';
 import { summaryOf } from '../../src/stage/guide/summary';

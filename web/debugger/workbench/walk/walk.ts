@@ -1,8 +1,8 @@
 /** The step that the editor walks through, and the steps in which a line ran. A second sandbox finds both. */
 import { batch, computed, signal } from '@preact/signals';
+import { rowOf } from '../../../src/engine/packed';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { timesOfSteps, type Origin } from '../../../src/engine/playback/origins';
-import { rowOf } from '../../../src/engine/playback/views';
 import type { ProbedStep, Query } from '../../runtimes/probe';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { protocolOf } from '../../protocols/protocols';

@@ -7,6 +7,7 @@
  */
 import { Branches, type Branch } from '../branches';
 import type { Inquiry, InquiryAnswer } from '../find-protocol';
+import { rowOf } from '../packed';
 import type {
   Action,
   BadInput,
@@ -148,7 +149,7 @@ export class Player {
 
   /** The source's name for "S1" or "C1". A long one keeps the end at which the members' names differ. */
   nameOf(key: string, most: number): string | undefined {
-    const nth = Number(key.slice(1)) - 1;
+    const nth = rowOf(key);
     const name = (key.startsWith('S') ? this.header.members : this.header.clients)?.[nth];
     if (name === undefined || name.length <= most) return name;
     if (this.presentation.shortName && key.startsWith('S')) return this.presentation.shortName(nth);

@@ -3,6 +3,7 @@
  * going back costs as little as going on.
  */
 import { OUTCOME } from '../outcomes';
+import { addressName } from '../packed';
 import { CLIENT_BASE, type EventKind, type EventView, type Fault, type Violation } from '../protocol';
 import { ClientMessages } from './client-messages';
 import type { EventOf, Header, LogEntry, MemberState, SourceLocation, PlaybackEvent } from './events';
@@ -124,7 +125,7 @@ export class Tape {
   /** "S1" or "C1": selections and actions go by these, whatever the source calls its members. */
   keyOf(name: string | undefined): string {
     const address = this.addressOf(name);
-    return address < 0 ? '' : address < CLIENT_BASE ? `S${address + 1}` : `C${address - CLIENT_BASE + 1}`;
+    return address < 0 ? '' : addressName(address);
   }
 
   standingsAt(now: number): Standing[] {

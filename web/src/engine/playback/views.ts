@@ -2,6 +2,7 @@
 import { firstInTrays } from '../followed-index';
 import { OUTCOME } from '../outcomes';
 import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../diagram-protocol';
+import { replicaName, rowOf } from '../packed';
 import {
   CLIENT_BASE,
   KIND,
@@ -32,8 +33,6 @@ const MEMBERSHIPS = { voter: MEMBERSHIP.VOTER, learner: MEMBERSHIP.LEARNER, none
 const MAX_PER_FRAME = { events: 500, answers: 20, dropped: 200, labels: 500 };
 
 const NOTHING = new Float64Array(0);
-
-export const rowOf = (key: string): number => Number(key.slice(1)) - 1;
 
 /** Its trays tell only where each log ends. */
 export function glanceAt(tape: Tape, now: number): Glance {
@@ -187,7 +186,7 @@ function traysOf(
   replicas: Float64Array,
   wanted: NonNullable<Watch['trays']>,
 ): NonNullable<Frame['trays']> {
-  const first = wanted.first ?? firstInTrays(replicas, wanted.count);
+  const first = wanted.first ?? firstInTrays({ replicas }, wanted.count);
   const logs = standings.map(({ log, length }) => {
     const entries = Array.from({ length: wanted.count }, (_, column): [number, string] => {
       const entry = first + column <= length ? log[first + column - 1] : undefined;
@@ -224,7 +223,7 @@ export function entryAt(tape: Tape, now: number, replica: string, index: number)
     index,
     ...entry,
     short: entryText(entry.text),
-    on: entries.flatMap((other, row) => (other?.term === entry.term ? `S${row + 1}` : [])),
+    on: entries.flatMap((other, row) => (other?.term === entry.term ? replicaName(row) : [])),
   };
 }
 

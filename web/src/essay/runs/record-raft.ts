@@ -1,6 +1,7 @@
 /** Runs a scenario on the playground's engine, one event at a time, and records it as a film. */
 import type { Core, Instance } from '../../engine/core';
 import { mechanismsOf } from '../../engine/counted-entry';
+import { fieldOf, membershipOf, replicaCount, replicaNames, rowOf, type Packed } from '../../engine/packed';
 import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol';
 import { Queue } from '../../engine/queue';
 import type { SharedMoment } from '../../share/shared-run';
@@ -52,14 +53,12 @@ export function positionAt(
 }
 
 function momentOf(core: Core, at: number, before?: Moment): Moment {
-  const packed = core.replicas();
-  const all = names('S', packed.length / REPLICA.STRIDE);
+  const packed = { replicas: core.replicas() };
+  const all = replicaNames(replicaCount(packed));
   const cuts = core.cuts();
   const isCut = ([a, b]: [string, string]) => (cuts[all.indexOf(a)]! & (1 << all.indexOf(b))) !== 0;
 
-  const replicas = all.map((name, i) =>
-    replicaOf(core, name, packed.subarray(i * REPLICA.STRIDE), before?.replicas[i]),
-  );
+  const replicas = all.map((name, i) => replicaOf(core, name, packed, before?.replicas[i]));
   const { tallies = [], commits = [] } = mechanismsOf(core);
   for (const { candidate, counts } of tallies) replicas[candidate]!.counts = counts;
   for (const { leader, index, counts, state } of commits) {
@@ -76,11 +75,15 @@ function momentOf(core: Core, at: number, before?: Moment): Moment {
   };
 }
 
-function replicaOf(core: Core, name: string, packed: Float64Array, before: Replica | undefined): Replica {
+function replicaOf(core: Core, name: string, packed: Packed, before: Replica | undefined): Replica {
   const view = core.replica(name);
   const snapshot = view.snapshot?.index ?? 0;
-  const membership = packed[REPLICA.MEMBERSHIP]!;
-  const timer = { set: packed[REPLICA.TIMER_SET]! / MICROS, due: packed[REPLICA.TIMER_DUE]! / MICROS };
+  const row = rowOf(name);
+  const membership = membershipOf(packed, row);
+  const timer = {
+    set: fieldOf(packed, row, REPLICA.TIMER_SET) / MICROS,
+    due: fieldOf(packed, row, REPLICA.TIMER_DUE) / MICROS,
+  };
   return {
     name,
     up: view.up,

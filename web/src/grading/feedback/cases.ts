@@ -1,9 +1,8 @@
 /** A case of "You are the replica" in words, for the teacher's page and for a student's feedback. */
 import { RULE_COLUMNS } from '../../../build/site/rule-card.ts';
+import { replicaName } from '../../engine/packed';
 import type { ReplicaCase, ReplicaReview, WhatIfEntry } from '../../engine/pkg/raft_playground';
 import { labeled, paragraph, type Block } from './blocks';
-
-const nameOf = (replica: number): string => `S${replica + 1}`;
 
 export function missedCases(reviews: readonly ReplicaReview[], showsAnswers: boolean): Block[] {
   const missed = reviews.flatMap((review, nth): Block[] => {
@@ -44,7 +43,7 @@ export function caseBlocks(shown: ReplicaCase): Block[] {
   const { log = [], followers = [], message } = shown;
   const progress = followers.map(
     ({ replica, matchIndex, nextIndex }) =>
-      `${nameOf(replica)} has matchIndex ${matchIndex} and nextIndex ${nextIndex}.`,
+      `${replicaName(replica)} has matchIndex ${matchIndex} and nextIndex ${nextIndex}.`,
   );
 
   const blocks = [
@@ -58,8 +57,8 @@ export function caseBlocks(shown: ReplicaCase): Block[] {
 }
 
 function stateText({ me, size, role, term, votedFor, votes, log, commitIndex }: ReplicaCase): string {
-  const whom = (replica: number): string => (replica === me ? 'yourself' : nameOf(replica));
-  const sentences = [`You are ${nameOf(me)}, one of ${size} replicas, and a ${role} in term ${term}.`];
+  const whom = (replica: number): string => (replica === me ? 'yourself' : replicaName(replica));
+  const sentences = [`You are ${replicaName(me)}, one of ${size} replicas, and a ${role} in term ${term}.`];
   if (votedFor === undefined) sentences.push('You have not voted in this term.');
   else sentences.push(`You voted for ${whom(votedFor)} in this term.`);
 
@@ -71,7 +70,7 @@ function stateText({ me, size, role, term, votedFor, votes, log, commitIndex }: 
 }
 
 function messageText({ message, log, commitIndex }: ReplicaCase): string {
-  const sender = nameOf(message.from);
+  const sender = replicaName(message.from);
   switch (message.kind) {
     case 'request-vote': {
       const end = ` Its log ends at index ${message.lastLogIndex}, in term ${message.lastLogTerm}.`;

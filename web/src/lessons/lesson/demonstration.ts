@@ -1,4 +1,5 @@
 /** Works out how to do a lesson's task: the actions, their times, and the moment to stop at. */
+import { replicaNames } from '../../engine/packed';
 import type { Action, Stamped } from '../../engine/protocol';
 import { inquire } from '../exercise/examiner';
 import type { Lesson } from './lesson';
@@ -83,7 +84,7 @@ const NEWEST_LEADER = 'newest leader';
 function candidatesFor({ scenario, steps }: Lesson, index: number): string[] {
   const isAsked = steps[index]!.task.by?.some(({ to }) => to === NEWEST_LEADER);
   const { replicas } = JSON.parse(scenario) as { replicas: number };
-  return Array.from({ length: isAsked ? replicas : 1 }, (_, nth) => `S${nth + 1}`);
+  return replicaNames(isAsked ? replicas : 1);
 }
 
 /** The first whole millisecond from `start` on at which a task is done. A task that is done stays done. */

@@ -1,5 +1,6 @@
 /** Plays a lesson's task on the stage, and stops at the moment that shows its result. */
 import { computed, effect, signal } from '@preact/signals';
+import { rowOf } from '../../engine/packed';
 import { openText } from '../../panels/open-text';
 import {
   endRepairSteps,
@@ -76,9 +77,7 @@ export async function playTask(lesson: Lesson, index: number): Promise<boolean> 
   }
   if (await openText(lesson.scenario, null, { actions: shown.actions, to: shown.now })) return false;
   const follower = lesson.steps[index]!.task.repair;
-  const repair = follower
-    ? { follower: Number(follower.slice(1)) - 1, from: shown.actions.at(-1)!.at }
-    : undefined;
+  const repair = follower ? { follower: rowOf(follower), from: shown.actions.at(-1)!.at } : undefined;
   begin({
     stepIndex: index,
     start: shown.now,

@@ -1,8 +1,8 @@
 /** The lines that the command field offers. Each one works in the run on the stage. */
-import { REPLICA, ROLE } from '../../engine/protocol';
+import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/packed';
+import { ROLE } from '../../engine/protocol';
 import { frame, settings } from '../../state/run';
 import { hasRunControls } from '../../state/run-controls';
-import { read, replicaCount, replicaNames } from '../packed';
 import { nextPut } from '../quick-request';
 import { typed } from './parse';
 import { nextClient } from './send';
@@ -49,6 +49,6 @@ function firstFollower(): string | undefined {
   if (!now) return undefined;
 
   return replicaNames(replicaCount(now)).find(
-    (_, row) => read(now, row, REPLICA.UP) && read(now, row, REPLICA.ROLE) === ROLE.FOLLOWER,
+    (_, row) => isUp(now, row) && roleOf(now, row) === ROLE.FOLLOWER,
   );
 }

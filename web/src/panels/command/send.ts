@@ -1,10 +1,10 @@
 /** Sends a typed line, if the run has its client and its replica. */
+import { clientName, clientNames, replicaNames } from '../../engine/packed';
 import { isTestFile } from '../../engine/test-file';
 import type { Remedy } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run';
 import { hasRunControls } from '../../state/run-controls';
-import { clientName, clientNames, replicaNames } from '../packed';
 import { sendRequest, type Request } from '../quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
 import { hasTask } from '../view';

@@ -1,11 +1,11 @@
 /** The Faults menu: faults that name a role, and may repeat. */
 import { signal } from '@preact/signals';
+import { replicaNames } from '../../engine/packed';
 import { replicas } from '../../state/paced-frame';
 import { act, notifyAboutRun, play, settings, speed, transport } from '../../state/run';
 import { NumberField, Segments, Switch } from '../../ui/fields';
 import type { MenuFormProps } from '../../ui/menu';
 import { Select } from '../../ui/select';
-import { replicaNames } from '../packed';
 import { SwitchToEtcd } from '../settings/raft-choice';
 import {
   actionOf,

@@ -1,8 +1,7 @@
 /** Ends every fault that the Faults menu and the editor of regions can cause. */
-import { NOTE, REPLICA } from '../../engine/protocol';
+import { cutCount, isDown, isFrozen, replicaCount, replicaName } from '../../engine/packed';
 import { tune } from '../../state/offers';
 import { act, frame, settings } from '../../state/run';
-import { cutCount, read, replicaCount, replicaName } from '../packed';
 
 export async function repairEverything(): Promise<void> {
   if (settings.peek()?.faults?.length) await act({ do: 'stop_faults' });
@@ -17,7 +16,7 @@ export async function repairEverything(): Promise<void> {
 
   for (let row = 0; row < replicaCount(now); row++) {
     const replica = replicaName(row);
-    if (read(now, row, REPLICA.UP) === 0) await act({ do: 'restart', replica });
-    else if (read(now, row, REPLICA.NOTE) === NOTE.PAUSED) await act({ do: 'resume', replica });
+    if (isDown(now, row)) await act({ do: 'restart', replica });
+    else if (isFrozen(now, row)) await act({ do: 'resume', replica });
   }
 }

@@ -1,6 +1,7 @@
 /** The Find panel: searches for moments by predicate or by words, and watches expressions. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { replicaNames } from '../../engine/packed';
 import { cancel, found, goOn, looking, runUntil, typed, way, wrong, inquire } from '../../state/find';
 import { syncValues, watchExpression } from '../../state/values';
 import { adopt } from '../../adopt';
@@ -10,7 +11,6 @@ import { Segments } from '../../ui/fields';
 import { ms } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { replicaNames } from '../packed';
 import { replicas, slowFrame } from '../../state/paced-frame';
 import css from './find.css?inline';
 import { Moments } from './moments';

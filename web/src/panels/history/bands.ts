@@ -1,4 +1,5 @@
 /** Turns faults into labelled time intervals. */
+import { replicaName } from '../../engine/packed';
 import type { Fault } from '../../engine/protocol';
 import { shownName } from '../../state/run';
 
@@ -43,7 +44,7 @@ export function cutText(cuts: readonly number[]): string | null {
   const links = cuts.reduce((sum, row) => sum + bits(row), 0);
   if (links === 0) return null;
   const groups = groupsOf(cuts);
-  const names = (group: number[]) => group.map((i) => shownName(`S${i + 1}`)).join(' ');
+  const names = (group: number[]) => group.map((i) => shownName(replicaName(i))).join(' ');
   const between = groups.reduce((sum, group) => sum + group.length * (cuts.length - group.length), 0);
   if (groups.length > 1 && between === links) return groups.map(names).join(' | ');
   return `${links} ${links === 1 ? 'link' : 'links'} cut`;

@@ -1,11 +1,11 @@
 /** The view state of the history: the visible time span and the current operation. */
 import { computed, effect, signal } from '@preact/signals';
+import { clientName, replicaNames } from '../../engine/packed';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol';
 import { past } from '../../state/recording';
 import { frame, runsSeen } from '../../state/run';
 import { replicas } from '../../state/paced-frame';
 import { hovered, type Hover } from '../../state/selection';
-import { clientName, replicaNames } from '../packed';
 import { bandsOf } from './bands';
 import { drawnOf, type Bar, type Drawn } from './marks';
 import { rowsOf } from './rows';

@@ -1,11 +1,11 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { entryText, REPLICA, type EntryView } from '../../engine/protocol';
+import { commitIndexOf, durableIndexOf, lastAppliedOf, replicaCount } from '../../engine/packed';
+import { entryText, type EntryView } from '../../engine/protocol';
 import { entry } from '../../state/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';
-import { read, replicaCount } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
 import { replicaIndex } from '../cluster-status';
 
@@ -34,9 +34,9 @@ export function EntryCard({
   const now = changedFrame.value;
   const i = replicaIndex(now, replica);
   const all = replicaCount(now);
-  const committed = now && i >= 0 ? read(now, i, REPLICA.COMMIT) >= index : false;
-  const applied = now && i >= 0 ? read(now, i, REPLICA.APPLIED) >= index : false;
-  const durable = now && i >= 0 ? read(now, i, REPLICA.DURABLE) >= index : false;
+  const committed = now && i >= 0 ? commitIndexOf(now, i) >= index : false;
+  const applied = now && i >= 0 ? lastAppliedOf(now, i) >= index : false;
+  const durable = now && i >= 0 ? durableIndexOf(now, i) >= index : false;
   return (
     <>
       <CardHead what="Log entry">

@@ -1,13 +1,11 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
-import { REPLICA } from '../../engine/protocol';
+import { isLeader, membershipOf, replicaNames } from '../../engine/packed';
 import { memberOf, type Member } from '../../state/roles';
 import { act, frame } from '../../state/run';
 import { openDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';
-import { read, replicaNames } from '../packed';
 import { replicas } from '../../state/paced-frame';
-import { leads } from '../cluster-status';
 import type { Offer } from '../../state/offers';
 import { Offers } from './parts';
 
@@ -23,10 +21,10 @@ export function Membership({ name, is }: { name: string; is: Member }) {
   const voter = is === 'voter' || is === 'both';
   const outside = replicaNames(replicas.value).filter((_, i) => {
     const now = frame.peek();
-    return now !== null && memberOf(read(now, i, REPLICA.MEMBERSHIP)) === 'outside';
+    return now !== null && memberOf(membershipOf(now, i)) === 'outside';
   });
   const now = frame.peek();
-  const leaders = replicaNames(replicas.value).filter((_, i) => now !== null && leads(now, i));
+  const leaders = replicaNames(replicas.value).filter((_, i) => now !== null && isLeader(now, i));
   const asked = useSignal('');
   const ask = leaders.includes(asked.value) && leaders.length > 1 ? { ask: asked.value } : {};
   const promote: Offer = {

@@ -1,7 +1,7 @@
 /** The lines of a program that sent a message, or wrote a log entry. */
+import { rowOf } from '../../engine/packed';
 import { historyOfCell, originOfSend, type CellChange, type Origin } from '../../engine/playback/origins';
 import type { Player } from '../../engine/playback/player';
-import { rowOf } from '../../engine/playback/views';
 import { actions, playback } from '../../state/run';
 import { exactMs, placeName } from '../../ui/format';
 import { placeLink } from '../view';

@@ -1,27 +1,30 @@
 /** The cluster overview, shown while nothing is selected. */
+import {
+  cutCount,
+  highestOf,
+  isDeposed,
+  isLeader,
+  membershipOf,
+  replicaCount,
+  replicaNames,
+  rowsOf,
+  upRowsOf,
+} from '../../engine/packed';
 import { MEMBERSHIP, REPLICA, FLIGHT, type Frame } from '../../engine/protocol';
-import { isDeposed, isLeader, majority } from '../../state/roles';
+import { majority } from '../../state/roles';
 import { rulesOff } from '../../state/rules-off';
 import { hidesRules, settings } from '../../state/run';
 import { count, plural } from '../../ui/format';
-import { cutCount, read, replicaCount, replicaNames } from '../packed';
 import { title } from '../open-text';
 import { changedFrame } from '../../state/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
 import { DEFENCES, defencesOff } from '../../state/defences';
 import { ruleSentence } from '../../engine/rule-sentences';
 
-function highest(frame: Frame, of: number): number {
-  let most = 0;
-  for (let i = 0; i < replicaCount(frame); i++) most = Math.max(most, read(frame, i, of));
-  return most;
-}
-
 /** "3 of 5". In a joint configuration, for both the new and the old voters. */
 function quorum(frame: Frame): string {
   const decide = (flag: number): string => {
-    let voters = 0;
-    for (let i = 0; i < replicaCount(frame); i++) voters += read(frame, i, REPLICA.MEMBERSHIP) & flag ? 1 : 0;
+    const voters = rowsOf(frame).filter((row) => membershipOf(frame, row) & flag).length;
     return voters > 0 ? `${majority(voters, rulesOff.value)} of ${voters}` : '';
   };
   return [decide(MEMBERSHIP.VOTER), decide(MEMBERSHIP.OUTGOING)].filter(Boolean).join(' and ');
@@ -33,10 +36,9 @@ export function Overview() {
   if (!run || !now) return <p class="empty">The cluster is starting.</p>;
   const all = replicaCount(now);
   const names = replicaNames(all);
-  const deposed = names.filter((_, row) => isDeposed(now.replicas, row));
-  const leading = names.filter((name, row) => isLeader(now.replicas, row) && !deposed.includes(name));
-  let up = 0;
-  for (let i = 0; i < all; i++) up += read(now, i, REPLICA.UP);
+  const deposed = names.filter((_, row) => isDeposed(now, row));
+  const leading = names.filter((name, row) => isLeader(now, row) && !deposed.includes(name));
+  const up = upRowsOf(now).length;
   const cuts = cutCount(now);
   const { counters } = now;
   const off = hidesRules.value
@@ -75,10 +77,10 @@ export function Overview() {
               ))}
             </>,
           ],
-          ['latest term', highest(now, REPLICA.TERM)],
+          ['latest term', highestOf(now, REPLICA.TERM)],
           ['replicas up', `${up} of ${all}`],
           ['quorum', quorum(now)],
-          ['committed', `${count(counters.committed)} of ${count(highest(now, REPLICA.LAST))}`],
+          ['committed', `${count(counters.committed)} of ${count(highestOf(now, REPLICA.LAST))}`],
           ['cut links', cuts === 0 ? null : `${cuts} of ${all * (all - 1)}, each direction`],
           ['in flight', plural(now.flights.length / FLIGHT.STRIDE, 'message')],
           [

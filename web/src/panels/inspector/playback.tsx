@@ -1,11 +1,12 @@
 /** The details of a playback: only what its source has told. */
 import { useSignal } from '@preact/signals';
 import { adopt } from '../../adopt';
+import { replicaName, rowOf } from '../../engine/packed';
 import type { VariableChange } from '../../engine/playback/events';
 import { originOfChange, originsOfItems, type Origin } from '../../engine/playback/origins';
 import type { Player } from '../../engine/playback/player';
 import type { Variable, Variables } from '../../engine/playback/variables';
-import { rowOf, variablesAt } from '../../engine/playback/views';
+import { variablesAt } from '../../engine/playback/views';
 import { changedFrame } from '../../state/paced-frame';
 import { act, can } from '../../state/run';
 import { selected } from '../../state/selection';
@@ -38,7 +39,7 @@ interface Moment {
 function Cluster({ player: { header, tape }, now }: Moment) {
   const rows = tape.standingsAt(now).map(({ role = 'up', term, downSince }, row): [string, preact.VNode] => [
     header.members[row]!,
-    <Go to={{ kind: 'replica', name: `S${row + 1}` }}>
+    <Go to={{ kind: 'replica', name: replicaName(row) }}>
       {downSince === undefined ? role : 'down'}
       {term === undefined ? '' : `, term ${term}`}
     </Go>,

@@ -1,10 +1,10 @@
+import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/packed';
 import { REPLICA, type ReplicaView } from '../../engine/protocol';
-import { isDeposed, memberOf } from '../../state/roles';
+import { memberOf } from '../../state/roles';
 import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
 import { ask } from '../view';
 import { count, exactMs, plural } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
-import { read } from '../packed';
 import { changedFrame } from '../../state/paced-frame';
 import { Membership } from './membership';
 import { replicaIndex } from '../cluster-status';
@@ -25,8 +25,8 @@ export function ReplicaCard({ name }: { name: string }) {
   if (!now || i < 0) return <p class="empty">There is no replica {name} in this run.</p>;
   // The detailed view arrives one frame after selecting. Until then the packed record fills the header.
   const view = now.replica?.name === name ? now.replica : null;
-  const up = read(now, i, REPLICA.UP) === 1;
-  const term = read(now, i, REPLICA.TERM);
+  const up = isUp(now, i);
+  const term = termOf(now, i);
   const { power, network, ...others } = replicaOffers(now, name);
   const [role, icon] = ROLES[up ? (view?.role ?? 'follower') : 'down'];
   return (
@@ -35,7 +35,7 @@ export function ReplicaCard({ name }: { name: string }) {
         {name}
         <span class={`badge ${up ? (view?.role ?? '') : 'down'}`}>
           <Icon name={icon} size={13} />
-          {isDeposed(now.replicas, i) ? 'Deposed leader' : role}
+          {isDeposed(now, i) ? 'Deposed leader' : role}
         </span>
         <TermBadge term={term} />
       </CardHead>
@@ -46,7 +46,7 @@ export function ReplicaCard({ name }: { name: string }) {
 
       {up ? null : (
         <p class="note">
-          Down since <span class="mono">{exactMs(read(now, i, REPLICA.DOWN_SINCE))} ms</span>. Only durable
+          Down since <span class="mono">{exactMs(fieldOf(now, i, REPLICA.DOWN_SINCE))} ms</span>. Only durable
           state survives.
         </p>
       )}
@@ -63,7 +63,7 @@ export function ReplicaCard({ name }: { name: string }) {
       <div class="actions">
         <Offers of={diskOffers(now, name)} />
       </div>
-      <Membership name={name} is={memberOf(read(now, i, REPLICA.MEMBERSHIP))} />
+      <Membership name={name} is={memberOf(membershipOf(now, i))} />
     </>
   );
 }

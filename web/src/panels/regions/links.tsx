@@ -1,11 +1,11 @@
 /** The editor's links: between regions, inside a region, and between single replicas or clients. */
 import { useSignal } from '@preact/signals';
+import { clientNames, replicaNames } from '../../engine/packed';
 import type { Layout } from '../../engine/protocol';
 import { editRegions, regionEditor } from '../../state/region-editor';
 import { act, settings } from '../../state/run';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
-import { clientNames, replicaNames } from '../packed';
 import { LatencyField, roundTrip } from './latency-field';
 import { isSameLink, linkBetween, regionOf, type Ends, type Link } from './layout-edits';
 import { Row } from './row';

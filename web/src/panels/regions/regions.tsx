@@ -1,14 +1,14 @@
 /** The editor's regions: their faults, and who is in them. */
 import { useComputed, useSignal } from '@preact/signals';
 import { layoutKeys } from '../../engine/layout';
-import { REPLICA, type Action, type Layout } from '../../engine/protocol';
+import { clientNames, isDown, replicaCount, replicaNames } from '../../engine/packed';
+import type { Action, Layout } from '../../engine/protocol';
 import { changedFrame } from '../../state/paced-frame';
 import { regionEditor } from '../../state/region-editor';
 import { act, settings } from '../../state/run';
 import { Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';
 import { Select } from '../../ui/select';
-import { clientNames, read, replicaCount, replicaNames } from '../packed';
 import { regionOf, replicasOf, withoutRegion, type Region } from './layout-edits';
 import { withRegion } from './presets';
 import { Row } from './row';
@@ -31,7 +31,7 @@ export function Regions({ layout }: { layout: Layout }) {
 function crashedReplicas(): string {
   const now = changedFrame.value;
   return replicaNames(replicaCount(now))
-    .filter((_, row) => read(now!, row, REPLICA.UP) === 0)
+    .filter((_, row) => isDown(now!, row))
     .join();
 }
 

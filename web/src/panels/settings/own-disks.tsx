@@ -1,7 +1,7 @@
+import { replicaNames } from '../../engine/packed';
 import type { SettingView } from '../../engine/pkg/raft_playground';
 import type { Settings } from '../../engine/protocol';
 import { NumberField } from '../../ui/fields';
-import { replicaNames } from '../packed';
 import { Select } from '../../ui/select';
 import { tune } from '../../state/offers';
 

@@ -1,9 +1,9 @@
 /** Rewrites a scenario for a restart with another cluster. */
 import { layoutKeys } from '../../engine/layout';
+import { clientNames, replicaNames, rowOf } from '../../engine/packed';
 import type { Settings } from '../../engine/protocol';
 import { isFreePlay } from '../../state/scenarios';
 import { noteVariation } from '../../state/story';
-import { clientNames, replicaNames } from '../packed';
 import { NO_LAYOUT, withMembers } from '../regions/layout-edits';
 
 export interface Cluster {
@@ -28,7 +28,7 @@ export function scenarioWith(cluster: Cluster, text: string | null, now: Setting
   const about = isSameSize ? now.about : undefined;
   const voters = isSameSize ? base?.['voters'] : undefined;
 
-  const there = now.own_disks.filter(([name]) => replicaIndexOf(name) < cluster.replicas);
+  const there = now.own_disks.filter(([name]) => rowOf(name) < cluster.replicas);
   const disk = { ...now.disk, sync_ms_of: Object.fromEntries(there) };
 
   // A course workload has more fields than a rate and a share of gets.
@@ -82,8 +82,6 @@ function variation(scenario: Record<string, unknown>): string {
   noteVariation(text);
   return text;
 }
-
-const replicaIndexOf = (name: string): number => Number(name.slice(1)) - 1;
 
 /** Removes the scenario's actions, which may name replicas or clients that no longer exist. */
 export function withoutScript(text: string): string {

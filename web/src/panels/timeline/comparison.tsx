@@ -1,12 +1,12 @@
 /** Compares two branches at the same time, and shows where they diverge. */
 import { mainFigures, type Figure } from '../../engine/measurement';
-import { REPLICA, type BranchView, type Glance } from '../../engine/protocol';
+import { commitIndexOf, replicaName, rowsOf } from '../../engine/packed';
+import type { BranchView, Glance } from '../../engine/protocol';
 import { goTo } from '../../state/moment';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/paced-frame';
 import { playback, shownName } from '../../state/run';
 import { useInquiry } from '../../state/use-inquiry';
-import { replicaName } from '../packed';
 import { FigureList } from './figure-list';
 import { nameOf } from './parts';
 import { useGlance } from './preview';
@@ -72,10 +72,10 @@ function useFigures({ number }: BranchView, glance: Glance | null): Figure[] {
   return answer ? mainFigures(answer.measurement) : [];
 }
 
-function commitIndexes({ replicas }: Glance): Figure[] {
-  return Array.from({ length: replicas.length / REPLICA.STRIDE }, (_, row) => [
+function commitIndexes(glance: Glance): Figure[] {
+  return rowsOf(glance).map((row) => [
     `${shownName(replicaName(row))} commit`,
-    String(replicas[row * REPLICA.STRIDE + REPLICA.COMMIT]),
+    String(commitIndexOf(glance, row)),
   ]);
 }
 

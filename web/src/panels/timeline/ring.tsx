@@ -1,9 +1,9 @@
 /** The cluster at one moment of the run, as a small ring. It keeps its room while the moment loads. */
+import { replicaName } from '../../engine/packed';
 import type { Glance } from '../../engine/protocol';
 import { Shapes } from '../../stage/draw/svg';
 import { sceneOf } from '../../stage/replicas/frame-scene';
 import { shownName } from '../../state/run';
-import { replicaName } from '../packed';
 import { RING_SIZE, ringThumbnail } from '../thumbnail';
 
 const nameOf = (row: number): string => shownName(replicaName(row), 4);

@@ -1,5 +1,6 @@
 /** Rebuilds what logs tell as a scenario for our own replicas, runs it, and says what came out differently. */
 import type { Instance } from '../../engine/core';
+import { replicaName, rowOf } from '../../engine/packed';
 import { MAX_MEMBERS } from '../../engine/playback/events';
 import { Queue } from '../../engine/queue';
 import { Unreadable } from '../input';
@@ -31,7 +32,7 @@ export function rebuild(report: Report, instance: Instance): Rebuilt {
   const moments = losses.flatMap((loss) => [...momentsOf(loss), loss.elected ?? loss.at]);
   const axis = new Axis(moments);
   const ms = (wall: number) => Math.round(axis.of(wall) / 1000);
-  const replica = (member: string) => `S${members.indexOf(member) + 1}`;
+  const replica = (member: string) => replicaName(members.indexOf(member));
   const scenario = {
     title: 'Rebuilt from logs',
     replicas: Math.max(3, members.length),
@@ -58,7 +59,7 @@ export function rebuild(report: Report, instance: Instance): Rebuilt {
       loss ? ms(Math.min(loss.fault?.from ?? Infinity, loss.at)) * 1000 : Infinity;
     return losses.map((loss, i) => {
       const own = elections.filter(({ at }) => at >= begin(loss) && at < begin(losses[i + 1]));
-      const winners = own.map(({ node }) => members[Number(node!.slice(1)) - 1] ?? node!);
+      const winners = own.map(({ node }) => members[rowOf(node!)] ?? node!);
       const isSame = winners.join() === (loss.successor ?? '');
       const late = own[0] && loss.elected !== undefined ? own[0].at / 1000 - ms(loss.elected) : 0;
       const when =

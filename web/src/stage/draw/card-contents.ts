@@ -1,8 +1,8 @@
 /** What the cards beside replicas and clients say at one moment. `stage-labels.ts` draws and places them. */
 
 import type { ClientFacts, Commit, Mechanisms, Tally } from '../../engine/mechanisms';
-import { REPLICA, ROLE } from '../../engine/protocol';
-import { clientName } from '../layout/geometry';
+import { clientName, isUp, lastIndexOf, replicaCount, roleOf, termOf, voteOf } from '../../engine/packed';
+import { ROLE } from '../../engine/protocol';
 import { pairText, type NoteLook, type StoreLook } from './cards';
 import {
   copies,
@@ -10,7 +10,6 @@ import {
   SETS,
   seatsOf,
   factsOf,
-  fieldOf,
   isHiddenNoOp,
   knownText,
   namerOf,
@@ -53,11 +52,11 @@ export function cardContents(
   const facts = factsOf(frame, options);
   const name = namerOf(options);
   // Around more than five replicas, stores fit only on a large stage, and make way for an election.
-  const isFull = frame.replicas.length > 5 * REPLICA.STRIDE && (room === 'tight' || facts.tallies.length > 0);
+  const isFull = replicaCount(frame) > 5 && (room === 'tight' || facts.tallies.length > 0);
   const hidesStores = isFull || room === 'crowded';
   const stores = storeCards(facts, frame, room === 'roomy' && !isFull, name);
   const cards: CardContent[] = stores.map((card) => ({ ...card, isUnseen: hidesStores && !card.isWrong }));
-  for (let row = 0; row * REPLICA.STRIDE < frame.replicas.length; row++) {
+  for (let row = 0; row < replicaCount(frame); row++) {
     const noteFor = (room: Room) =>
       fullSeatsNote(frame, row, options) ??
       leaderNote(facts, frame, row, room, name) ??
@@ -91,11 +90,10 @@ export function cardContents(
 
 function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, options: FactOptions) {
   const name = namerOf(options);
-  const read = (of: number, field: number) => fieldOf(frame, of, field);
   const tally = facts.tallies.find(({ candidate }) => candidate === row);
   const look: NoteLook = { lines: [], tone: 'vote' };
   if (tally) {
-    const votes = read(row, REPLICA.ROLE) === ROLE.PRE_CANDIDATE ? 'pre-votes' : 'votes';
+    const votes = roleOf(frame, row) === ROLE.PRE_CANDIDATE ? 'pre-votes' : 'votes';
     look.counts = tally.counts;
     look.lines = tally.counts.map(({ has, needs, of }, nth) => {
       const text = room === 'roomy' ? `${has} of ${of} ${votes}, needs ${needs}` : `needs ${needs} ${votes}`;
@@ -108,13 +106,11 @@ function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, o
   } else if (room === 'crowded') {
     return null;
   } else {
-    const chosen = read(row, REPLICA.VOTED_FOR);
+    const chosen = voteOf(frame, row);
     const isRunning = facts.tallies.some(({ candidate }) => candidate === chosen);
     const isCurrent =
-      isRunning &&
-      read(chosen, REPLICA.ROLE) === ROLE.CANDIDATE &&
-      read(chosen, REPLICA.TERM) === read(row, REPLICA.TERM);
-    if (isCurrent && read(row, REPLICA.UP)) {
+      isRunning && roleOf(frame, chosen) === ROLE.CANDIDATE && termOf(frame, chosen) === termOf(frame, row);
+    if (isCurrent && isUp(frame, row)) {
       look.icon = 'check';
       look.lines.push(`Voted for ${name(chosen)}`);
       if (room !== 'roomy') return look;
@@ -124,7 +120,7 @@ function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, o
   for (const denial of facts.denials) {
     if (denial.voter !== row) continue;
     // Beside a win, a red card at each of the winner's voters would stand out more than the win.
-    if (denial.reason === 'voted' && options.fullSeats?.row === read(row, REPLICA.VOTED_FOR)) continue;
+    if (denial.reason === 'voted' && options.fullSeats?.row === voteOf(frame, row)) continue;
 
     const reason = room !== 'roomy' && denial.reason === 'log' ? 'log is behind' : reasonText(denial, name);
     byReason.set(reason, [...(byReason.get(reason) ?? []), name(denial.candidate)]);
@@ -132,7 +128,7 @@ function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, o
   for (const [reason, candidates] of byReason) {
     const denied = candidates.join(', ');
     if (look.lines.length > 0) {
-      const vote = tally ? 'itself' : name(read(row, REPLICA.VOTED_FOR));
+      const vote = tally ? 'itself' : name(voteOf(frame, row));
       if (reason !== `already voted for ${vote}`)
         look.lines.push(`denied ${denied}${reason && `: ${reason}`}`);
       else look.lines.push(`${tally ? 'voted for itself, so' : 'so it'} denied ${denied}`);
@@ -149,7 +145,7 @@ function electionNote(facts: Facts, frame: FactFrame, row: number, room: Room, o
 /** Whether too many voters have given their vote for this term to others. Other reasons for a denial may pass. */
 function hasLost({ candidate, counts }: Tally, { denials }: Facts, frame: FactFrame): boolean {
   const taken = denials.filter((denial) => denial.candidate === candidate && denial.reason === 'voted');
-  const role = fieldOf(frame, candidate, REPLICA.ROLE);
+  const role = roleOf(frame, candidate);
   const [count, joint] = counts;
   return role === ROLE.CANDIDATE && !!count && !joint && count.of - taken.length < count.needs;
 }
@@ -163,7 +159,7 @@ function fullSeatsNote(frame: FactFrame, row: number, options: FactOptions): Not
   if (index && isHiddenNoOp(frame, row, index, options)) return undefined;
 
   // Beside a newer entry, the names would seem to hold that one.
-  if (index && index < fieldOf(frame, row, REPLICA.LAST))
+  if (index && index < lastIndexOf(frame, row))
     return { lines: [`entry ${index} is committed`], tone: 'ok', counts, entry: index };
   return { lines: [text], tone: 'ok', names, counts };
 }
@@ -195,7 +191,7 @@ function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): 
     const lines = counts.map(
       ({ needs }, nth) => `needs ${counts.length > 1 ? `${needs} ${SETS[nth]}` : copies(needs)}`,
     );
-    if (index === fieldOf(frame, leader, REPLICA.LAST)) return { lines, counts };
+    if (index === lastIndexOf(frame, leader)) return { lines, counts };
 
     // Without its index, the count would seem to be about the newest entry.
     return { lines: lines.map((line) => `entry ${index} ${line}`), counts, entry: index };

@@ -1,9 +1,9 @@
 /** Picks the facts of a frame that are worth showing now, and has the words that the stage and the logs share. */
 
 import type { Commit, Count, Denial, Mechanisms, Repair } from '../../engine/mechanisms';
-import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
+import { isUp, lastIndexOf, replicaCount, replicaName, roleOf, termOf, voteOf } from '../../engine/packed';
+import { ROLE, type Frame } from '../../engine/protocol';
 import { NO_OP } from '../replicas/entries';
-import { replicaName } from '../layout/geometry';
 import { hasLayer, type Layer, type StageChoice } from '../view/layers';
 
 /** A follower checks, removes and appends within one event. Stepping through a repair shows these one at a time. */
@@ -44,10 +44,6 @@ export const lingerAt = (speed: number): number => TIME_TO_READ * Math.max(speed
 export type FactFrame = Pick<Frame, 'mechanisms' | 'now' | 'cuts' | 'replicas'> &
   Partial<Pick<Frame, 'progress' | 'layout' | 'trays'>>;
 
-/** A `REPLICA` field of a row. */
-export const fieldOf = ({ replicas }: Pick<Frame, 'replicas'>, row: number, field: number): number =>
-  replicas[row * REPLICA.STRIDE + field]!;
-
 export function factsOf(frame: FactFrame, options: FactOptions): Required<Mechanisms> {
   const { choice = {}, linger = lingerAt(USUAL_SPEED) } = options;
   const all = frame.mechanisms ?? {};
@@ -59,16 +55,15 @@ export function factsOf(frame: FactFrame, options: FactOptions): Required<Mechan
   };
   // While the candidate still waits, a voter can crash, get entries, vote in a later term or lose its disk.
   const stillHolds = ({ voter, candidate, reason, voterLast, votedFor }: Denial): boolean => {
-    const own = (field: number) => fieldOf(frame, voter, field);
-    if (!own(REPLICA.UP)) return false;
+    if (!isUp(frame, voter)) return false;
 
-    const isAhead = own(REPLICA.TERM) > fieldOf(frame, candidate, REPLICA.TERM);
+    const isAhead = termOf(frame, voter) > termOf(frame, candidate);
     if (reason === 'term') return isAhead;
     // A pre-candidate asks about the term after its own.
-    if (isAhead && fieldOf(frame, candidate, REPLICA.ROLE) === ROLE.CANDIDATE) return false;
+    if (isAhead && roleOf(frame, candidate) === ROLE.CANDIDATE) return false;
 
-    if (voterLast) return voterLast[0] === own(REPLICA.LAST);
-    return votedFor === undefined || votedFor === own(REPLICA.VOTED_FOR);
+    if (voterLast) return voterLast[0] === lastIndexOf(frame, voter);
+    return votedFor === undefined || votedFor === voteOf(frame, voter);
   };
   return {
     keys: all.keys ?? [],
@@ -119,10 +114,10 @@ export const miscounted = ({ holders, stored }: Commit): number[] =>
   holders.filter((row) => !stored.includes(row));
 
 /** "3 of 5 replicas", "2 of 3 new and 1 of 3 old voters". */
-export function shareText(counts: Pick<Count, 'has' | 'of'>[], { replicas }: FactFrame): string {
+export function shareText(counts: Pick<Count, 'has' | 'of'>[], frame: FactFrame): string {
   const [first, old] = counts.map(({ has, of }) => `${has} of ${of}`);
   if (old) return `${first} new and ${old} old voters`;
-  return `${first} ${counts[0]?.of === replicas.length / REPLICA.STRIDE ? 'replicas' : 'voters'}`;
+  return `${first} ${counts[0]?.of === replicaCount(frame) ? 'replicas' : 'voters'}`;
 }
 
 /** "Entry 4 is on 3 of 5 replicas". */

@@ -1,8 +1,16 @@
 /** The marks and notes on the logs: log repair, votes denied because of a log, and the count toward a commit. */
 
 import type { Commit, Denial, Repair } from '../../engine/mechanisms';
-import { REPLICA, ROLE } from '../../engine/protocol';
-import { copiesText, factsOf, fieldOf, knownText, miscounted, namerOf } from './facts';
+import {
+  commitIndexOf,
+  durableIndexOf,
+  lastIndexOf,
+  replicaCount,
+  roleOf,
+  termOf,
+} from '../../engine/packed';
+import { ROLE } from '../../engine/protocol';
+import { copiesText, factsOf, knownText, miscounted, namerOf } from './facts';
 import type { FactFrame, FactOptions, Namer, RepairPart } from './facts';
 import { repairText } from './repair-text';
 
@@ -29,7 +37,7 @@ export interface LogNotes {
 
 export function logNotes(frame: FactFrame, options: FactOptions = {}): LogNotes {
   const name = namerOf(options);
-  const rows = Array.from({ length: frame.replicas.length / REPLICA.STRIDE }, (): RowNotes => ({
+  const rows = Array.from({ length: replicaCount(frame) }, (): RowNotes => ({
     marks: [],
   }));
   const notes: LogNotes = { rows, checks: [] };
@@ -74,7 +82,7 @@ function noteRepair(
     if (index > 0) notes.checks.push({ index, kind });
   };
   // Once the log has grown again, a ring would seem to be about the new entries.
-  const isOver = !part && appended !== undefined && fieldOf(frame, follower, REPLICA.LAST) > appended[1];
+  const isOver = !part && appended !== undefined && lastIndexOf(frame, follower) > appended[1];
   if (part === 'removed' && removed) compare(removed[0], 'bad');
   else if (!isOver) compare(index, kind);
 
@@ -99,7 +107,7 @@ function noteDenial(
   if (index === 0) why = `${name(candidate)}'s log is empty`;
   else if (term === ownTerm)
     why = `${name(candidate)}'s log ends at entry ${index}, and its own at ${ownIndex}`;
-  const vote = fieldOf(frame, candidate, REPLICA.ROLE) === ROLE.PRE_CANDIDATE ? 'pre-vote' : 'vote';
+  const vote = roleOf(frame, candidate) === ROLE.PRE_CANDIDATE ? 'pre-vote' : 'vote';
   row.note ??= { text: `${name(voter)} denies its ${vote}: ${why}.` };
 }
 
@@ -112,11 +120,11 @@ function noteCommit(notes: LogNotes, commit: Commit, frame: FactFrame, name: Nam
   if (state === 'committed') {
     note.text += ' It is committed.';
   } else if (state === 'earlier-term') {
-    const own = fieldOf(frame, leader, REPLICA.TERM);
+    const own = termOf(frame, leader);
     note.text += ` It is from term ${term}, so ${name(leader)} may commit it only with an entry of term ${own}.`;
-  } else if (!holders.includes(leader) && fieldOf(frame, leader, REPLICA.DURABLE) < index) {
+  } else if (!holders.includes(leader) && durableIndexOf(frame, leader) < index) {
     note.text += ' Its own copy is not on disk yet.';
-  } else if (index - 1 > fieldOf(frame, leader, REPLICA.COMMIT)) {
+  } else if (index - 1 > commitIndexOf(frame, leader)) {
     note.text += ' That also commits the entries before it.';
   }
   const lacking = miscounted(commit);

@@ -1,8 +1,8 @@
 /** One step of a log repair (§5.3) in words. */
 
 import type { Repair } from '../../engine/mechanisms';
-import { REPLICA } from '../../engine/protocol';
-import { entriesText, fieldOf, namerOf } from './facts';
+import { lastIndexOf } from '../../engine/packed';
+import { entriesText, namerOf } from './facts';
 import type { FactFrame, FactOptions, Namer, RepairPart } from './facts';
 
 /** Without a `part`, an accepted AppendEntries is told as a whole. */
@@ -53,7 +53,7 @@ function retryText(repair: Repair, frame: FactFrame, name: Namer): string {
   }
   if (!skipsOnlyMismatches) return `${jump}, which is further than needed. ${leader} ${next}.`;
   let hint = `${entriesText([index + 1, nextWas - 1])} cannot match`;
-  if (fieldOf(frame, repair.follower, REPLICA.LAST) === index) {
+  if (lastIndexOf(frame, repair.follower) === index) {
     hint = index === 0 ? 'its log is empty' : `its log ends at entry ${index}`;
   }
   return `${jump}: ${follower}'s rejection shows that ${hint}. ${leader} ${next}.`;

@@ -1,10 +1,11 @@
 /** Says of each side of a partition whether it has a majority. */
 
-import { MEMBERSHIP, NOTE, REPLICA } from '../../engine/protocol';
-import { isLeader, majority } from '../../state/roles';
+import { isFrozen, isLeader, isUp, lastIndexOf, membershipOf, rowsOf, termOf } from '../../engine/packed';
+import { MEMBERSHIP } from '../../engine/protocol';
+import { majority } from '../../state/roles';
 import { sidesOf } from '../network/partition';
 import type { Tone } from './cards';
-import { fieldOf, namerOf, shareText, type FactFrame, type FactOptions } from './facts';
+import { namerOf, shareText, type FactFrame, type FactOptions } from './facts';
 
 export interface SideLabel {
   members: number[];
@@ -24,18 +25,17 @@ export function sideLabels(frame: FactFrame, options: FactOptions): SideLabel[] 
   const sides = sidesOf(frame.cuts);
   if (sides.length < 2) return [];
 
-  const isUp = (row: number) => fieldOf(frame, row, REPLICA.UP) === 1;
   // Where all are down, no majority matters.
-  const living = sides.filter((members) => members.some(isUp));
+  const living = sides.filter((members) => members.some((row) => isUp(frame, row)));
   return living.map((members) => {
-    const up = members.filter(isUp);
+    const up = members.filter((row) => isUp(frame, row));
     const owner = configurationOwner(frame, up);
     const sets = voterSets(frame, owner);
     const differs = owner !== undefined && sets.join(';') !== voterSets(frame).join(';');
     const source = differs ? `in ${namerOf(options)(owner)}'s configuration` : undefined;
 
     // A frozen replica neither votes nor confirms.
-    const running = up.filter((row) => fieldOf(frame, row, REPLICA.NOTE) !== NOTE.PAUSED);
+    const running = up.filter((row) => !isFrozen(frame, row));
     const counts = sets.map((set) => ({
       has: running.filter((row) => set.includes(row)).length,
       of: set.length,
@@ -59,8 +59,8 @@ export function sideLabels(frame: FactFrame, options: FactOptions): SideLabel[] 
  */
 function configurationOwner(frame: FactFrame, up: number[]): number | undefined {
   const voters = frame.mechanisms?.voters ?? [];
-  const leadsTerm = (row: number) => (isLeader(frame.replicas, row) ? fieldOf(frame, row, REPLICA.TERM) : 0);
-  const length = (row: number) => fieldOf(frame, row, REPLICA.LAST);
+  const leadsTerm = (row: number) => (isLeader(frame, row) ? termOf(frame, row) : 0);
+  const length = (row: number) => lastIndexOf(frame, row);
   const [best] = up
     .filter((row) => voters[2 * row])
     .sort((a, b) => leadsTerm(b) - leadsTerm(a) || length(b) - length(a));
@@ -69,10 +69,10 @@ function configurationOwner(frame: FactFrame, up: number[]): number | undefined 
 
 /** The voters of a replica's configuration, or else of the cluster's newest. A joint one has two sets. */
 export function voterSets(frame: FactFrame, owner?: number): number[][] {
-  const rows = [...frame.cuts.keys()];
+  const rows = rowsOf(frame);
   const voters = frame.mechanisms?.voters ?? [];
   const sets = [MEMBERSHIP.VOTER, MEMBERSHIP.OUTGOING].map((flag, nth) => {
-    if (owner === undefined) return rows.filter((row) => fieldOf(frame, row, REPLICA.MEMBERSHIP) & flag);
+    if (owner === undefined) return rows.filter((row) => membershipOf(frame, row) & flag);
     return rows.filter((row) => (voters[2 * owner + nth]! >> row) & 1);
   });
   return sets.filter((set, nth) => nth === 0 || set.length > 0);

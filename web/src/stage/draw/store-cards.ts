@@ -1,11 +1,11 @@
 /** What each replica's store shows. All name the same key, and equal stores get equal looks. */
 
 import type { Mechanisms, Missed, StoreFacts } from '../../engine/mechanisms';
-import { NOTE, REPLICA } from '../../engine/protocol';
+import { isFrozen, membershipOf } from '../../engine/packed';
 import { plural } from '../../ui/format';
 import { isBlocked } from '../network/partition';
 import { pairText, valueText, type StoreLook } from './cards';
-import { fieldOf, type FactFrame, type Namer } from './facts';
+import type { FactFrame, Namer } from './facts';
 import { shortened } from './text';
 
 export interface StoreCard {
@@ -20,7 +20,7 @@ const missedBy = ({ lost, stale }: StoreFacts): Missed | undefined => lost ?? st
 
 /** A replica that has never been a member has no store worth comparing. */
 export function comparedStores(stores: StoreFacts[], frame: FactFrame): StoreFacts[] {
-  const isMember = ({ replica }: StoreFacts) => fieldOf(frame, replica, REPLICA.MEMBERSHIP) !== 0;
+  const isMember = ({ replica }: StoreFacts) => membershipOf(frame, replica) !== 0;
   return stores.filter((store) => isMember(store) || store.applied > 0 || missedBy(store));
 }
 
@@ -76,7 +76,7 @@ function isCutOff({ replica }: StoreFacts, { stores, repairs }: Required<Mechani
   return (
     stores.some((other) => other.applied === applied && isBlocked(frame.cuts, other.replica, replica)) ||
     repairs.some(({ follower, step }) => follower === replica && step !== 'accepted') ||
-    fieldOf(frame, replica, REPLICA.NOTE) === NOTE.PAUSED
+    isFrozen(frame, replica)
   );
 }
 

@@ -1,6 +1,6 @@
 /** Shows the two entries that a replica compared before it denied a vote or rejected an AppendEntries. */
+import { replicaName } from '../../engine/packed';
 import { filled } from '../../ui/filled';
-import { replicaName } from '../layout/geometry';
 import type { Comparison, SceneLog, Stub } from '../scene/scene';
 import type { SceneWords } from './words';
 

@@ -1,8 +1,7 @@
 /** Reads from a frame who can talk to whom. The core decides that, as it does for "Why?". */
 
-import { NOTE, REPLICA, type Frame } from '../../engine/protocol';
-import { isDeposed, leaderRow } from '../../state/roles';
-import { fieldOf } from '../draw/facts';
+import { isDeposed, isFrozen, isUp, leaderRow } from '../../engine/packed';
+import type { Frame } from '../../engine/protocol';
 import { voterSets } from '../draw/side-labels';
 import { isBlocked } from '../network/partition';
 import { share } from './sentence';
@@ -10,11 +9,7 @@ import { share } from './sentence';
 /** Whether a set of replicas, as bits, has this one. */
 export const hasRow = (set: number | undefined, row: number): boolean => (((set ?? 0) >>> row) & 1) === 1;
 
-export const isFrozen = (frame: Frame, row: number): boolean =>
-  fieldOf(frame, row, REPLICA.NOTE) === NOTE.PAUSED;
-
-const isRunning = (frame: Frame, row: number): boolean =>
-  fieldOf(frame, row, REPLICA.UP) === 1 && !isFrozen(frame, row);
+const isRunning = (frame: Frame, row: number): boolean => isUp(frame, row) && !isFrozen(frame, row);
 
 /** Whether a message from one replica can reach the other, and be answered. */
 export function reaches(frame: Frame, from: number, to: number): boolean {
@@ -37,8 +32,8 @@ export const canSucceed = (frame: Frame, row: number): boolean =>
 
 /** The row of the newest leader if it can commit, or else −1. */
 export function workingLeader(frame: Frame): number {
-  const leader = leaderRow(frame.replicas);
-  return leader >= 0 && !isDeposed(frame.replicas, leader) && canSucceed(frame, leader) ? leader : -1;
+  const leader = leaderRow(frame);
+  return leader >= 0 && !isDeposed(frame, leader) && canSucceed(frame, leader) ? leader : -1;
 }
 
 export const reachedCount = (frame: Frame, row: number): number =>

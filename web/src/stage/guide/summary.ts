@@ -1,21 +1,18 @@
 /** The sentence while there is no step to tell: who leads, and what waits and why. The core has chosen the cause. */
 
-import { REPLICA, type Frame } from '../../engine/protocol';
-import { isDeposed, isLeader, leaderRow, majority } from '../../state/roles';
+import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '../../engine/packed';
+import type { Frame } from '../../engine/protocol';
+import { majority } from '../../state/roles';
 import { lossPercent } from '../../ui/format';
-import { fieldOf, namerOf, type FactOptions, type Namer } from '../draw/facts';
+import { namerOf, type FactOptions, type Namer } from '../draw/facts';
 import { voterSets } from '../draw/side-labels';
-import { hasRow, isFrozen, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from './reach';
+import { hasRow, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from './reach';
 import { capitalized, fitted, type Sentence } from './sentence';
 
 /** More replicas than this are counted, and not named. */
 const MAX_NAMED = 3;
 
-const rowsOf = ({ cuts }: Frame): number[] => [...cuts.keys()];
-
 const rowsIn = (frame: Frame, set: number): number[] => rowsOf(frame).filter((row) => hasRow(set, row));
-
-const termOf = (frame: Frame, row: number): number => fieldOf(frame, row, REPLICA.TERM);
 
 /** The frame must have a `situation`. */
 export function summaryOf(frame: Frame, options: FactOptions): Sentence {
@@ -26,15 +23,15 @@ export function summaryOf(frame: Frame, options: FactOptions): Sentence {
 
 /** Without the frame's `situation`, this says only what the picture shows anyway. */
 export function whoLeads(frame: Frame, name: Namer): string {
-  const { replicas, situation } = frame;
-  const row = leaderRow(replicas);
+  const { situation } = frame;
+  const row = leaderRow(frame);
   if (row < 0) return situation?.canElect === false ? 'No leader can be elected.' : 'There is no leader.';
 
   const [leader, term] = [name(row), termOf(frame, row)];
-  const others = rowsOf(frame).filter((other) => other !== row && isLeader(replicas, other));
+  const others = rowsOf(frame).filter((other) => other !== row && isLeader(frame, other));
   const rival = others.find((other) => termOf(frame, other) === term);
   if (rival !== undefined) return `${leader} and ${name(rival)} both lead term ${term}.`;
-  if (isDeposed(replicas, row)) return `There is no leader, but ${leader} thinks it still leads.`;
+  if (isDeposed(frame, row)) return `There is no leader, but ${leader} thinks it still leads.`;
   if (isFrozen(frame, row)) return `${leader} leads, but is frozen.`;
   if (lacksMajority(frame, row)) return `${leader} leads, but has no majority.`;
 
@@ -46,9 +43,9 @@ export function whoLeads(frame: Frame, name: Namer): string {
 }
 
 /** The row of the leader that no later one has replaced, or else −1. */
-function currentLeader({ replicas }: Frame): number {
-  const row = leaderRow(replicas);
-  return isDeposed(replicas, row) ? -1 : row;
+function currentLeader(frame: Frame): number {
+  const row = leaderRow(frame);
+  return isDeposed(frame, row) ? -1 : row;
 }
 
 function waitText(frame: Frame, name: Namer, ofCluster: string | undefined): string | undefined {
@@ -105,8 +102,7 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
 
   switch (cause.kind) {
     case 'no-majority':
-      if (rowsOf(frame).every((row) => !fieldOf(frame, row, REPLICA.UP)))
-        return { what: 'Every replica is down.' };
+      if (rowsOf(frame).every((row) => !isUp(frame, row))) return { what: 'Every replica is down.' };
       if (cause.isLossEven && cause.loss === 1)
         return { what: 'The network loses every message.', claim: 'Nothing can be committed.' };
 
@@ -157,7 +153,7 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
     case 'disruption':
       if (!isLasting(frame))
         return {
-          claim: `${who} cannot hear ${name(leaderRow(frame.replicas))}, so it will force a new election.`,
+          claim: `${who} cannot hear ${name(leaderRow(frame))}, so it will force a new election.`,
         };
       return who
         ? {
@@ -265,7 +261,7 @@ export function troubleUnderLoad(frame: Frame, name: Namer): Sentence | undefine
 
 /** Under load, while the cluster works: what every entry waits for. */
 export function loadSummary(frame: Frame, options: FactOptions): string {
-  const leader = leaderRow(frame.replicas);
+  const leader = leaderRow(frame);
   const name = namerOf(options)(leader);
   const [voters = [], outgoing] = voterSets(frame, leader);
   if (outgoing) return `${name} needs a majority of both the old and the new voters for each entry.`;

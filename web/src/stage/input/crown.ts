@@ -1,7 +1,8 @@
 /** The crown that a person drags from the leader onto another replica, to transfer the leadership. */
 
+import { replicaName } from '../../engine/packed';
 import { act } from '../../state/run';
-import { CROWN, replicaName, type Layout, type Point } from '../layout/geometry';
+import { CROWN, type Layout, type Point } from '../layout/geometry';
 import { replicaAt } from './hit';
 import { svg } from '../replicas/nodes';
 

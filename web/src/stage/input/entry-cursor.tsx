@@ -1,13 +1,12 @@
 /** Moves through the entries on the stage with the keyboard, and says each one to screen readers. */
 
 import { signal } from '@preact/signals';
-import { REPLICA } from '../../engine/protocol';
+import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/packed';
 import { entry } from '../../state/moment';
 import { frame, shownName } from '../../state/run';
 import { hovered, selected } from '../../state/selection';
-import { fieldOf } from '../draw/facts';
 import { holdersOf, standing } from './entry-tip';
-import { clamp, replicaName } from '../layout/geometry';
+import { clamp } from '../layout/geometry';
 import { stageLayout } from '../view/stage-view';
 import { scrolledTo } from '../../state/view-choice';
 
@@ -34,7 +33,7 @@ async function move([rows, entries]: [number, number]): Promise<void> {
   if (!now?.trays) return;
 
   const row = clamp(cursor.row + rows, 0, now.cuts.length - 1);
-  const index = clamp(cursor.index + entries, 1, fieldOf(now, row, REPLICA.LAST));
+  const index = clamp(cursor.index + entries, 1, lastIndexOf(now, row));
   const replica = replicaName(row);
   cursor = { row, index };
   hovered.value = { kind: 'entry', replica, index };
@@ -45,7 +44,7 @@ async function move([rows, entries]: [number, number]): Promise<void> {
 
   const found = await entry(replica, index);
   const state = standing(now, row, index);
-  const missing = index < fieldOf(now, row, REPLICA.FIRST) ? 'in the snapshot' : 'no entry';
+  const missing = index < firstIndexOf(now, row) ? 'in the snapshot' : 'no entry';
   spoken.value = `${shownName(replica)}, index ${index}: ${found ? `${found.text}, term ${found.term}, ${state}, ${holdersOf(found)}` : missing}`;
 }
 

@@ -1,7 +1,8 @@
 /** The tooltip of the hovered entry. A tile may have room for only part of its command. */
 
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { REPLICA, type EntryView, type Frame } from '../../engine/protocol';
+import { durableIndexOf, isUp, lastAppliedOf, rowOf } from '../../engine/packed';
+import type { EntryView, Frame } from '../../engine/protocol';
 import { entry } from '../../state/moment';
 import { changedFrame } from '../../state/paced-frame';
 import { shownName } from '../../state/run';
@@ -14,12 +15,10 @@ import { stageLayout } from '../view/stage-view';
 
 /** The state of an entry in the log of one replica. */
 export function standing(now: Frame, row: number, index: number): string {
-  const at = row * REPLICA.STRIDE;
-  const is = (of: number) => index <= now.replicas[at + of]!;
-  if (is(REPLICA.APPLIED)) return 'applied';
+  if (index <= lastAppliedOf(now, row)) return 'applied';
   if (isCommitted(now, row, index)) return 'committed';
-  if (!now.replicas[at + REPLICA.UP]) return 'on disk';
-  return is(REPLICA.DURABLE)
+  if (!isUp(now, row)) return 'on disk';
+  return index <= durableIndexOf(now, row)
     ? 'not known here to be committed'
     : 'not known here to be committed, not on disk yet';
 }
@@ -38,7 +37,7 @@ export function EntryTip() {
     }
 
     void entry(pick.replica, pick.index).then((found) => {
-      const row = Number(pick.replica.slice(1)) - 1;
+      const row = rowOf(pick.replica);
       if (hovered.peek() === pick) tip.value = found && { ...found, row, now };
     });
   });

@@ -10,7 +10,8 @@
  * - press the empty stage to deselect
  */
 
-import { FLIGHT, flightOf, type Frame } from '../../engine/protocol';
+import { flightOf, replicaName } from '../../engine/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol';
 import { act, pause, play, playing } from '../../state/run';
 import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/region-editor';
 import { embedded } from '../../state/storage';
@@ -18,7 +19,7 @@ import { fetched } from '../../state/parts';
 import { crownAt, entryAt, pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
 import { hovered, samePick, selected, type Pick } from '../../state/selection';
 import type { HeldCrown } from './crown';
-import { replicaName, zoomOf, type Layout, type Point } from '../layout/geometry';
+import { zoomOf, type Layout, type Point } from '../layout/geometry';
 import type { Links } from '../network/links';
 import { scrolledStart } from '../layout/log-window';
 import type { StageMoment } from '../painter/picture';

@@ -1,5 +1,6 @@
 /** Finds what is under the pointer. Messages are on a canvas, so the document cannot tell. */
 
+import { replicaName } from '../../engine/packed';
 import { FLIGHT, KIND } from '../../engine/protocol';
 import { arrange, boxOfMessage, type StagedMessage } from '../messages/arrangement';
 import { pointBox, touches } from '../layout/label-layout';
@@ -7,7 +8,7 @@ import type { StageMoment } from '../painter/picture';
 import { overlaps } from '../scene/covers';
 import type { Scene } from '../scene/scene';
 import { crownBox, sizesOf, tileBox } from '../scene/trays';
-import { linkCurve, replicaName, type Layout, type Point } from '../layout/geometry';
+import { linkCurve, type Layout, type Point } from '../layout/geometry';
 import { distanceToLane } from '../layout/lane-position';
 import type { LinkTest } from '../network/network';
 import { pathBetween } from '../layout/region-geometry';
@@ -118,6 +119,6 @@ export function pointedMessage(flights: Float64Array, at: number): Hover {
   const message = { kind: 'message', id: of(FLIGHT.ID) } as const;
   if (of(FLIGHT.KIND) !== KIND.APPEND) return message;
   const [first, count] = [of(FLIGHT.INDEX), of(FLIGHT.NOTE)];
-  const logs = [of(FLIGHT.FROM), of(FLIGHT.TO)].map((replica) => `S${replica + 1}`);
+  const logs = [of(FLIGHT.FROM), of(FLIGHT.TO)].map(replicaName);
   return { ...message, entries: { logs, first, last: first + count - 1 } };
 }

@@ -3,12 +3,13 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
+import { replicaName } from '../../engine/packed';
 import { type Frame } from '../../engine/protocol';
 import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/host-offers';
 import { canEditRegions, editRegions } from '../../state/region-editor';
 import { frame, shownName } from '../../state/run';
 import { Icon } from '../../ui/icons';
-import { clamp, replicaName, zoomOf } from '../layout/geometry';
+import { clamp, zoomOf } from '../layout/geometry';
 import { target, type Target } from './tool';
 import css from './open-menu.css?inline';
 import {

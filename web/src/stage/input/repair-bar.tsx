@@ -2,10 +2,10 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
+import { replicaName } from '../../engine/packed';
 import { changedFrame } from '../../state/paced-frame';
 import { playing, shownName } from '../../state/run';
 import { Select } from '../../ui/select';
-import { replicaName } from '../layout/geometry';
 import { hasLayer, stageChoice } from '../view/layers';
 import {
   endRepairSteps,

@@ -5,12 +5,12 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import type { Repair } from '../../engine/mechanisms';
+import { replicaName } from '../../engine/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol';
 import { goTo } from '../../state/moment';
 import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run';
 import { hovered, selected } from '../../state/selection';
 import type { RepairPart } from '../draw/facts';
-import { replicaName } from '../layout/geometry';
 import { stageLayout } from '../view/stage-view';
 
 interface Stop {

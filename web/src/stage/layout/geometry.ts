@@ -5,7 +5,6 @@
  * client k is slot `replicas + k`.
  */
 
-import { CLIENT_BASE } from '../../engine/protocol';
 import type { Box, Point, Size } from './box';
 import { trayBox, type Trays, type TraySide } from '../scene/trays';
 
@@ -106,11 +105,6 @@ export function overlayOf(stage: StageSize): Overlay {
     bottom: height > TALL ? 32 : height > SHORT ? 24 : 6,
   };
 }
-
-export const replicaName = (index: number): string => `S${index + 1}`;
-export const clientName = (index: number): string => `C${index + 1}`;
-export const addressName = (address: number): string =>
-  address >= CLIENT_BASE ? clientName(address - CLIENT_BASE) : replicaName(address);
 
 /** Where the page's toolbar lies over the stage. */
 export function controlBoxes(stage: StageSize): Box[] {

@@ -14,9 +14,10 @@ export function lastStart({ logs }: NonNullable<Frame['trays']>, columns: number
 }
 
 /** The first index in view after scrolling to `wanted`, or null to follow the newest entries again. */
-export function scrolledStart({ trays, replicas }: Frame, columns: number, wanted: number): number | null {
+export function scrolledStart(frame: Frame, columns: number, wanted: number): number | null {
+  const { trays } = frame;
   const first = clamp(wanted, 1, trays ? lastStart(trays, columns) : 1);
-  return first === firstInTrays(replicas, columns) ? null : first;
+  return first === firstInTrays(frame, columns) ? null : first;
 }
 
 /** Only a table whose logs are longer than its rows has a scrollbar. */

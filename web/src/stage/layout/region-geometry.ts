@@ -1,5 +1,6 @@
 /** Lays out a stage with regions: a box for each, with its replicas and clients inside. */
 
+import { rowOf } from '../../engine/packed';
 import {
   between,
   lanesOf,
@@ -105,7 +106,7 @@ export function layOutRegions(
 }
 
 const slotNamed = (name: string, replicas: number): number =>
-  Number(name.slice(1)) - 1 + (name.startsWith('C') ? replicas : 0);
+  rowOf(name) + (name.startsWith('C') ? replicas : 0);
 
 function roomOn(stage: StageSize): Box {
   const { top, bottom } = overlayOf(stage);

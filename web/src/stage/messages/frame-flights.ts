@@ -1,7 +1,15 @@
 /** The messages of a frame as a scene's flights. A tile shows only what its message carries. */
 
-import { FLIGHT, flightOf, isClients, KIND, MAX_NAMED, MAX_WHOLE, REPLICA } from '../../engine/protocol';
-import { isLeader, leaderRow } from '../../state/roles';
+import {
+  commitIndexOf,
+  flightOf,
+  isDown,
+  isLeader,
+  leaderRow,
+  replicaCount,
+  termOf,
+} from '../../engine/packed';
+import { FLIGHT, isClients, KIND, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol';
 import { shortened } from '../draw/text';
 import { commandOf, stubIn } from '../replicas/entries';
 import type { Layout } from '../layout/geometry';
@@ -26,7 +34,7 @@ export const MAX_BURST = 24;
 export function isCrowded(traffic: Traffic, layout?: Layout): boolean {
   if (traffic.flights.length > MAX_WHOLE * FLIGHT.STRIDE) return true;
 
-  const limit = traffic.replicas.length <= 5 * REPLICA.STRIDE ? MAX_BURST : MAX_NAMED;
+  const limit = replicaCount(traffic) <= 5 ? MAX_BURST : MAX_NAMED;
   const notable = offsetsIn(traffic.flights).filter((at) => !isRoutine(traffic, at));
   if (notable.length > limit) return true;
 
@@ -69,12 +77,10 @@ export function followedIn(traffic: Traffic): number[] {
 
 /** The IDs of all messages, except those between replicas whose link is cut or whose receiver is down. */
 export function arrivingIn(traffic: Traffic): number[] {
-  const { flights, replicas } = traffic;
+  const { flights } = traffic;
   const canArrive = (at: number): boolean => {
     if (isClients(flights[at + FLIGHT.KIND]!)) return true;
-    return (
-      replicas[flights[at + FLIGHT.TO]! * REPLICA.STRIDE + REPLICA.UP] !== 0 && !isOnCutLink(traffic, at)
-    );
+    return !isDown(traffic, flights[at + FLIGHT.TO]!) && !isOnCutLink(traffic, at);
   };
   return offsetsIn(flights)
     .filter(canArrive)
@@ -82,13 +88,14 @@ export function arrivingIn(traffic: Traffic): number[] {
 }
 
 /** A heartbeat, or a reply that tells the leader nothing new. */
-function isRoutine({ flights, replicas, progress }: Traffic, at: number): boolean {
+function isRoutine(traffic: Traffic, at: number): boolean {
+  const { flights, progress } = traffic;
   const kind = flights[at + FLIGHT.KIND];
   if (kind !== KIND.APPEND_ANSWER || !flights[at + FLIGHT.NOTE]) return kind === KIND.HEARTBEAT;
 
   const to = flights[at + FLIGHT.TO]!;
-  const matched = to === leaderRow(replicas) ? progress[2 * flights[at + FLIGHT.FROM]! + 1] : undefined;
-  return flights[at + FLIGHT.INDEX]! <= (matched ?? replicas[to * REPLICA.STRIDE + REPLICA.COMMIT]!);
+  const matched = to === leaderRow(traffic) ? progress[2 * flights[at + FLIGHT.FROM]! + 1] : undefined;
+  return flights[at + FLIGHT.INDEX]! <= (matched ?? commitIndexOf(traffic, to));
 }
 
 /** The messages that are drawn whole: all, or `only` some. A single `marked` one shows its name. */
@@ -98,7 +105,7 @@ export function flightsOf(
   only = isCrowded(traffic) ? followedIn(traffic) : null,
 ): FrameFlight[] {
   const { flights, now } = traffic;
-  const count = traffic.replicas.length / REPLICA.STRIDE;
+  const count = replicaCount(traffic);
   const whole: FrameFlight[] = [];
 
   for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
@@ -205,11 +212,12 @@ function cargoOf(traffic: Traffic, at: number, isMarked: boolean): Cargo {
 }
 
 /** No entries are compared for a leader whose term is over, so the reply gives that reason. */
-function endedTermWord({ flights, replicas }: Traffic, at: number): string | undefined {
+function endedTermWord(traffic: Traffic, at: number): string | undefined {
+  const { flights } = traffic;
   const receiver = flights[at + FLIGHT.TO]!;
-  const older = replicas[receiver * REPLICA.STRIDE + REPLICA.TERM]!;
+  const older = termOf(traffic, receiver);
   const newer = flights[at + FLIGHT.TERM]!;
-  return isLeader(replicas, receiver) && older > 0 && older < newer ? `term ${older} is over` : undefined;
+  return isLeader(traffic, receiver) && older > 0 && older < newer ? `term ${older} is over` : undefined;
 }
 
 function entriesOf({ flights, cargo, repairs }: Traffic, at: number): Cargo & { kind: 'entries' } {

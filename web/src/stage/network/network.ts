@@ -1,5 +1,6 @@
 /** What the stage says about regions and links: their times, their losses and their cuts. */
 
+import { rowOf } from '../../engine/packed';
 import type { Frame, Settings } from '../../engine/protocol';
 import type { Layout } from '../layout/geometry';
 import { isBlocked, sidesOf } from './partition';
@@ -70,8 +71,7 @@ function roundTripText(oneWay: Link['latency_ms']): string | undefined {
   return least === most ? `${least} ms` : `${least}–${most} ms`;
 }
 
-const rowsIn = ({ members }: Region): number[] =>
-  members.filter((name) => name.startsWith('S')).map((name) => Number(name.slice(1)) - 1);
+const rowsIn = ({ members }: Region): number[] => members.filter((name) => name.startsWith('S')).map(rowOf);
 
 function areSeparated(one: Region, other: Region, cuts: number[]): boolean {
   const pairs = rowsIn(one).flatMap((a) => rowsIn(other).map((b) => [a, b] as const));

@@ -1,5 +1,6 @@
 /** The election timer of each replica: an arc around its circle that shrinks until the timer fires. */
 
+import { fieldOf } from '../../engine/packed';
 import { REPLICA, type Frame } from '../../engine/protocol';
 import type { Shape } from '../draw/shapes';
 import { clamp, type Layout } from '../layout/geometry';
@@ -12,14 +13,11 @@ export function timerLeft(set: number, due: number, now: number): number {
   return due > set && Number.isFinite(due) ? clamp((due - now) / (due - set), 0, 1) : 0;
 }
 
-export function timersOf(
-  { now, replicas }: Pick<Frame, 'now' | 'replicas'>,
-  scene: Scene,
-  layout: Layout,
-): Shape[] {
+export function timersOf(frame: Pick<Frame, 'now' | 'replicas'>, scene: Scene, layout: Layout): Shape[] {
   return scene.replicas.flatMap(({ role }, row) => {
-    const at = row * REPLICA.STRIDE;
-    const timer = timerLeft(replicas[at + REPLICA.TIMER_SET]!, replicas[at + REPLICA.TIMER_DUE]!, now);
+    const set = fieldOf(frame, row, REPLICA.TIMER_SET);
+    const due = fieldOf(frame, row, REPLICA.TIMER_DUE);
+    const timer = timerLeft(set, due, frame.now);
     return timerShapes({ role, timer }, layout.replicas[row]!, sizesOf(layout));
   });
 }

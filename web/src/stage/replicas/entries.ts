@@ -1,5 +1,6 @@
 /** What a tile says about an entry. */
 
+import { fieldOf, isUp, type Packed } from '../../engine/packed';
 import { REPLICA, type Frame } from '../../engine/protocol';
 import type { Stub } from '../scene/scene';
 
@@ -18,9 +19,8 @@ export const commandOf = (text: string): string =>
 export const NO_OP = 'no-op';
 
 /** A crash resets commitIndex, but undoes no commit. A replica that is down shows what it knew, and learns nothing. */
-export function isCommitted({ replicas }: Pick<Frame, 'replicas'>, row: number, index: number): boolean {
-  const at = row * REPLICA.STRIDE;
-  return index <= replicas[at + (replicas[at + REPLICA.UP] ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH)]!;
+export function isCommitted(frame: Packed, row: number, index: number): boolean {
+  return index <= fieldOf(frame, row, isUp(frame, row) ? REPLICA.COMMIT : REPLICA.COMMIT_AT_CRASH);
 }
 
 /** The stub of an entry in a replica's log. Term 0 means that it has no such entry. */

@@ -4,10 +4,11 @@
  * The canvas below draws a replica's circle and log. Its button adds the role in words, and the rings of focus and faults.
  */
 
+import { clientName, replicaName } from '../../engine/packed';
 import { NOTE, ROLE, type Frame } from '../../engine/protocol';
 import type { Hover, Pick } from '../../state/selection';
 import { playback, playing, shownName, wallClock } from '../../state/run';
-import { clientName, replicaName, type ClientSpot, type Layout, type ReplicaSpot } from '../layout/geometry';
+import type { ClientSpot, Layout, ReplicaSpot } from '../layout/geometry';
 import { linksText, regionOf, timerText } from './replica-words';
 import {
   NOTES,
@@ -211,7 +212,7 @@ export class Nodes {
 
   /** Returns whether a replica has changed, so that its label may need another place. */
   show(frame: Frame): boolean {
-    const states = statesOf(frame.replicas);
+    const states = statesOf(frame);
     const hasCuts = frame.cuts.some((cut) => cut !== 0);
     let hasChanged = false;
 

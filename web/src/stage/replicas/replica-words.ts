@@ -1,7 +1,7 @@
 /** A replica's region, links and timer in words. The stage only draws them. */
+import { fieldOf, isUp, replicaName, roleOf } from '../../engine/packed';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
 import { shownName } from '../../state/run';
-import { replicaName } from '../layout/geometry';
 
 /** The region of "S1" or "C1", if the run has regions. */
 export const regionOf = (run: Pick<Frame, 'layout'> | null, member: string): string | undefined =>
@@ -29,13 +29,13 @@ export function linksText(cuts: Frame['cuts'], row: number): string {
 }
 
 /** While the run plays, the time is left out: a screen reader would repeat the text at each change. */
-export function timerText({ replicas, now }: Frame, row: number, isPlaying: boolean): string {
-  const at = row * REPLICA.STRIDE;
-  const due = replicas[at + REPLICA.TIMER_DUE]!;
-  const isRunning = due > replicas[at + REPLICA.TIMER_SET]! && Number.isFinite(due);
-  if (!replicas[at + REPLICA.UP] || !isRunning) return '';
+export function timerText(frame: Frame, row: number, isPlaying: boolean): string {
+  const { now } = frame;
+  const due = fieldOf(frame, row, REPLICA.TIMER_DUE);
+  const isRunning = due > fieldOf(frame, row, REPLICA.TIMER_SET) && Number.isFinite(due);
+  if (!isUp(frame, row) || !isRunning) return '';
 
-  const timer = replicas[at + REPLICA.ROLE] === ROLE.LEADER ? 'Heartbeat timer' : 'Election timer';
+  const timer = roleOf(frame, row) === ROLE.LEADER ? 'Heartbeat timer' : 'Election timer';
   if (isPlaying) return `${timer} is running`;
   return due < now ? `${timer} is overdue` : `${timer} fires in ${((due - now) / 1000).toFixed(1)} ms`;
 }

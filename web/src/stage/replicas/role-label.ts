@@ -1,7 +1,17 @@
 /** What the label beside a replica says: its role, and whatever else sets it apart. */
 
+import {
+  fieldOf,
+  isDeposed,
+  isUp,
+  membershipOf,
+  roleOf,
+  rowsOf,
+  termOf,
+  type Packed,
+} from '../../engine/packed';
 import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../../engine/protocol';
-import { isDeposed, memberOf, type Member } from '../../state/roles';
+import { memberOf, type Member } from '../../state/roles';
 import type { Box, Layout } from '../layout/geometry';
 
 /** Indexed by `ROLE`. */
@@ -54,21 +64,20 @@ export interface PlacedRole extends Box {
 export const roleFontSize = ({ radius, trays }: Layout): number =>
   trays?.font ?? (radius < 20 ? 11 : radius < 36 ? 12.5 : 15);
 
-export function statesOf(replicas: Float64Array): ReplicaState[] {
-  const rows = [...Array(replicas.length / REPLICA.STRIDE).keys()];
-  const read = (row: number, field: number) => replicas[row * REPLICA.STRIDE + field]!;
-  const isJoint = rows.some((row) => read(row, REPLICA.MEMBERSHIP) & MEMBERSHIP.OUTGOING);
+export function statesOf(frame: Packed): ReplicaState[] {
+  const rows = rowsOf(frame);
+  const isJoint = rows.some((row) => membershipOf(frame, row) & MEMBERSHIP.OUTGOING);
 
   return rows.map((row) => {
-    const member = memberOf(read(row, REPLICA.MEMBERSHIP));
+    const member = memberOf(membershipOf(frame, row));
     return {
-      up: read(row, REPLICA.UP),
-      role: read(row, REPLICA.ROLE),
-      term: read(row, REPLICA.TERM),
-      downSince: read(row, REPLICA.DOWN_SINCE),
+      up: Number(isUp(frame, row)),
+      role: roleOf(frame, row),
+      term: termOf(frame, row),
+      downSince: fieldOf(frame, row, REPLICA.DOWN_SINCE),
       member: isJoint && member === 'voter' ? 'new' : member,
-      host: read(row, REPLICA.NOTE),
-      deposed: isDeposed(replicas, row),
+      host: fieldOf(frame, row, REPLICA.NOTE),
+      deposed: isDeposed(frame, row),
     };
   });
 }

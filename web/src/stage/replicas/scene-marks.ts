@@ -1,13 +1,12 @@
 /** Marks the entries that are compared, hovered or selected, and shows a repair one part at a time. */
 
 import type { Repair } from '../../engine/mechanisms';
-import { FLIGHT, flightOf, REPLICA, type Frame } from '../../engine/protocol';
-import { leaderRow } from '../../state/roles';
+import { commitIndexOf, flightOf, lastAppliedOf, leaderRow, replicaName, rowOf } from '../../engine/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol';
 import type { Hover, Pick } from '../../state/selection';
-import { fieldOf, type FactOptions, type RepairPart } from '../draw/facts';
+import type { FactOptions, RepairPart } from '../draw/facts';
 import { logNotes } from '../draw/log-notes';
 import { commandOf } from './entries';
-import { replicaName } from '../layout/geometry';
 import type { Picture } from '../painter/picture';
 import type { Marker, Scene, SceneLog, Tile } from '../scene/scene';
 
@@ -20,7 +19,7 @@ export function markScene(
   told?: Picture['told'],
 ): void {
   const { rows, checks } = logNotes(told ? withOnlyStep(frame, told) : frame, options);
-  const leader = leaderRow(frame.replicas);
+  const leader = leaderRow(frame);
   const { violation, progress } = frame;
   const { choice = {}, focus } = options;
 
@@ -48,8 +47,8 @@ export function markScene(
       const limit = isMidway ? repair.index : Infinity;
       const indexes = {
         ...(row !== leader && { nextIndex, matchIndex: progress[2 * row + 1] }),
-        commitIndex: Math.min(limit, fieldOf(frame, row, REPLICA.COMMIT)),
-        lastApplied: Math.min(limit, fieldOf(frame, row, REPLICA.APPLIED)),
+        commitIndex: Math.min(limit, commitIndexOf(frame, row)),
+        lastApplied: Math.min(limit, lastAppliedOf(frame, row)),
       };
       log.markers = markersInView(indexes, scene.first, log.tiles.length);
     } else if (isChosen && row !== leader && nextIndex && choice.nextIndex !== false) {
@@ -73,7 +72,7 @@ export function markScene(
     }
   }
 
-  const selectedRow = selected?.kind === 'replica' ? Number(selected.name.slice(1)) - 1 : undefined;
+  const selectedRow = selected?.kind === 'replica' ? rowOf(selected.name) : undefined;
   nameMarkers(scene, options.focus?.follower ?? selectedRow ?? (leader === 1 ? 2 : 1));
 
   // Several highlighted columns would not tell who compares which.

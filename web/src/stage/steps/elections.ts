@@ -1,9 +1,19 @@
 /** The steps of an election (§5.2), and the end of a leadership. */
 
+import {
+  fieldOf,
+  isDeposed,
+  isLeader,
+  isUp,
+  leaderRow,
+  replicaName,
+  roleOf,
+  rowsOf,
+  termOf,
+  voteOf,
+} from '../../engine/packed';
 import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol';
-import { isDeposed, isLeader, leaderRow } from '../../state/roles';
-import { factsOf, fieldOf, namerOf, reasonText } from '../draw/facts';
-import { replicaName } from '../layout/geometry';
+import { factsOf, namerOf, reasonText } from '../draw/facts';
 import { hasLayer } from '../view/layers';
 import { canSucceed, hasRow, lacksMajority, tooFew } from '../guide/reach';
 import { eventSentence, type Sentence } from '../guide/sentence';
@@ -14,9 +24,9 @@ const isRequest = ({ kind }: Message): boolean => kind === KIND.REQUEST_VOTE || 
 const isVote = ({ kind }: Message): boolean => kind === KIND.VOTE || kind === KIND.PRE_VOTE_ANSWER;
 
 function electionStory({ frame }: Moment, row: number): Story {
-  const term = fieldOf(frame, row, REPLICA.TERM);
+  const term = termOf(frame, row);
   // A replica that cannot win may ask for pre-votes forever.
-  if (fieldOf(frame, row, REPLICA.ROLE) === ROLE.PRE_CANDIDATE)
+  if (roleOf(frame, row) === ROLE.PRE_CANDIDATE)
     return { kind: 'pre-vote', id: `pre-vote ${row} ${fieldOf(frame, row, REPLICA.TIMER_SET)}` };
 
   const brief: Sentence = { what: `Term ${term} begins with an election.`, question: { about: 'leader' } };
@@ -25,10 +35,9 @@ function electionStory({ frame }: Moment, row: number): Story {
 
 /** A minority's elections never end, and a candidate has lost once its term has a leader. */
 function isHopeful(frame: Frame, row: number): boolean {
-  const leader = leaderRow(frame.replicas);
-  const isCandidate = fieldOf(frame, row, REPLICA.ROLE) === ROLE.CANDIDATE;
-  const isBeaten =
-    isCandidate && leader >= 0 && fieldOf(frame, leader, REPLICA.TERM) >= fieldOf(frame, row, REPLICA.TERM);
+  const leader = leaderRow(frame);
+  const isCandidate = roleOf(frame, row) === ROLE.CANDIDATE;
+  const isBeaten = isCandidate && leader >= 0 && termOf(frame, leader) >= termOf(frame, row);
   // A removed replica may reach a majority of its outdated configuration.
   return canSucceed(frame, row) && frame.situation?.canElect !== false && !isBeaten;
 }
@@ -38,12 +47,11 @@ export function candidateSteps(moment: Moment): Step[] {
   const { tallies, denials } = factsOf(frame, options);
   const all = tallies.map(({ candidate }) => candidate);
   const hopeful = all.filter((row) => isHopeful(frame, row));
-  const termOf = (row: number): number => fieldOf(frame, row, REPLICA.TERM);
-  const newestTerm = Math.max(...hopeful.map(termOf));
+  const newestTerm = Math.max(...hopeful.map((row) => termOf(frame, row)));
 
   return all.flatMap((row): Step[] => {
-    const [name, term] = [namerOf(options)(row), termOf(row)];
-    const isPreVote = fieldOf(frame, row, REPLICA.ROLE) === ROLE.PRE_CANDIDATE;
+    const [name, term] = [namerOf(options)(row), termOf(frame, row)];
+    const isPreVote = roleOf(frame, row) === ROLE.PRE_CANDIDATE;
     const own = messages.filter(
       (one) => (isRequest(one) && one.from === row) || (isVote(one) && one.to === row),
     );
@@ -63,8 +71,8 @@ export function candidateSteps(moment: Moment): Step[] {
 
     if (term === frame.situation?.splitTerm) return [];
 
-    const rivals = hopeful.filter((other) => fieldOf(frame, other, REPLICA.ROLE) === ROLE.CANDIDATE);
-    if (hopeful.includes(row) && rivals.filter((other) => termOf(other) === term).length > 1) {
+    const rivals = hopeful.filter((other) => roleOf(frame, other) === ROLE.CANDIDATE);
+    if (hopeful.includes(row) && rivals.filter((other) => termOf(frame, other) === term).length > 1) {
       const what = `Several candidates ask for votes in term ${term}.`;
       const generalReason = frame.situation?.electionLaw && 'Each replica has one vote.';
       return [{ ...common, id: `contest ${term}`, what, generalReason, isOvertaken: false }];
@@ -128,7 +136,7 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
       what: `${name(voter)} rejects the vote request from ${name(candidate)}${why ? ':' : '.'}`,
       why,
     };
-    const id = `refusal ${candidate} ${fieldOf(frame, candidate, REPLICA.TERM)} ${reason}`;
+    const id = `refusal ${candidate} ${termOf(frame, candidate)} ${reason}`;
     return {
       ...(isCaption ? eventSentence(caption) : own),
       id,
@@ -148,21 +156,20 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
 
 export function winSteps(moment: Moment): Step[] {
   const { frame, before, messages, options } = moment;
-  const leader = leaderRow(frame.replicas);
-  if (leader < 0 || isDeposed(frame.replicas, leader) || !hasLayer(options.choice ?? {}, 'votes')) return [];
+  const leader = leaderRow(frame);
+  if (leader < 0 || isDeposed(frame, leader) || !hasLayer(options.choice ?? {}, 'votes')) return [];
 
   const { caption } = frame;
-  const term = fieldOf(frame, leader, REPLICA.TERM);
+  const term = termOf(frame, leader);
   const wonWith = frame.situation?.wonWith;
   const isAboutLeader = caption?.kind === 'election' && caption.subject === replicaName(leader);
   const event = isAboutLeader && wonWith !== undefined ? caption : undefined;
 
-  const voters = [...frame.cuts.keys()].filter((row) => {
+  const voters = rowsOf(frame).filter((row) => {
     // A vote may have been lost on its way. Only the event names those that were counted.
     if (event) return hasRow(wonWith, row);
 
-    const hasVoted =
-      fieldOf(frame, row, REPLICA.VOTED_FOR) === leader && fieldOf(frame, row, REPLICA.TERM) === term;
+    const hasVoted = voteOf(frame, row) === leader && termOf(frame, row) === term;
     return (
       hasVoted && !messages.some(({ kind, from, to }) => kind === KIND.VOTE && from === row && to === leader)
     );
@@ -171,7 +178,7 @@ export function winSteps(moment: Moment): Step[] {
   if (!filled) return [];
 
   const name = namerOf(options)(leader);
-  const isNew = before && !isLeader(before.replicas, leader);
+  const isNew = before && !isLeader(before, leader);
   return [
     {
       id: `win ${term}`,
@@ -192,17 +199,16 @@ export function stepDownSteps({ frame, before, options }: Moment): Step[] {
   if (!before) return [];
 
   const { caption } = frame;
-  const rows = [...frame.cuts.keys()].filter(
-    (row) =>
-      isLeader(before.replicas, row) && !isLeader(frame.replicas, row) && fieldOf(frame, row, REPLICA.UP),
+  const rows = rowsOf(frame).filter(
+    (row) => isLeader(before, row) && !isLeader(frame, row) && isUp(frame, row),
   );
   return rows.map((row) => {
-    const term = fieldOf(frame, row, REPLICA.TERM);
-    const id = `steps down ${row} ${fieldOf(before, row, REPLICA.TERM)}`;
+    const term = termOf(frame, row);
+    const id = `steps down ${row} ${termOf(before, row)}`;
     const isCaption = caption?.kind === 'election' && caption.subject === replicaName(row);
     const own: Sentence = {
       what: `${namerOf(options)(row)} steps down.`,
-      why: term > fieldOf(before, row, REPLICA.TERM) ? `It has learned that term ${term} has begun.` : '',
+      why: term > termOf(before, row) ? `It has learned that term ${term} has begun.` : '',
       question: { about: 'replica', replica: replicaName(row) },
     };
     const sentence = isCaption && caption.at === frame.now ? eventSentence(caption) : own;

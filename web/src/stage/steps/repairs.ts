@@ -1,9 +1,9 @@
 /** The steps in which a leader makes a follower's log match its own (§5.3, §7). */
 
 import type { Repair } from '../../engine/mechanisms';
-import { KIND, REPLICA } from '../../engine/protocol';
-import { entriesText, factsOf, fieldOf, namerOf } from '../draw/facts';
-import { replicaName } from '../layout/geometry';
+import { firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/packed';
+import { KIND } from '../../engine/protocol';
+import { entriesText, factsOf, namerOf } from '../draw/facts';
 import { hasLayer } from '../view/layers';
 import { reaches, workingLeader } from '../guide/reach';
 import { LONG_AGO, travelOf, type Message, type Moment, type Step } from './step';
@@ -14,7 +14,7 @@ export const repairSteps = (moment: Moment): Step[] =>
 function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): Step[] {
   const { step, index, leaderTerm, followerTerm, removed, appended, began, at = LONG_AGO } = repair;
   const [leader, follower] = [repair.leader, repair.follower].map(namerOf(options));
-  const term = fieldOf(frame, repair.leader, REPLICA.TERM);
+  const term = termOf(frame, repair.leader);
   const question = { about: 'replica', replica: replicaName(repair.follower) } as const;
 
   const isOnLink = (from: number, to: number): boolean => from === repair.leader && to === repair.follower;
@@ -95,9 +95,9 @@ export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
     const { kind, from, to, index } = message;
     if (kind !== KIND.APPEND || from !== leader || !reaches(frame, from, to)) return [];
 
-    const term = fieldOf(frame, from, REPLICA.TERM);
+    const term = termOf(frame, from);
     const wasCommitted = index <= (frame.cargo?.[message.id]?.commit ?? 0);
-    const fits = index === fieldOf(frame, to, REPLICA.LAST) + 1 && fieldOf(frame, to, REPLICA.TERM) <= term;
+    const fits = index === lastIndexOf(frame, to) + 1 && termOf(frame, to) <= term;
     const isRepaired = repairs.some(({ follower, step }) => follower === to && step !== 'accepted');
     if (!wasCommitted || !fits || isRepaired) return [];
 
@@ -120,7 +120,7 @@ export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
     .filter(({ kind, from, to }) => kind === KIND.INSTALL_SNAPSHOT && reaches(frame, from, to))
     .map((message) => {
       const { from, to } = message;
-      const id = `snapshot ${from} ${to} ${fieldOf(frame, from, REPLICA.FIRST)}`;
+      const id = `snapshot ${from} ${to} ${firstIndexOf(frame, from)}`;
       return {
         ...travelOf([message]),
         isOneWay: true,

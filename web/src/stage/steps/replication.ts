@@ -1,10 +1,18 @@
 /** The steps of the entry that a leader replicates (§5.3). */
 
-import { KIND, REPLICA, type EntryKind, type Frame } from '../../engine/protocol';
-import { isLeader, leaderRow } from '../../state/roles';
-import { fieldOf, namerOf } from '../draw/facts';
+import {
+  commitIndexOf,
+  durableIndexOf,
+  isLeader,
+  lastIndexOf,
+  leaderRow,
+  replicaName,
+  rowsOf,
+  termOf,
+} from '../../engine/packed';
+import { KIND, type EntryKind, type Frame } from '../../engine/protocol';
+import { namerOf } from '../draw/facts';
 import { commandOf } from '../replicas/entries';
-import { replicaName } from '../layout/geometry';
 import { hasLayer } from '../view/layers';
 import { canSucceed, isLasting, lacksMajority, reaches } from '../guide/reach';
 import { fitted, periodAfter, type Sentence } from '../guide/sentence';
@@ -53,11 +61,11 @@ function olderRequestText({ answers, situation }: Frame, tile: Sentence['tile'])
 /** The newest leader's last entry, on its way to the followers. */
 export function copySteps(moment: Moment): Step[] {
   const { frame, before, messages, options } = moment;
-  const leader = leaderRow(frame.replicas);
+  const leader = leaderRow(frame);
   if (leader < 0 || options.choice?.logs === false) return [];
 
   const name = namerOf(options)(leader);
-  const [index, term] = [fieldOf(frame, leader, REPLICA.LAST), fieldOf(frame, leader, REPLICA.TERM)];
+  const [index, term] = [lastIndexOf(frame, leader), termOf(frame, leader)];
   const tile = entryOf(frame, leader, index);
   const entryKind = frame.situation?.lastEntry;
   const isCounted = frame.mechanisms?.commits?.some(
@@ -92,7 +100,7 @@ export function copySteps(moment: Moment): Step[] {
   if (!isCounted) return [];
 
   const words = entryWords(entryKind, tile, index);
-  const isNew = before !== undefined && fieldOf(before, leader, REPLICA.LAST) < index;
+  const isNew = before !== undefined && lastIndexOf(before, leader) < index;
   const hasFollowers = frame.cuts.length > 1;
   const copying = {
     ...common,
@@ -144,7 +152,7 @@ function withoutLate(confirmed: number[], leader: number, moment: Moment): numbe
   const { frame, before } = moment;
   if (!before) return confirmed;
 
-  const index = fieldOf(frame, leader, REPLICA.COMMIT);
+  const index = commitIndexOf(frame, leader);
   const replies = messagesOf(before)
     .filter(({ kind, to, arrives }) => kind === KIND.APPEND_ANSWER && to === leader && arrives === frame.now)
     .filter((reply) => reply.index >= index && before.progress[2 * reply.from + 1]! < index)
@@ -162,23 +170,22 @@ function withoutLate(confirmed: number[], leader: number, moment: Moment): numbe
 /** The entry that the newest leader has committed last. */
 export function commitSteps(moment: Moment): Step[] {
   const { frame, before, messages, options } = moment;
-  const leader = leaderRow(frame.replicas);
+  const leader = leaderRow(frame);
   if (leader < 0 || !hasLayer(options.choice ?? {}, 'commit')) return [];
 
-  const [index, term] = [fieldOf(frame, leader, REPLICA.COMMIT), fieldOf(frame, leader, REPLICA.TERM)];
-  const confirmed = [...frame.cuts.keys()].filter(
-    (row) => (row === leader ? fieldOf(frame, row, REPLICA.DURABLE) : frame.progress[2 * row + 1]!) >= index,
+  const [index, term] = [commitIndexOf(frame, leader), termOf(frame, leader)];
+  const confirmed = rowsOf(frame).filter(
+    (row) => (row === leader ? durableIndexOf(frame, row) : frame.progress[2 * row + 1]!) >= index,
   );
   const filled = index > 0 ? filledBy(withoutLate(confirmed, leader, moment), leader, moment) : undefined;
   if (!filled) return [];
 
   const tile = entryOf(frame, leader, index);
   const { committedEntry: entryKind, commitAnswered = LONG_AGO, overlapsWith } = frame.situation ?? {};
-  const isNew =
-    before && isLeader(before.replicas, leader) && fieldOf(before, leader, REPLICA.COMMIT) < index;
+  const isNew = before && isLeader(before, leader) && commitIndexOf(before, leader) < index;
 
   const hasMoreToCome =
-    index < fieldOf(frame, leader, REPLICA.LAST) || messages.some(({ kind }) => kind === KIND.CLIENT_REQUEST);
+    index < lastIndexOf(frame, leader) || messages.some(({ kind }) => kind === KIND.CLIENT_REQUEST);
 
   const id = `copy ${term} ${index}`;
   const copying = entryStory(moment, entryKind, id);

@@ -1,11 +1,11 @@
 /** The steps of a client's request (§8). */
 
-import { KIND, REPLICA, type AnswerView, type Frame } from '../../engine/protocol';
-import { isDeposed, isLeader, leaderRow } from '../../state/roles';
-import { fieldOf, namerOf } from '../draw/facts';
+import { isDeposed, isFrozen, isLeader, isUp, lastIndexOf, leaderRow } from '../../engine/packed';
+import { KIND, type AnswerView, type Frame } from '../../engine/protocol';
+import { namerOf } from '../draw/facts';
 import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../view/layers';
-import { isFrozen, lacksMajority, tooFew, workingLeader } from '../guide/reach';
+import { lacksMajority, tooFew, workingLeader } from '../guide/reach';
 import {
   eventSentence,
   fitted,
@@ -80,10 +80,10 @@ export function requestSteps(moment: Moment): Step[] {
       const what = `${name(answer.from)} sends ${client} its answer.`;
       return [{ ...common, ...timing, id: `answer ${number}`, what }];
     }
-    if (!isLeader(frame.replicas, answer.from)) {
+    if (!isLeader(frame, answer.from)) {
       const what = `${name(answer.from)} is not the leader, and tells ${client} so.`;
       // Without a leader, the client goes from replica to replica for as long as it takes.
-      const isQuiet = leaderRow(frame.replicas) < 0 || progress.isOverdue;
+      const isQuiet = leaderRow(frame) < 0 || progress.isOverdue;
       return [{ ...common, ...timing, id: `redirect ${number}`, what, story: detour, isQuiet }];
     }
   }
@@ -91,7 +91,7 @@ export function requestSteps(moment: Moment): Step[] {
   const sent = messages.find(({ id }) => id === progress.message);
   if (sent) {
     const timing = { ...travelOf([sent]), isOneWay: true };
-    const goesToLeader = sent.to === leaderRow(frame.replicas) && !isDeposed(frame.replicas, sent.to);
+    const goesToLeader = sent.to === leaderRow(frame) && !isDeposed(frame, sent.to);
 
     // On its way to the leader, a client may ask every other replica, again and again.
     const isQuiet = sent.sent > request.asked && !goesToLeader;
@@ -130,10 +130,10 @@ function receiverWords(
   row: number,
 ): Pick<Sentence, 'why' | 'claim' | 'generalReason'> {
   const name = namerOf(options)(row);
-  if (!fieldOf(frame, row, REPLICA.UP)) return { why: `But ${name} is down.` };
+  if (!isUp(frame, row)) return { why: `But ${name} is down.` };
   if (isFrozen(frame, row)) return { why: `But ${name} is frozen.` };
-  if (isDeposed(frame.replicas, row)) return { why: `${name} thinks it still leads.` };
-  if (!isLeader(frame.replicas, row)) return {};
+  if (isDeposed(frame, row)) return { why: `${name} thinks it still leads.` };
+  if (!isLeader(frame, row)) return {};
 
   // A lesson may ask whether the request succeeds.
   if (lacksMajority(frame, row) && !options.choice?.layers)
@@ -147,7 +147,7 @@ function isRetryNeedless(frame: Frame, { op }: AnswerView): boolean {
   const leader = workingLeader(frame);
   if (leader < 0 || !trays || !situation?.request?.appliesOnce) return false;
 
-  const [, text = ''] = trays.logs[leader]?.entries[fieldOf(frame, leader, REPLICA.LAST) - trays.first] ?? [];
+  const [, text = ''] = trays.logs[leader]?.entries[lastIndexOf(frame, leader) - trays.first] ?? [];
   return commandOf(text) === commandOf(op);
 }
 

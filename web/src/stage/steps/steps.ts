@@ -1,9 +1,8 @@
 /** All steps of a frame. */
 
-import { FLIGHT, REPLICA, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
-import { leaderRow } from '../../state/roles';
-import { fieldOf, namerOf, type FactOptions } from '../draw/facts';
-import { replicaName } from '../layout/geometry';
+import { leaderRow, replicaName, upRowsOf } from '../../engine/packed';
+import { FLIGHT, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
+import { namerOf, type FactOptions } from '../draw/facts';
 import { eventSentence } from '../guide/sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
 import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
@@ -54,7 +53,7 @@ export function eventSteps(frame: Frame, options: FactOptions): Step[] {
   if (options.choice?.layers && !isAction(frame)) return [];
 
   // A leader's own events are the stages of a membership change or a transfer, and a commit that it holds back.
-  const isLeaders = caption.subject === replicaName(leaderRow(frame.replicas));
+  const isLeaders = caption.subject === replicaName(leaderRow(frame));
   const isTold = isAction(frame) || (isLeaders && (caption.kind === 'election' || caption.kind === 'commit'));
 
   // A replica may repeat itself, but a person who repeats an action wants to read about it again.
@@ -84,8 +83,7 @@ export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stam
   const restarted = actions.flatMap(({ at, action }) =>
     at <= step.at && at > step.at - SAME_MOMENT && action.do === 'restart' ? [action.replica] : [],
   );
-  const names = [...frame.cuts.keys()]
-    .filter((row) => fieldOf(frame, row, REPLICA.UP))
+  const names = upRowsOf(frame)
     .map(replicaName)
     .filter((name) => restarted.includes(name));
   if (names.length < 2) return step;

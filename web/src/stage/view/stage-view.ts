@@ -5,14 +5,15 @@
  */
 
 import { computed, effect, signal } from '@preact/signals';
-import { carries, FLIGHT, type Frame } from '../../engine/protocol';
+import { carries, replicaName } from '../../engine/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol';
 import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run';
 import { hovered, selected, trayWindow, type Hover } from '../../state/selection';
 import type { PlacedLabels, ShownStage } from '../draw/stage-labels';
 import type { FactOptions } from '../draw/facts';
 import { sceneOf } from '../replicas/frame-scene';
 import { stageChoice } from './layers';
-import { replicaName, zoomOf, type Layout, type StageSize } from '../layout/geometry';
+import { zoomOf, type Layout, type StageSize } from '../layout/geometry';
 import type { GestureTargets } from '../input/gestures';
 import { Links } from '../network/links';
 import type { Held } from '../input/held';

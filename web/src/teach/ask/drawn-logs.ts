@@ -1,9 +1,9 @@
 /** A task that shows a drawing's logs, or has them as its goal. The solver's run leads to them. */
 import type { TimedAction } from '../../engine/exercise-protocol';
+import { replicaName } from '../../engine/packed';
 import { logsBlock } from '../../share/text-blocks';
 import { stamped } from '../../lessons/exercise/watch-progress';
 import { openText } from '../../panels/open-text';
-import { replicaName } from '../../panels/packed';
 import { writeLogs } from '../../puzzles/solver';
 import type { Puzzle, PuzzleRun } from '../../puzzles/types';
 import { notifyError } from '../../state/notices';

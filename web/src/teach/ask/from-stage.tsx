@@ -1,6 +1,6 @@
 /** "Take from the stage": fills in a question's key from the moment on screen. */
+import { fieldOf, replicaName, rowsOf, termOf, upRowsOf } from '../../engine/packed';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
-import { read, replicaCount, replicaName } from '../../panels/packed';
 import { slowFrame } from '../../state/paced-frame';
 import { pause } from '../../state/run';
 import { ms } from '../../ui/format';
@@ -24,14 +24,9 @@ export function TakeFromStage({ question }: { question: Choice | Numeric }) {
   );
 }
 
-const rowsOf = (shown: Frame): number[] => [...Array(replicaCount(shown)).keys()];
-
-const upRowsOf = (shown: Frame): number[] =>
-  rowsOf(shown).filter((row) => read(shown, row, REPLICA.UP) === 1);
-
 function replicaSets(shown: Frame, question: Choice): Item[] {
   const up = upRowsOf(shown);
-  const having = (field: number, value: number) => up.filter((row) => read(shown, row, field) === value);
+  const having = (field: number, value: number) => up.filter((row) => fieldOf(shown, row, field) === value);
   const leaders = having(REPLICA.ROLE, ROLE.LEADER);
   const candidates = having(REPLICA.ROLE, ROLE.CANDIDATE);
 
@@ -43,7 +38,7 @@ function replicaSets(shown: Frame, question: Choice): Item[] {
     ['Down', rowsOf(shown).filter((row) => !up.includes(row))],
   ];
   for (const row of [...leaders, ...candidates]) {
-    const inItsTerm = having(REPLICA.TERM, read(shown, row, REPLICA.TERM));
+    const inItsTerm = having(REPLICA.TERM, termOf(shown, row));
     const voters = having(REPLICA.VOTED_FOR, row).filter((voter) => inItsTerm.includes(voter));
     sets.push([`Up, and voted for ${replicaName(row)}`, voters]);
   }
@@ -68,7 +63,7 @@ function numbers(shown: Frame, question: Numeric): Item[][] {
     run: () => editItem(question, { value, tolerance: 0, unit: '' }),
   });
   const ofEach = (rows: number[], name: string, field: number) =>
-    rows.map((row) => exactly(`${replicaName(row)}’s ${name}`, read(shown, row, field)));
+    rows.map((row) => exactly(`${replicaName(row)}’s ${name}`, fieldOf(shown, row, field)));
 
   const up = upRowsOf(shown);
   return [

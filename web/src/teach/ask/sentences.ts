@@ -1,7 +1,15 @@
 /** The sentences that a teacher can tick for a goal. The core evaluates each one, and only true ones are offered. */
+import {
+  commitIndexOf,
+  fieldOf,
+  lastIndexOf,
+  replicaCount,
+  replicaNames,
+  termOf,
+  upRowsOf,
+} from '../../engine/packed';
 import { REPLICA, type Frame } from '../../engine/protocol';
 import { inquire as askGrader } from '../../lessons/exercise/examiner';
-import { read, replicaCount, replicaNames } from '../../panels/packed';
 import { inquire } from '../../state/find';
 import { entry } from '../../state/moment';
 import { frame } from '../../state/run';
@@ -48,9 +56,9 @@ const quoted = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 async function aboutReplica(shown: Frame, replica: string, isAny: boolean): Promise<Sentence[]> {
   const [who, name] = isAny ? ['Some replica', 'A'] : [replica, replica];
   const row = replicaNames(replicaCount(shown)).indexOf(replica);
-  const term = read(shown, row, REPLICA.TERM);
-  const commit = read(shown, row, REPLICA.COMMIT);
-  const length = read(shown, row, REPLICA.LAST);
+  const term = termOf(shown, row);
+  const commit = commitIndexOf(shown, row);
+  const length = lastIndexOf(shown, row);
 
   const all = [
     sentence(`${who} leads`, `${name}.role = leader`),
@@ -145,17 +153,14 @@ function endedWithoutLeader(term: number): Sentence {
 const hasOwnEntry = (name: string): string =>
   `${name}.lastIndex > 0 and (all B: B = ${name} or B.lastIndex < ${name}.lastIndex or conflict(${name}, B) != none)`;
 
-const upRows = (shown: Frame): number[] =>
-  [...Array(replicaCount(shown)).keys()].filter((row) => read(shown, row, REPLICA.UP) === 1);
-
 const highest = (shown: Frame, field: number): number =>
-  Math.max(1, ...upRows(shown).map((row) => read(shown, row, field)));
+  Math.max(1, ...upRowsOf(shown).map((row) => fieldOf(shown, row, field)));
 
 function aboutCluster(shown: Frame): Sentence[] {
   const count = replicaCount(shown);
   const term = highest(shown, REPLICA.TERM);
   const commit = highest(shown, REPLICA.COMMIT);
-  const up = upRows(shown).length;
+  const up = upRowsOf(shown).length;
 
   return [
     sentence('Exactly one replica leads', 'leaders = 1'),

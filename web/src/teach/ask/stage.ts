@@ -1,10 +1,10 @@
 /** Reads a task's start and solution from the stage, and puts its run back there. */
 import { computed } from '@preact/signals';
 import type { TimedAction } from '../../engine/exercise-protocol';
-import { REPLICA, type Action, type Frame, type Glance } from '../../engine/protocol';
+import { isUp, replicaCount, replicaNames } from '../../engine/packed';
+import type { Action, Frame, Glance } from '../../engine/protocol';
 import { isRunOf, stamped, timed } from '../../lessons/exercise/watch-progress';
 import { openText } from '../../panels/open-text';
-import { replicaCount, replicaNames } from '../../panels/packed';
 import { exportRun, isSecret, SECRET_RUN_ERROR } from '../../state/export-run';
 import { goTo } from '../../state/moment';
 import { notify } from '../../state/notices';
@@ -106,7 +106,6 @@ async function plainAction(action: Action, at: number): Promise<Action | undefin
   if (!before || !after) return undefined;
 
   const names = replicaNames(replicaCount(frame.peek()));
-  const isUp = ({ replicas }: Glance, row: number) => replicas[row * REPLICA.STRIDE + REPLICA.UP] === 1;
   const isCut = ({ cuts }: Glance, from: number, to: number) => (cuts[from]! & (1 << to)) !== 0;
   const isAlone = (glance: Glance, row: number) =>
     names.every((_, to) => to === row || isCut(glance, row, to));

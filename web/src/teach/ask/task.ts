@@ -1,8 +1,8 @@
 /** A teacher's task as the editor holds it, and the edits that she can make. Nothing here touches the page. */
 import type { TimedAction } from '../../engine/exercise-protocol';
+import { replicaNames } from '../../engine/packed';
 import { ACTION_NAMES, type ActionName } from '../../lessons/exercise/actions';
 import { splitAtLogs, splitAtTables } from '../../share/text-blocks';
-import { replicaNames } from '../../panels/packed';
 import { randomId } from '../../share/assignment-id';
 import { wellFormed } from '../../ui/format';
 import type { JsonObject } from '../write/json';

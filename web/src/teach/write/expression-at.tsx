@@ -1,10 +1,10 @@
 /** An expression field with completion and an optional menu builder. */
 import { useState } from 'preact/hooks';
+import { replicaNames } from '../../engine/packed';
 import type { BadInput } from '../../engine/protocol';
 import { inquire } from '../../lessons/exercise/examiner';
 import { Builder } from '../../panels/expression/builder';
 import { ExpressionField, type Completion } from '../../panels/expression/expression-field';
-import { replicaNames } from '../../panels/packed';
 import { at, clusterSize, write } from './draft';
 import { errorAt } from './draft-fields';
 import { placeOf, type Path } from './json';

@@ -1,6 +1,6 @@
 /** The form's section for allowed actions and the budget. */
+import { replicaNames } from '../../engine/packed';
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../../lessons/exercise/actions';
-import { replicaNames } from '../../panels/packed';
 import { at, clusterSize, write } from './draft';
 import { Group, NumberAt } from './draft-fields';
 import { isObject, type Json, type Path } from './json';

@@ -1,4 +1,5 @@
 /** Steps, losses and hints in words: the core's own, or a translation's. */
+import { replicaName } from '../../engine/packed';
 import type {
   WhatIfDifference,
   WhatIfHint,
@@ -8,7 +9,7 @@ import type {
 import type { WhatIfObstacle, WhatIfRun, WhatIfState, WhatIfStep } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
 import type { Moment } from './moment';
-import { replicaName, useWords, type Words } from './words';
+import { useWords, type Words } from './words';
 
 type Captions = NonNullable<Words['captions']>;
 

@@ -1,9 +1,10 @@
 /** The moves that the core allows now, as buttons: the selected replica's, and those for held messages. */
 import { useState } from 'preact/hooks';
+import { replicaName } from '../../engine/packed';
 import type { WhatIfMove, WhatIfOption, WhatIfState } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
 import { isReply } from './flights';
-import { replicaName, useWords, type Words } from './words';
+import { useWords, type Words } from './words';
 
 /** Identifies a move. Which free slot a message is held in makes no difference to the player. */
 function moveKey(move: WhatIfMove): string {

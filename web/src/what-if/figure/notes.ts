@@ -1,11 +1,12 @@
 /** The note beside a replica's log. The core counts under the changed rules, so nothing here assumes a majority. */
 import type { Count } from '../../engine/mechanisms';
+import { replicaName } from '../../engine/packed';
 import type { WhatIfState } from '../../engine/pkg/raft_playground';
 import { reasonText } from '../../stage/draw/facts';
 import type { Ink } from '../../stage/draw/shapes';
 import { filled } from '../../ui/filled';
 import type { Moment } from './moment';
-import { replicaName, type Words } from './words';
+import type { Words } from './words';
 
 export interface Note {
   text: string;

@@ -13,5 +13,3 @@ export const ENGLISH: Words = { ...english, scene: SCENE_WORDS };
 export const Translation = createContext(ENGLISH);
 
 export const useWords = (): Words => useContext(Translation);
-
-export const replicaName = (replica: number): string => `S${replica + 1}`;
