@@ -1,7 +1,7 @@
 /** The names of messages: on the stage, in lists, and for screen readers. */
 
+import { addressName } from '../../engine/packed';
 import { CLIENT_BASE, FLIGHT, KIND, type Frame } from '../../engine/protocol';
-import { addressName } from '../layout/geometry';
 import { kindOf, lookOf, type Colour } from './message-kinds';
 import { askedIn } from '../painter/picture';
 
@@ -21,7 +21,7 @@ export function nameOf(
   asked: readonly string[],
   names?: Frame['names'],
 ): Named {
-  const { name, colour } = lookOf(flights[at + FLIGHT.KIND]!, flights[at + FLIGHT.NOTE]!);
+  const { name, colour } = lookOf(flights[at + FLIGHT.KIND]!, flights[at + FLIGHT.NOTE]);
   const own = names?.[at / FLIGHT.STRIDE]?.slice(0, LONGEST_NAME);
   return { short: own ?? withDetail(name, flights, at, asked), colour };
 }
