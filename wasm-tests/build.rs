@@ -5,16 +5,16 @@ use std::path::Path;
 use std::{env, fs};
 
 fn main() {
-    let core = Path::new(env!("CARGO_MANIFEST_DIR")).join("../crate");
-    let recorded = core.join("tests/trace_hashes.txt");
+    // No absolute path is stored, because Cargo does not run this again after the checkout has moved.
+    let recorded = Path::new("../crate/tests/trace_hashes.txt");
     println!("cargo::rerun-if-changed={}", recorded.display());
-    let lines = fs::read_to_string(&recorded).expect("the recorded traces are there");
+    let lines = fs::read_to_string(recorded).expect("the recorded traces are there");
     let mut list = String::from("[\n");
     for line in lines.lines() {
         let file = line.split(' ').next().unwrap_or_default();
         let (path, _) = file.split_once('#').unwrap_or((file, ""));
-        writeln!(list, "({file:?}, include_str!({:?}), {line:?}),", core.join(path))
-            .expect("memory takes it");
+        let full_path = format!(r#"concat!(env!("CARGO_MANIFEST_DIR"), "/../crate/", {path:?})"#);
+        writeln!(list, "({file:?}, include_str!({full_path}), {line:?}),").expect("memory takes it");
     }
     list.push(']');
     let out = env::var_os("OUT_DIR").expect("cargo gives a folder");

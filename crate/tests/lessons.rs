@@ -41,7 +41,7 @@ struct StepText {
 }
 
 fn lessons() -> Vec<Lesson> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("../web/src/lessons");
+    let folder = Path::new("../web/src/lessons");
     let listed = fs::read_dir(folder).expect("the folder of lessons is there");
     let mut folders: Vec<PathBuf> = listed.map(|entry| entry.expect("it lists").path()).collect();
     folders.retain(|path| path.join("text.md").exists());

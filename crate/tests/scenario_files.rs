@@ -2,13 +2,13 @@
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use raft_playground::course::{TestFile, read_any, read_any_extended};
 use raft_playground::sim::scenario::{ExtendedScenario, Scenario};
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios")
+    PathBuf::from("scenarios")
 }
 
 /// Every file but the index, by its path as the index has it.
@@ -133,7 +133,7 @@ fn every_scenario_of_ours_says_what_to_look_at_and_cites_the_paper() {
 #[test]
 fn the_examples_of_the_docs_read() {
     for page in ["scenarios", "lost-leader"] {
-        let path = format!("{}/../web/docs/{page}.md", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("../web/docs/{page}.md");
         let text = fs::read_to_string(&path).unwrap_or_else(|error| panic!("{path}: {error}"));
         let example = text.split("```json\n").nth(1).and_then(|rest| rest.split("```").next());
         let example = example.unwrap_or_else(|| panic!("{page} has an example"));

@@ -1,7 +1,6 @@
 //! Whole clusters under the events of the course's test files.
 
 use std::fs;
-use std::path::Path;
 
 use raft_playground::course::{TestFile, read_any};
 use raft_playground::raft::NodeId;
@@ -104,7 +103,7 @@ const TESTS: [(&str, u64); 17] = [
 #[test]
 fn the_bundled_tests_break_no_invariant_and_nearly_all_requests_are_answered() {
     for (name, percent) in TESTS {
-        let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scenarios/course/{name}.json"));
+        let file = format!("scenarios/course/{name}.json");
         let text = fs::read_to_string(file).expect("the file is there");
         let mut scenario = TestFile::read(&text).expect("it is a test file").scenario;
         assert_eq!(read_any(&text).expect("it reads"), scenario, "{name}");

@@ -1,14 +1,13 @@
 //! Grades the course's tests: our replica passes them, and our own checks catch what the course misses.
 
 use std::fs;
-use std::path::Path;
 
 use raft_playground::check::linearizability::HistoryVerdict;
 use raft_playground::course::{Profile, Report, TestFile, Tier, grade};
 use raft_playground::raft::Micros;
 
 fn test(name: &str) -> TestFile {
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join(format!("scenarios/course/{name}.json"));
+    let file = format!("scenarios/course/{name}.json");
     TestFile::read(&fs::read_to_string(file).expect("the file is there")).expect("it is a test file")
 }
 

@@ -4,7 +4,7 @@
 //! matters. A near miss also has its expected verdict and reason.
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use raft_playground::exercise::{
     BUNDLED, Exercise, HandInVerdict, Judgement, Salt, Student, Work, bundled, judge, seed_of, work_of,
@@ -13,7 +13,7 @@ use raft_playground::exercise::{
 use raft_playground::sim::scenario::Json;
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("exercises")
+    PathBuf::from("exercises")
 }
 
 fn exercise(text: &str) -> Exercise {

@@ -41,7 +41,7 @@ fn exhibits() -> Vec<Exhibit> {
 }
 
 fn path_of(file: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios").join(file)
+    Path::new("scenarios").join(file)
 }
 
 fn text(file: &str) -> String {

@@ -21,7 +21,7 @@ use small_cluster::SmallCluster;
 const FOLDER: &str = "tests/golden/scripts";
 
 fn scripts() -> Vec<PathBuf> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join(FOLDER);
+    let folder = Path::new(FOLDER);
     let listing = fs::read_dir(folder).expect("the folder is there");
     let mut files: Vec<_> = listing.map(|entry| entry.expect("the folder lists").path()).collect();
     files.retain(|file| file.extension().is_some_and(|extension| extension == "txt"));

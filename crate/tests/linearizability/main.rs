@@ -3,7 +3,7 @@
 mod checker;
 
 use std::fs;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 use raft_playground::check::linearizability::{BUDGET, Call, History, HistoryVerdict, Model, Report, check};
 use raft_playground::course::read_any;
@@ -15,7 +15,7 @@ use raft_playground::sim::{Run, Scenario, Timed};
 const WITHOUT_END: Micros = Micros(3_000_000);
 
 fn folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios")
+    PathBuf::from("scenarios")
 }
 
 fn scenario(file: &str) -> Scenario {

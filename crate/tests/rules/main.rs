@@ -25,8 +25,8 @@ struct Lesson {
 
 /// The scenarios of the folder, by their files.
 fn lessons() -> Vec<Lesson> {
-    let folder = Path::new(env!("CARGO_MANIFEST_DIR")).join("scenarios/rules");
-    let mut lessons: Vec<Lesson> = fs::read_dir(&folder)
+    let folder = Path::new("scenarios/rules");
+    let mut lessons: Vec<Lesson> = fs::read_dir(folder)
         .expect("the folder is there")
         .map(|entry| lesson(&entry.expect("the folder lists").path()))
         .collect();

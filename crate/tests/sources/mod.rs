@@ -45,14 +45,14 @@ impl Source {
 }
 
 pub fn sources(folder: &str) -> Vec<Source> {
-    let top = Path::new(env!("CARGO_MANIFEST_DIR")).join(folder);
+    let top = Path::new(folder);
     let mut files = Vec::new();
-    collect(&top, &mut files);
+    collect(top, &mut files);
     assert!(files.len() > 1, "the sources are found");
     files
         .into_iter()
         .map(|file| {
-            let relative = file.strip_prefix(&top).expect("it lies below the top");
+            let relative = file.strip_prefix(top).expect("it lies below the top");
             let module = relative.iter().next().expect("it has a name").to_string_lossy();
             let names = relative.iter().map(|name| name.to_string_lossy().trim_end_matches(".rs").to_owned());
             Source {

@@ -10,7 +10,6 @@ mod headless;
 
 use std::collections::BTreeSet;
 use std::fs;
-use std::path::{Path, PathBuf};
 
 use raft_playground::course::read_any;
 use raft_playground::raft::{Event, Micros};
@@ -32,7 +31,7 @@ fn files() -> BTreeSet<String> {
     FOLDERS
         .iter()
         .flat_map(|folder| {
-            let listing = fs::read_dir(path_of(folder)).expect("the folder is there");
+            let listing = fs::read_dir(folder).expect("the folder is there");
             listing.map(move |entry| {
                 let name = entry.expect("the folder lists").file_name();
                 format!("{folder}/{}", name.to_str().expect("the name is UTF-8"))
@@ -42,12 +41,8 @@ fn files() -> BTreeSet<String> {
         .collect()
 }
 
-fn path_of(path: &str) -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
-}
-
 fn text(path: &str) -> String {
-    fs::read_to_string(path_of(path)).expect("the file is there")
+    fs::read_to_string(path).expect("the file is there")
 }
 
 #[test]
@@ -59,7 +54,7 @@ fn every_scenario_matches_its_recorded_trace() {
     let lines: Vec<String> = stored.chain(new).collect();
     let found = lines.join("\n") + "\n";
     if std::env::var_os("RECORD").is_some() {
-        fs::write(path_of("tests/trace_hashes.txt"), found).expect("the file can be written");
+        fs::write("tests/trace_hashes.txt", found).expect("the file can be written");
         return;
     }
     let recorded = text("tests/trace_hashes.txt");

@@ -72,9 +72,9 @@ fn a_spec_yields_the_same_puzzle_in_every_release() {
         let (spec, answer) = (serde_json::json!(spec), serde_json::json!(made.answer));
         writeln!(lines, "{spec} {logs} {answer}").expect("a string takes it");
     }
-    let file = Path::new(env!("CARGO_MANIFEST_DIR")).join("src/tests/pinned.txt");
+    let file = Path::new("src/tests/pinned.txt");
     if std::env::var_os("RECORD").is_some() {
-        std::fs::write(&file, &lines).expect("the file can be written");
+        std::fs::write(file, &lines).expect("the file can be written");
     }
     let pinned = std::fs::read_to_string(file).expect("the file can be read");
     assert_eq!(pinned.lines().count(), lines.lines().count());

@@ -234,8 +234,7 @@ mod tests {
     fn recorded_runs_still_match_their_earlier_sentences() {
         for block in include_str!("../../../tests/earlier_sentences.txt").split("\n\n") {
             let (file, recorded) = block.split_once('\n').expect("a file name, then sentences");
-            let text =
-                std::fs::read_to_string(format!("{}/../{file}", env!("CARGO_MANIFEST_DIR"))).expect(file);
+            let text = std::fs::read_to_string(format!("../{file}")).expect(file);
             let mut run = Run::new(&Scenario::read(&text).expect(file), Sentences(Vec::new()));
             while run.step() {}
             for sentence in recorded.lines() {

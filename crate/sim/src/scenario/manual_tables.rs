@@ -5,7 +5,7 @@ use std::path::Path;
 
 /// Compares a file with its expected content, or records it.
 pub fn hold(file: &str, expected: &str) {
-    let path = Path::new(env!("CARGO_MANIFEST_DIR")).join("../../web/docs").join(file);
+    let path = Path::new("../../web/docs").join(file);
     if std::env::var_os("RECORD").is_some() {
         fs::write(&path, expected).expect("the file can be written");
     }

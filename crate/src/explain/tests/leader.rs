@@ -440,7 +440,7 @@ fn a_leader_may_refuse_a_vote_in_a_later_term_and_stay_leader() {
 #[test]
 fn two_leaders_in_one_term_are_blamed_on_a_rule_that_is_off() {
     // §5.1
-    let file = format!("{}/scenarios/rules/step-down-on-higher-term.json", env!("CARGO_MANIFEST_DIR"));
+    let file = "scenarios/rules/step-down-on-higher-term.json";
     let run = after(700, &std::fs::read_to_string(file).expect("it is there"));
     run.says(r#"{ "about": "leader" }"#, &[
         "S2 leads term 2, since 440.000 ms, but cannot reach a majority.",

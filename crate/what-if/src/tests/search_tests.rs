@@ -118,7 +118,7 @@ fn a_question_and_the_scenario_of_its_switch_share_a_title() {
         gallery.questions.into_iter().filter_map(|one| Some((one.title, one.rule?, one.scenario.unwrap())));
     let switches = gallery.switches.into_iter().map(|one| (one.title, one.rule, one.scenario));
     for (title, rule, id) in questions.chain(switches) {
-        let path = format!("{}/../scenarios/rules/{id}.json", env!("CARGO_MANIFEST_DIR"));
+        let path = format!("../scenarios/rules/{id}.json");
         let scenario: serde_json::Value =
             serde_json::from_str(&std::fs::read_to_string(path).unwrap()).unwrap();
         assert_eq!(scenario["title"], title);

@@ -426,7 +426,7 @@ fn assert_pinned(version: u32, sets: &[(&str, &str, ReplicaTopic, usize, u64)], 
         }
     }
 
-    let file = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("src/replica").join(file);
+    let file = std::path::Path::new("src/replica").join(file);
     if std::env::var_os("RECORD").is_some() {
         std::fs::write(&file, &lines).unwrap();
     }
