@@ -70,11 +70,12 @@ function ShowLogsButton() {
   );
 }
 
-/** Whether the run has gone on since its violation. In a lesson or a playback, the violation remains the subject. */
-function isViolationOld(): boolean {
+/** In a lesson or a playback, a violation remains the subject. Elsewhere it is old once the run has gone on. */
+function violationStatus(): 'subject' | 'new' | 'old' {
+  if (playback.value || stageChoice.value.layers) return 'subject';
+
   const { violation, now = 0 } = frame.value ?? {};
-  if (!violation || playback.value || stageChoice.value.layers) return false;
-  return now > violation.at;
+  return violation && now > violation.at ? 'old' : 'new';
 }
 
 /** The banner stays for as long as the run that violated the invariant. */
@@ -82,9 +83,9 @@ export function ViolationBanner() {
   // Compared as a string, so that the same violation in the next frame does not re-render.
   const text = useComputed(() => JSON.stringify(frame.value?.violation ?? null)).value;
   const violation = JSON.parse(text) as Violation | null;
-  const isOld = useComputed(isViolationOld).value;
+  const status = useComputed(violationStatus).value;
   return (
-    <div class="violation" role="alert" data-old={isOld}>
+    <div class="violation" role="alert" data-status={status}>
       {violation && <Broken {...violation} />}
     </div>
   );

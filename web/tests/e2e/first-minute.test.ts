@@ -139,7 +139,8 @@ test('violations and notices cause no layout shift', async ({ visit }) => {
   await she.stage.getByRole('alert').getByText('Two votes in one term').click({ trial: true });
   await she.seesNotice(/nothing to redo/);
 
-  // On a phone, the banner has the line only at its own moment.
+  // The sentence stands beside the banner, at the violation and after it.
+  await she.stage.locator('.scene-words').waitFor();
   await she.page.keyboard.type('....');
   await she.stage.locator('.scene-words').waitFor();
 });
