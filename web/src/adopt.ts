@@ -4,7 +4,12 @@ import panels from './ui/panels.css?inline';
 
 const adopted = new Set<string>();
 
-/** Adds the styles of a lazily loaded part, which come as text in its script. Parts may share styles. */
+/**
+ * Adds the styles of a lazily loaded part, which come as text in its script. Parts may share styles.
+ *
+ * Plain CSS imports would not keep the order of these calls. Vite links a shared sheet such as `guide.css` after the
+ * part's own, so the shared rules would win. Each chunk's styles would also take one more request.
+ */
 export function adopt(css: string): void {
   if (adopted.has(css)) return;
   adopted.add(css);
