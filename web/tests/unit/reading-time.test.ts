@@ -144,6 +144,17 @@ test('a value that is cut short ends its sentence with one ellipsis', async () =
   expect(textsOf(page.pictures).join()).not.toContain('….');
 });
 
+test('a failed cas is told, even after writes have become routine', async () => {
+  const page = await afterFirstPut();
+  await page.run.act(put('2'));
+  await page.watch(LONG, isAnswered);
+  await page.watch(3000);
+
+  await page.run.act({ ...PUT, op: 'compare_and_set', expect: '7', value: '8' });
+  await page.watch(LONG, says(/failed/));
+  expect(page.look().text).toBe('C1’s cas x 7→8 has failed.');
+});
+
 test('a request for a session is worded as a noun', async () => {
   const page = await guidedPage({ ...PLAY, start_with_sessions: undefined });
   await page.watch(LONG, says(/^S3 leads term/));

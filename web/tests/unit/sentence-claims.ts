@@ -71,6 +71,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) is not the leader/, (name) => !leads(name) && flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^(S\d) sends C1 its answer/, (name) => flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^C1 has its answer/, () => request?.outcome === 'ok'],
+    [/^C1’s .* has failed/, () => request?.outcome === 'fail'],
     [
       /^(S\d) handles C1’s (.*?)\.?$/,
       (name, op) => leads(name) && request?.op.startsWith(op.replace('…', '')) && request.outcome === '',

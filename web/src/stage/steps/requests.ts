@@ -66,6 +66,11 @@ export function requestSteps(moment: Moment): Step[] {
     // The commit's sentence and the client's bubble have said it.
     return [{ ...answered, what: `${client} has its answer.`, story: undefined, isQuiet: tellsCommits }];
   }
+  if (request.answered !== null && outcome === 'fail') {
+    // A failure is news every time, so it is part of no story.
+    const what = `${requestName(request)} has failed.`;
+    return [{ ...common, id: `answered ${number}`, at: request.answered, what, story: undefined }];
+  }
   if (outcome !== '') return [];
 
   // A request that goes to another replica may never reach the leader, so the brief sentence does not cover it.
