@@ -219,7 +219,7 @@ export function onKey(e: KeyboardEvent): void {
   if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || e.isComposing) return;
   const target = e.target instanceof Element ? e.target : null;
   const leaves = e.key === 'Escape';
-  if (target?.closest(FIELDS)) {
+  if (target?.closest(FIELDS) && e.key !== 'F6') {
     if (leaves) leaveControl();
     if (!leaves || !target.closest('.sheet')) return;
   }

@@ -1,4 +1,4 @@
-import type { Locator } from 'playwright-core';
+import type { Locator, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import { Person } from '../person';
@@ -105,6 +105,35 @@ test('the whole page works without a pointer', async ({ visit }) => {
   await sheet.getByText(/Crash or restart the selected/).waitFor();
   await keyboard.press('Escape');
   await sheet.waitFor({ state: 'detached' });
+});
+
+test('a line that is typed while a client joins stands alone, and keys leave the field', async ({
+  visit,
+}) => {
+  const she = await visit({ panels: '', at: '#play' });
+  const { keyboard } = she.page;
+  const examples = she.page.getByRole('group', { name: 'Examples' });
+  await she.seesLeader();
+
+  // The client cannot join before this script has loaded.
+  const held: Route[] = [];
+  await she.page.route(/add-member/, (route) => void held.push(route));
+  await she.request.fill('C2: put a 1');
+  await keyboard.press('Enter');
+  await expect.poll(() => held.length).toBe(1);
+
+  await keyboard.type('get a');
+  expect(await she.request.inputValue()).toBe('get a');
+  await held[0]!.continue();
+
+  await keyboard.press('Tab');
+  await keyboard.press('Escape');
+  await examples.waitFor({ state: 'detached' });
+
+  await she.request.focus();
+  await examples.waitFor();
+  await keyboard.press('F6');
+  await examples.waitFor({ state: 'detached' });
 });
 
 test('in a narrow window, the line after a sent one is typed into the field too', async ({ visit }) => {

@@ -1,7 +1,7 @@
 /** The command field, with its examples. It is in the toolbar or in the Client panel, and keeps its text in both. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { forbids } from '../../state/offers';
 import { Icon } from '../../ui/icons';
@@ -31,11 +31,12 @@ interface Props {
 }
 
 export function CommandField({ isCompact = false, children }: Props) {
-  const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const isOpen = useSignal(false);
   const refusal = useSignal<Refusal | null>(null);
-  const isSending = useRef(false);
+
+  /** The line that is being sent. That takes a moment if it adds a client. */
+  const sending = useRef<string | null>(null);
 
   /** How far the arrow keys have moved from the typed text: up to sent lines, or down to examples. */
   const recall = useRef({ offset: 0, typed: '' });
@@ -59,12 +60,14 @@ export function CommandField({ isCompact = false, children }: Props) {
   const send = async (): Promise<void> => {
     const text = line.peek();
     if (text.trim() === '') open();
-    if (text.trim() === '' || isSending.current) return;
+    if (text.trim() === '' || sending.current !== null) return;
 
-    isSending.current = true;
+    sending.current = text;
     isOpen.value = false;
-    const result = await sendLine(text).finally(() => (isSending.current = false));
+    const result = await sendLine(text).finally(() => (sending.current = null));
     if (!('do' in result)) {
+      // If the next line has replaced it, the up arrow brings it back.
+      if (line.peek() !== text) sentLines.push(text);
       refusal.value = result;
       if (result.text) open();
       return;
@@ -72,7 +75,7 @@ export function CommandField({ isCompact = false, children }: Props) {
 
     if (sentLines.at(-1) !== text) sentLines.push(text);
     ownKey.value = result.key;
-    // Adding a client takes a moment, in which the next line may have begun.
+    // The next line may have begun.
     if (line.peek() === text) edit('');
 
     // The reader has returned to the field meanwhile, and may be about to press an example.
@@ -107,7 +110,6 @@ export function CommandField({ isCompact = false, children }: Props) {
       return;
     }
 
-    if (event.key === 'Escape') isOpen.value = false;
     if (event.key !== 'ArrowUp' && event.key !== 'ArrowDown') return;
     event.preventDefault();
     move(event.key === 'ArrowUp' ? -1 : 1);
@@ -122,6 +124,9 @@ export function CommandField({ isCompact = false, children }: Props) {
         event.preventDefault();
         void send();
       }}
+      onKeyDown={({ key, isComposing }) => {
+        if (key === 'Escape' && !isComposing) isOpen.value = false;
+      }}
       onFocusOut={({ currentTarget, relatedTarget }) => {
         if (!currentTarget.contains(relatedTarget as Node | null)) isOpen.value = false;
       }}
@@ -133,7 +138,6 @@ export function CommandField({ isCompact = false, children }: Props) {
         aria-label="Request"
         aria-description="The down arrow fills in an example, and the up arrow an earlier request."
         aria-invalid={mistake !== undefined}
-        aria-describedby={mistake && id}
         placeholder={examplePut()}
         autoComplete="off"
         autoCapitalize="off"
@@ -144,6 +148,10 @@ export function CommandField({ isCompact = false, children }: Props) {
         onFocus={() => (isOpen.value = true)}
         onClick={open}
         onKeyDown={onKeyDown}
+        onBeforeInput={({ currentTarget }) => {
+          // Otherwise the next line would become part of the last one's value.
+          if (currentTarget.value === sending.current) currentTarget.value = '';
+        }}
         onInput={(event) => {
           edit(event.currentTarget.value);
           isOpen.value = true;
@@ -162,8 +170,9 @@ export function CommandField({ isCompact = false, children }: Props) {
       )}
       {isOpen.value && (
         <Popup>
+          {/* This alert returns with the focus. As the field's description too, it would be spoken twice. */}
           {mistake && (
-            <p id={id} class="wrong" role="alert">
+            <p class="wrong" role="alert">
               {mistake}
             </p>
           )}
