@@ -201,7 +201,10 @@ impl<'a> Diagnosis<'a> {
             .nodes(candidates)
             .all(|node| node.configuration() == self.links.configuration && !self.has_risky_change(node));
         let can_win = !now.is_empty() && !later.is_empty();
-        let is_sure = can_win && is_settled && timing.is_none() && !self.are_heartbeats_rare();
+
+        // Even light loss can cost each winner its leadership before it commits.
+        let is_steady = faults.loss == 0.0 && timing.is_none() && !self.are_heartbeats_rare();
+        let is_sure = can_win && is_settled && is_steady;
         let rank = if is_sure { UnderWay } else { Unknown };
         match candidacy::split(case).filter(|_| case.cluster.newest_leader().is_none()) {
             Some(term) => Cause { term, ..Cause::new(rank, SplitVote, candidates, faults) },

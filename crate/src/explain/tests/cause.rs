@@ -308,6 +308,13 @@ fn a_new_leader_that_may_have_to_remove_itself_gets_no_forecast() {
 }
 
 #[test]
+fn an_election_with_light_loss_gets_no_forecast() {
+    let cause = Frame::first(r#"{ "revision": 3, "network": { "loss": 0.2 } }"#).after(10).cause();
+
+    assert_eq!((cause.rank, cause.kind), (Unknown, Election));
+}
+
+#[test]
 fn a_slow_disk_is_blamed_if_the_quick_voters_refuse() {
     // S3 reaches three quick voters, but S2 is ahead of it. So every candidate needs S1's vote.
     let scenario = r#"{ "revision": 3, "network": { "latency_ms": [10, 10] }, "actions": [

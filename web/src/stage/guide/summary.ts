@@ -191,8 +191,7 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
 }
 
 function electionText(frame: Frame, candidates: number[], faults: string): string {
-  const { rank, loss } = frame.situation!.cause;
-  const hasForecast = rank === 'under-way' && loss === 0;
+  const hasForecast = frame.situation!.cause.rank === 'under-way';
   if (currentLeader(frame) >= 0)
     return hasForecast ? 'The others can elect a new leader.' : 'The others need a new leader.';
 
