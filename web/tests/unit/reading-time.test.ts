@@ -155,6 +155,27 @@ test('a failed cas is told, even after writes have become routine', async () => 
   expect(page.look().text).toBe('C1’s cas x 7→8 has failed.');
 });
 
+test('the loser of a race for a lock is told', async () => {
+  const page = await afterFirstPut({ ...PLAY, clients: 2, network: { latency_ms: [15, 15] } });
+  for (const client of ['C1', 'C2'])
+    await page.run.act({ ...PUT, client, op: 'compare_and_set', expect: '1', value: client });
+
+  await page.watch(LONG, says(/failed/));
+  expect(page.look().text).toBe('C2’s cas x 1→C2 has failed.');
+});
+
+test('a client that joins does not bring the general reasons back', async () => {
+  const page = await afterFirstPut();
+  const { addClient } = await import('../../src/panels/add-member');
+  const joining = addClient();
+  await page.watch(2000);
+  expect(await joining).toBe('joined');
+
+  await page.run.act(put('2'));
+  await page.watch(LONG, says(/sends put x=2/));
+  expect(page.look().text).toBe('C1 sends put x=2 to S3.');
+});
+
 test('a request for a session is worded as a noun', async () => {
   const page = await guidedPage({ ...PLAY, start_with_sessions: undefined });
   await page.watch(LONG, says(/^S3 leads term/));

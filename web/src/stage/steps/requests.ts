@@ -50,6 +50,12 @@ export function requestSteps(moment: Moment): Step[] {
   const tellsCommits = hasLayer(options.choice ?? {}, 'commit');
   const common = { story, question: { about: 'request', client, number } } as const;
 
+  if (request.answered !== null && outcome === 'fail') {
+    // A failure is news every time, so it is part of no story.
+    const what = `${requestName(request)} has failed.`;
+    return [{ ...common, id: `answered ${number}`, at: request.answered, what, story: undefined }];
+  }
+
   if (story?.brief && isOneOfSeveral(frame) && !progress.isOverdue) {
     const travel = travelOf(messages.filter(({ kind }) => kind !== KIND.HEARTBEAT));
     const timing = outcome === '' ? { ...travel, goesOn: true } : {};
@@ -65,11 +71,6 @@ export function requestSteps(moment: Moment): Step[] {
     }
     // The commit's sentence and the client's bubble have said it.
     return [{ ...answered, what: `${client} has its answer.`, story: undefined, isQuiet: tellsCommits }];
-  }
-  if (request.answered !== null && outcome === 'fail') {
-    // A failure is news every time, so it is part of no story.
-    const what = `${requestName(request)} has failed.`;
-    return [{ ...common, id: `answered ${number}`, at: request.answered, what, story: undefined }];
   }
   if (outcome !== '') return [];
 
