@@ -82,12 +82,20 @@ test('the answer about an outage keeps its cause when the run goes on', async ({
   await expect.poll(() => why.innerText()).toContain(cause);
 
   await she.play();
-  await expect.poll(() => she.clock()).toBeGreaterThan(1500);
-  await she.pause();
+  await expect.poll(() => she.clock()).toBe(1600);
+  await she.standsStill();
   expect(await why.innerText()).toContain(cause);
 
   await why.getByRole('button', { name: 'Ask here' }).click();
   await expect.poll(() => why.innerText()).toContain('No request succeeded for');
+
+  // After a repair at the answer's own moment, its cause would be false.
+  await chart(she)
+    .getByRole('button', { name: /outage · Why\?/ })
+    .click();
+  await expect.poll(() => why.innerText()).toContain(cause);
+  await (await she.opensMenu('Faults')).getByRole('button', { name: 'Repair everything' }).click();
+  await expect.poll(() => why.innerText()).not.toContain(cause);
 });
 
 test('the keyboard selects a request, whose parts add up', async ({ visit }) => {

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { Explanation, Question } from '../../engine/protocol';
 import { poll } from '../../state/poll';
 import { goTo } from '../../state/moment';
-import { ask, frame, playing } from '../../state/run';
+import { ask, changes, frame, playing } from '../../state/run';
 import { question, selected, type Pick } from '../../state/selection';
 
 /** Whether to fetch an answer even though the run plays. */
@@ -26,16 +26,14 @@ export function follow(at: number): void {
 }
 
 export function askHere(): void {
-  held.value = false;
   wanted.value = true;
+  held.value = false;
 }
 
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
-  // An outage's cause is gone once it is over, so that answer stays with its moment.
-  const staysAtItsMoment = question.about === 'outage';
-
   let answeredHash = '';
+  let answeredChanges = -1;
   answer.value = null;
   wanted.value = true;
   held.value = false;
@@ -43,18 +41,23 @@ export function syncAnswer(question: Question): () => void {
     pace: 0,
     query: () => {
       const now = frame.value;
-      if (playing.value && !staysAtItsMoment) held.value = false;
+      if (question.about === 'outage') {
+        // An outage's cause is gone once it is over. So the answer stays with its moment, until the reader changes the run.
+        held.value = !wanted.value && changes.value === answeredChanges && now?.hash !== answeredHash;
+      } else if (playing.value) held.value = false;
+
       if (playing.value && !wanted.value) return null;
       if (now === null || held.value) return null;
 
       return now.hash === answeredHash && !wanted.value ? null : { hash: now.hash, at: now.now };
     },
     ask: async ({ hash, at }, ended) => {
+      const askedChanges = changes.peek();
       const reply = await ask({ type: 'explain', question });
       answeredHash = hash;
+      answeredChanges = askedChanges;
       if (ended()) return false;
       wanted.value = false;
-      if (staysAtItsMoment) held.value = true;
       if (reply?.type === 'explained') answer.value = { at, explanation: reply.answer };
       return true;
     },
