@@ -124,8 +124,11 @@ test('a line that is typed while a client joins stands alone, and keys leave the
 
   await keyboard.type('get a');
   expect(await she.request.inputValue()).toBe('get a');
+  await keyboard.press('Enter');
   await held[0]!.continue();
+  await expect.poll(() => she.request.inputValue()).toBe('');
 
+  await keyboard.type('get b');
   await keyboard.press('Tab');
   await keyboard.press('Escape');
   await examples.waitFor({ state: 'detached' });

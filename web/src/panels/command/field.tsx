@@ -35,8 +35,8 @@ export function CommandField({ isCompact = false, children }: Props) {
   const isOpen = useSignal(false);
   const refusal = useSignal<Refusal | null>(null);
 
-  /** The line that is being sent. That takes a moment if it adds a client. */
-  const sending = useRef<string | null>(null);
+  /** The newest line that is being sent. That takes a moment if it adds a client, and the next line waits for it. */
+  const sending = useRef<{ text: string; result: Promise<unknown> } | null>(null);
 
   /** How far the arrow keys have moved from the typed text: up to sent lines, or down to examples. */
   const recall = useRef({ offset: 0, typed: '' });
@@ -57,14 +57,22 @@ export function CommandField({ isCompact = false, children }: Props) {
     open();
   });
 
+  const sendInTurn = (text: string): ReturnType<typeof sendLine> => {
+    const result = sending.current?.result.then(() => sendLine(text)) ?? sendLine(text);
+    sending.current = { text, result };
+
+    return result.finally(() => {
+      if (sending.current?.result === result) sending.current = null;
+    });
+  };
+
   const send = async (): Promise<void> => {
     const text = line.peek();
     if (text.trim() === '') open();
-    if (text.trim() === '' || sending.current !== null) return;
+    if (text.trim() === '' || text === sending.current?.text) return;
 
-    sending.current = text;
     isOpen.value = false;
-    const result = await sendLine(text).finally(() => (sending.current = null));
+    const result = await sendInTurn(text);
     if (!('do' in result)) {
       // If the next line has replaced it, the up arrow brings it back.
       if (line.peek() !== text) sentLines.push(text);
@@ -150,7 +158,7 @@ export function CommandField({ isCompact = false, children }: Props) {
         onKeyDown={onKeyDown}
         onBeforeInput={({ currentTarget }) => {
           // Otherwise the next line would become part of the last one's value.
-          if (currentTarget.value === sending.current) currentTarget.value = '';
+          if (currentTarget.value === sending.current?.text) currentTarget.value = '';
         }}
         onInput={(event) => {
           edit(event.currentTarget.value);
