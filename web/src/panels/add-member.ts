@@ -2,11 +2,21 @@
  * Adds a replica or a client in mid-run, by replaying the run as if it had been waiting all along. Until then, it takes
  * no room on the stage.
  */
-import { asSameRun } from '../stage/guide/narration';
 import { inquire } from '../state/find';
 import { goTo } from '../state/moment';
 import { isCut, linkNames } from '../state/offers';
-import { act, changes, frame, open, pauseFor, play, playing, scenarioText, settings } from '../state/run';
+import {
+  act,
+  changes,
+  frame,
+  isReopening,
+  open,
+  pauseFor,
+  play,
+  playing,
+  scenarioText,
+  settings,
+} from '../state/run';
 import { withClient, withSpare } from './settings/rewrite-scenario';
 
 /**
@@ -56,7 +66,11 @@ export async function addClient(): Promise<'joined' | 'changes-history' | 'inter
 /** Replaces the scenario, and returns whether the run is back at its moment. It is paused there. */
 async function replayWith(text: string): Promise<boolean> {
   const { now, end } = frame.peek()!;
-  if (await asSameRun(() => open(text, { keepsBranches: true, to: 0 }))) return false;
+
+  isReopening.value = true;
+  const refusal = await open(text, { keepsBranches: true, to: 0 });
+  isReopening.value = false;
+  if (refusal) return false;
 
   await goTo(end);
   if (frame.peek()?.now !== end) return false;

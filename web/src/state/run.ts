@@ -64,6 +64,9 @@ export const changes = signal(0);
 /** How many runs have been on the stage. Restarting a scenario counts as another run. */
 export const runsSeen = signal(0);
 
+/** Whether the run that is opening is the same one to the reader, with one more member. */
+export const isReopening = signal(false);
+
 const MOVES = ['act', 'step', 'back', 'jump', 'undo', 'redo'] as const;
 
 /** An action, or a move through time by hand. */

@@ -123,7 +123,7 @@ test('a line that is typed while a client joins stands alone, and keys leave the
   await expect.poll(() => held.length).toBe(1);
 
   await keyboard.type('get a');
-  expect(await she.request.inputValue()).toBe('get a');
+  await expect.poll(() => she.request.inputValue()).toBe('get a');
   await keyboard.press('Enter');
   await held[0]!.continue();
   await expect.poll(() => she.request.inputValue()).toBe('');

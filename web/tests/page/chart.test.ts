@@ -84,7 +84,7 @@ test('the answer about an outage keeps its cause when the run goes on', async ({
   await she.play();
   await expect.poll(() => she.clock()).toBe(1600);
   await she.standsStill();
-  expect(await why.innerText()).toContain(cause);
+  await expect.poll(() => why.innerText()).toContain(cause);
 
   await why.getByRole('button', { name: 'Ask here' }).click();
   await expect.poll(() => why.innerText()).toContain('No request succeeded for');
