@@ -99,8 +99,9 @@ impl Natives {
 /// Builds both sides as the page's core is built: with its profile, its optimiser, and branch hints from a short
 /// run.
 fn build_wasm(folder: &Path) -> Outcome {
-    setup::wasm_target()?;
-    setup::npm_packages()?;
+    // All benches are bundled together, and some of them import the page's core.
+    build::Build::Full.prepare_core()?;
+
     let wasm = ["--lib", "--target", "wasm32-unknown-unknown", "--profile", "wasm-release"];
     cargo_build("work", &[&wasm[..], &build::INLINE_LITTLE].concat())?;
     // The peer has no first load to keep small, so rustc may inline as usual.
