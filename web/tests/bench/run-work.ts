@@ -39,7 +39,10 @@ async function inChromium(): Promise<Sample[]> {
       const name = new URL(route.request().url()).pathname.slice(1);
       if (name === '') return route.fulfill({ contentType: 'text/html', body: '<!doctype html>' });
       const contentType = name.endsWith('.js') ? 'text/javascript' : 'application/wasm';
-      const body = name === 'measure.js' ? await readFile(new URL(name, import.meta.url)) : await file(name);
+
+      // What several benches import is bundled into `assets`.
+      const isBundled = name === 'measure.js' || name.startsWith('assets/');
+      const body = isBundled ? await readFile(new URL(name, import.meta.url)) : await file(name);
       return route.fulfill({ contentType, body });
     });
     await page.goto('http://bench/');
