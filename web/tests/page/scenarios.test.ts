@@ -176,7 +176,8 @@ test('a scenario opened late in another run starts at time 0', async ({ visit })
 });
 
 // The unit tests open all scenarios. This one picks the last of each group from the menu; the gallery's test opens a real bug.
-test('scenarios of every group of the menu open and run', async ({ visit }) => {
+// The experiment's runs take a busy machine minutes, and only a hang should fail.
+test('scenarios of every group of the menu open and run', { timeout: 480_000 }, async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   await she.setSpeed('1');
   // An experiment starts hundreds of runs, so the shortest one stands for its group.
