@@ -40,7 +40,10 @@ jobs:
           persist-credentials: false
       - uses: ./.github/actions/tools
       # A teacher's fork publishes its site after the quick tests, so that a browser update cannot block it.
-      - run: cargo xtask test ${{ github.event.repository.fork && github.ref == 'refs/heads/main' && '--quick' || '' }}
+      - run: >-
+          cargo xtask test
+          ${{ github.event_name == 'pull_request' && '--ci' || '' }}
+          ${{ github.event.repository.fork && github.ref == 'refs/heads/main' && '--quick' || '' }}
         if: ${{ !inputs.skip-tests }}
         env:
           RAFT_PLAYGROUND_NO_SKIPS: 1

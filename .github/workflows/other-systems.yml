@@ -32,7 +32,7 @@ jobs:
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
-      - run: cargo xtask test
+      - run: cargo xtask test ${{ github.event_name == 'pull_request' && '--ci' || '' }}
         env:
           # Windows' default has a short name (RUNNER~1), so tests would know one folder by two paths.
           TEMP: ${{ runner.temp }}

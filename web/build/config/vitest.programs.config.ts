@@ -4,8 +4,8 @@ import { defineConfig } from 'vitest/config';
 export default defineConfig({
   test: {
     include: ['debugger/tests/programs/*.test.ts'],
-    // One interpreter for all files.
-    maxWorkers: 1,
+    // Each worker takes the next file when it is free, and keeps one Python interpreter for all its files.
+    maxWorkers: 2,
     isolate: false,
     // Most builds run for a second, and V8 would count their calls for inlining that never pays off.
     execArgv: ['--no-wasm-inlining'],

@@ -31,7 +31,7 @@ import { longestLog, momentAt } from '../../src/what-if/figure/moment';
 import { describeLogs } from '../../src/what-if/figure/notes';
 import { sceneOfStep } from '../../src/what-if/figure/step-scene';
 import { ENGLISH } from '../../src/what-if/figure/words';
-import { randomBelow, seeds } from './random';
+import { randomBelow, sampleSize, seeds } from './random';
 import { realCore } from './real-core';
 
 /** Node cannot measure text. Half an em is about the average letter of the stage's typeface. */
@@ -226,33 +226,39 @@ describe('the essay', () => {
     },
   );
 
-  test.each(seeds(12))('a random run is drawn truly, with a rule off and on (seed %i)', (seed) => {
-    const below = randomBelow(seed);
-    const anyReplica = () => `S${below(3) + 1}`;
-    const actions = [timeOut(1, 'S1'), put(90, 'C1', 'S1', 'A')];
-    for (const [round, value] of ['B', 'C', 'D'].entries()) {
-      const [start, candidate, victim] = [200 + 400 * round, anyReplica(), anyReplica()];
-      actions.push(timeOut(start + below(40), candidate), put(start + 90, 'C1', candidate, value));
-      if (below(3) === 0) actions.push(crash(start + 60, victim), restart(start + 300, victim));
-      else actions.push(isolate(start + below(120), victim), heal(start + 300 + below(99)));
-    }
+  test.each(seeds(sampleSize(12, 4)))(
+    'a random run is drawn truly, with a rule off and on (seed %i)',
+    (seed) => {
+      const below = randomBelow(seed);
+      const anyReplica = () => `S${below(3) + 1}`;
+      const actions = [timeOut(1, 'S1'), put(90, 'C1', 'S1', 'A')];
+      for (const [round, value] of ['B', 'C', 'D'].entries()) {
+        const [start, candidate, victim] = [200 + 400 * round, anyReplica(), anyReplica()];
+        actions.push(timeOut(start + below(40), candidate), put(start + 90, 'C1', candidate, value));
+        if (below(3) === 0) actions.push(crash(start + 60, victim), restart(start + 300, victim));
+        else actions.push(isolate(start + below(120), victim), heal(start + 300 + below(99)));
+      }
 
-    const rule = ['VoteOncePerTerm', 'CandidateLogUpToDate', 'CommitOnlyCurrentTerm', 'StepDownOnHigherTerm'][
-      below(4)
-    ]!;
-    const figure: Figure = {
-      source: { replicas: 3, rules: [rule] },
-      clients: 1,
-      layers: ['terms', 'logs'],
-      columns: 4,
-      steps: [{ id: 'all', actions, ms: 1700 }],
-    };
-    for (const variant of ['off', 'on'] as const) {
-      const take = takeOf(figure, variant, () => instance);
-      expect(expectTrueLogs(figure, take)).toBeGreaterThan(0);
-      expectTrueSentences(figure, take);
-    }
-  });
+      const rule = [
+        'VoteOncePerTerm',
+        'CandidateLogUpToDate',
+        'CommitOnlyCurrentTerm',
+        'StepDownOnHigherTerm',
+      ][below(4)]!;
+      const figure: Figure = {
+        source: { replicas: 3, rules: [rule] },
+        clients: 1,
+        layers: ['terms', 'logs'],
+        columns: 4,
+        steps: [{ id: 'all', actions, ms: 1700 }],
+      };
+      for (const variant of ['off', 'on'] as const) {
+        const take = takeOf(figure, variant, () => instance);
+        expect(expectTrueLogs(figure, take)).toBeGreaterThan(0);
+        expectTrueSentences(figure, take);
+      }
+    },
+  );
 
   test.for([
     ['split-brain', 'off', 'S3 has heard no heartbeat for too long, and takes over.'],
@@ -297,50 +303,57 @@ describe('the levels', () => {
     return run;
   }
 
-  test.each(seeds(16))('a random game is drawn truly, and no label is covered (seed %i)', (seed) => {
-    const run = randomGame(seed);
-    const cast = { replicas: run.start.replicas.length, columns: Math.max(3, longestLog(run)) };
-    const [wide, narrow] = [layOutFigure(cast, false), layOutFigure(cast, true)];
+  test.each(seeds(sampleSize(16, 4)))(
+    'a random game is drawn truly, and no label is covered (seed %i)',
+    (seed) => {
+      const run = randomGame(seed);
+      const cast = { replicas: run.start.replicas.length, columns: Math.max(3, longestLog(run)) };
+      const [wide, narrow] = [layOutFigure(cast, false), layOutFigure(cast, true)];
 
-    for (const [nth, { state, message }] of run.steps.entries()) {
-      const scene = sceneOf(run, nth + 1, 1);
-      for (const [row, { log, commitIndex }] of state.replicas.entries()) {
-        const drawn = scene.replicas[row]!.log!.tiles.map((tile) => [
-          tile!.term,
-          tile!.command,
-          tile!.state === 'pending',
-        ]);
-        expect(drawn).toEqual(log.map(({ term, text }, offset) => [term, text, offset >= commitIndex]));
-      }
-      expect(scene.flights.filter(({ loss }) => loss === undefined)).toHaveLength(state.held.length);
-      if (scene.comparison) expectTrueComparison(scene.comparison, state.replicas[message!.to]!.log);
+      for (const [nth, { state, message }] of run.steps.entries()) {
+        const scene = sceneOf(run, nth + 1, 1);
+        for (const [row, { log, commitIndex }] of state.replicas.entries()) {
+          const drawn = scene.replicas[row]!.log!.tiles.map((tile) => [
+            tile!.term,
+            tile!.command,
+            tile!.state === 'pending',
+          ]);
+          expect(drawn).toEqual(log.map(({ term, text }, offset) => [term, text, offset >= commitIndex]));
+        }
+        expect(scene.flights.filter(({ loss }) => loss === undefined)).toHaveLength(state.held.length);
+        if (scene.comparison) expectTrueComparison(scene.comparison, state.replicas[message!.to]!.log);
 
-      const turn = turnOf(momentAt(run, nth + 1, 0));
-      if (message && turn > 0) {
-        const [justBefore, arrived] = [sceneOf(run, nth + 1, turn - INSTANT), sceneOf(run, nth + 1, turn)];
-        countLandings(justBefore, arrived, wide);
-        const [old, kept] = [justBefore, arrived].map(({ replicas }) => replicas[message.to]!.log!.tiles);
-        const deleted = old!.filter((tile, offset) => tile!.term !== kept![offset]?.term);
-        if (turn < 1) expect(arrived.removed!.map(({ tile }) => tile)).toEqual(deleted);
-        expect(justBefore.replicas).toEqual(sceneOf(run, nth + 1, 0).replicas);
-        expect(arrived.replicas[message.to]!.log!.tiles).toEqual(scene.replicas[message.to]!.log!.tiles);
-      }
+        const turn = turnOf(momentAt(run, nth + 1, 0));
+        if (message && turn > 0) {
+          const [justBefore, arrived] = [sceneOf(run, nth + 1, turn - INSTANT), sceneOf(run, nth + 1, turn)];
+          countLandings(justBefore, arrived, wide);
+          const [old, kept] = [justBefore, arrived].map(({ replicas }) => replicas[message.to]!.log!.tiles);
+          const deleted = old!.filter((tile, offset) => tile!.term !== kept![offset]?.term);
+          if (turn < 1) expect(arrived.removed!.map(({ tile }) => tile)).toEqual(deleted);
+          expect(justBefore.replicas).toEqual(sceneOf(run, nth + 1, 0).replicas);
+          expect(arrived.replicas[message.to]!.log!.tiles).toEqual(scene.replicas[message.to]!.log!.tiles);
+        }
 
-      for (const layout of [wide, narrow]) {
-        expect(misplaced(scene, layout)).toEqual([]);
-        expectClearWaiting(scene, layout);
+        for (const layout of [wide, narrow]) {
+          expect(misplaced(scene, layout)).toEqual([]);
+          expectClearWaiting(scene, layout);
 
-        // A comparison may displace a note, but never a role or a store.
-        const texts = textsOf(drawScene(scene, layout, ENGLISH.scene).shapes);
-        const stores = scene.replicas.flatMap(({ store }) => store?.text ?? []);
-        expect(texts.filter((text) => stores.includes(text))).toEqual(stores);
+          // A comparison may displace a note, but never a role or a store.
+          const texts = textsOf(drawScene(scene, layout, ENGLISH.scene).shapes);
+          const stores = scene.replicas.flatMap(({ store }) => store?.text ?? []);
+          expect(texts.filter((text) => stores.includes(text))).toEqual(stores);
+        }
+        for (const clock of [0.3, 0.8]) {
+          const { shapes } = drawScene(
+            sceneOf(run, nth + 1, clock, CHINESE_WORDS),
+            wide,
+            CHINESE_WORDS.scene,
+          );
+          expect(textsOf(shapes).join(' ')).not.toMatch(/[a-z]{2}/);
+        }
       }
-      for (const clock of [0.3, 0.8]) {
-        const { shapes } = drawScene(sceneOf(run, nth + 1, clock, CHINESE_WORDS), wide, CHINESE_WORDS.scene);
-        expect(textsOf(shapes).join(' ')).not.toMatch(/[a-z]{2}/);
-      }
-    }
-  });
+    },
+  );
 
   test.each([0, 1, 2])('three held messages of %i entries fit on one link', (entries) => {
     const moves: core.WhatIfMove[] = [

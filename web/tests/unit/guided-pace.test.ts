@@ -7,7 +7,7 @@ import { Session } from '../../src/engine/session';
 import { newRun } from '../../src/state/scenarios';
 import { ORDERLY } from '../clusters';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
-import { randomBelow, seeds } from './random';
+import { randomBelow, sampleSize, seeds } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
@@ -54,7 +54,7 @@ async function watchPut(page: GuidedPage, value: number): Promise<Picture[]> {
   return page.watch(LONG, isAnswered);
 }
 
-describe.each(seeds(4))('a random visit with seed %i', (seed) => {
+describe.each(seeds(sampleSize(4, 1)))('a random visit with seed %i', (seed) => {
   test('has the trace of an unguided run, and only true sentences that stay to be read', async () => {
     const below = randomBelow(seed);
     const scenario = { ...PLAY, seed, raft: { pre_vote: below(3) === 0 } };

@@ -10,7 +10,7 @@ import { isSummary } from '../../src/stage/steps/step';
 import { stepsAt } from '../../src/stage/steps/steps';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from './guided-page';
-import { randomBelow, seeds } from './random';
+import { randomBelow, sampleSize, seeds } from './random';
 
 // There is no document to style here.
 vi.mock('../../src/adopt', () => ({ adopt: vi.fn() }));
@@ -38,28 +38,31 @@ async function after(actions: Action[], scenario: object = PLAY): Promise<Guided
   return page;
 }
 
-test.for(seeds(6))('after one retry, a stuck put changes the line no more (seed %i)', async (seed) => {
-  const below = randomBelow(seed);
-  const replicas = [3, 5, 9][below(3)]!;
-  const page = await after([], { ...PLAY, seed, replicas, raft: { pre_vote: below(2) === 0 } });
+test.for(seeds(sampleSize(6, 2)))(
+  'after one retry, a stuck put changes the line no more (seed %i)',
+  async (seed) => {
+    const below = randomBelow(seed);
+    const replicas = [3, 5, 9][below(3)]!;
+    const page = await after([], { ...PLAY, seed, replicas, raft: { pre_vote: below(2) === 0 } });
 
-  // A majority fails, with or without the leader. Six seeds in a row cover every combination.
-  const fault = (['crash', 'isolate', 'pause'] as const)[seed % 3]!;
-  const first = leaderRow(page.look().frame) + (seed % 2);
-  for (let nth = 0; nth <= replicas / 2; nth++) {
-    await page.run.act({ do: fault, replica: `S${((first + nth) % replicas) + 1}` });
-  }
-  await page.run.act(PUT);
+    // A majority fails, with or without the leader. Six seeds in a row cover every combination.
+    const fault = (['crash', 'isolate', 'pause'] as const)[seed % 3]!;
+    const first = leaderRow(page.look().frame) + (seed % 2);
+    for (let nth = 0; nth <= replicas / 2; nth++) {
+      await page.run.act({ do: fault, replica: `S${((first + nth) % replicas) + 1}` });
+    }
+    await page.run.act(PUT);
 
-  const texts = textsOf(await page.watch(LONG));
-  const stuck = texts.at(-1)!;
-  expect(stuck).toMatch(/C1’s put x=1 waits, because/);
+    const texts = textsOf(await page.watch(LONG));
+    const stuck = texts.at(-1)!;
+    expect(stuck).toMatch(/C1’s put x=1 waits, because/);
 
-  const interruptions = texts.slice(texts.indexOf(stuck)).filter((text) => text !== stuck);
-  expect(interruptions.filter((text) => !text.includes('again'))).toEqual([]);
-  expect(interruptions.length).toBeLessThanOrEqual(1);
-  expect(page.pictures.filter(({ text }) => text === '').length, 'blank lines').toBe(0);
-});
+    const interruptions = texts.slice(texts.indexOf(stuck)).filter((text) => text !== stuck);
+    expect(interruptions.filter((text) => !text.includes('again'))).toEqual([]);
+    expect(interruptions.length).toBeLessThanOrEqual(1);
+    expect(page.pictures.filter(({ text }) => text === '').length, 'blank lines').toBe(0);
+  },
+);
 
 test('a put without a majority is explained, and a pause keeps the explanation', async () => {
   const page = await after([...each('crash', 'S1', 'S2', 'S4'), PUT]);

@@ -25,7 +25,7 @@ import { crosses } from '../../src/stage/input/stroke';
 import { scenarios } from '../../src/state/scenario-list';
 import { distance } from './labeled-stage';
 import { PausedRun, predictions } from './paused-frames';
-import { randomBelow, seeds } from './random';
+import { randomBelow, sampleSize, seeds } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
 import { flightsOn } from './still-flights';
@@ -148,7 +148,7 @@ test.each(predictions())('where the prediction $id stops', ({ scenario: start, s
   }
 });
 
-test.each(seeds(8))('on the events of the random run with seed %i', (seed) => {
+test.each(seeds(sampleSize(8, 3)))('on the events of the random run with seed %i', (seed) => {
   const below = randomBelow(seed);
   const run = new PausedRun(instance, JSON.stringify({ replicas: 3 + below(5), clients: 1, seed }));
   run.advance(400_000);

@@ -13,6 +13,7 @@ import type { Picture, StageMoment } from '../../src/stage/painter/picture';
 import { markScene } from '../../src/stage/replicas/scene-marks';
 import { shapeOf, SIGN_COUNT } from '../../src/stage/messages/signs';
 import { ORDERLY } from '../clusters';
+import { sampleSize } from './random';
 import { guidedPage } from './guided-page';
 import { randomVisit, type Screen } from './guided-stage';
 import { distance } from './labeled-stage';
@@ -34,91 +35,94 @@ const VISITS: [Screen, number, number][] = [
   ['phone', 40595, 9],
 ];
 
-describe.each(VISITS)('in a %s, with seed %i and %i replicas', (screen, seed, replicas) => {
-  let moments: StageMoment[];
-  beforeAll(async () => void (moments = await randomVisit(screen, seed, replicas)));
-  const everyNth = (step: number) => moments.filter((_, nth) => nth % step === 0);
+describe.each(VISITS.slice(0, sampleSize(VISITS.length, 3)))(
+  'in a %s, with seed %i and %i replicas',
+  (screen, seed, replicas) => {
+    let moments: StageMoment[];
+    beforeAll(async () => void (moments = await randomVisit(screen, seed, replicas)));
+    const everyNth = (step: number) => moments.filter((_, nth) => nth % step === 0);
 
-  test('a whole message belongs to the step, can arrive, and touches no other', () => {
-    let count = 0;
-    for (const moment of moments) {
-      const { told, flights, cuts, now, replicas: states } = moment.picture;
-      const wholes = arrange(moment).messages.filter(({ whole }) => whole);
-      count += wholes.length;
+    test('a whole message belongs to the step, can arrive, and touches no other', () => {
+      let count = 0;
+      for (const moment of moments) {
+        const { told, flights, cuts, now, replicas: states } = moment.picture;
+        const wholes = arrange(moment).messages.filter(({ whole }) => whole);
+        count += wholes.length;
 
-      for (const [nth, message] of wholes.entries()) {
-        const [from, to] = [flights[message.at + FLIGHT.FROM]!, flights[message.at + FLIGHT.TO]!];
-        const isStopped = (cuts![from]! >> to) & 1 || !states[to * REPLICA.STRIDE + REPLICA.UP];
-        const gaps = wholes
-          .slice(0, nth)
-          .map((other) => distance(boxOfMessage(message), boxOfMessage(other)));
+        for (const [nth, message] of wholes.entries()) {
+          const [from, to] = [flights[message.at + FLIGHT.FROM]!, flights[message.at + FLIGHT.TO]!];
+          const isStopped = (cuts![from]! >> to) & 1 || !states[to * REPLICA.STRIDE + REPLICA.UP];
+          const gaps = wholes
+            .slice(0, nth)
+            .map((other) => distance(boxOfMessage(message), boxOfMessage(other)));
 
-        expect(told!.messages, `at ${now}`).toContain(message.id);
-        expect(Math.max(from, to) < cuts!.length && isStopped, `at ${now}`).toBeFalsy();
-        expect(gaps, `at ${now}`).not.toContain(0);
+          expect(told!.messages, `at ${now}`).toContain(message.id);
+          expect(Math.max(from, to) < cuts!.length && isStopped, `at ${now}`).toBeFalsy();
+          expect(gaps, `at ${now}`).not.toContain(0);
+        }
       }
-    }
-    expect(count).toBeGreaterThan(50);
-  });
+      expect(count).toBeGreaterThan(50);
+    });
 
-  test('no message moves backward', () => {
-    const shares = new Map<string, number>();
-    const backward: string[] = [];
+    test('no message moves backward', () => {
+      const shares = new Map<string, number>();
+      const backward: string[] = [];
 
-    for (const moment of moments) {
-      const { picture, layout, scene } = moment;
-      for (const { id, at, share } of arrange(moment).messages) {
-        // A path changes when its ends do: in a new layout, or when a slot comes or goes.
-        const hasSlots = picture.flights[at + FLIGHT.KIND] === KIND.APPEND;
-        const slots = hasSlots && [scene.first, scene.replicas.map(({ role }) => role === 'down')];
-        const key = JSON.stringify([id, layout.order, slots]);
-        if (share < (shares.get(key) ?? 0)) backward.push(`${id} at ${picture.now}`);
-        shares.set(key, share);
+      for (const moment of moments) {
+        const { picture, layout, scene } = moment;
+        for (const { id, at, share } of arrange(moment).messages) {
+          // A path changes when its ends do: in a new layout, or when a slot comes or goes.
+          const hasSlots = picture.flights[at + FLIGHT.KIND] === KIND.APPEND;
+          const slots = hasSlots && [scene.first, scene.replicas.map(({ role }) => role === 'down')];
+          const key = JSON.stringify([id, layout.order, slots]);
+          if (share < (shares.get(key) ?? 0)) backward.push(`${id} at ${picture.now}`);
+          shares.set(key, share);
+        }
       }
-    }
-    expect(backward).toEqual([]);
-  });
+      expect(backward).toEqual([]);
+    });
 
-  test('a whole message is drawn where its sign would be', () => {
-    for (const moment of everyNth(5)) {
-      const signs = arrange(changed(moment, { told: { messages: [] } })).messages;
-      const ids = signs.map(({ id }) => id);
+    test('a whole message is drawn where its sign would be', () => {
+      for (const moment of everyNth(5)) {
+        const signs = arrange(changed(moment, { told: { messages: [] } })).messages;
+        const ids = signs.map(({ id }) => id);
 
-      for (const change of [{ told: { messages: ids } }, { marked: ids }]) {
-        const { messages } = arrange(changed(moment, change));
-        const moved = messages.filter(
-          (one, nth) => distance(boxOfMessage(one), pointBox(signs[nth]!.point)) > 0,
+        for (const change of [{ told: { messages: ids } }, { marked: ids }]) {
+          const { messages } = arrange(changed(moment, change));
+          const moved = messages.filter(
+            (one, nth) => distance(boxOfMessage(one), pointBox(signs[nth]!.point)) > 0,
+          );
+          expect(
+            moved.map(({ id }) => id),
+            `at ${moment.picture.now}`,
+          ).toEqual([]);
+        }
+      }
+    });
+
+    test.each(['paused', 'resting'] as const)('a mouse and a finger can select every %s message', (pose) => {
+      // Runs pause on events, when new entries still lie in their slots.
+      const sendsEntries = ({ picture: { flights, now } }: StageMoment) =>
+        offsetsIn(flights).some(
+          (at) => flights[at + FLIGHT.KIND] === KIND.APPEND && flights[at + FLIGHT.SENT] === now,
         );
-        expect(
-          moved.map(({ id }) => id),
-          `at ${moment.picture.now}`,
-        ).toEqual([]);
-      }
-    }
-  });
 
-  test.each(['paused', 'resting'] as const)('a mouse and a finger can select every %s message', (pose) => {
-    // Runs pause on events, when new entries still lie in their slots.
-    const sendsEntries = ({ picture: { flights, now } }: StageMoment) =>
-      offsetsIn(flights).some(
-        (at) => flights[at + FLIGHT.KIND] === KIND.APPEND && flights[at + FLIGHT.SENT] === now,
-      );
-
-    for (const moving of [
-      ...moments.filter(sendsEntries).slice(0, 5),
-      ...everyNth(pose === 'paused' ? 11 : 47),
-    ]) {
-      const moment = changed(moving, { pose });
-      for (const { id, point } of arrange(moment).messages) {
-        const when = `at ${moment.picture.now}`;
-        expect(messageAt(moment, point, REACH.touch), when).toBe(id);
-        // A mouse points at a message before it presses, and a replica's button would take the press.
-        expect(messageAt(changed(moment, { marked: [id] }), point, REACH.mouse), when).toBe(id);
-        expect(replicaAt(moment.layout, point), when).toBe(-1);
+      for (const moving of [
+        ...moments.filter(sendsEntries).slice(0, 5),
+        ...everyNth(pose === 'paused' ? 11 : 47),
+      ]) {
+        const moment = changed(moving, { pose });
+        for (const { id, point } of arrange(moment).messages) {
+          const when = `at ${moment.picture.now}`;
+          expect(messageAt(moment, point, REACH.touch), when).toBe(id);
+          // A mouse points at a message before it presses, and a replica's button would take the press.
+          expect(messageAt(changed(moment, { marked: [id] }), point, REACH.mouse), when).toBe(id);
+          expect(replicaAt(moment.layout, point), when).toBe(-1);
+        }
       }
-    }
-  });
-});
+    });
+  },
+);
 
 test.each(['light', 'dark'])('in the %s theme, every sign has a contrast of 3 to 1', (theme) => {
   const tokens = readFileSync(new URL('../../src/tokens.css', import.meta.url), 'utf8');

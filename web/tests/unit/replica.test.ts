@@ -18,7 +18,7 @@ import { writeWork } from '../../src/state/saved-work';
 import { momentAt } from '../../src/what-if/figure/moment';
 import { lossNote } from '../../src/what-if/figure/notes';
 import figureWords from '../../src/what-if/figure/words.json';
-import { randomBelow } from './random';
+import { randomBelow, sampleSize } from './random';
 import { realCore } from './real-core';
 
 beforeEach(resetIdeas);
@@ -70,9 +70,10 @@ test.for(CHAPTERS_WITH_IDEAS)(
   (chapter) => {
     const branches = branchesOf(ideasOf(chapter));
 
-    for (let seed = 0; seed < 100; seed++) {
+    const learners = sampleSize(100, 2 * branches.length);
+    for (let seed = 0; seed < learners; seed++) {
       const failed = branches[seed % branches.length]!;
-      const charged = seed < 50 ? failed : 'higher-term-request';
+      const charged = seed < learners / 2 ? failed : 'higher-term-request';
       const played = play(chapter, (branch) => (branch === failed ? charged : undefined), seeded(seed));
       expect([played.length, hasLearnedIdeasOf(chapter)], `${failed}, seed ${seed}`).toEqual([100, false]);
     }
@@ -98,8 +99,8 @@ test.for<[string, ReplicaBranch | undefined]>([
       random() < share ? (charged ?? branch) : undefined;
 
   expect(medianLength(missing(0), 1)).toBeLessThanOrEqual(42);
-  expect(medianLength(missing(0.1), 201)).toBeLessThanOrEqual(55);
-  expect(medianLength(missing(0.5), 21)).toBeGreaterThan(300);
+  expect(medianLength(missing(0.1), sampleSize(201, 41))).toBeLessThanOrEqual(55);
+  expect(medianLength(missing(0.5), sampleSize(21, 5))).toBeGreaterThan(300);
 });
 
 test('a miss brings back the rule that she broke, with new details and after another case', () => {

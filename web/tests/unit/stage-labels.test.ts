@@ -10,7 +10,7 @@ import { alongLane } from '../../src/stage/layout/lane-position';
 import { networkOf, networkSentences, singleCuts } from '../../src/stage/network/network';
 import { frameOf as sketched } from './frames';
 import { distance, labelProblems, labelsOf } from './labeled-stage';
-import { randomBelow, seeds } from './random';
+import { randomBelow, sampleSize, seeds } from './random';
 import { randomAction } from './random-action';
 import { realCore } from './real-core';
 import { frameOf } from './replies';
@@ -50,7 +50,7 @@ function withRandomRegions(frame: Frame, below: (limit: number) => number): Fram
   return { ...frame, layout: { regions, links, timeouts: [] } };
 }
 
-test.each(seeds(10))('the labels of the random run with seed %i are clear', (seed) => {
+test.each(seeds(sampleSize(10, 3)))('the labels of the random run with seed %i are clear', (seed) => {
   const below = randomBelow(seed);
   const scenario = { replicas: 3 + (seed % 5), clients: 1 + (seed % 4), seed };
   const session = new Session(

@@ -98,7 +98,7 @@ const DEPARTURES = {
   ),
 };
 
-describe('a planted bug', () => {
+describe('a planted bug in a new build', () => {
   type Name = keyof typeof BUGS;
   const names = Object.keys(BUGS) as Name[];
   let program: Required<Program>;
