@@ -16,6 +16,14 @@ const MANIFEST = 'cached-files.json';
 /** A cache gets this entry when its version becomes active. */
 const SHOWN = 'was-shown';
 
+/** On these hosts, the user's other projects may use our port at another time. */
+const IS_LOOPBACK = /^(([\w.-]+\.)?localhost\.?|127(\.\d+){3}|\[::1\])$/.test(
+  new URL(self.registration.scope).hostname,
+);
+
+/** How long a page waits to learn whose server has the port. */
+const SERVER_WAIT_MS = 500;
+
 self.addEventListener('install', (event) => {
   event.waitUntil(install());
 });
@@ -29,11 +37,48 @@ self.addEventListener('message', ({ data }) => {
 });
 
 self.addEventListener('fetch', (event) => {
-  const { method, url, headers } = event.request;
+  const { method, url, headers, destination } = event.request;
   // The builds of `raft-playground open` come in a response that outlives this worker.
   if (headers.get('accept') === 'text/event-stream') return;
-  if (method === 'GET' && url.startsWith(self.registration.scope)) event.respondWith(answer(event.request));
+  if (method !== 'GET' || !url.startsWith(self.registration.scope)) return;
+
+  const opensLocalPage = IS_LOOPBACK && destination === 'document';
+  event.respondWith(opensLocalPage ? answerUnlessReplaced(event) : answer(event.request));
 });
+
+/** A browser keeps a worker whose update fails, so our cached page would hide the other project for good. */
+async function answerUnlessReplaced(event) {
+  const replaced = unregisterIfReplaced();
+  // A slow server's project appears at the next reload.
+  event.waitUntil(replaced);
+
+  const timeout = new Promise((resolve) => setTimeout(resolve, SERVER_WAIT_MS, false));
+  const isReplaced = await Promise.race([replaced, timeout]);
+  return isReplaced ? fetch(event.request) : answer(event.request);
+}
+
+/** The caches stay, because open tabs still load their scripts from there. */
+async function unregisterIfReplaced() {
+  if (!(await isAnotherProjectServed())) return false;
+
+  await self.registration.unregister();
+  return true;
+}
+
+async function isAnotherProjectServed() {
+  try {
+    const response = await fetch('service-worker.js', { cache: 'no-store', redirect: 'manual' });
+    // A proxy answers in this way while the server behind it is down.
+    if (response.status >= 500) return false;
+
+    // Some servers send their own page for every path. Every release's worker has both of these texts.
+    const text = await response.text();
+    return !(text.startsWith('const VERSION = ') && text.includes('raft-playground '));
+  } catch {
+    // No server answers, which is what the offline copy is for.
+    return false;
+  }
+}
 
 /** If this fails, the active version stays, and the browser tries again when it next looks for an update. */
 async function install() {

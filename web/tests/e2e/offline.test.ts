@@ -41,6 +41,31 @@ test('after one visit everything works offline, even from a host without a wasm 
   await she.page.getByRole('img', { name: /^S1, follower, term 0/ }).waitFor();
 });
 
+test('another project on the same port appears, and open tabs and stored work stay', async ({
+  visit,
+  host,
+}) => {
+  const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
+  await she.picks('More', 'Theme: system');
+  await waitUntilCached(she);
+
+  for (const name of ['index.html', 'service-worker.js'])
+    host.instead.set(name, () => '<title>Other</title>');
+  const other = await she.page.context().newPage();
+  await other.goto(host.address);
+  const workers = () => other.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);
+  await expect.poll(workers).toBe(0);
+  await other.reload();
+  await expect.poll(() => other.title()).toBe('Other');
+  await other.close();
+  await she.seesLeader();
+
+  host.instead.clear();
+  await she.loadsAgain();
+  await expect.poll(() => she.item('Theme: light').count()).toBe(1);
+  await waitUntilCached(she);
+});
+
 test('a new version is offered, and loads on request', async ({ visit, host }) => {
   const she = await visit({ site: host.address, serviceWorkers: 'allow', before });
   await she.seesLeader();

@@ -49,13 +49,20 @@ function cacheOf(files: Map<string, Response>) {
 type Worker = Map<string, (event: object) => void>;
 
 function send<Result>(worker: Worker, type: string, event: object = {}): Promise<Result> {
-  return new Promise((settle) => worker.get(type)!({ ...event, waitUntil: settle, respondWith: settle }));
+  return new Promise((settle) => worker.get(type)!({ waitUntil: settle, respondWith: settle, ...event }));
 }
 
 class Browser {
   /** The caches by name, oldest first, as a browser lists them. */
   readonly stored = new Map<string, Map<string, Response>>();
-  readonly registration = { scope: SCOPE, active: null as Worker | null, waiting: null as Worker | null };
+  readonly registration = {
+    scope: SCOPE,
+    active: null as Worker | null,
+    waiting: null as Worker | null,
+    unregister: (): void => void (this.registration.active = null),
+  };
+  /** Answers every request, if it is set. */
+  server: (() => Response) | null = null;
   /** What the browser's HTTP cache answers, unless a request bypasses it. */
   readonly httpCache: Site = new Map();
   #host: Site | null = null;
@@ -76,6 +83,7 @@ class Browser {
 
   /** The host redirects every request, as some do for HTML. */
   readonly #fetch = (address: Address, { cache = '' } = {}) => {
+    if (this.server) return Promise.resolve(this.server());
     if (!this.#host) return Promise.reject(new Error('there is no network'));
 
     const name = nameOf(address);
@@ -94,7 +102,16 @@ class Browser {
       skipWaiting: () => (outcome.waits = false),
       addEventListener: worker.set.bind(worker),
     };
-    const given = { self, caches: this.#caches, fetch: this.#fetch, Response, TextDecoder, crypto };
+    const given = {
+      self,
+      caches: this.#caches,
+      fetch: this.#fetch,
+      Response,
+      TextDecoder,
+      crypto,
+      URL,
+      setTimeout: () => 0,
+    };
     runInNewContext(site.get(WORKER)!.toString(), given);
 
     this.#host = site;
@@ -117,8 +134,16 @@ class Browser {
   }
 
   async opens(at: string): Promise<string> {
-    const request = { method: 'GET', url: SCOPE + at, headers: new Headers() };
-    const response = await send<Response>(this.registration.active!, 'fetch', { request });
+    const request = {
+      method: 'GET',
+      url: this.registration.scope + at,
+      destination: 'document',
+      headers: new Headers(),
+    };
+    const response = await send<Response>(this.registration.active!, 'fetch', {
+      request,
+      waitUntil: () => undefined,
+    });
     expect(response.redirected, 'a navigation would fail').toBe(false);
     return response.text();
   }
@@ -296,4 +321,32 @@ test('offline, the page and the manual open by folder and by file name', async (
   expect(await browser.opens('manual/')).toContain('The manual of new');
   for (const at of ['manual/logs.html#histories', 'manual/logs', 'manual/logs?from=mail#histories'])
     expect(await browser.opens(at), at).toContain('Logs of new');
+});
+
+const OTHER_PAGE = 'Another project';
+const answering = (status: number) => () => new Response(OTHER_PAGE, { status });
+
+test.for([
+  { host: 'localhost:8080', what: 'status 404', server: answering(404), stays: false },
+  { host: '127.0.0.1:8080', what: 'one page for every path', server: answering(200), stays: false },
+  { host: '[::1]:8080', what: 'a redirect', server: answering(302), stays: false },
+  { host: 'app.localhost', what: 'status 401', server: answering(401), stays: false },
+  { host: 'localhost:8080', what: 'status 500', server: answering(500), stays: true },
+  { host: 'localhost:8080', what: 'no answer', server: null, stays: true },
+  {
+    host: 'localhost:8080',
+    what: 'a new release',
+    server: () => new Response(String(NEW.get(WORKER))),
+    stays: true,
+  },
+  { host: 'localhost.example.org', what: 'status 404', server: answering(404), stays: true },
+])('after $what on $host, the worker stays: $stays', async ({ host, server, stays }) => {
+  const browser = new Browser();
+  browser.registration.scope = `http://${host}/raft/`;
+  await browser.visits(OLD);
+
+  browser.server = server;
+  expect(await browser.opens('')).toBe(stays ? String(OLD.get('index.html')) : OTHER_PAGE);
+  expect(browser.registration.active !== null).toBe(stays);
+  expect(browser.versions).toEqual(['old']);
 });
