@@ -62,22 +62,41 @@ export async function serveSite(
   const chosen = port === undefined ? undefined : whole('port', port, 0, 65_535);
   // Importing this also loads Node's whole HTTP client, which would slow the start of every command and worker.
   const { createServer } = await import('node:http');
-  const server = createServer(guarded(answer));
-  signal?.addEventListener('abort', () => server.close().closeAllConnections());
-  await listen(server, chosen ?? PORTS[0], chosen ?? PORTS[1]);
-  return `http://localhost:${(server.address() as AddressInfo).port}/`;
+  const servers = { v4: createServer(guarded(answer)), v6: createServer(guarded(answer)) };
+  signal?.addEventListener('abort', () => {
+    for (const server of Object.values(servers)) server.close().closeAllConnections();
+  });
+
+  const last = chosen ?? PORTS[1];
+  for (let tried = chosen ?? PORTS[0]; ; tried++) {
+    try {
+      return `http://localhost:${await listen(servers, tried)}/`;
+    } catch (failure) {
+      if (tried < last) continue;
+      throw new Failure(
+        `cannot listen on port ${tried}: ${(failure as Error).message}. Choose another with --port`,
+      );
+    }
+  }
 }
 
-/** Listens on the first free port of a range. */
-async function listen(server: Server, port: number, last: number): Promise<void> {
+/** A browser may reach "localhost" over IPv4 or IPv6, so the port must be ours for both. Returns the port. */
+async function listen(servers: { v4: Server; v6: Server }, wanted: number): Promise<number> {
+  await once(servers.v4.listen(wanted, '127.0.0.1'), 'listening');
+  const { port } = servers.v4.address() as AddressInfo;
+
   try {
-    await once(server.listen(port, '127.0.0.1'), 'listening');
+    await once(servers.v6.listen(port, '::1'), 'listening');
   } catch (failure) {
-    if (port < last) return listen(server, port + 1, last);
-    throw new Failure(
-      `cannot listen on port ${port}: ${(failure as Error).message}. Choose another with --port`,
-    );
+    // Any other error means that this machine has no IPv6.
+    const isTaken = (failure as NodeJS.ErrnoException).code === 'EADDRINUSE';
+    if (!isTaken) return port;
+
+    servers.v4.close();
+    if (wanted !== 0) throw failure;
+    return listen(servers, 0);
   }
+  return port;
 }
 
 export function openInBrowser(address: string): void {

@@ -1,7 +1,7 @@
 //! Serves Raft Playground on localhost. The files of the page are part of the program.
 
 use std::io::{self, Read, Write};
-use std::net::{Ipv4Addr, TcpListener, TcpStream};
+use std::net::{Ipv4Addr, Ipv6Addr, TcpListener, TcpStream};
 use std::process::ExitCode;
 use std::time::Duration;
 use std::{env, thread};
@@ -48,16 +48,41 @@ fn run(arguments: &[&str]) -> Result<(), String> {
 
 /// Serves on the first free port of a range until the process is stopped.
 fn serve(first: u16, last: u16) -> Result<(), String> {
-    let addresses: Vec<_> = (first..=last).map(|port| (Ipv4Addr::LOCALHOST, port).into()).collect();
+    let mut listeners = listen(first);
+    for port in (first..=last).skip(1) {
+        listeners = listeners.or_else(|_| listen(port));
+    }
+
     let failed = |error| format!("cannot listen on port {first}: {error}. Choose another with --port");
-    let listener = TcpListener::bind::<&[_]>(&addresses).map_err(failed)?;
-    let port = listener.local_addr().map_err(failed)?.port();
+    let (v4, v6) = listeners.map_err(failed)?;
+    let port = v4.local_addr().map_err(failed)?.port();
     println!("Raft Playground is at http://localhost:{port}/ (Ctrl+C stops it)");
+
+    if let Some(v6) = v6 {
+        thread::spawn(move || accept(&v6));
+    }
+    accept(&v4);
+    Ok(())
+}
+
+/// A browser may reach "localhost" over IPv4 or IPv6, so the port must be ours for both.
+fn listen(port: u16) -> io::Result<(TcpListener, Option<TcpListener>)> {
+    let v4 = TcpListener::bind((Ipv4Addr::LOCALHOST, port))?;
+
+    match TcpListener::bind((Ipv6Addr::LOCALHOST, v4.local_addr()?.port())) {
+        Ok(v6) => Ok((v4, Some(v6))),
+        // This machine has no IPv6.
+        Err(error) if error.kind() != io::ErrorKind::AddrInUse => Ok((v4, None)),
+        Err(_) if port == 0 => listen(0),
+        Err(error) => Err(error),
+    }
+}
+
+fn accept(listener: &TcpListener) {
     for stream in listener.incoming().flatten() {
         // A failure concerns only this connection, which is closed.
         let _ = thread::Builder::new().spawn(|| answer(stream));
     }
-    Ok(())
 }
 
 /// Answers one request.

@@ -1,11 +1,11 @@
 /** The server of `open` and `serve`. Every request goes to the server that starts here. */
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { connect } from 'node:net';
+import { connect, createServer, type AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, expect, test } from 'vitest';
+import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { filesIn, serveSite } from '../../cli/site';
 import { randomBelow, seeds } from '../unit/random';
 
@@ -82,4 +82,16 @@ test.each(seeds(2))('the server outlives odd requests (seed %i)', async (seed) =
     await answerTo(line, 'Host: localhost', `${name}: ${pick('', '*', `bytes=${below(30)}-${below(30)}`)}`);
   }
   expect(await get('/')).toMatch(WHOLE_PAGE);
+});
+
+test('a port counts as busy if another program has it for IPv6 only', async ({ skip }) => {
+  const other = createServer();
+  await once(other.listen(0, '::1'), 'listening').catch(() => skip('this machine has no IPv6'));
+  onTestFinished(() => void other.close());
+
+  const { port } = other.address() as AddressInfo;
+  await expect(serveSite(files, String(port), stop.signal)).rejects.toThrow('Choose another with --port');
+
+  const overIpv6 = await fetch(address.replace('localhost', '[::1]'));
+  expect(await overIpv6.text()).toBe(PAGE);
 });
