@@ -16,7 +16,7 @@ import { readText } from '../files';
 import { advice } from './advice';
 import { readInitial } from './initial';
 import { inWords } from './text';
-import { print, Progress } from '../output';
+import { print, Progress, warn } from '../output';
 import { Failure, FOUND, OK, WRONG } from '../status';
 
 export const lin = command({
@@ -56,10 +56,11 @@ export const lin = command({
     await loadCore();
     const progress = new Progress();
     progress.write(`checking ${file} …`);
-    const [report, operations] = checked(file, text, options);
+    const [report, operations, notes] = checked(file, text, options);
     progress.clear();
     const inJson = () => `${JSON.stringify({ ...report, operations })}\n`;
     await print(values.json ? inJson() : inWords(report, operations, values.all) + advice(report));
+    for (const note of notes) warn(note);
     return { linearizable: OK, 'not linearizable': FOUND, unknown: WRONG }[report.verdict];
   },
 });
@@ -69,19 +70,19 @@ function model(name: string): 'store' | 'register' {
   throw new Failure(`--model is "${name}": expected store or register`);
 }
 
-/** The report on a history, and the operations that it refers to. */
+/** The report on a history, the operations that it refers to, and notes on how the file was read. */
 function checked(
   file: string,
   text: string,
   options: LinearizabilityOptions,
-): [LinearizabilityReport, HistoryOperation[]] {
+): [LinearizabilityReport, HistoryOperation[], string[]] {
   if (isOurs(file, text)) {
     // The core parses first, since its errors name the place.
     const report = reading(file, () => check_linearizable(withoutAnnotations(text), options));
-    return [report, (JSON.parse(text) as History).operations];
+    return [report, (JSON.parse(text) as History).operations, []];
   }
-  const history = readJepsen(file, text);
-  return [reading(file, () => check_linearizable(history, options)), history.operations];
+  const { operations, notes } = readJepsen(file, text);
+  return [reading(file, () => check_linearizable({ operations }, options)), operations, notes];
 }
 
 /** Our format is a JSON object. A JSON list of objects counts too: someone meant it as ours. */

@@ -168,6 +168,7 @@ export async function openSources(inputs: readonly Input[], validate: Validate):
   if (scan.streams.length > 0)
     notes.push('There are server logs too: open them separately to see why a leader was lost.');
   if ('playback' in first) return { playback: first.playback, notes };
+  notes.push(...(first.history.notes ?? []));
   if (!first.history.isTimed) notes.push('This history has no times: its entries are shown 1 ms apart.');
   return {
     playback: playbackOfHistory(first.name, { ...first.history, bands: [...first.history.bands, ...bands] }),

@@ -216,3 +216,11 @@ test('the built module checks a history in Node', async () => {
   expect(report.keys[0]?.misplaced).toEqual([2]);
   expect(() => checkLinearizable({} as History)).toThrow(/^history: /);
 });
+
+test('lin keeps its verdict, but says when a value is both a number and a string', async () => {
+  const history = '0 :invoke :write 4\n0 :ok :write 4\n1 :invoke :read nil\n1 :ok :read "4"\n';
+  const { status, stderr } = await lin(['-'], history);
+
+  expect(status).toBe(0);
+  expect(stderr).toContain('both as the number 4 and as the string "4"');
+});

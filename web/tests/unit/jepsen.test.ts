@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest';
+import { Edn } from '../../src/sources/histories/edn';
 import { readJepsen } from '../../src/sources/histories/jepsen';
+import { shown } from '../../src/sources/histories/value-texts';
 
 const read = (text: string) => readJepsen('history.edn', text).operations;
 
@@ -187,3 +189,31 @@ test('errors are reported with file, place and what is allowed', () => {
   }
   expect(read('[]')).toEqual([]);
 });
+
+test.for([
+  { written: '[0 4]', found: '[0 "4"]', count: 1 },
+  { written: '[0 "-1.5"]', found: '[0 -1.5]', count: 1 },
+  { written: '[4 "4"]', found: '[4 "4"]', count: 0 },
+  { written: '[0 4]', found: '[0 "5"]', count: 0 },
+])('a write of $written and a read of $found give $count notes', ({ written, found, count }) => {
+  const text = `0 :invoke :write ${written}\n1 :invoke :read ${found}\n1 :ok :read ${found}\n`;
+  expect(readJepsen('history.txt', text).notes).toHaveLength(count);
+});
+
+test.for([24, 150])('a value with %i nested maps is refused before its text is built', (depth) => {
+  const value = `${'{:a '.repeat(depth)}1${'}'.repeat(depth)}`;
+  expect(() => read(`{:process 0 :type :invoke :f :write :value ${value}}`)).toThrow(
+    'more than 100 MB as text',
+  );
+});
+
+test.for(['[]', '{}', String.raw`{:a #{1 "\"\n" {[] nil}} :b [99999999999999999999 {:c #{}}]}`])(
+  'the limit on the text of %s is exact',
+  (edn) => {
+    const value = new Edn(edn).next();
+    const text = shown(value);
+
+    expect(shown(value, text.length)).toBe(text);
+    expect(() => shown(value, text.length - 1)).toThrow('as text');
+  },
+);

@@ -13,6 +13,7 @@ export interface Annotated extends History {
   bands: Band[];
   /** False if the file only gives the order of its entries. */
   isTimed: boolean;
+  notes?: string[];
 }
 
 /** The core refuses keys that it does not know. A text that is no JSON stays, so that the core can say where. */
@@ -51,7 +52,7 @@ export function timedJepsen(file: string, text: string): Annotated {
   const times: number[] = [];
   const nemesis: Entry[] = [];
   let [now, isTimed] = [-1, false];
-  const { operations } = readJepsen(file, text, (entry) => {
+  const { operations, notes } = readJepsen(file, text, (entry) => {
     const time = Math.round(entry.time ?? NaN);
     isTimed ||= Number.isSafeInteger(time);
     now = Number.isSafeInteger(time) ? Math.max(now + 1, time) : now < 0 ? 0 : now + STEP;
@@ -62,7 +63,7 @@ export function timedJepsen(file: string, text: string): Annotated {
     operation.invoked = times[operation.invoked]!;
     if (operation.returned !== null) operation.returned = times[operation.returned]!;
   }
-  return { operations, bands: bandsOfNemesis(nemesis), isTimed };
+  return { operations, bands: bandsOfNemesis(nemesis), isTimed, notes };
 }
 
 /** Whether the function `f` ends the fault that `began`. By itself `start` begins a fault, but after `kill` it ends one. */

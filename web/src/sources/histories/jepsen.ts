@@ -2,6 +2,7 @@ import type { History, HistoryOperation } from '../../engine/pkg/raft_playground
 import { stampOf } from '../logs/lines';
 import { Edn } from './edn';
 import { Unreadable } from '../input';
+import { shown, ValueTexts } from './value-texts';
 
 // Histories as Jepsen writes them, in the order of time: each entry is an invocation, or its completion by the same
 // process. `history.edn` has a map for each. `history.txt` and Jepsen's log have a line for each, with process, type,
@@ -51,15 +52,35 @@ type Pair = [invocation: Entry, completion?: Entry];
  * A history of Jepsen. Times are the places of its maps, counted from 0, or the numbers of its lines. What failed is left
  * out, since Jepsen says of it that it did not happen; what nemeses do is too. `onEntry` sees every entry.
  */
-export function readJepsen(file: string, text: string, onEntry?: (entry: Entry) => void): History {
+export function readJepsen(
+  file: string,
+  text: string,
+  onEntry?: (entry: Entry) => void,
+): History & { notes: string[] } {
   try {
     const pairs = pairsOf(text, onEntry);
     const isKeyed = pairs.every(([invocation]) => hasTuple(invocation));
-    return { operations: pairs.map((pair) => operation(pair, isKeyed, text)) };
+
+    const texts = { key: new ValueTexts(), value: new ValueTexts() };
+    const operations = pairs.map((pair) => operation(pair, isKeyed, text, texts));
+    return { operations, notes: notesOn(texts) };
   } catch (thrown) {
     if (thrown instanceof Unreadable) throw new Unreadable(`${file}: ${thrown.message}`);
     throw thrown;
   }
+}
+
+type Texts = Record<'key' | 'value', ValueTexts>;
+
+function notesOn(texts: Texts): string[] {
+  const notes: string[] = [];
+  for (const [what, { ambiguous }] of Object.entries(texts)) {
+    if (ambiguous === undefined) continue;
+    notes.push(
+      `This history has a ${what} both as the number ${ambiguous} and as the string "${ambiguous}". They count as equal here, but Jepsen tells them apart, so its verdict may differ.`,
+    );
+  }
+  return notes;
 }
 
 /** The operations that did not fail, in the order in which they ended. */
@@ -213,22 +234,32 @@ function hasTuple({ f, key, value }: Entry): boolean {
   return value.length === 3 || (value.length === 2 && Array.isArray(value[1]));
 }
 
-function operation([invocation, completion]: Pair, isKeyed: boolean, text: string): HistoryOperation {
+function operation(
+  [invocation, completion]: Pair,
+  isKeyed: boolean,
+  text: string,
+  texts: Texts,
+): HistoryOperation {
   const { f, at, process, value } = invocation;
   const [key, ...parts] = isKeyed ? (value as unknown[]) : [invocation.key, value];
   const asked = parts.length === 2 ? parts : parts[0];
   const op = ops[f]!;
-  const of = { client: process, op, key: textOf(key) ?? '', invoked: at };
+  const of = { client: process, op, key: texts.key.of(key) ?? '', invoked: at };
   const returned = completion?.type === 'ok' ? completion.at : null;
   if (op === 'get' && returned !== null) {
     const found = answer(completion!, isKeyed, text);
     if (isEmptyRead(f, found)) return { ...of, returned, outcome: 'unknown' };
-    return { ...of, result: textOf(found), returned, outcome: 'ok' };
+    return { ...of, result: texts.value.of(found), returned, outcome: 'ok' };
   }
   const outcome = returned === null ? 'unknown' : 'ok';
   // To write nil is to leave no value.
   if (op === 'put' && asked === null) return { ...of, op: 'delete', returned, outcome };
-  return { ...of, ...written(op, asked, (message) => wrong(text, invocation, message)), returned, outcome };
+  return {
+    ...of,
+    ...written(op, asked, texts.value, (message) => wrong(text, invocation, message)),
+    returned,
+    outcome,
+  };
 }
 
 /** What a get has read. */
@@ -242,10 +273,11 @@ function answer(completion: Entry, isKeyed: boolean, text: string): unknown {
 function written(
   op: HistoryOperation['op'],
   value: unknown,
+  texts: ValueTexts,
   complain: (message: string) => Unreadable,
 ): Pick<HistoryOperation, 'value' | 'expected'> {
   const needed = (one: unknown): string => {
-    const found = textOf(one);
+    const found = texts.of(one);
     if (found === null) throw complain(':value is nil: expected a value');
     return found;
   };
@@ -255,24 +287,7 @@ function written(
     throw complain(`:value is ${shown(value)}: a cas needs [expected new]`);
   }
   const [expected, then] = value as unknown[];
-  return { expected: textOf(expected), value: needed(then) };
-}
-
-/** A value as text; null for nil. */
-function textOf(value: unknown): string | null {
-  if (value === null || value === undefined) return null;
-  return typeof value === 'string' ? value : typeof value === 'bigint' ? String(value) : shown(value);
-}
-
-function shown(value: unknown): string {
-  return value === undefined ? 'missing' : JSON.stringify(value, distinct);
-}
-
-/** Maps and sets would all be "{}" in JSON, and what is greater than its numbers has none. */
-function distinct(_: string, value: unknown): unknown {
-  if (typeof value === 'bigint') return String(value);
-  if (value instanceof Map) return { map: [...value].map(shown).sort() };
-  return value instanceof Set ? { set: [...value].map(shown).sort() } : value;
+  return { expected: texts.of(expected), value: needed(then) };
 }
 
 const wrong = (text: string, { offset }: Entry, message: string): Unreadable =>
