@@ -104,11 +104,20 @@ fn complaint(text: &str, error: &serde_json::Error) -> BadInput {
         "the text is empty"
     } else if error.is_eof() {
         "the text ends in the middle of the JSON"
+    } else if is_at_comment(text, error) {
+        "JSON does not allow comments: remove this one"
     } else {
         "invalid JSON from here on: look for a missing or extra comma, colon, quote or bracket, a \
          number out of range, or more than 127 levels of nesting"
     };
     BadInput::new(format!("line {}, column {}", error.line(), error.column()), message.into())
+}
+
+fn is_at_comment(text: &str, error: &serde_json::Error) -> bool {
+    // Lines and columns count from 1, and a column is a byte.
+    let line = text.as_bytes().split(|&byte| byte == b'\n').nth(error.line().saturating_sub(1));
+    let rest = line.and_then(|line| line.get(error.column().saturating_sub(1)..));
+    matches!(rest, Some([b'/', b'/' | b'*', ..] | [b'#', ..]))
 }
 
 impl<'de> Deserialize<'de> for Json {

@@ -25,6 +25,22 @@ fn refusal(text: &str) -> String {
 }
 
 #[test]
+fn a_scenario_may_name_its_schema_but_only_at_the_top() {
+    assert_eq!(read(r#"{"$schema": "scenario.schema.json", "replicas": 3}"#), read(r#"{"replicas": 3}"#));
+    assert!(complaint(r#"{"raft": {"$schema": ""}}"#).contains("unknown key"));
+}
+
+#[test]
+fn a_comment_is_named_as_the_cause() {
+    for text in
+        ["// mine\n{}", "{\r\n \"title\": \"é\", /* mine */ }", "{\"seed\": 1 # mine\n}", "{} // mine"]
+    {
+        assert!(complaint(text).contains("does not allow comments"), "{text}");
+    }
+    assert!(complaint(r#"{"title": "// mine",}"#).contains("extra comma"));
+}
+
+#[test]
 fn an_empty_object_is_the_default_scenario() {
     assert_eq!(read("{}"), Scenario::default());
     for section in ["raft", "network", "disk", "asking", "workload"] {
