@@ -13,10 +13,15 @@ export function oneFile(command: string, what: string, [file, ...more]: string[]
 /** The latest time in any run, in ms. Scenarios have the same limit. */
 const LATEST = 1e9;
 
+/** Such as 5s or 250ms. */
+export const TIME_WITH_UNIT = /^(\d*\.?\d+) ?(ms|s)$/;
+
 /** Parses an option that holds a time in ms. */
 export function moment(name: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
-  const value = numeral(text);
+
+  const [, amount = text, unit] = TIME_WITH_UNIT.exec(text) ?? [];
+  const value = unit === 's' ? Number(`${amount}e3`) : numeral(amount);
   if (value >= 0 && value <= LATEST) return value;
   throw new Failure(`--${name} is "${text}": expected a number from 0 to ${LATEST}`);
 }

@@ -9,7 +9,7 @@ import type {
   Violation,
 } from '../../src/engine/protocol';
 import { byLength, stallText, type Stall } from '../../src/engine/stalls';
-import { moment, oneFile, reading, seedOf } from '../arguments';
+import { moment, oneFile, reading, seedOf, TIME_WITH_UNIT } from '../arguments';
 import { command } from '../command';
 import { flag, value } from '../options';
 import { loadCore } from '../core';
@@ -117,9 +117,9 @@ function outcomeOf(core: Core, now: number, becameTrue: boolean | null): Outcome
   };
 }
 
-/** Whatever is no number is a predicate. */
+/** Whatever is not a time is a predicate. */
 function readUntil(text: string | undefined): { ms?: number | undefined; predicate: string | null } {
-  const isPredicate = text !== undefined && Number.isNaN(Number(text));
+  const isPredicate = text !== undefined && Number.isNaN(Number(text)) && !TIME_WITH_UNIT.test(text);
   return isPredicate ? { predicate: text } : { ms: moment('until', text), predicate: null };
 }
 

@@ -119,7 +119,7 @@ test('run prints its figures as text or JSON', async () => {
   expect(outcome).toMatchObject({ seed: 7, until_ms: 2000, violation: null, linearizable: 'linearizable' });
   expect(outcome['hash']).toMatch(/^[0-9a-f]{16}$/);
   expect(status).toBe(0);
-  const words = (await call(['run', file, '--seed', '7', '--until', '2000'])).stdout;
+  const words = (await call(['run', file, '--seed', '7', '--until', '2s'])).stdout;
   expect(words).toContain('invariants  all held');
   expect(words).toContain(`hash        ${String(outcome['hash'])}`);
   expect(await call(['run', `${scenarios}rules/majority-of-voters.json`])).toMatchObject({ status: 1 });
