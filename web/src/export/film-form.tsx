@@ -1,8 +1,9 @@
 /** The form that chooses a film's time range and speed. */
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { Select } from '../ui/select';
 import { frame, settings, speed } from '../state/run';
 import { SPEEDS, speedName } from '../state/transport';
+import { useId } from '../ui/use-id';
 import { filmType, saveFilm } from './recording';
 import { lengthOf, seconds, spanOf, type Span } from './span';
 import { doing } from './work';

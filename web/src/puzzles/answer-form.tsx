@@ -1,6 +1,6 @@
 /** The form for a generated puzzle's answer. The essay shows it too, so it needs none of the playground's styles. */
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
+import { useId } from '../ui/use-id';
 import { longestLog } from './edits';
 import { marked, type Mark } from './picture';
 import type { GeneratedPuzzle, Puzzle, PuzzleAnswer, PuzzleMark } from './types';

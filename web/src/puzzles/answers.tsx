@@ -1,7 +1,7 @@
 /** The answers about the drawn logs. Each has a short form that is always visible, and one is expanded. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId } from 'preact/hooks';
+import { useEffect } from 'preact/hooks';
 import type { Topic } from '../share/puzzle-link';
 import { notifyError } from '../state/notices';
 import { logsForTask } from '../state/puzzles';
@@ -13,6 +13,7 @@ import { chosenCandidate, entriesExcept, pointed, pointsAt, shownCandidate, type
 import { namesOf } from '../share/puzzle-words';
 import { marked } from './picture';
 import { QUESTION_TITLES } from '../share/puzzle-questions';
+import { useId } from '../ui/use-id';
 import { Searcher } from './solver';
 import { showRun } from './stage';
 import type { PuzzleLimits } from './types';

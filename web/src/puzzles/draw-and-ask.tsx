@@ -1,8 +1,9 @@
 /** "Draw and ask": the editor of logs beside the answers about them. */
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { notifyError } from '../state/notices';
 import { Icon } from '../ui/icons';
 import { Menu } from '../ui/menu';
+import { useId } from '../ui/use-id';
 import { Answers } from './answers';
 import {
   draw,

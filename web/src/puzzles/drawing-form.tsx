@@ -1,12 +1,13 @@
 /** Lets a teacher turn their own logs into a question, for an assignment or an exam. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useId, useMemo } from 'preact/hooks';
+import { useEffect, useMemo } from 'preact/hooks';
 import type { Refusable } from '../engine/core';
 import { readPuzzleLink } from '../share/puzzle-link';
 import { Select } from '../ui/select';
 import { lastDrawing, unambiguous } from './stored-logs';
 import { LogsFigure } from './logs-figure';
 import { QUESTIONS, type DrawnQuestion, type QuestionId } from '../share/puzzle-questions';
+import { useId } from '../ui/use-id';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from './solver';
 import type { GeneratedPuzzle, Puzzle } from './types';
 

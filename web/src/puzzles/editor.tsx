@@ -1,6 +1,6 @@
 /** Edits the drawn logs: a grid with a cursor, keys for the terms, and the settings of the cursor's replica. */
 import { signal } from '@preact/signals';
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { room } from '../panels/view';
 import { Switch } from '../ui/fields';
 import { colours } from '../ui/format';
@@ -8,6 +8,7 @@ import { Icon } from '../ui/icons';
 import { Select } from '../ui/select';
 import { draw, drawn } from './board';
 import { captionOf, highestTerm } from '../share/puzzle-words';
+import { useId } from '../ui/use-id';
 import { logOf, longestLog, withNewReplica } from './edits';
 import { withoutEntry, withoutReplica, withReplica, withTerm } from './edits';
 import { indexesOf, LogsPicture, placeOver } from './logs-figure';

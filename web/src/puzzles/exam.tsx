@@ -1,7 +1,7 @@
 /** Lets a teacher print variants of an exam, with their answer keys. */
 import { signal, useSignal } from '@preact/signals';
 import { render } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { writeStorage, readStorage } from '../state/storage';
 import { notify, notifyError } from '../state/notices';
@@ -23,6 +23,7 @@ import {
 import { ExamSheet, KeySheet, KeyTable, type SheetHead } from './exam-sheets';
 import css from './exam.css?inline';
 import { DIFFICULTIES, QUESTION_TITLES, QUESTIONS } from '../share/puzzle-questions';
+import { useId } from '../ui/use-id';
 import { generate, loadLimits, pose, randomSeed } from './solver';
 
 adopt(css);

@@ -1,10 +1,11 @@
 /** The logs of a game, the verdict on the last move, and the form for the next. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { plural } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { Select } from '../ui/select';
+import { useId } from '../ui/use-id';
 import { logOf, longestLog } from './edits';
 import { makeMove, startGame, takeBackMove, type Game } from './game';
 import { LogsFigure } from './logs-figure';

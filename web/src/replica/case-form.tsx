@@ -1,11 +1,12 @@
 /** A case while she answers it. It knows no right answer, so assignments use it too. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import { replicaName } from '../engine/packed';
 import type { ReplicaAnswer, ReplicaCase } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { Icon } from '../ui/icons';
 import { useLiveOnceUsed } from '../ui/live-once-used';
+import { useId } from '../ui/use-id';
 import { blankAnswer, changesText, controlsOf, isRequest, shownControlsOf, type Control } from './answer';
 import { CasePicture } from './case-picture';
 import { markTaught, wasTaught } from './progress';

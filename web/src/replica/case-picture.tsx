@@ -1,10 +1,11 @@
 /** A case: the arriving message, and all that the replica knows, as her answer leaves it. */
-import { useId, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { replicaName } from '../engine/packed';
 import type { ReplicaCase } from '../engine/pkg/raft_playground';
 import { useIsNarrow } from '../stage/figure/view';
 import { filled } from '../ui/filled';
 import { useWords } from '../what-if/figure/words';
+import { useId } from '../ui/use-id';
 import { ROLES } from './answer';
 import { Circle, Mark } from './drawings';
 import { Indexes } from './indexes';

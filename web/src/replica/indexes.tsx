@@ -1,6 +1,6 @@
 /** Her indexes, each as a line of dots below her log. A dot stands at the end of its entry. */
-import { useId } from 'preact/hooks';
 import { replicaName } from '../engine/packed';
+import { useId } from '../ui/use-id';
 import { controlsOf, indexAfter, withIndex, type IndexName } from './answer';
 import { Mark } from './drawings';
 import { letterOf, type CaseView } from './view';

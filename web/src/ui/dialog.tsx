@@ -1,6 +1,6 @@
 /** A native dialog, open while it is rendered. Closing restores the focus, unless that has moved. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { isModal, openDialog } from './dialogs';
 import css from './dialogs.css?inline';
@@ -9,6 +9,7 @@ import { ManualLink } from './manual-link';
 import type { ManualTopic } from './manual-topics';
 import { Notices } from './notices';
 import type { Signal } from '@preact/signals';
+import { useId } from './use-id';
 
 adopt(css);
 

@@ -1,12 +1,13 @@
 /** Shared form fields: a label, a control, a unit, and an error that names the valid range. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { adopt } from '../adopt';
 import css from './fields.css?inline';
 import { readNumber, type Limits } from './format';
 import type { SelectProps } from './select';
 import { Slider } from './slider';
+import { useId } from './use-id';
 
 adopt(css);
 

@@ -1,10 +1,11 @@
 /** A button with a menu below it, as a native popover. */
 import type { ComponentChildren, ComponentType } from 'preact';
-import { useId, useRef, useState } from 'preact/hooks';
+import { useRef, useState } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { Icon, type IconName } from './icons';
 import css from './menu.css?inline';
 import { notifyAboutMoment } from '../state/run';
+import { useId } from './use-id';
 
 adopt(css);
 

@@ -1,5 +1,6 @@
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import { readNumber, type Limits } from './format';
+import { useId } from './use-id';
 
 interface RangeFieldProps extends Limits {
   label: string;

@@ -1,6 +1,6 @@
 /** An assignment's "What if?" task: the student's answer, and the teacher's view of a submitted run. */
-import { useId } from 'preact/hooks';
 import type { WhatIfGame, WhatIfResponse, WhatIfTask } from '../engine/pkg/raft_playground';
+import { useId } from '../ui/use-id';
 import { ChangeDiff } from './diff';
 import { Player } from './figure/player';
 import { FreeGame } from './free-game';

@@ -270,3 +270,27 @@ test('a link to a paragraph that is gone opens its chapter', async ({ open }) =>
   await page.evaluate(() => void (location.hash = '#commit-p999'));
   await expect.poll(() => page.locator('#commit > h2').evaluate(isInView)).toBe(true);
 });
+
+test('with all cards mounted, no ID repeats, and no radio group spans two cards', async ({ open }) => {
+  const page = await open({ at: 'raft.html', reducedMotion: 'reduce' });
+  await page.evaluate(() => document.querySelectorAll('details').forEach((details) => (details.open = true)));
+
+  for (const card of await page.locator('figure.challenge, figure.cases, figure.closing-puzzle').all()) {
+    await card.scrollIntoViewIfNeeded();
+    await card.locator('button').first().waitFor({ state: 'attached' });
+  }
+
+  const { ids, groups } = await page.evaluate(() => {
+    const groupsIn = (card: Element) =>
+      new Set(Array.from(card.querySelectorAll<HTMLInputElement>('[type="radio"]'), ({ name }) => name));
+    const cards = [...document.querySelectorAll(':is(figure, .ask):not(figure *, .ask *)')];
+    return {
+      ids: Array.from(document.querySelectorAll('[id]'), ({ id }) => id),
+      groups: cards.flatMap((card) => [...groupsIn(card)]),
+    };
+  });
+  const repeated = (names: string[]) => names.filter((name, nth) => names.indexOf(name) < nth);
+
+  expect(groups.length).toBeGreaterThanOrEqual(5);
+  expect({ ids: repeated(ids), groups: repeated(groups) }).toEqual({ ids: [], groups: [] });
+});

@@ -1,11 +1,11 @@
 /** One of a teacher's questions, with the student's answer. In practice, it also shows the verdict, the key and its reason. */
-import { useId } from 'preact/hooks';
 import type { AnswerKey, AskView, GradedItem } from '../../engine/exercise-protocol';
 import { readingOf } from '../../share/typed-number';
 import { count, plural } from '../../ui/format';
 import { GrowingText } from '../../ui/growing-text';
 import { lengthOf } from '../answers/sheet';
 import { rightAnswerOf } from '../../grading/right-answer';
+import { useId } from '../../ui/use-id';
 import { TextWithTables } from './tables';
 
 interface Props {

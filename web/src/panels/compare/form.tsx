@@ -1,10 +1,11 @@
 /** What varies, over how many seeds, and for how long. A change starts the comparison again. */
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { CompareOptions, VaryChoice } from '../../engine/pkg/raft_playground.js';
 import { pauseFor } from '../../state/run';
 import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { RaftSelect } from '../settings/raft-choice';
+import { useId } from '../../ui/use-id';
 import { switchRaft } from './stage';
 import { changeOptions, choices, refusal, result } from './state';
 

@@ -1,9 +1,10 @@
 /** An expression field with a completion menu. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import type { Suggestion } from '../../engine/find-protocol';
 import type { BadInput } from '../../engine/protocol';
 import { adopt } from '../../adopt';
+import { useId } from '../../ui/use-id';
 import css from './expression.css?inline';
 
 adopt(css);

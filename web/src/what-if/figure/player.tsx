@@ -1,6 +1,6 @@
 /** A finished run, step by step. If it loses data or wins a level, a switch replays the same moves under Raft's own rules. */
 import type { ComponentChildren } from 'preact';
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfRun, WhatIfStep } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
 import { PlaybackButtons } from '../../ui/playback-buttons';
@@ -11,6 +11,7 @@ import { Picture } from './picture';
 import { Result, type Level } from './result';
 import { useWords } from './words';
 import { prefersStill } from '../../state/motion';
+import { useId } from '../../ui/use-id';
 
 interface Props {
   game: WhatIfGame;
