@@ -6,7 +6,7 @@ import { readCourseFile, readCourseLink, withoutEarlierTasks, withoutKeys } from
 import { readProgramFile } from '../share/shared-program';
 import { assignmentKey, course, COURSE_KEY, storedAssignments, storedCourse } from '../site/assignment';
 import { activities } from '../state/learning';
-import { notify, notifyError } from '../state/notices';
+import { notify, notifyError, ScopedNotices } from '../state/notices';
 import { objectIn, readWork, writeWork } from '../state/saved-work';
 import { allStudents, listedKey } from '../state/student';
 import { rememberStep } from '../state/step-titles';
@@ -143,6 +143,13 @@ function withKnownIdentity(read: Course): Course {
   return known === identity ? read : { ...read, identity: known };
 }
 
+const versionNotices = new ScopedNotices();
+
+// The notice is about the list of tasks, and would cover an open task's buttons.
+openDialog.subscribe((dialog) => {
+  if (dialog === null) versionNotices.end();
+});
+
 function take(read: Course | BadInput, from?: string): boolean {
   if ('place' in read) {
     notifyError(read, from);
@@ -158,7 +165,7 @@ function take(read: Course | BadInput, from?: string): boolean {
   const textOf = (one: Course | null) => JSON.stringify(one && withoutKeys(one));
   if (before !== null && textOf(before) !== textOf(after)) {
     const undo = { text: 'Undo', press: () => openCourse(before) };
-    notify(
+    versionNotices.notify(
       `This version of “${assignment.title}” replaces the one that you had. The list marks any task to answer again.`,
       'info',
       undo,

@@ -61,6 +61,12 @@ export function storedAssignment(id: string): Assignment | null {
   };
 }
 
+/** This browser's version of an assignment, whether or not it is in the form. */
+export function browserVersionOf(id: string | undefined): Assignment | null {
+  if (id === knownIdentity()) return { form: formNow(), salt: salt.value, shared: sharedVersion.value };
+  return id === undefined ? null : storedAssignment(id);
+}
+
 export function otherAssignments(): { id: string; title: string }[] {
   const keys = workKeys().filter((key) => key.startsWith(PREFIX));
   const ids = keys.map((key) => key.slice(PREFIX.length)).filter((id) => id !== knownIdentity());

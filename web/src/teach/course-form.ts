@@ -1,7 +1,15 @@
 /** The form for setting up a course. It survives a reload, and all tabs share it. */
 import { batch, computed, signal } from '@preact/signals';
 import type { Budget } from '../lessons/exercise/bundled-exercises';
-import { isValidPoints, nameOf, stepAt, type Course, type CourseStep, type Points } from '../share/course';
+import {
+  idOfStep,
+  isValidPoints,
+  nameOf,
+  stepAt,
+  type Course,
+  type CourseStep,
+  type Points,
+} from '../share/course';
 import type { UnknownFields } from '../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../state/saved-work';
 
@@ -69,6 +77,11 @@ export const formNow = (): CourseForm => ({
   counts: counts.value,
   added: added.value,
 });
+
+/** The IDs of the graded tasks. */
+export function idsInForm(form: CourseForm): string[] {
+  return [...form.exercises, ...form.own.map(({ id }) => id), ...form.steps.map(idOfStep)];
+}
 
 export function removeOwn(id: string): void {
   own.value = own.value.filter((other) => other.id !== id);

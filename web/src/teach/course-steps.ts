@@ -45,8 +45,7 @@ export function addStep(file: string, text: string): FeedbackMessage {
     );
   const before = steps.value.find((other) => idOfStep(other) === id);
   const replaced = before && 'text' in before && before.text !== added.text && nameOfStep(before.text);
-  removeStep(id);
-  steps.value = [...steps.value, added];
+  steps.value = before ? steps.value.with(steps.value.indexOf(before), added) : [...steps.value, added];
   const instead = replaced ? `. It replaces “${replaced.title}”, which had the same id` : '';
   return { text: `“${title}” is now in your assignment${instead}.`, good: true };
 }

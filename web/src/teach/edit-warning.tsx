@@ -2,21 +2,13 @@
 import type { Course } from '../share/course';
 import { COURSE_FILE_ENDING, courseFileOf } from '../share/course-link';
 import { download, fileName } from '../ui/download';
-import { salt, saltOf } from './salts';
+import { isOtherSalt, salt } from './salts';
 import { bundled, tasksSetUp } from './set-up';
 import { dismissShared, sharedVersion } from './shared-version';
 import { taskChanges } from './task-changes';
 import { ensureIdentity } from './assignments';
 
 const MAX_LINES = 4;
-
-function hasOtherSalt(shared: Course): boolean {
-  const now = salt.value.trim().normalize();
-  if (shared.key === undefined) return now !== '';
-
-  const earlier = saltOf(shared);
-  return earlier !== undefined && earlier.trim().normalize() !== now;
-}
 
 function saveEarlier(shared: Course): void {
   const name = `${fileName(shared.title, 'course')}-earlier${COURSE_FILE_ENDING}`;
@@ -33,7 +25,7 @@ export function EditWarning() {
   if (shared === null || bundled.value.length === 0) return null;
 
   const changes = taskChanges(shared, tasksSetUp(bundled.value), bundled.value);
-  if (hasOtherSalt(shared)) changes.unshift('Changed: the salt');
+  if (isOtherSalt(shared, salt.value)) changes.unshift('Changed: the salt');
   if (changes.length === 0) return null;
 
   return (

@@ -29,13 +29,14 @@ import {
   wrong,
   wrongSalt,
 } from './hand-ins';
+import { droppedAssignmentWarning, droppedTaskWarning } from './dropped-versions';
 import { course, isReadyHomework, results, setUpCourse } from './graded-assignment';
 import { choices, choose } from './grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
 import { view, type View } from './marking/queue';
 import { SaveMarksButton } from './marking/status';
 import { OtherAssignments } from './other-assignments';
-import { FilePicker, GRADING_FILES } from './parts';
+import { CheckedWarning, FilePicker, GRADING_FILES } from './parts';
 import { RosterPart } from './roster-part';
 import { SaltField } from './salt-field';
 import { canExport, exportFiles, exportSheet, gradedNames } from './sheet-state';
@@ -116,6 +117,8 @@ export function HandIns() {
         </div>
       </div>
       <CourseInfo />
+      <CheckedWarning check={droppedAssignmentWarning} />
+      <CheckedWarning check={droppedTaskWarning} />
       <OtherAssignments />
       <ul class="wrong" role="alert">
         {wrong.value.map((line) => (

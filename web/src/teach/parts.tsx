@@ -1,4 +1,5 @@
 /** Controls shared by the tabs of the teachers' place. */
+import { useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { FeedbackMessage } from './set-up';
 
@@ -37,6 +38,26 @@ export function Feedback({ of: { text, good, link, remedy, warning } }: { of: Fe
         />
       ) : null}
     </>
+  );
+}
+
+/** Shows the warning that `check` gives. It runs again when a signal changes that it read before its first `await`. */
+export function CheckedWarning({ check }: { check: () => Promise<string | null> }) {
+  const warning = useSignal<string | null>(null);
+
+  useSignalEffect(() => {
+    let isCurrent = true;
+    void check().then((text) => {
+      if (isCurrent) warning.value = text;
+    });
+    return () => void (isCurrent = false);
+  });
+
+  if (warning.value === null) return null;
+  return (
+    <p class="wrong" role="alert">
+      {warning.value}
+    </p>
   );
 }
 

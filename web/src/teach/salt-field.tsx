@@ -1,8 +1,8 @@
 /** The field for the salt of an assignment that already has one. */
 import type { ComponentChildren } from 'preact';
-import { useId } from 'preact/hooks';
 import { MAX_SALT_LENGTH } from '../share/salt-spellings';
 import { AskFirst } from '../ui/fields';
+import { useId } from '../ui/use-id';
 import { FilePicker } from './parts';
 import { forgetSaltFiles, saltInFile } from './salt-files';
 import { isFilesOnly } from './salt-storage';

@@ -112,3 +112,12 @@ function isPublishedSalt(value: unknown): value is PublishedSalt {
   const { title, key, salt } = (value ?? {}) as Partial<PublishedSalt>;
   return [title, key, salt].every((text) => typeof text === 'string');
 }
+
+/** Whether this browser knows that the assignment was made with another salt than `typed`. */
+export function isOtherSalt(course: Course, typed: string): boolean {
+  const now = typed.trim().normalize();
+  if (course.key === undefined) return now !== '';
+
+  const earlier = saltOf(course);
+  return earlier !== undefined && earlier.trim().normalize() !== now;
+}

@@ -1,5 +1,4 @@
 /** The "Your assignments" tab: tasks, deadline and salt. */
-import { useId } from 'preact/hooks';
 import { Icon } from '../ui/icons';
 import { plural } from '../ui/format';
 import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
@@ -7,11 +6,22 @@ import { Intro } from '../site/cards';
 import { fetched } from '../state/parts';
 import { DropHere } from '../ui/drop-here';
 import { StorageWarning } from '../ui/storage-warning';
+import { useId } from '../ui/use-id';
 import { EditWarning } from './edit-warning';
-import { Feedback } from './parts';
+import { CheckedWarning, Feedback } from './parts';
 import { GradingOptions } from './grading-options';
 import { due, exercises, lessons, own, steps, title } from './course-form';
-import { addFiles, bundled, copyLink, missing, feedback, saveCourse, tasksSetUp, unsalted } from './set-up';
+import {
+  addFiles,
+  bundled,
+  copyLink,
+  missing,
+  feedback,
+  saveCourse,
+  saveReminder,
+  tasksSetUp,
+  unsalted,
+} from './set-up';
 import { Tasks } from './task-picker';
 import { AssignmentPicker } from './assignment-picker';
 
@@ -118,6 +128,7 @@ function Publish() {
     <div class="give-away">
       <Contents />
       <EditWarning />
+      <CheckedWarning check={saveReminder} />
       <div class="give-away-buttons">
         <button class="primary" disabled={why !== null} onClick={() => ifValid(copyLink)}>
           <Icon name="share" />

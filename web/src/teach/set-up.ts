@@ -9,10 +9,10 @@ import { isSaltName } from '../share/salt-spellings';
 import { generatedSetOf } from '../share/generated-set';
 import { copied } from '../ui/clipboard';
 import { download, fileName } from '../ui/download';
+import { plural } from '../ui/format';
 import {
   unknownCourseFields,
   idOfExercise,
-  idOfStep,
   idsOfTasks,
   isValidPoints,
   nameOf,
@@ -42,6 +42,7 @@ import {
   earlier,
   exercises,
   formNow,
+  idsInForm,
   isOrdered,
   lessons,
   markFormDownloaded,
@@ -53,16 +54,36 @@ import {
   type CourseForm,
   type OwnExercise,
 } from './course-form';
+import { compareGrading, droppedFileWarning, type Comparison } from './compare-grading';
 import { courseIn, parseExercise } from './course-files';
 import { addStep, stepsInOrder } from './course-steps';
-import { replaceVersion, sealEarlier } from './earlier-tasks';
+import { replaceVersion, sealEarlier, textBeforeEdit } from './earlier-tasks';
 import { hasKeys, keysOf, practiceWarning, resealed } from './keys';
 import { fillInSalt, saltInFile, saveSaltFile } from './salt-files';
 import { isFilesOnly } from './salt-storage';
-import { awaitingSalt, freshSalt, isBlank, storeSalt, salt, saltOf, storedSpelling } from './salts';
-import { rememberShared, sharedVersion } from './shared-version';
+import {
+  awaitingSalt,
+  freshSalt,
+  isBlank,
+  isOtherSalt,
+  knownSalts,
+  storeSalt,
+  salt,
+  saltOf,
+  storedSpelling,
+} from './salts';
+import { lastSavedVersion, rememberSaved, rememberShared, sharedVersion } from './shared-version';
 import { identityOf } from '../share/assignment-id';
-import { assignmentInForm, ensureIdentity, hasSalt, openAssignment, switchTo } from './assignments';
+import {
+  assignmentInForm,
+  browserVersionOf,
+  ensureIdentity,
+  hasSalt,
+  knownIdentity,
+  openAssignment,
+  switchTo,
+  type Assignment,
+} from './assignments';
 
 export interface FeedbackMessage {
   text: string;
@@ -85,7 +106,7 @@ computed(() => [formNow(), salt.value]).subscribe(() => {
 /** What the form still lacks, or null if it is complete. */
 export const missing = computed(() => {
   if (title.value.trim() === '') return 'Give the assignment a title.';
-  const ids = [...exercises.value, ...own.value.map(({ id }) => id), ...steps.value.map(idOfStep)];
+  const ids = idsInForm(formNow());
   const twice = ids.find((id, nth) => ids.indexOf(id) < nth);
   if (twice !== undefined) return `An exercise and a step have the same id, ${twice}. Remove one of them.`;
   if (exercises.value.length + own.value.length > COURSE_LIMITS.exercises)
@@ -143,24 +164,36 @@ export async function addOwn(
   const { id, title: name } = reply.answer;
   const before = own.value.find((other) => other.id === id);
 
-  // An edit that leaves the questions' points alone also leaves the weight that the teacher gave the task.
-  const worth = pointsOfQuestions(reply.answer);
-  const parsed = before && worth !== undefined ? await parseExercise(before.text) : null;
-  const hasSameWorth = parsed !== null && 'answer' in parsed && pointsOfQuestions(parsed.answer) === worth;
+  const weight = points.value.get(id) ?? DEFAULT_POINTS;
+  const sum = pointsOfQuestions(reply.answer);
+  const isReweighted = isValidPoints(sum) && sum !== weight && !(await hasOwnWeight(id));
 
   const replaced = replaceVersion(text, reworded);
   const exercise = { id, title: name, text: replaced.text };
   batch(() => {
     earlier.value = replaced.earlier;
     own.value = [...new Map(own.value.map((one) => [one.id, one])).set(id, exercise).values()];
-    if (isValidPoints(worth) && !hasSameWorth) points.value = new Map(points.value).set(id, worth);
+    if (isReweighted) points.value = new Map(points.value).set(id, sum);
     exercises.value = exercises.value.filter((other) => other !== id);
   });
   const isAnother = before !== undefined && before.text !== text;
   const instead = isAnother ? `. It replaces “${before.title}”, which had the same id` : '';
   const unasked = replaced.hasNewQuestion && !reworded && NEW_QUESTIONS;
-  const warning = [unasked, practiceWarning([exercise])].filter(Boolean).join(' ');
-  return { text: `“${name}” is now in your assignment${instead}.`, good: true, ...(warning && { warning }) };
+  const reweighted =
+    before && isReweighted && `The task is now worth ${plural(sum, 'point')} instead of ${weight}.`;
+  const message = { text: `“${name}” is now in your assignment${instead}.`, good: true };
+  return withWarnings(message, reweighted, unasked, practiceWarning([exercise]));
+}
+
+/** Whether the teacher gave the task another weight than the sum of its questions' points. */
+async function hasOwnWeight(id: string): Promise<boolean> {
+  const weight = points.value.get(id);
+  const text = textBeforeEdit(id);
+  if (text === undefined) return exercises.value.includes(id) && weight !== undefined;
+
+  const parsed = await parseExercise(text);
+  const sum = parsed && 'answer' in parsed ? pointsOfQuestions(parsed.answer) : undefined;
+  return (weight ?? DEFAULT_POINTS) !== (sum ?? DEFAULT_POINTS);
 }
 
 function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
@@ -174,6 +207,8 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const all = await fetched(bundledExercises);
   if (all === null) return null;
 
+  const version = browserVersionOf(identityOf(read));
+
   // The file replaces this browser's version of its assignment, so Undo has to restore that too.
   const before = assignmentInForm();
   openAssignment(identityOf(read));
@@ -182,12 +217,15 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const known = read.key === undefined ? '' : saltOf(read);
   const form = { ...formOf(read, all), identity: identityOf(read) };
   if (!switchTo({ form, salt: known ?? '', shared: read })) return null;
+  rememberSaved(read);
 
   const isSaltKnown = known !== undefined || (await fillInSalt());
   const salted = isSaltKnown ? '' : ' Drop its salt’s file too, or enter the salt.';
+  const warning = droppedFileWarning(file.name, await compareWithFile(version, read));
   return {
     text: `“${read.title}” is open for editing.${salted}`,
     good: true,
+    ...(warning && { warning }),
     remedy: {
       text: 'Undo',
       press() {
@@ -228,15 +266,54 @@ export function formOf(course: Course, all: readonly BundledExercise[]): CourseF
   };
 }
 
+/** Compares an assignment's file with this browser's version. */
+export async function compareWithFile(
+  version: Assignment | null,
+  file: Course,
+  salts = knownSalts(),
+): Promise<Comparison> {
+  if (version === null) return 'same';
+  // After a reload, the salt's field may be empty although the assignment has one.
+  if (!isBlank(version.salt) && isOtherSalt(file, version.salt)) return 'different';
+
+  const all = await fetched(bundledExercises);
+  return all ? compareGrading(version.form, formOf(file, all), all, salts) : 'unknown';
+}
+
+/** `verify`, an autograder and another browser all grade by the saved file. */
+export async function saveReminder(): Promise<string | null> {
+  const identity = knownIdentity();
+  const saved = lastSavedVersion(identity);
+  if (!saved || (await compareWithFile(browserVersionOf(identity), saved)) !== 'different') return null;
+
+  return 'Your edits change the grading, so save the assignment’s file again.';
+}
+
 async function addFile(file: File): Promise<FeedbackMessage | null> {
   try {
     const text = await textOf(file, COURSE_LIMITS.bytes);
-    const kind = kindOf(text);
-    if (kind === 'program') return addStep(file.name, text);
-    return kind === 'course' ? await loadCourse(file) : await addOwn(file.name, text);
+    return kindOf(text) === 'course' ? await loadCourse(file) : await addTaskFile(file.name, text);
   } catch (failure) {
     return { text: `${file.name}: ${(failure as Error).message}`, good: false };
   }
+}
+
+async function addTaskFile(name: string, text: string): Promise<FeedbackMessage | null> {
+  const before = formNow();
+  const message = kindOf(text) === 'program' ? addStep(name, text) : await addOwn(name, text);
+  const after = formNow();
+
+  const isNewTask = idsInForm(after).length > idsInForm(before).length;
+  if (!message?.good || isNewTask) return message;
+  return withWarnings(message, droppedFileWarning(name, await compareGrading(before, after, bundled.value)));
+}
+
+function withWarnings(
+  message: FeedbackMessage,
+  ...more: (string | false | null | undefined)[]
+): FeedbackMessage {
+  const warning = [message.warning, ...more].filter(Boolean).join(' ');
+  return warning === '' ? message : { ...message, warning };
 }
 
 /** Says what became of the salts that were just read. */
@@ -266,11 +343,9 @@ export async function addFiles(files: readonly File[]): Promise<void> {
   const aboutSalt = salts.length > 0 ? await saltMessage(salts) : null;
   if (aboutSalt && (all.length === 0 || !aboutSalt.good)) all.push(aboutSalt);
   if (all.length === 0) return;
-  const [first] = all;
-  feedback.value =
-    all.length === 1 && first
-      ? first
-      : { text: all.map(({ text }) => text).join(' '), good: all.every(({ good }) => good) };
+
+  const joined = { text: all.map(({ text }) => text).join(' '), good: all.every(({ good }) => good) };
+  feedback.value = all.length === 1 ? all[0]! : withWarnings(joined, ...all.map(({ warning }) => warning));
 }
 
 /** Builds the course and stores its salt. Reports a missing key or exercise, and returns null. */
@@ -421,10 +496,8 @@ function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
   if (made.key === undefined) return came;
 
   const risk = isFilesOnly.value ? 'this tab forgets it when it closes' : 'only this browser has it';
-  const warning = [came.warning, practiceWarning(own.value)].filter(Boolean).join(' ');
   return {
-    ...came,
-    ...(warning && { warning }),
+    ...withWarnings(came, practiceWarning(own.value)),
     text: `${came.text} Save its salt too: you need it to grade, and ${risk}.`,
     remedy: { text: 'Save the salt', press: () => saveSalt(made) },
   };
@@ -467,6 +540,7 @@ export async function saveCourse(): Promise<void> {
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
   markFormDownloaded();
+  rememberSaved(made);
   rememberShared(made);
   const text = 'Assignment saved. You and your students can open it by dropping it on this page.';
   feedback.value = withSalt(made, { text, good: true });

@@ -1,5 +1,6 @@
 /** Compares two versions of an assignment, to warn the teacher. The grader goes by each answer's own version. */
 import { readStepFile, STEPS, stepVersionOf } from '../grading/steps';
+import { canonicalJson } from '../lessons/answers/same-json';
 import { generatedSetOf } from '../share/generated-set';
 import { idOfExercise, idOfStep, nameOf, nameOfStep, type Course } from '../share/course';
 
@@ -10,18 +11,13 @@ type Bundled = readonly { id: string; text: string }[];
 /** The keys that `exercise/version.rs` leaves out of a version. */
 const UNGRADED_KEYS = ['$schema', 'title', 'section', 'text', 'hints', 'sealed'];
 
-function withSortedKeys(_: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) return value;
-  return Object.fromEntries(Object.entries(value).sort(([one], [other]) => (one < other ? -1 : 1)));
-}
-
-function gradedPartsOf(exercise: string): string {
+export function gradedPartsOf(exercise: string): string {
   // Answers name their questions by ID, so the order changes no grade.
   const { asks = [], goal_position: _, ...rest } = JSON.parse(exercise) as Questions;
   const file = { ...rest, asks: Object.fromEntries(asks.map((ask) => [ask.id, ask])) };
 
   const graded = Object.entries(file).filter(([key]) => !UNGRADED_KEYS.includes(key));
-  return JSON.stringify(Object.fromEntries(graded), withSortedKeys);
+  return canonicalJson(Object.fromEntries(graded));
 }
 
 function tasksById({ exercises, steps = [] }: Tasks, bundled: Bundled) {

@@ -256,6 +256,7 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
   await number.getByLabel('Right answer').fill('3');
   await number.getByLabel('Points').fill('2');
   await press(editor, /^Update in/);
+  await editor.getByText(/save the assignment’s file again/).waitFor();
   await press(editor, 'Share the assignment');
 
   // Cy's link is still the one to compare with.
@@ -271,6 +272,14 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
   await expect.poll(() => earlierKey.inputValue()).toBe('3');
   await earlierKey.fill('2');
   await press(editor, 'Share the assignment');
+
+  // A later correction shows the earlier keys again.
+  await press(teach, 'Edit Votes');
+  await editor.locator('.ask-earlier-keys').evaluate((keys) => keys.removeAttribute('open'));
+  await number.getByLabel('Right answer').fill('5');
+  await press(editor, /^Update in/);
+  await editor.locator('.ask-earlier-keys[open]').waitFor();
+  await press(editor, 'Share the assignment');
   const link = await copiedFragment(teacher, teach, 'Copy link');
 
   await teach.getByRole('radio', { name: 'Submissions' }).check();
@@ -281,8 +290,10 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
   await expect.poll(total).toBe('2');
 
   await cy.page.evaluate((fragment) => (location.hash = fragment), link);
+  await cy.seesNotice(/replaces the one that you had/);
   await opensTask(cy, /^Votes/);
   await cy.seesNotice(/Answer question 1 again/);
+  await expect.poll(() => cy.notices.filter({ hasText: 'replaces the one' }).count()).toBe(0);
   await expect.poll(() => answer.inputValue()).toBe('');
   await answer.fill('4');
   await picker.setInputFiles([{ name: 'second.zip', mimeType: 'application/zip', buffer: await savesZip() }]);

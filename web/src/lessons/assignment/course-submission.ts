@@ -124,7 +124,7 @@ function caveatsOf(parts: readonly Part[]): string[] {
   const voided = quoted(titlesOf('voided'));
   if (voided)
     sentences.push(
-      `Your teacher has changed ${voided}, so your earlier work no longer counts. Answer again, and save again.`,
+      `Your teacher has changed ${voided} since you answered. The file has your earlier work, but that may not earn all its points now. Answer again, and save again.`,
     );
 
   const outdated = quoted(titlesOf('outdated'));

@@ -1,10 +1,11 @@
 /** The questions as students saw them before an edit, each with its own key, which the teacher can correct. */
-import { useEffect, useId, useRef, useState } from 'preact/hooks';
+import { useEffect, useRef, useState } from 'preact/hooks';
 import type { AnswerKey } from '../../engine/exercise-protocol';
 import { withoutTables } from '../../share/text-blocks';
 import { objectIn } from '../../state/saved-work';
 import { correctEarlierKey, earlierQuestions, type EarlierQuestion } from '../earlier-tasks';
 import { keysOf } from '../keys';
+import { useId } from '../../ui/use-id';
 import { task } from './drafts';
 import { NumberInput } from './inputs';
 import { MAX, toggledKey } from './task';

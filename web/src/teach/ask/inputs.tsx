@@ -1,10 +1,11 @@
 /** The editor's compact fields. Their labels are for screen readers, because the row around each says what it is. */
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { useId, useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useState } from 'preact/hooks';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber, type Limits } from '../../ui/format';
 import { Icon } from '../../ui/icons';
+import { useId } from '../../ui/use-id';
 
 /** The errors of number fields. The task still has their previous values, so it must not be shared meanwhile. */
 export const fieldErrors = signal<readonly { text: string }[]>([]);

@@ -1,6 +1,6 @@
 /** The foot of the editor: whether the task is ready, and the ways to give it to students. */
 import { signal, useSignal } from '@preact/signals';
-import { useEffect, useId, useRef } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { randomId } from '../../share/assignment-id';
 import { poll } from '../../state/poll';
 import { markDownloaded } from '../../state/saved-work';
@@ -11,10 +11,11 @@ import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { StorageWarning } from '../../ui/storage-warning';
 import { own, title as assignmentTitle } from '../course-form';
-import { earlierQuestions, questionsInDoubt, textBeforeEdit } from '../earlier-tasks';
-import { Feedback } from '../parts';
-import { addOwn, type FeedbackMessage } from '../set-up';
+import { questionsInDoubt, textBeforeEdit } from '../earlier-tasks';
+import { CheckedWarning, Feedback } from '../parts';
+import { addOwn, saveReminder, type FeedbackMessage } from '../set-up';
 import { copyExercise, noteShared } from '../write/draft';
+import { useId } from '../../ui/use-id';
 import type { TaskFile } from './changed-questions';
 import { closeEditor, deleteDraft, openDraft, storageKeyOf, storeDraft, task } from './drafts';
 import { EarlierKeys } from './earlier-keys';
@@ -75,12 +76,6 @@ function withVersionsIn(text: string, draft: Task): Task {
   return { ...draft, items };
 }
 
-/** An earlier version with the same words looks like the same question, but a corrected key does not reach it. */
-const repeatsEarlier = ({ id, items }: Task): boolean =>
-  earlierQuestions(id).some(({ ask }) =>
-    items.some((item) => item.kind !== 'goal' && item.id === ask.id && item.says.trim() === ask.says.trim()),
-  );
-
 async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | null> {
   const typed = task.peek();
   const before = textBeforeEdit(typed.id);
@@ -92,7 +87,6 @@ async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | 
   pending.value = questions.length === 0 ? null : { about: typed, questions, decisions };
   if (questions.length > 0) return null;
 
-  const versionsBefore = earlierQuestions(typed.id).length;
   const reworded = [...decisions.keys()].filter((id) => decisions.get(id));
   const result = await addOwn('The task', text, new Set(reworded));
   if (!result?.good) return result;
@@ -100,8 +94,8 @@ async function add(decisions: Decisions = new Map()): Promise<FeedbackMessage | 
   const updated = textBeforeEdit(typed.id)!;
   if (task.peek() === typed) storeDraft({ ...withVersionsIn(updated, added), isAdded: true });
 
-  const hasNewQuestion = earlierQuestions(typed.id).length > versionsBefore;
-  if (hasNewQuestion || repeatsEarlier(added)) keysToCheck.value = task.peek();
+  // A corrected key does not reach a question's earlier versions, so the teacher must see theirs.
+  keysToCheck.value = task.peek();
 
   const rewording = before && reworded.length > 0 && rewordingWarning(before, updated);
   return {
@@ -214,6 +208,7 @@ export function Publish({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
           <Icon name="save" />
         </button>
       </div>
+      <CheckedWarning check={saveReminder} />
       <Feedback of={message ?? { text: '', good: true }} />
     </footer>
   );

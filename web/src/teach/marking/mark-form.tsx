@@ -1,11 +1,12 @@
 /** One written answer, with the fields for its points and comment. */
 import { useSignal } from '@preact/signals';
-import { useEffect, useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { shownPoints } from '../../grading/class/items';
 import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber } from '../../ui/format';
 import { Icon } from '../../ui/icons';
+import { useId } from '../../ui/use-id';
 import { isUnmarked, neighbor, nextUnmarked, showAnswer, type WrittenAnswer } from './queue';
 import { earlierMark, setMark } from './store';
 

@@ -1,8 +1,9 @@
 /** The fields with which the teacher sets the points of an item or a task for one student. */
 import { useSignal } from '@preact/signals';
-import { useId, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 import { shownPoints } from '../../grading/class/items';
 import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
+import { useId } from '../../ui/use-id';
 import { shareIn } from './mark-form';
 
 interface OverrideProps {

@@ -1,8 +1,9 @@
 /** Form fields that each edit one value of the exercise and show its error inline. */
 import type { ComponentChildren } from 'preact';
-import { useId, useState } from 'preact/hooks';
+import { useState } from 'preact/hooks';
 import type { BadInput } from '../../engine/protocol';
 import { Icon } from '../../ui/icons';
+import { useId } from '../../ui/use-id';
 import { at, validation, write } from './draft';
 import { pathTo, placeOf, type Json, type Path } from './json';
 

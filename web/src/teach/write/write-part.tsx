@@ -15,7 +15,7 @@ import { isSaltName } from '../../share/salt-spellings';
 import { filesForTeach } from '../../state/teach-part';
 import { DropHere } from '../../ui/drop-here';
 import { StorageWarning } from '../../ui/storage-warning';
-import { Feedback, FilePicker } from '../parts';
+import { CheckedWarning, Feedback, FilePicker } from '../parts';
 import { notify } from '../../state/notices';
 import { randomId } from '../../share/assignment-id';
 import { actsOnRun } from '../../lessons/exercise/kinds/all';
@@ -23,7 +23,7 @@ import { editExercise } from '../ask/open';
 import { WaysIn } from '../ask/ways-in';
 import { own } from '../course-form';
 import { hasKeys } from '../keys';
-import { addOwn, type FeedbackMessage } from '../set-up';
+import { addOwn, saveReminder, type FeedbackMessage } from '../set-up';
 import { debuggerPart } from '../../panels/programs';
 import {
   at,
@@ -285,6 +285,7 @@ function Opened({ opened }: { opened: OpenExercise }) {
         <button onClick={renamed ? addAsNew : add}>Add to the assignment</button>
         {renamed && <button onClick={add}>Replace “{renamed.title}”</button>}
       </div>
+      <CheckedWarning check={saveReminder} />
       <Feedback of={said.value ?? { text: '', good: true }} />
     </div>
   );

@@ -1,0 +1,38 @@
+/** Files that are dropped with the submissions take the place of this browser's assignment or tasks. */
+import { identityOf } from '../share/assignment-id';
+import { idOfStep } from '../share/course';
+import { browserVersionOf } from './assignments';
+import { compareGrading, droppedFileWarning } from './compare-grading';
+import { course, gradedIdentity } from './graded-assignment';
+import { own as droppedTasks, salt } from './hand-ins';
+import { knownSalts } from './salts';
+import { bundled, compareWithFile } from './set-up';
+
+export async function droppedAssignmentWarning(): Promise<string | null> {
+  const dropped = course.value;
+  if (!dropped?.file) return null;
+
+  const version = browserVersionOf(identityOf(dropped));
+  return droppedFileWarning(
+    dropped.file,
+    await compareWithFile(version, dropped, [salt.value, ...knownSalts()]),
+  );
+}
+
+export async function droppedTaskWarning(): Promise<string | null> {
+  const dropped = droppedTasks.value;
+  const form = browserVersionOf(gradedIdentity())?.form;
+  if (!form || dropped.size === 0) return null;
+
+  const own = form.own.map((task) => ({ ...task, text: dropped.get(task.id) ?? task.text }));
+  const steps = form.steps.map((step) => {
+    const text = dropped.get(idOfStep(step));
+    return text === undefined ? step : { text };
+  });
+
+  const comparison = await compareGrading(form, { ...form, own, steps }, bundled.value, [
+    salt.value,
+    ...knownSalts(),
+  ]);
+  return droppedFileWarning('A task’s file that you dropped', comparison);
+}
