@@ -1,25 +1,19 @@
 //! Raft Playground: a whole Raft cluster in virtual time, for a web page, for tests and for Node.
 //!
-//! A put survives the crash of the leader:
+//! **To write a test of a cluster, use the crate `playground-cluster`.** Its clients wait for their answers, and a test
+//! that fails prints a link to its run. This crate has the parts below that, such as a run of a scenario file:
 //!
 //! ```
-//! use raft_playground::sim::{Action, ClientId, Reply, Run, Scenario, Target, Timed};
-//! use raft_playground::{kv::Op, raft::Micros};
+//! use raft_playground::check::Checker;
+//! use raft_playground::raft::Micros;
+//! use raft_playground::sim::{ExtendedScenario, Run};
 //!
-//! let second = |n: u64| Micros(n * 1_000_000);
-//! let ask = |op| Action::Request { client: ClientId(0), to: Target::Leader, op, way: None };
-//! let mut run = Run::new(&Scenario::default(), ()); // five replicas
+//! let file = r#"{ "replicas": 3, "actions": [{ "at_ms": 1000, "do": "crash", "replica": "S1" }] }"#;
+//! let mut run = Run::extended(&ExtendedScenario::read(file).unwrap(), Checker::default());
+//! run.run_until(Micros::from_millis(5000));
 //!
-//! run.enqueue(Timed { at: second(1), action: ask(Op::Put { key: "x".into(), value: "1".into() }) });
-//! run.run_until(second(2));
-//! let leader = run.cluster().newest_leader().unwrap().id();
-//! run.enqueue(Timed { at: second(2), action: Action::Crash(leader) });
-//! run.enqueue(Timed { at: second(3), action: ask(Op::Get { key: "x".into() }) });
-//! run.run_until(second(10));
-//!
-//! let (_, from, reply) = run.cluster().clients().history().get(1).unwrap().answer.clone().unwrap();
-//! assert_ne!(from, leader);
-//! assert_eq!(reply, Reply::Ok(Some("1".into())));
+//! assert!(run.cluster().newest_leader().is_some());
+//! assert!(run.watcher.violation().is_none());
 //! ```
 //!
 //! # Modules

@@ -1,2 +1,8 @@
-//! Tests of the facade. They belong in `tests/facade/`, which `tests/node.rs` runs in Node and `tests/chromium.rs` in
-//! Chromium; `cargo xtask test` runs only these two files. This library is empty; wasm-pack requires one.
+//! This library is empty, but wasm-pack requires one. The tests are in three folders of `tests`:
+//!
+//! - `store` says what the key-value store promises. Start there.
+//! - `same_runs` checks that a program gives the same run natively, in WebAssembly and in JavaScript.
+//! - `facade` checks the boundary between JavaScript and Rust.
+//!
+//! `tests/node.rs` runs them in Node, and `tests/chromium.rs` in Chromium. `cargo xtask test` runs only these two files
+//! in WebAssembly.

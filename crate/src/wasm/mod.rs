@@ -26,6 +26,7 @@ pub mod grading;
 mod handover;
 mod hosts;
 pub mod layout_view;
+mod library;
 mod linearizability;
 mod look;
 mod measurement;

@@ -1,6 +1,6 @@
 //! Delivers the `operator`'s orders to replicas: leadership transfers and membership changes.
 
-use crate::raft::Node;
+use crate::raft::{Change, Log, Node, NodeSet, Term};
 use crate::scenario::write_action;
 use crate::trace::record::What;
 
@@ -89,6 +89,43 @@ impl Cluster {
         });
 
         self.operator.observe(request, receiver, &self.records[first_record..]);
+    }
+
+    /// Whether exactly these voters are the committed configuration, and no other change is under way.
+    #[doc(hidden)]
+    pub fn has_committed_voters(&self, voters: NodeSet) -> bool {
+        let end_of = |log: &Log| (log.last_term(), log.last_index());
+        let newest_end = self.replicas.iter().map(|replica| end_of(replica.log())).max();
+
+        self.replicas.iter().any(|replica| {
+            let Some(node) = replica.node() else { return false };
+            let (log, current) = (replica.log(), node.configuration());
+            let keeps_it = |change: Change| change.of(current) == current;
+
+            // If the newest log has a committed entry of its last term, no other log can replace it (§5.4).
+            let is_final = Some(end_of(log)) == newest_end
+                && log.term_at(node.commit_index()) == Some(log.last_term())
+                && node.configured_at() <= node.commit_index();
+
+            is_final
+                && keeps_it(Change::Configure { voters, learners: NodeSet::default() })
+                && self.operator.unfinished_change().is_none_or(keeps_it)
+                && !self.has_waiting_orders(node)
+        })
+    }
+
+    /// The leader, if it would start a change now. `asked_in` is the term in which the caller last asked, or zero.
+    #[doc(hidden)]
+    pub fn leader_to_ask(&self, asked_in: Term) -> Option<&Node> {
+        let leader = self.newest_leader()?;
+
+        // Asking again would start the new voters' round of catching up anew.
+        let is_working = leader.term() == asked_in && leader.is_waiting_for_catch_up();
+        (leader.accepts_changes() && !is_working && !self.has_waiting_orders(leader)).then_some(leader)
+    }
+
+    fn has_waiting_orders(&self, node: &Node) -> bool {
+        !self.replicas[node.id().index()].backlog.orders.is_empty()
     }
 
     /// Asks the current leader for a change that an earlier one did not finish.
