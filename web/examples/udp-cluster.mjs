@@ -38,13 +38,15 @@ const MAX_ATTEMPTS = 120;
 const MAX_LINE_LENGTH = 1000;
 
 const HELP = `\
-  put KEY VALUE   store a value
-  get KEY         read a value
-  kill leader     kill the leader's process, or name a replica: kill S2
-  restart         restart all killed replicas from their files, or name one: restart S2
-  replace S2      rebuild a replica from the other two, if its file is damaged or lost
-  status          list the processes
-  quit            stop all processes, and keep their files`;
+  put KEY VALUE     store a value
+  get KEY           read a value
+  delete KEY        remove a key
+  cas KEY OLD NEW   store NEW only if the value is OLD, where "" means not set: cas lock "" me
+  kill leader       kill the leader's process, or name a replica: kill S2
+  restart           restart all killed replicas from their files, or name one: restart S2
+  replace S2        rebuild a replica from the other two, if its file is damaged or lost
+  status            list the processes
+  quit              stop all processes, and keep their files`;
 
 /** An expected problem, which is shown without a stack trace. */
 class UserError extends Error {}
@@ -268,16 +270,18 @@ class Client {
     return this.#request({ type: 'get', key });
   }
 
-  async put(key, value) {
+  /** Sends a put, a delete or a compare-and-set. */
+  async write(operation) {
     // A retry can put a command into the log twice. With a session and a sequence number, it takes effect only once.
     this.#session ??= (await this.#request({ type: 'open_session' })).session;
     const sequence = ++this.#sequence;
 
-    return this.#request({ type: 'put', key, value, session: this.#session, sequence, unanswered: sequence });
+    return this.#request({ ...operation, session: this.#session, sequence, unanswered: sequence });
   }
 
   async #request(operation) {
-    const outcome = operation.type === 'put' ? ' The put may still take effect later.' : '';
+    const name = operation.type.replaceAll('_', '-');
+    const outcome = 'sequence' in operation ? ` The ${name} may still take effect later.` : '';
 
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       const MID = randomUUID();
@@ -285,8 +289,11 @@ class Client {
       const answer = await nextEvent(this.#cluster, `answer ${MID}`);
 
       if (answer?.type === 'ok') return answer;
-      if (answer?.type === 'fail')
+      if (answer?.type === 'fail') {
+        const hasOtherValue = operation.type === 'compare_and_set' && !answer.error && !answer.sessionExpired;
+        if (hasOtherValue) return answer;
         throw new UserError(answer.error ?? `${nameOf(answer.src)} refused the request.`);
+      }
 
       // A real client cannot see which servers are running, and would only give up after its last attempt.
       if (!this.#cluster.hasMajority()) {
@@ -306,6 +313,28 @@ function replicaNamed(name) {
   const id = REPLICAS.find((id) => nameOf(id) === name.toUpperCase());
   if (id === undefined) throw new UserError(`There is no replica ${name}. Choose S1, S2 or S3.`);
   return id;
+}
+
+/** The old value is one word, or a quoted text as `get` prints it. The new value is the rest of the line. */
+const OLD_AND_NEW = /^("(?:[^"\\]|\\.)*"|[^\s"]\S*)\s+(.+)$/s;
+
+function unquoted(text) {
+  if (!text.startsWith('"')) return text;
+
+  try {
+    return JSON.parse(text);
+  } catch {
+    throw new UserError(`Cannot read ${text}. Write a quoted value as "get" prints it.`);
+  }
+}
+
+async function compareAndSet(client, key, values) {
+  const [expect, value] = OLD_AND_NEW.exec(values).slice(1).map(unquoted);
+  const answer = await client.write({ type: 'compare_and_set', key, expect, value });
+  if (answer.type === 'ok') return `ok (from ${nameOf(answer.src)})`;
+
+  const reason = expect === '' ? 'is already set' : `is not ${JSON.stringify(expect)}`;
+  return `failed: ${key} ${reason} (from ${nameOf(answer.src)})`;
 }
 
 async function kill(cluster, name) {
@@ -351,13 +380,18 @@ async function execute(cluster, client, line) {
   const command = word.toLowerCase();
 
   if (command === 'put' && value !== undefined) {
-    const answer = await client.put(argument, value);
+    const answer = await client.write({ type: 'put', key: argument, value });
     return `ok (from ${nameOf(answer.src)})`;
   }
   if (command === 'get' && argument !== undefined && value === undefined) {
     const answer = await client.get(argument);
     return `${answer.value === '' ? 'no value' : JSON.stringify(answer.value)} (from ${nameOf(answer.src)})`;
   }
+  if (command === 'delete' && argument !== undefined && value === undefined) {
+    const answer = await client.write({ type: 'delete', key: argument });
+    return `ok (from ${nameOf(answer.src)})`;
+  }
+  if (command === 'cas' && OLD_AND_NEW.test(value ?? '')) return compareAndSet(client, argument, value);
   if (command === 'kill' && argument !== undefined && value === undefined) return kill(cluster, argument);
   if (command === 'restart' && value === undefined) return restart(cluster, argument);
   if (command === 'replace' && argument !== undefined && value === undefined)

@@ -51,6 +51,23 @@ test('a changed digit stops only its replica, which "replace" rebuilds', () => {
   expect(type(['kill S1', 'get balance']).stdout).toMatch(/^Three.*"100"/s);
 });
 
+test('cas takes and releases a lock, and delete removes a key', () => {
+  const session = [
+    ['cas lock "" ann lee', 'ok'],
+    ['cas lock "" bob', 'failed: lock is already set'],
+    ['cas lock bob ""', 'failed: lock is not "bob"'],
+    ['get lock', '"ann lee"'],
+    ['cas lock "ann lee" ""', 'ok'],
+    ['get lock', 'no value'],
+    ['delete gate', 'ok'],
+    ['get gate', 'no value'],
+  ] as const;
+
+  const { stdout } = type([...session.map(([line]) => line), 'cas lock "ann lee"', 'delete two keys']);
+  expect(stdout.match(/^.*(?= \(from S\d\)$)/gm)).toEqual(session.map(([, answer]) => answer));
+  expect(stdout).toMatch(/Use it like this:\n {2}cas .*\nUse it like this:\n {2}delete /);
+});
+
 test('the cluster runs with one missing file, but not with two', () => {
   rmSync(join(folder, 'S2.jsonl'));
   const withTwo = type(['get gate']);
