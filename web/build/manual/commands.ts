@@ -4,6 +4,11 @@
  */
 import { currentAddress, FROM_DOWNLOAD, PACKAGE_FILE, withAddress } from '../../src/share/npm-package.ts';
 
+const INSTALL = `npm install ./${PACKAGE_FILE}`;
+
+/** Like npx, npm refuses an address without `--allow-remote` since version 12. */
+const installFrom = (address: string): string => `npm install --allow-remote=all "${address}"`;
+
 function copyButton(code: HTMLElement): HTMLElement {
   const button = document.createElement('button');
   button.textContent = 'Copy';
@@ -46,8 +51,8 @@ function buildNote(): HTMLElement {
 }
 
 export async function completeCommands(): Promise<void> {
-  const commands = [...document.querySelectorAll<HTMLElement>('pre > code')].filter((code) =>
-    code.textContent.startsWith(FROM_DOWNLOAD),
+  const commands = [...document.querySelectorAll<HTMLElement>('pre > code')].filter(
+    (code) => code.textContent.startsWith(FROM_DOWNLOAD) || code.textContent.trim() === INSTALL,
   );
   if (commands.length === 0) return;
   const address = await currentAddress(new URL('..', location.href).href);
@@ -59,6 +64,7 @@ export async function completeCommands(): Promise<void> {
     row.append(block, copyButton(code));
     const original = code.textContent.trim();
     if (code === commands[0]) row.after(address ? downloadNote(address, original) : buildNote());
-    if (address) code.textContent = withAddress(original, address);
+    if (address)
+      code.textContent = original === INSTALL ? installFrom(address) : withAddress(original, address);
   }
 }
