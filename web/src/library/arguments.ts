@@ -21,6 +21,26 @@ export function checkReplica(name: unknown, place: string): void {
   checkText(name, place, 'pass a name such as "S1"');
 }
 
+export function checkReplicas(names: unknown, place: string): void {
+  if (!Array.isArray(names)) throw new Refused({ place, message: 'expected an array of replicas' });
+  for (const [nth, name] of names.entries()) checkReplica(name, `${place}[${nth}]`);
+}
+
+/** A promise and the text "false" are both truthy, so a wait for either would be over at once. */
+export function checkedBoolean(result: unknown, place: string): boolean {
+  if (typeof result === 'boolean') return result;
+
+  if (result instanceof Promise) {
+    // Nobody else has this promise, so its rejection would end the program.
+    result.catch(() => undefined);
+    throw new Refused({ place, message: 'it returned a promise: pass a function that is not async' });
+  }
+  throw new Refused({
+    place,
+    message: `it must return true or false, but its result has the type ${typeof result}`,
+  });
+}
+
 /** False for an array, a map or a promise, whose contents JSON would not keep. */
 export function isObject(value: unknown): value is object {
   return Object.prototype.toString.call(value) === '[object Object]';

@@ -33,6 +33,17 @@ export interface Client {
   ): Promise<boolean>;
 }
 
+/** What `cluster.clients` holds. Programs may implement `Client`, so new abilities go here. */
+export interface ClusterClient extends Client {
+  /** Sets the key only if its value is `expect`, and returns whether it did. A `value` of `null` removes the key. */
+  compareAndSet(
+    key: string,
+    expect: string | null,
+    value: string | null,
+    options?: RequestOptions,
+  ): Promise<boolean>;
+}
+
 /** The cluster did not serve a call. */
 export class Unavailable extends Error {
   override readonly name = 'Unavailable';
@@ -47,7 +58,7 @@ export class Unavailable extends Error {
 
 export const DEFAULT_TIMEOUT_MS = 10_000;
 
-export function clientOf(driver: Driver, name: string): Client {
+export function clientOf(driver: Driver, name: string): ClusterClient {
   return {
     name,
 
@@ -68,9 +79,9 @@ export function clientOf(driver: Driver, name: string): Client {
 
     async compareAndSet(key, expect, value, options) {
       if (expect !== null) checkText(expect, 'expect', 'for a key that is not set, pass null');
-      checkText(value, 'value', 'to remove a key, call delete');
+      if (value !== null) checkText(value, 'value', 'to remove the key, pass null');
 
-      const op: Op = { op: 'compare_and_set', key, expect: expect ?? '', value };
+      const op: Op = { op: 'compare_and_set', key, expect: expect ?? '', value: value ?? '' };
       const { outcome } = await request(driver, name, op, options);
       return outcome === 'ok';
     },

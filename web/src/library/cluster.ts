@@ -4,10 +4,19 @@ import type { History } from '../engine/pkg/raft_playground.js';
 import type { Action } from '../engine/protocol';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
-import { checkDuration, checkReplica, isObject, jsonCopy } from './arguments';
-import { clientOf, DEFAULT_TIMEOUT_MS, Unavailable, type Client } from './client';
+import {
+  checkDuration,
+  checkedBoolean,
+  checkReplica,
+  checkReplicas,
+  checkText,
+  isObject,
+  jsonCopy,
+} from './arguments';
+import { clientOf, DEFAULT_TIMEOUT_MS, Unavailable, type ClusterClient } from './client';
+import { configure } from './configure';
 import { Driver } from './driver';
-import { Refused } from './refused';
+import { Refused, refusing } from './refused';
 import { withTimeStopped } from './turns';
 
 /**
@@ -22,14 +31,14 @@ import { withTimeStopped } from './turns';
 export class Cluster {
   /** `S1`, `S2` and so on. */
   readonly replicas: readonly string[];
-  readonly clients: readonly Client[];
+  readonly clients: readonly ClusterClient[];
   readonly #scenario: string;
   readonly #driver: Driver;
   /** When `leader` last returned, in µs. */
   #leaderFoundAt = -1;
 
   /**
-   * Takes a scenario's keys. The defaults are free play's: five replicas, and one client with retries and a session.
+   * Takes a scenario's keys. By default, there are five replicas, and one client that retries and has a session.
    * Throws a `Refused` if a key is unknown or its value is invalid.
    */
   constructor(scenario: object = {}) {
@@ -64,9 +73,7 @@ export class Cluster {
 
   /** Cuts these replicas off from the others, instead of any earlier partition. Clients still reach every replica. */
   partition(side: readonly string[]): void {
-    const given: unknown = side;
-    if (!Array.isArray(given)) throw new Refused({ place: 'side', message: 'expected an array of replicas' });
-    for (const [nth, replica] of side.entries()) checkReplica(replica, `side[${nth}]`);
+    checkReplicas(side, 'side');
 
     const others = this.replicas.filter((replica) => !side.includes(replica));
     if (side.length === 0 || others.length === 0) {
@@ -80,7 +87,29 @@ export class Cluster {
     this.act({ do: 'heal' });
   }
 
-  /** Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid. */
+  /**
+   * Makes exactly these replicas the members, all as voters, and waits until that configuration is committed. Asks
+   * again after a refusal or a change of leader. After 10 s, rejects with an `Unavailable`, but the change may still
+   * happen. A removed replica keeps running.
+   */
+  async configure(voters: readonly string[]): Promise<void> {
+    checkReplicas(voters, 'voters');
+    if (voters.length === 0) throw new Refused({ place: 'voters', message: 'expected at least one replica' });
+
+    const unknown = voters.find((voter) => !this.replicas.includes(voter));
+    if (unknown !== undefined) {
+      const message = `there is no replica ${JSON.stringify(unknown)}: expected S1 to S${this.replicas.length}`;
+      throw new Refused({ place: 'voters', message });
+    }
+
+    const inOrder = this.replicas.filter((replica) => voters.includes(replica));
+    await configure(this.#driver, this.replicas, inOrder);
+  }
+
+  /**
+   * Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid, but stays silent if
+   * Raft refuses it. To change the members, use `configure`.
+   */
   act(action: Action): void {
     this.#driver.act(jsonCopy(action, 'action'));
   }
@@ -89,6 +118,24 @@ export class Cluster {
   async sleep(ms: number): Promise<void> {
     checkDuration(ms, 'ms');
     await this.#driver.wait(ms);
+  }
+
+  /**
+   * Waits until `condition` returns true. It is called after each event, and may look at the cluster, but neither act
+   * nor wait. If it throws, this call rejects with that error. After 10 s, it rejects with an `Unavailable`.
+   */
+  async waitUntil(condition: () => boolean): Promise<void> {
+    const given: unknown = condition;
+    if (typeof given !== 'function')
+      throw new Refused({ place: 'condition', message: 'expected a function' });
+
+    let hasHeld = false;
+    const isReached = () => (hasHeld ||= checkedBoolean(this.#driver.onlyLooking(condition), 'condition'));
+    await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
+
+    // Time may have passed since the last event, and the condition may depend on it.
+    if (isReached()) return;
+    throw new Unavailable(`the condition is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
   }
 
   /**
@@ -111,6 +158,30 @@ export class Cluster {
     return leader;
   }
 
+  /** What one replica has applied so far. This sends no message, and takes no time. */
+  store(replica: string): Map<string, string> {
+    checkReplica(replica, 'replica');
+    const texts = this.#driver.read((run) => refusing(() => run.keys_and_values(replica)));
+
+    const store = new Map<string, string>();
+    for (let nth = 0; nth < texts.length; nth += 2) store.set(texts[nth]!, texts[nth + 1]!);
+    return store;
+  }
+
+  /** The value of an expression in the page's language for predicates, as text: `S4.voter` gives `'true'`. */
+  evaluate(expression: string): string {
+    checkText(expression, 'expression', 'pass one such as "S1.term"');
+    return this.#driver.read((run) => refusing(() => run.evaluate(expression)));
+  }
+
+  /**
+   * Stops virtual time for good, so that a program with loops in the background can end. Calls that wait for the
+   * cluster never settle, and actions do nothing. `store`, `evaluate`, `history` and `link` still work.
+   */
+  stop(): void {
+    this.#driver.stop();
+  }
+
   /** All requests and answers so far, for `checkLinearizable`. */
   history(): History {
     return this.#driver.read((run) => run.history());
@@ -130,7 +201,7 @@ export class Cluster {
       seed,
       actions: [...this.#driver.actions],
       moment: { now: this.#driver.now, processed, hash: this.hash },
-      view: {},
+      view: { foot: 'history' },
     };
 
     const fragment = await withTimeStopped(() => checkedFragmentOf(shared));

@@ -17,7 +17,7 @@ const EVENTS_PER_TURN = 10_000;
 interface Goal {
   /** The number of a request whose answer is awaited. */
   request?: number;
-  /** A condition, which is checked after each event. */
+  /** A condition, which is checked after each event. If it throws, only its own wait fails. */
   isReached?: () => boolean;
 }
 
@@ -25,7 +25,7 @@ interface Waiter extends Goal {
   /** In µs. */
   deadline: number;
   resolve: () => void;
-  reject: (error: Error) => void;
+  reject: (error: unknown) => void;
 }
 
 /** The run behind a `Cluster`. It advances virtual time until the first of the program's waits is over. */
@@ -40,13 +40,15 @@ export class Driver {
   readonly #byRequest = new Map<number, Waiter>();
   readonly #withCondition = new Set<Waiter>();
   #hasTurn = false;
+  #isStopped = false;
+  #isInCondition = false;
 
   /** Why the core has failed. The run cannot even be read after that. */
   #failure: Error | undefined;
 
   constructor(scenario: string) {
     // The bindings free the run's memory when it is garbage collected.
-    this.#run = refusing(() => core.open(scenario, undefined));
+    this.#run = open(scenario);
     this.#queue = new Queue(this.#run, core.memory);
 
     const { clients, end_ms: endMs } = this.#run.settings();
@@ -81,6 +83,10 @@ export class Driver {
 
   /** Runs an action now, as the page does. If it is a request, returns its number. */
   act(action: Action): number {
+    this.#refuseInCondition();
+    // An error would end the program from a loop in the background, which `stop` is meant to end quietly.
+    if (this.#isStopped) return -1;
+
     const ended = this.#endError();
     if (ended) throw ended;
 
@@ -108,10 +114,22 @@ export class Driver {
 
   /** Resolves when the goal is reached or the time is up. Rejects if the run ends first. */
   wait(ms: number, goal: Goal = {}): Promise<void> {
+    return this.waitUpTo(this.after(ms), goal);
+  }
+
+  /** When a wait of this length is over, in µs. */
+  after(ms: number): number {
     // Some time must pass, or a loop of waits for 0 ms would starve all other waiters.
-    const deadline = this.now + Math.max(Math.round(ms * 1000), 1);
+    return this.now + Math.max(Math.round(ms * 1000), 1);
+  }
+
+  /** Like `wait`, with a deadline in µs. */
+  waitUpTo(deadline: number, goal: Goal): Promise<void> {
+    this.#refuseInCondition();
 
     return new Promise((resolve, reject) => {
+      if (this.#isStopped) return;
+
       const waiter = { ...goal, deadline, resolve, reject };
       const before = this.#waiters.findLastIndex((other) => other.deadline <= deadline);
       this.#waiters.splice(before + 1, 0, waiter);
@@ -120,6 +138,37 @@ export class Driver {
       if (goal.isReached) this.#withCondition.add(waiter);
       this.#requestTurn();
     });
+  }
+
+  /** Calls a program's condition. That happens in the middle of a step, so it must not start another. */
+  onlyLooking(condition: () => unknown): unknown {
+    this.#isInCondition = true;
+    try {
+      return condition();
+    } finally {
+      this.#isInCondition = false;
+    }
+  }
+
+  /** No wait settles from now on, and no action runs. */
+  stop(): void {
+    this.#refuseInCondition();
+    this.#isStopped = true;
+    this.#takeWaiters();
+  }
+
+  #refuseInCondition(): void {
+    if (!this.#isInCondition) return;
+    throw new Refused({
+      place: 'condition',
+      message: 'it may look at the cluster, but neither act nor wait',
+    });
+  }
+
+  #takeWaiters(): Waiter[] {
+    this.#byRequest.clear();
+    this.#withCondition.clear();
+    return this.#waiters.splice(0);
   }
 
   #requestTurn(): void {
@@ -131,9 +180,7 @@ export class Driver {
       try {
         this.read(() => this.#advance());
       } catch (thrown) {
-        for (const waiter of this.#waiters.splice(0)) waiter.reject(thrown as Error);
-        this.#byRequest.clear();
-        this.#withCondition.clear();
+        for (const waiter of this.#takeWaiters()) waiter.reject(thrown);
       }
       this.#requestTurn();
     });
@@ -186,15 +233,24 @@ export class Driver {
     }
 
     for (const waiter of this.#withCondition) {
-      if (waiter.isReached!()) this.#wake(waiter);
+      try {
+        if (waiter.isReached!()) this.#wake(waiter);
+      } catch (thrown) {
+        this.#remove(waiter);
+        waiter.reject(thrown);
+      }
     }
   }
 
   #wake(waiter: Waiter): void {
+    this.#remove(waiter);
+    waiter.resolve();
+  }
+
+  #remove(waiter: Waiter): void {
     this.#waiters.splice(this.#waiters.indexOf(waiter), 1);
     this.#byRequest.delete(waiter.request ?? -1);
     this.#withCondition.delete(waiter);
-    waiter.resolve();
   }
 
   /** Why the run cannot go on. This is no `Unavailable`, because a program may retry those forever. */
@@ -219,5 +275,16 @@ export class Driver {
 
     if (queue.now < queue.last) return undefined;
     return queue.last < RUN_LIMITS.now ? 'it reached end_ms' : 'it reached the limit of one day';
+  }
+}
+
+function open(scenario: string): Core {
+  try {
+    return refusing(() => core.open(scenario, undefined));
+  } catch (thrown) {
+    if (!isOutOfMemory(thrown, core.memory)) throw thrown;
+    throw new Error('memory ran out: earlier clusters have used all of it, so shorten their runs', {
+      cause: thrown,
+    });
   }
 }

@@ -4,8 +4,9 @@
  * import.
  */
 export { Unavailable } from './client';
-export type { Client, RequestOptions } from './client';
+export type { Client, ClusterClient, RequestOptions } from './client';
 export { Cluster } from './cluster';
+export type { Action } from '../engine/protocol';
 export { compare } from './compare';
 export type * from './compare';
 export { Exam } from './exam';

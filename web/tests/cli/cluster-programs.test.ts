@@ -53,6 +53,37 @@ test('a cluster works in `node --test`, with mocked timers', () => {
   expect(run(source, ['--test', '--test-reporter=tap'])).toContain('# pass 1\n# fail 0');
 });
 
+test('`stop` ends a program with a loop in the background, and its run can still be read', () => {
+  const source = `
+    import { Cluster } from 'raft-playground';
+
+    const cluster = new Cluster();
+    async function restartLeaders() {
+      for (;;) {
+        await cluster.sleep(1000);
+        const leader = await cluster.leader();
+        cluster.crash(leader);
+        cluster.restart(leader);
+      }
+    }
+    restartLeaders().finally(() => console.log('settled'));
+
+    for (let n = 1; n <= 50; n++) await cluster.clients[0].put('x', String(n));
+    const link = await cluster.link('http://localhost/');
+    cluster.stop();
+
+    cluster.crash('S1');
+    cluster.clients[0].get('x').finally(() => console.log('settled'));
+    console.log(cluster.history().operations.length, link === (await cluster.link('http://localhost/')));`;
+  expect(run(source)).toBe('50 true\n');
+});
+
+test('each program in the store’s guide prints what the guide shows', () => {
+  const examples = [...read('docs/store.md').matchAll(/```js\n(.*?)```.*?```text\n(.*?)```/gs)];
+  expect(examples).toHaveLength(3);
+  for (const [, program, output] of examples) expect(run(program!)).toBe(output);
+});
+
 /** 12 MB. */
 const LITTLE_MEMORY = '--wasm-max-mem-pages=192';
 
@@ -76,6 +107,19 @@ test('clusters that nobody holds free their memory, and others get an error when
     await fillClusters();
     await fillClusters([]).catch((error) => console.log(error.message));`;
   expect(run(source, [LITTLE_MEMORY, '--expose-gc'])).toMatch(/^done\nthe run is too long: memory ran out/);
+});
+
+test('a new cluster says so if earlier ones have used all memory', () => {
+  const source = `
+    import { Cluster } from 'raft-playground';
+
+    const clusters = [];
+    try {
+      for (;;) clusters.push(new Cluster({ replicas: 21 }));
+    } catch (error) {
+      console.log(error.message);
+    }`;
+  expect(run(source, [LITTLE_MEMORY])).toMatch(/^memory ran out: earlier clusters/);
 });
 
 test('a run that exhausts memory rejects all waiting and later calls', () => {

@@ -1,11 +1,9 @@
 import { createHash } from 'node:crypto';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { Session } from '../../src/engine/session';
 import type * as Library from '../../src/library/index';
-import { readLink } from '../../src/share/link';
 import { BUILT } from '../built-files';
 import { racingClients } from '../cluster-program';
-import { realCore } from '../unit/real-core';
+import { hashOfLink } from './cluster-link';
 
 const library = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
 const { Cluster, Refused, Unavailable, checkLinearizable } = library;
@@ -18,19 +16,7 @@ function start(scenario: object = {}) {
   return { cluster, client: cluster.clients[0]! };
 }
 
-const session = new Session(await realCore());
-
-/** The hash that the page's engine reaches with a cluster's link. */
-async function replayedHash(cluster: Library.Cluster): Promise<string> {
-  const run = await readLink(new URL(await cluster.link(SITE)).hash);
-  if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
-
-  const { scenario, seed, actions, moment } = run;
-  session.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
-  const reply = session.answer({ type: 'go', processed: moment.processed });
-  if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
-  return reply.frame.hash;
-}
+const replayedHash = async (cluster: Library.Cluster) => hashOfLink(await cluster.link(SITE));
 
 /** Two tests look at these runs, which were made one after the other. */
 const usualRuns = new Map<number, Awaited<ReturnType<typeof racingClients>>>();
@@ -247,6 +233,18 @@ test('invalid arguments are refused, and change neither the run nor its link', a
     () => cluster.partition([]),
     () => cluster.partition(['S1', 'S6']),
     () => cluster.partition(cluster.replicas),
+    () => client.compareAndSet('x', '1', ''),
+    () => client.compareAndSet('x', '1', undefined as never),
+    () => cluster.store('S6'),
+    () => cluster.evaluate('S1.trem'),
+    () => cluster.evaluate(1 as never),
+    () => cluster.configure([]),
+    () => cluster.configure(['S1', 'S6']),
+    () => cluster.configure('S1' as never),
+    () => cluster.waitUntil('S1.up' as never),
+    () => cluster.waitUntil(() => cluster.evaluate('S1.up') as never),
+    () => cluster.waitUntil((async () => (await client.get('x')) === '1') as never),
+    () => cluster.waitUntil(cluster.heal.bind(cluster) as never),
     () => cluster.act(null as never),
     () => cluster.act({ do: 'explode' } as never),
     () => cluster.act({ do: 'heal', at_ms: 5000 } as never),
@@ -257,6 +255,58 @@ test('invalid arguments are refused, and change neither the run nor its link', a
   for (const call of calls)
     await expect(Promise.resolve().then<unknown>(call), String(call)).rejects.toThrow(Refused);
   expect(await cluster.link(SITE)).toBe(link);
+});
+
+test('a released lock is in no store', async () => {
+  const { cluster, client } = start();
+  await client.put('__proto__', 'kept');
+  await client.compareAndSet('lock', null, 'me');
+
+  expect(await client.compareAndSet('lock', 'you', null)).toBe(false);
+  expect(await client.compareAndSet('lock', 'me', null)).toBe(true);
+  expect(await client.get('lock')).toBeNull();
+  expect(cluster.store(await cluster.leader())).toEqual(new Map([['__proto__', 'kept']]));
+  expect(checkLinearizable(cluster.history()).verdict).toBe('linearizable');
+});
+
+test('a condition that throws fails only its own call', async () => {
+  const { cluster, client } = start();
+  const mistake = new Error('a mistake');
+  const wait = cluster.waitUntil(() => {
+    if (cluster.now > 50) throw mistake;
+    return false;
+  });
+
+  expect(await Promise.allSettled([wait, client.put('x', '1')])).toEqual([
+    { status: 'rejected', reason: mistake },
+    { status: 'fulfilled' },
+  ]);
+});
+
+test('`waitUntil` and `configure` give up after 10 s', async () => {
+  const { cluster } = start({ voters: 3 });
+  cluster.crash('S4');
+
+  await expect(cluster.waitUntil(() => false)).rejects.toThrow(Unavailable);
+  expect(cluster.now).toBe(10_000);
+  await expect(cluster.configure(['S1', 'S4'])).rejects.toThrow(Unavailable);
+  expect(cluster.now).toBe(20_000);
+
+  await cluster.configure(['S1', 'S2', 'S3']);
+  expect(cluster.evaluate('S4.voter or S4.learner')).toBe('false');
+});
+
+test('`configure` replaces three crashed voters in turn', async () => {
+  for (const seed of SEEDS) {
+    const { cluster, client } = start({ seed, replicas: 6, voters: 3 });
+    await client.put('x', '1');
+
+    for (const nth of [0, 1, 2]) {
+      cluster.crash(cluster.replicas[nth]!);
+      await cluster.configure(cluster.replicas.slice(nth + 1, nth + 4));
+    }
+    expect(cluster.store(await cluster.leader()).get('x'), `seed ${seed}`).toBe('1');
+  }
 });
 
 test('a forgotten `await` is named', async () => {

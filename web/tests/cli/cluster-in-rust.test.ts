@@ -1,0 +1,82 @@
+/** Rust's `Cluster` agrees with JavaScript's, with the page and with the manual. */
+import { readdirSync, readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import type * as Library from '../../src/library/index';
+import { RUN_LIMITS } from '../../src/share/shared-run';
+import { BUILT } from '../built-files';
+import { hashOfLink } from './cluster-link';
+
+const { Cluster, Unavailable } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
+
+const SITE = 'http://localhost:8080/';
+const ROOT = new URL('../../../', import.meta.url);
+
+const read = (path: string): string => readFileSync(new URL(path, ROOT), 'utf8');
+
+/** What `wasm-tests/tests/same_runs` has recorded. */
+interface Program {
+  scenario: string;
+  calls: [name: string, args: unknown[], answer: unknown, now: number][];
+  hash: string;
+  fragment: string;
+}
+
+const PROGRAMS = read('wasm-tests/tests/same_runs/programs.jsonl')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line) as Program);
+
+async function answerOf(cluster: Library.Cluster, name: string, args: unknown[]): Promise<unknown> {
+  if (name === 'store') return Object.fromEntries(cluster.store(args[0] as string));
+  if (name === 'waitUntil') return cluster.waitUntil(() => cluster.evaluate(args[0] as string) === 'true');
+
+  const receiver = name in cluster ? cluster : cluster.clients[0]!;
+  const method = Reflect.get(receiver, name) as (...args: unknown[]) => unknown;
+  try {
+    return await method.apply(receiver, args);
+  } catch (error) {
+    if (!(error instanceof Unavailable)) throw error;
+    return { outcome: error.outcome };
+  }
+}
+
+test.for(PROGRAMS)('Rust’s program %$ gives the same run, and both links replay it', async (program) => {
+  const cluster = new Cluster(JSON.parse(program.scenario) as object);
+  for (const call of program.calls) {
+    const [name, args] = call;
+    const answer = await answerOf(cluster, name, args);
+    expect([name, args, answer ?? null, cluster.now]).toEqual(call);
+  }
+
+  expect(cluster.hash).toBe(program.hash);
+  expect(await hashOfLink(await cluster.link(SITE))).toBe(program.hash);
+  expect(await hashOfLink(SITE + program.fragment)).toBe(program.hash);
+});
+
+function constant(file: string, name: string): number {
+  const digits = new RegExp(`const ${name}\\b.* = ([\\d_]+);`).exec(read(file))![1]!;
+  return Number(digits.replaceAll('_', ''));
+}
+
+test.for([
+  ['MAX_ACTIONS', RUN_LIMITS.actions],
+  ['MAX_EVENTS', RUN_LIMITS.processed],
+  ['MAX_BYTES', RUN_LIMITS.bytes],
+  ['MAX_SCENARIO', RUN_LIMITS.scenario],
+  ['MAX_FRAGMENT', constant('web/src/share/fragment.ts', 'MAX_FRAGMENT_LENGTH')],
+] as const)('%s in Rust’s links is the page’s limit', ([name, limit]) => {
+  expect(constant('crate/cluster/src/link.rs', name)).toBe(limit);
+});
+
+test.for(['store.md', 'rust.md'])('each Rust example in %s is one of the store’s tests', (page) => {
+  const folder = 'wasm-tests/tests/store/';
+  const tests = readdirSync(new URL(folder, ROOT)).map((name) => read(folder + name));
+
+  const examples = read(`web/docs/${page}`).match(/^#\[test\]\n.*?^\}\n/gms)!;
+  expect(examples.filter((example) => !tests.some((file) => file.includes(example)))).toEqual([]);
+});
+
+test('the exercises start from the settings and steps that our solutions test', () => {
+  const [start] = /^use playground_cluster.*?(?=#\[test\])/ms.exec(read('web/docs/rust-exercises.md'))!;
+  expect(read('wasm-tests/tests/store/solutions.rs')).toContain(start);
+});

@@ -1,0 +1,21 @@
+import { expect } from 'vitest';
+import { Session } from '../../src/engine/session';
+import { readLink } from '../../src/share/link';
+import { realCore } from '../unit/real-core';
+
+const session = new Session(await realCore());
+
+/** The hash that the page's engine reaches with a cluster's link, which must open the history. */
+export async function hashOfLink(link: string): Promise<string> {
+  const run = await readLink(new URL(link).hash);
+  if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
+  expect(run.view).toEqual({ foot: 'history' });
+
+  const { scenario, seed, actions, moment } = run;
+  session.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
+  const reply = session.answer({ type: 'go', processed: moment.processed });
+  if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
+
+  expect(reply.frame.hash).toBe(moment.hash);
+  return reply.frame.hash;
+}
