@@ -8,11 +8,11 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::event::Event;
+use super::extensions::membership::Change;
+use super::extensions::reads::ReadWay;
+use super::extensions::snapshot::Snapshot;
 use super::log::{Entries, Log, Payload};
-use super::membership::Change;
 use super::message::Message;
-use super::reads::ReadWay;
-use super::snapshot::Snapshot;
 use super::types::{LogIndex, NodeId, PersistId, ReadId, Term};
 
 /// Something that happens to a node.

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use super::chunks::Chunks;
 use super::configuration::Configuration;
-use super::snapshot::Snapshot;
+use super::extensions::snapshot::Snapshot;
 use super::types::{LogIndex, Term};
 
 /// What an entry carries.

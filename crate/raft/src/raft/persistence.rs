@@ -8,11 +8,11 @@ use std::rc::Rc;
 
 use super::effect::{Effects, HardState, Persist};
 use super::event::Role;
+use super::extensions::snapshot::Snapshot;
 use super::log::{Entries, Entry};
 use super::message::Message;
 use super::node::Node;
 use super::rule::Rule;
-use super::snapshot::Snapshot;
 use super::types::{LogIndex, Micros, NodeId, PersistId};
 
 /// What a node knows about its writes.

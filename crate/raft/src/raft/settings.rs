@@ -1,6 +1,6 @@
 //! The parameters that the paper leaves open.
 
-use super::reads::ReadWay;
+use super::extensions::reads::ReadWay;
 use super::types::Micros;
 
 /// Timing and batching of one replica. The defaults keep the paper's ratios (§5.6, §9.3).

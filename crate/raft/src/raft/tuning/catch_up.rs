@@ -5,14 +5,14 @@
 //!
 //! A follower whose link is slower than the load never catches up. Its backlog ends at [`Limits::backlog_bytes`].
 
-use super::log::Log;
-use super::node::Node;
-use super::progress::Progress;
-use super::types::{LogIndex, Micros, NodeId};
+use crate::raft::log::Log;
+use crate::raft::node::Node;
+use crate::raft::progress::Progress;
+use crate::raft::types::{LogIndex, Micros, NodeId};
 
 /// What a leader spends on a follower that is behind. These are not settings, so a host cannot change them.
 #[derive(Clone, Debug)]
-pub(super) struct Limits {
+pub(in crate::raft) struct Limits {
     /// The most that a backlog may hold. All backlogs end at the same entry and share their memory, so this is also the
     /// limit for all of them together.
     pub backlog_bytes: u64,
@@ -22,7 +22,7 @@ pub(super) struct Limits {
     pub small_message_bytes: usize,
 }
 
-pub(super) const LIMITS: Limits =
+pub(in crate::raft) const LIMITS: Limits =
     Limits { backlog_bytes: 64 << 20, silences_before_snapshot: 0, small_message_bytes: 1_000 };
 
 /// What an entry counts besides its command, so that empty commands reach the limit too.
@@ -33,7 +33,7 @@ const MAX_SILENCES: u8 = 8;
 
 /// The entries that a leader's latest snapshot covers, but that a follower needs after an earlier one.
 #[derive(Clone, Debug)]
-pub(super) struct Backlog {
+pub(in crate::raft) struct Backlog {
     follower: NodeId,
     /// The entry before the first one.
     after: LogIndex,
@@ -44,25 +44,25 @@ pub(super) struct Backlog {
 impl Node {
     /// Whether to hold a snapshot back until this follower answers. We keep no backlog for a follower that may be down,
     /// so a snapshot could be out of date by the time it returns.
-    pub(super) fn must_answer_before_snapshot(&self, follower: NodeId) -> bool {
+    pub(in crate::raft) fn must_answer_before_snapshot(&self, follower: NodeId) -> bool {
         self.progress[follower.index()].silences > self.limits.silences_before_snapshot
     }
 
     /// A heartbeat names index 0 once we have compacted the follower's last entry. The answer then says 0, but is not late.
     #[cold]
-    pub(super) fn answers_heartbeat_without_entry(&self, follower: NodeId, index: LogIndex) -> bool {
+    pub(in crate::raft) fn answers_heartbeat_without_entry(&self, follower: NodeId, index: LogIndex) -> bool {
         let is_compacted = self.progress[follower.index()].matched < self.log.base();
         index == LogIndex::ZERO && is_compacted
     }
 
     /// Starts to keep the entries after our latest snapshot for a follower.
-    pub(super) fn start_backlog(&mut self, follower: NodeId) {
+    pub(in crate::raft) fn start_backlog(&mut self, follower: NodeId) {
         self.backlogs.retain(|backlog| backlog.follower != follower);
         self.backlogs.push(Backlog { follower, after: self.log.snapshot_index(), bytes: 0 });
     }
 
     /// Prepares the backlogs for a new snapshot that ends at `last_index`.
-    pub(super) fn update_backlogs(&mut self, last_index: LogIndex) {
+    pub(in crate::raft) fn update_backlogs(&mut self, last_index: LogIndex) {
         for Backlog { follower, after, bytes } in std::mem::take(&mut self.backlogs) {
             let progress = &self.progress[follower.index()];
             let stored = progress.match_index_after_snapshot().min(last_index);
@@ -93,7 +93,7 @@ impl Node {
     }
 
     /// The last entry up to `last_index` that we keep for no follower.
-    pub(super) fn last_discardable_index(&self, now: Micros, last_index: LogIndex) -> LogIndex {
+    pub(in crate::raft) fn last_discardable_index(&self, now: Micros, last_index: LogIndex) -> LogIndex {
         let mut discardable = self.backlogs.iter().map(|backlog| backlog.after).min().unwrap_or(last_index);
 
         // Sending a few entries is much cheaper than sending a snapshot, so they stay until the next compaction.
@@ -111,7 +111,7 @@ impl Node {
     }
 
     /// Whether a follower has acknowledged something within the last election timeout.
-    pub(super) fn is_responsive(&self, now: Micros, progress: &Progress) -> bool {
+    pub(in crate::raft) fn is_responsive(&self, now: Micros, progress: &Progress) -> bool {
         progress.heard.after(self.min_election_timeout()) > now
     }
 

@@ -1,16 +1,16 @@
 //! Leadership transfer (dissertation §3.10): a leader brings another replica's log up to date and tells it to
 //! start an election at once. Until that ends, the leader takes no proposals.
 
-use super::effect::Effects;
-use super::event::{Event, Impossibility, Lateness, Role, TransferRefusal};
-use super::message::Message;
-use super::node::Node;
-use super::rule::Rule;
-use super::types::{Micros, NodeId, Term};
+use crate::raft::effect::Effects;
+use crate::raft::event::{Event, Impossibility, Lateness, Role, TransferRefusal};
+use crate::raft::message::Message;
+use crate::raft::node::Node;
+use crate::raft::rule::Rule;
+use crate::raft::types::{Micros, NodeId, Term};
 
 /// A transfer in progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) struct Transfer {
+pub(in crate::raft) struct Transfer {
     /// The target: the replica that should lead next.
     pub to: NodeId,
     /// When this leader gives up the transfer and keeps leading.
@@ -22,7 +22,7 @@ pub(super) struct Transfer {
 impl Node {
     /// Transfers the leadership to another voter, if this node leads.
     #[inline(never)]
-    pub(super) fn start_transfer(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn start_transfer(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
         if let Err(why) = self.check_transfer(to) {
             effects.tell(Event::TransferRefused { to, why });
             return;
@@ -56,7 +56,7 @@ impl Node {
 
     /// Sends TimeoutNow, once, if `follower` is the transfer's target and has our whole log.
     #[inline]
-    pub(super) fn maybe_send_timeout_now(&mut self, follower: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn maybe_send_timeout_now(&mut self, follower: NodeId, effects: &mut impl Effects) {
         let Some(transfer) = &mut self.transfer else { return };
         if transfer.to != follower || transfer.is_timeout_sent {
             return;
@@ -70,7 +70,7 @@ impl Node {
     }
 
     /// Gives up the transfer if the target has not taken over within an election timeout.
-    pub(super) fn abort_overdue_transfer(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn abort_overdue_transfer(&mut self, now: Micros, effects: &mut impl Effects) {
         if let Some(Transfer { to, deadline, .. }) = self.transfer
             && deadline <= now
         {
@@ -82,7 +82,7 @@ impl Node {
     /// Handles the leader's request to start an election at once. This skips PreVote, which would fail: the
     /// others still hear from the leader.
     #[inline(never)]
-    pub(super) fn handle_timeout_now(
+    pub(in crate::raft) fn handle_timeout_now(
         &mut self,
         now: Micros,
         from: NodeId,

@@ -8,17 +8,17 @@
 //! The leader takes the next step at the end of [`Node::step`], and only while a change is unfinished, so
 //! commands do not pay for it.
 
-use super::configuration::{Configuration, Roster};
-use super::effect::Effects;
-use super::event::{ChangeRefusal, Event, Role};
 use super::joining::Invitation;
-use super::log::{Log, Payload};
-use super::node::Node;
-use super::nodes::NodeSet;
-use super::progress::Pace;
-use super::rule::Rule;
 use super::snapshot::Snapshot;
-use super::types::{LogIndex, Micros, NodeId};
+use crate::raft::configuration::{Configuration, Roster};
+use crate::raft::effect::Effects;
+use crate::raft::event::{ChangeRefusal, Event, Role};
+use crate::raft::log::{Log, Payload};
+use crate::raft::node::Node;
+use crate::raft::nodes::NodeSet;
+use crate::raft::progress::Pace;
+use crate::raft::rule::Rule;
+use crate::raft::types::{LogIndex, Micros, NodeId};
 
 /// A change that a leader is asked to make. The leader refuses one that names a replica outside its [`Roster`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ pub enum Change {
 
 /// What a node knows about the configurations in its log.
 #[derive(Clone, Debug)]
-pub(super) struct Membership {
+pub(in crate::raft) struct Membership {
     /// All replicas that exist, members or not.
     pub replicas: NodeSet,
     /// The voters that the cluster started with.
@@ -76,7 +76,7 @@ pub(super) struct Membership {
 
 /// What a leader remembers of a replica that it has removed, in case the replica returns.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Removal {
+pub(in crate::raft) struct Removal {
     node: NodeId,
     /// The index of the configuration that removed it.
     index: LogIndex,
@@ -86,7 +86,7 @@ pub(super) struct Removal {
 
 /// A change whose new voters are still catching up, in rounds (dissertation §4.2.1).
 #[derive(Clone, Copy, Debug)]
-pub(super) struct PendingChange {
+pub(in crate::raft) struct PendingChange {
     /// The configuration to reach.
     configuration: Configuration,
     /// The end of the leader's log when the round began. New voters that reach it finish the round.
@@ -151,7 +151,7 @@ impl Roster {
 
 impl Membership {
     /// What a replica knows when it starts with `log`.
-    pub(super) fn new(id: NodeId, roster: Roster, log: &Log) -> Self {
+    pub(in crate::raft) fn new(id: NodeId, roster: Roster, log: &Log) -> Self {
         let initial = roster.configuration_of(id);
         let mut membership = Self {
             replicas: roster.replicas,
@@ -175,7 +175,7 @@ impl Membership {
     }
 
     /// Forgets the initial configuration, which is only for the replicas that create the cluster.
-    pub(super) fn join(&mut self, id: NodeId, invitation: Invitation, log: &Log) {
+    pub(in crate::raft) fn join(&mut self, id: NodeId, invitation: Invitation, log: &Log) {
         self.invitation = invitation;
         if log.snapshot().is_none() {
             self.base = (LogIndex::ZERO, Configuration::default());
@@ -185,19 +185,19 @@ impl Membership {
     }
 
     /// Adopts the configuration in the snapshot that the log now starts with.
-    pub(super) fn restore(&mut self, snapshot: &Snapshot) {
+    pub(in crate::raft) fn restore(&mut self, snapshot: &Snapshot) {
         self.base = (snapshot.last_index, snapshot.configuration);
     }
 
     /// Remembers the configuration after `last`, because the entries up to there are about to leave the log.
-    pub(super) fn prepare_compaction(&mut self, log: &Log, last: LogIndex) {
+    pub(in crate::raft) fn prepare_compaction(&mut self, log: &Log, last: LogIndex) {
         if last > log.base() {
             self.base = (last, self.configuration_at(log, last));
         }
     }
 
     /// The configuration to store in a snapshot that ends at `last`.
-    pub(super) fn snapshot_configuration(&self, log: &Log, last: LogIndex) -> Configuration {
+    pub(in crate::raft) fn snapshot_configuration(&self, log: &Log, last: LogIndex) -> Configuration {
         let configuration = self.configuration_at(log, last);
 
         // A replica that joined later knows no configuration for the first entries. It uses the initial voters, as
@@ -240,7 +240,7 @@ impl Membership {
 impl Node {
     /// Handles a request to change the configuration. Only a leader accepts it.
     #[inline(never)]
-    pub(super) fn start_change(&mut self, now: Micros, change: Change, effects: &mut impl Effects) {
+    pub(in crate::raft) fn start_change(&mut self, now: Micros, change: Change, effects: &mut impl Effects) {
         if self.role != Role::Leader {
             effects.tell(Event::ChangeRefused { why: ChangeRefusal::NotLeader });
             return;
@@ -409,14 +409,14 @@ impl Node {
     /// Called when a configuration was added to the log or removed from it. The last one in the log takes
     /// effect at once, committed or not, because a node cannot know when the others start to use it (§6).
     #[cold]
-    pub(super) fn reload_configuration(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn reload_configuration(&mut self, now: Micros, effects: &mut impl Effects) {
         self.membership.reload(self.id, &self.log);
         self.apply_configuration(now, effects);
     }
 
     /// The configuration that this node must use, and its index. It is the last one in the log, or with the
     /// rule off the last committed one.
-    pub(super) fn effective_configuration(&self) -> (LogIndex, Configuration) {
+    pub(in crate::raft) fn effective_configuration(&self) -> (LogIndex, Configuration) {
         if self.rules.on(Rule::ConfigInForceFromAppend) {
             (self.membership.latest_index, self.membership.latest)
         } else {
@@ -466,7 +466,7 @@ impl Node {
     }
 
     /// Resets matchIndex to 0 if a rejection at `previous` shows that a former member has returned without its log.
-    pub(super) fn detect_emptied_log(&mut self, now: Micros, node: NodeId, previous: LogIndex) {
+    pub(in crate::raft) fn detect_emptied_log(&mut self, now: Micros, node: NodeId, previous: LogIndex) {
         let progress = &self.progress[node.index()];
         let is_probed =
             matches!(progress.pace, Pace::Probe { .. }) && progress.next == progress.matched.next();
@@ -490,7 +490,7 @@ impl Node {
     }
 
     /// Continues an unfinished membership change, at the end of a step.
-    pub(super) fn maybe_advance_change(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn maybe_advance_change(&mut self, now: Micros, effects: &mut impl Effects) {
         if self.membership.has_work {
             self.advance_change(now, effects);
         }
@@ -540,7 +540,7 @@ impl Node {
     }
 
     /// Makes a new leader look at the configuration again: an earlier leader may have left a change unfinished.
-    pub(super) fn reset_change(&mut self) {
+    pub(in crate::raft) fn reset_change(&mut self) {
         self.membership.removals.clear();
         self.membership.has_work = true;
         self.membership.pending_change = None;

@@ -7,17 +7,17 @@
 //! This locks nobody out, even if the replicas' settings differ. A replica in a later term answers the leader with that
 //! term, and the leader steps down. A replica in an earlier term learns the current one from the response to any request.
 
-use super::effect::Effects;
-use super::event::{Event, Role, VoteRefusal};
-use super::message::Message;
-use super::node::{Node, Timer};
-use super::nodes::NodeSet;
-use super::types::{Micros, NodeId};
+use crate::raft::effect::Effects;
+use crate::raft::event::{Event, Role, VoteRefusal};
+use crate::raft::message::Message;
+use crate::raft::node::{Node, Timer};
+use crate::raft::nodes::NodeSet;
+use crate::raft::types::{Micros, NodeId};
 
 impl Node {
     /// Starts a new period in which a quorum must answer. A leader has no other use for its election timer, so that
     /// measures the period. With CheckQuorum off, the timer never expires.
-    pub(super) fn restart_quorum_check(&mut self, now: Micros) {
+    pub(in crate::raft) fn restart_quorum_check(&mut self, now: Micros) {
         let timeout = if self.settings.check_quorum { self.min_election_timeout() } else { Micros::NEVER };
 
         self.election_timer = Timer { set: now, due: now.after(timeout) };
@@ -43,7 +43,7 @@ impl Node {
     }
 
     /// Steps down if the period is over and no quorum has answered.
-    pub(super) fn check_quorum(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn check_quorum(&mut self, now: Micros, effects: &mut impl Effects) {
         // The setting may have changed during the period.
         let was_on = self.election_timer.due != Micros::NEVER;
         if was_on != self.settings.check_quorum {
@@ -64,7 +64,7 @@ impl Node {
     }
 
     /// Rejects a RequestVote from a later term if our leader may still be alive. Returns whether it did.
-    pub(super) fn reject_disruptive_vote(
+    pub(in crate::raft) fn reject_disruptive_vote(
         &mut self,
         now: Micros,
         from: NodeId,
@@ -82,7 +82,7 @@ impl Node {
     }
 
     /// Rejects a vote without adopting the candidate's term, which would depose the leader.
-    pub(super) fn reject_vote_in_own_term(
+    pub(in crate::raft) fn reject_vote_in_own_term(
         &mut self,
         candidate: NodeId,
         why: VoteRefusal,
@@ -93,7 +93,7 @@ impl Node {
     }
 
     /// Whether this node leads, or may have heard from a leader within the minimum election timeout.
-    pub(super) fn may_have_live_leader(&self, now: Micros) -> bool {
+    pub(in crate::raft) fn may_have_live_leader(&self, now: Micros) -> bool {
         let heard_recently =
             self.leader.is_some() && now < self.election_timer.set.after(self.min_election_timeout());
         let restarted_recently = now < self.assume_leader_until;

@@ -3,11 +3,11 @@
 //! Without it, a leader resends entries with the next heartbeat, and a candidate asks for each vote only once per
 //! election. Retrying never affects safety.
 
-use super::effect::Effects;
-use super::event::Role;
-use super::node::Node;
-use super::nodes::NodeSet;
-use super::types::{Micros, NodeId};
+use crate::raft::effect::Effects;
+use crate::raft::event::Role;
+use crate::raft::node::Node;
+use crate::raft::nodes::NodeSet;
+use crate::raft::types::{Micros, NodeId};
 
 /// This many doublings exceed any heartbeat interval.
 const MAX_DOUBLINGS: u8 = 30;
@@ -15,7 +15,7 @@ const MAX_DOUBLINGS: u8 = 30;
 impl Node {
     /// How long a follower may take to acknowledge entries.
     #[inline]
-    pub(super) fn response_timeout(&self, to: NodeId) -> Micros {
+    pub(in crate::raft) fn response_timeout(&self, to: NodeId) -> Micros {
         let progress = &self.progress[to.index()];
         let min_timeout =
             if self.settings.resend_adapts { Micros(2 * progress.takes.0) } else { Micros::ZERO };
@@ -25,7 +25,7 @@ impl Node {
 
     /// How long to wait for a response after this many timeouts in a row. The wait starts at `resend`, or at
     /// `min_timeout` if that is longer, and doubles each time up to the heartbeat interval.
-    pub(super) fn backoff(&self, timeouts: u8, min_timeout: Micros) -> Micros {
+    pub(in crate::raft) fn backoff(&self, timeouts: u8, min_timeout: Micros) -> Micros {
         if self.settings.resend == Micros::ZERO {
             return self.settings.heartbeat;
         }
@@ -37,7 +37,7 @@ impl Node {
 
     /// Restarts a follower's timer after a successful response. `has_advanced` says that its matchIndex grew.
     #[inline(always)]
-    pub(super) fn restart_retry_timer(&mut self, now: Micros, follower: NodeId, has_advanced: bool) {
+    pub(in crate::raft) fn restart_retry_timer(&mut self, now: Micros, follower: NodeId, has_advanced: bool) {
         let timeout = self.response_timeout(follower);
         let progress = &mut self.progress[follower.index()];
         if has_advanced {
@@ -54,7 +54,7 @@ impl Node {
     }
 
     /// Repeats the requests for votes or pre-votes, if it is time.
-    pub(super) fn retry_vote_requests(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn retry_vote_requests(&mut self, now: Micros, effects: &mut impl Effects) {
         let is_due = self.election.retry_at.is_some_and(|retry_at| retry_at <= now);
         if !is_due {
             return;
@@ -68,7 +68,10 @@ impl Node {
     }
 
     /// Returns the voters to ask now, and schedules the next attempt. The first attempt asks all of them.
-    pub(super) fn start_vote_attempt(&mut self, now: Micros) -> impl Iterator<Item = NodeId> + use<> {
+    pub(in crate::raft) fn start_vote_attempt(
+        &mut self,
+        now: Micros,
+    ) -> impl Iterator<Item = NodeId> + use<> {
         let timeout = self.backoff(self.election.attempts, Micros::ZERO);
         let retries = self.settings.resend > Micros::ZERO;
         self.election.attempts = self.election.attempts.saturating_add(1);

@@ -2,17 +2,17 @@
 //!
 //! Without it, a partitioned replica raises its term with every timeout, and deposes a healthy leader when it returns.
 
-use super::effect::Effects;
-use super::election::RequestVote;
-use super::event::{Event, Lateness, Role, VoteRefusal};
-use super::message::Message;
-use super::node::Node;
-use super::rule::Rule;
-use super::types::{Micros, NodeId, Term};
+use crate::raft::effect::Effects;
+use crate::raft::election::RequestVote;
+use crate::raft::event::{Event, Lateness, Role, VoteRefusal};
+use crate::raft::message::Message;
+use crate::raft::node::Node;
+use crate::raft::rule::Rule;
+use crate::raft::types::{Micros, NodeId, Term};
 
 impl Node {
     /// Asks whether this node would win an election in the next term. Nobody's persistent state changes.
-    pub(super) fn start_pre_vote(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn start_pre_vote(&mut self, now: Micros, effects: &mut impl Effects) {
         if !self.try_become_candidate(Role::PreCandidate, now, effects) {
             return;
         }
@@ -22,7 +22,7 @@ impl Node {
         self.count_pre_vote(now, self.id, effects);
     }
 
-    pub(super) fn request_pre_votes(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn request_pre_votes(&mut self, now: Micros, effects: &mut impl Effects) {
         for to in self.start_vote_attempt(now) {
             let request = Message::PreVote {
                 asked: self.current_term.next(),
@@ -35,7 +35,12 @@ impl Node {
 
     /// Handles a PreVote. Its term is the one that the sender would start.
     #[inline(never)]
-    pub(super) fn handle_pre_vote(&mut self, now: Micros, request: RequestVote, effects: &mut impl Effects) {
+    pub(in crate::raft) fn handle_pre_vote(
+        &mut self,
+        now: Micros,
+        request: RequestVote,
+        effects: &mut impl Effects,
+    ) {
         let candidate = request.candidate_id;
         let decision = self.check_pre_vote_request(now, request);
 
@@ -72,7 +77,7 @@ impl Node {
 
     /// Handles the response to a PreVote for the term `asked`.
     #[inline(never)]
-    pub(super) fn handle_pre_vote_response(
+    pub(in crate::raft) fn handle_pre_vote_response(
         &mut self,
         now: Micros,
         from: NodeId,

@@ -5,17 +5,17 @@
 //! founders, and members are only removed. Every struct is taken apart without `..`, so a new field does not compile
 //! until this file deals with it.
 
-use super::configuration::Configuration;
-use super::election::Election;
-use super::event::Role;
-use super::log::{Entries, Entry, Log, Payload};
 use super::membership::Membership;
-use super::node::Node;
-use super::nodes::NodeSet;
-use super::persistence::Writes;
-use super::progress::{Pace, Progress};
 use super::reads::{PendingRead, Reads};
-use super::types::{LogIndex, Micros, NodeId};
+use crate::raft::configuration::Configuration;
+use crate::raft::election::Election;
+use crate::raft::event::Role;
+use crate::raft::log::{Entries, Entry, Log, Payload};
+use crate::raft::node::Node;
+use crate::raft::nodes::NodeSet;
+use crate::raft::persistence::Writes;
+use crate::raft::progress::{Pace, Progress};
+use crate::raft::types::{LogIndex, Micros, NodeId};
 
 impl NodeSet {
     /// The same set if replica `i` were called `names[i]`.

@@ -7,17 +7,17 @@
 
 use std::collections::VecDeque;
 
-use super::effect::Effects;
-use super::event::VoteRefusal;
-use super::message::Message;
-use super::node::Node;
 use super::reads::ReadWay;
-use super::rule::Rule;
-use super::types::{Micros, NodeId, Round};
+use crate::raft::effect::Effects;
+use crate::raft::event::VoteRefusal;
+use crate::raft::message::Message;
+use crate::raft::node::Node;
+use crate::raft::rule::Rule;
+use crate::raft::types::{Micros, NodeId, Round};
 
 /// A leader's lease.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Lease {
+pub(in crate::raft) struct Lease {
     /// When it expires. Zero if there is none.
     pub until: Micros,
     /// The rounds that will extend it once a quorum answers them, each with its start time.
@@ -50,12 +50,12 @@ impl Lease {
 
 impl Node {
     /// Whether leases are on.
-    pub(super) fn uses_leases(&self) -> bool {
+    pub(in crate::raft) fn uses_leases(&self) -> bool {
         self.settings.reads == ReadWay::Lease
     }
 
     /// How long a lease lasts: as long as the followers' promises, less a tenth for clock drift.
-    pub(super) fn lease_duration(&self) -> Micros {
+    pub(in crate::raft) fn lease_duration(&self) -> Micros {
         if !self.rules.on(Rule::LeaseShorterThanTimeout) {
             return Micros(self.settings.election_timeout_most.0.saturating_mul(2));
         }
@@ -73,7 +73,7 @@ impl Node {
 
     /// Ends the lease, because the leader, its settings or the configuration changed. Earlier rounds cannot renew it,
     /// because they do not show what the followers promise now.
-    pub(super) fn reset_lease(&mut self) {
+    pub(in crate::raft) fn reset_lease(&mut self) {
         self.reads.lease.unconfirmed_rounds.clear();
         self.reads.lease.until = Micros::ZERO;
 
@@ -83,18 +83,18 @@ impl Node {
 
     /// Gives up the lease for the rest of the term, before a leadership transfer. Followers vote for its target despite
     /// their promise, and TimeoutNow may arrive at any later time.
-    pub(super) fn revoke_lease(&mut self) {
+    pub(in crate::raft) fn revoke_lease(&mut self) {
         self.reads.lease.is_revoked = true;
         self.reset_lease();
     }
 
     /// Promises not to vote for the minimum election timeout.
-    pub(super) fn promise_not_to_vote(&mut self, now: Micros) {
+    pub(in crate::raft) fn promise_not_to_vote(&mut self, now: Micros) {
         self.no_vote_until = now.after(self.min_election_timeout());
     }
 
     /// Checks that no lease forbids this node to vote. A leader is bound by its own lease.
-    pub(super) fn check_lease_promise(&self, now: Micros) -> Result<(), VoteRefusal> {
+    pub(in crate::raft) fn check_lease_promise(&self, now: Micros) -> Result<(), VoteRefusal> {
         let until = self.reads.lease.until.max(self.no_vote_until);
 
         if self.uses_leases() && now < until {
@@ -104,7 +104,7 @@ impl Node {
     }
 
     /// Rejects a RequestVote while a lease may be valid. Returns whether it did.
-    pub(super) fn reject_vote_during_lease(
+    pub(in crate::raft) fn reject_vote_during_lease(
         &mut self,
         now: Micros,
         from: NodeId,

@@ -9,12 +9,12 @@
 //! quorum as long as there is one. With `commit_at_once` the other followers get entries as soon as these are
 //! committed. The choice only affects when a follower is sent what, never safety.
 
-use super::configuration::majority_of;
-use super::effect::Effects;
-use super::node::Node;
-use super::nodes::NodeSet;
-use super::progress::{Pace, Progress};
-use super::types::{Micros, NodeId};
+use crate::raft::configuration::majority_of;
+use crate::raft::effect::Effects;
+use crate::raft::node::Node;
+use crate::raft::nodes::NodeSet;
+use crate::raft::progress::{Pace, Progress};
+use crate::raft::types::{Micros, NodeId};
 
 /// How suitable a follower is for the next entries. Ranks compare field by field, and the lowest is the best.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
@@ -30,14 +30,14 @@ struct Rank {
 
 impl Node {
     /// Sends the chosen followers what they lack.
-    pub(super) fn replicate_to_chosen(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn replicate_to_chosen(&mut self, now: Micros, effects: &mut impl Effects) {
         for to in self.choose_followers().iter() {
             self.replicate(now, to, effects);
         }
     }
 
     /// Like `replicate_to_chosen`, but only if a quorum still needs entries.
-    pub(super) fn replicate_to_quorum(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn replicate_to_quorum(&mut self, now: Micros, effects: &mut impl Effects) {
         // With `commit_at_once`, every follower gets the committed entries anyway.
         if self.settings.commit_at_once && self.commit_index == self.log.last_index() {
             return;
@@ -116,7 +116,7 @@ impl Node {
     }
 
     /// Sends what is left to send after a response from `follower`.
-    pub(super) fn continue_thrifty_replication(
+    pub(in crate::raft) fn continue_thrifty_replication(
         &mut self,
         now: Micros,
         follower: NodeId,
@@ -171,7 +171,7 @@ impl Node {
     }
 
     /// Whether a follower's next heartbeat should carry entries that it did not get because it was not chosen.
-    pub(super) fn has_withheld_entries(&self, follower: NodeId) -> bool {
+    pub(in crate::raft) fn has_withheld_entries(&self, follower: NodeId) -> bool {
         let progress = &self.progress[follower.index()];
         self.settings.thrifty
             && progress.next <= self.log.last_index()
@@ -180,7 +180,12 @@ impl Node {
 
     /// A thrifty leader does not retry a follower that has just timed out, but turns to the next best one. Returns
     /// whether the retry was postponed until the follower's next heartbeat.
-    pub(super) fn postpone_thrifty_retry(&mut self, now: Micros, follower: NodeId, timeout: Micros) -> bool {
+    pub(in crate::raft) fn postpone_thrifty_retry(
+        &mut self,
+        now: Micros,
+        follower: NodeId,
+        timeout: Micros,
+    ) -> bool {
         let heartbeat = self.settings.heartbeat;
         if !self.settings.thrifty || timeout >= heartbeat {
             return false;

@@ -3,9 +3,9 @@
 //! Up to 1.5, a leader resends every unanswered message, however large it is. Up to 1.4, it also keeps no backlog, and
 //! does not wait for an answer before it sends a snapshot. A slow or far follower may then never catch up.
 
-use super::node::Node;
-use super::progress::{Pace, Progress};
-use super::types::{LogIndex, Micros, NodeId};
+use crate::raft::node::Node;
+use crate::raft::progress::{Pace, Progress};
+use crate::raft::types::{LogIndex, Micros, NodeId};
 
 impl Node {
     /// Behaves as in release 1.5. Only for the simulation, before the node's first step.
@@ -24,7 +24,11 @@ impl Node {
     }
 
     /// Up to 1.4, a leader keeps a responsive follower's entries without a limit, but only until the snapshot has arrived.
-    pub(super) fn earlier_release_discards_through(&self, now: Micros, discardable: LogIndex) -> LogIndex {
+    pub(in crate::raft) fn earlier_release_discards_through(
+        &self,
+        now: Micros,
+        discardable: LogIndex,
+    ) -> LogIndex {
         if !self.replays_earlier_release {
             return discardable;
         }
@@ -39,7 +43,7 @@ impl Node {
     }
 
     /// Up to 1.4, a leader switches to its latest snapshot if the first chunk is unanswered for an election timeout.
-    pub(super) fn earlier_release_switches_snapshot(&self, now: Micros, to: NodeId) -> bool {
+    pub(in crate::raft) fn earlier_release_switches_snapshot(&self, now: Micros, to: NodeId) -> bool {
         let progress = &self.progress[to.index()];
 
         self.replays_earlier_release
@@ -48,7 +52,7 @@ impl Node {
     }
 
     /// Up to 1.4, a leader reports the answer to a heartbeat without an entry as late.
-    pub(super) const fn earlier_release_reports_heartbeat(&self) -> bool {
+    pub(in crate::raft) const fn earlier_release_reports_heartbeat(&self) -> bool {
         self.replays_earlier_release
     }
 }

@@ -8,15 +8,15 @@
 
 use std::rc::Rc;
 
-use super::configuration::Configuration;
-use super::effect::Effects;
-use super::event::{Event, Impossibility, Lateness};
-use super::log::Entries;
-use super::message::{Message, Received};
-use super::node::Node;
-use super::progress::Pace;
-use super::rule::Rule;
-use super::types::{LogIndex, Micros, NodeId, Term};
+use crate::raft::configuration::Configuration;
+use crate::raft::effect::Effects;
+use crate::raft::event::{Event, Impossibility, Lateness};
+use crate::raft::log::Entries;
+use crate::raft::message::{Message, Received};
+use crate::raft::node::Node;
+use crate::raft::progress::Pace;
+use crate::raft::rule::Rule;
+use crate::raft::types::{LogIndex, Micros, NodeId, Term};
 
 /// A snapshot, which replaces the first entries of a log (Figure 12).
 ///
@@ -35,7 +35,7 @@ pub struct Snapshot {
 }
 
 /// The arguments of an InstallSnapshot RPC (Figure 13).
-pub(super) struct InstallSnapshot<'a> {
+pub(in crate::raft) struct InstallSnapshot<'a> {
     pub term: Term,
     pub leader_id: NodeId,
     pub last_included_index: LogIndex,
@@ -49,7 +49,7 @@ pub(super) struct InstallSnapshot<'a> {
 
 /// A snapshot that is still arriving. It is only in memory, so a crash loses it.
 #[derive(Clone, Debug)]
-pub(super) struct IncomingSnapshot {
+pub(in crate::raft) struct IncomingSnapshot {
     /// The term of the leader that sends it.
     pub term: Term,
     /// lastIncludedIndex and lastIncludedTerm.
@@ -62,7 +62,7 @@ pub(super) struct IncomingSnapshot {
 impl Node {
     /// Replaces the log up to `last_index` with a snapshot of the state machine.
     #[inline(never)]
-    pub(super) fn compact(
+    pub(in crate::raft) fn compact(
         &mut self,
         now: Micros,
         last_index: LogIndex,
@@ -96,7 +96,7 @@ impl Node {
 impl Node {
     /// Handles an InstallSnapshot RPC.
     #[inline(never)]
-    pub(super) fn handle_install_snapshot(
+    pub(in crate::raft) fn handle_install_snapshot(
         &mut self,
         now: Micros,
         request: &InstallSnapshot<'_>,
@@ -227,7 +227,7 @@ impl Node {
     }
 
     /// Drops the incoming snapshot if commitIndex has reached its last entry, so that it holds nothing new.
-    pub(super) fn discard_obsolete_chunks(&mut self) {
+    pub(in crate::raft) fn discard_obsolete_chunks(&mut self) {
         self.incoming_snapshot.take_if(|incoming| incoming.last_included.0 <= self.commit_index);
     }
 
@@ -247,7 +247,7 @@ impl Node {
 impl Node {
     /// Starts to send a follower our snapshot, because we have compacted an entry that it needs.
     #[cold]
-    pub(super) fn send_snapshot(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn send_snapshot(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
         // A follower that may be down gets only heartbeats. Its answer brings us here again.
         if self.must_answer_before_snapshot(to) {
             if self.progress[to.index()].due <= now {
@@ -303,7 +303,12 @@ impl Node {
     }
 
     /// Resends or asks about a chunk that was not acknowledged within a heartbeat interval.
-    pub(super) fn resend_snapshot_chunk(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn resend_snapshot_chunk(
+        &mut self,
+        now: Micros,
+        to: NodeId,
+        effects: &mut impl Effects,
+    ) {
         // Stay with this snapshot, even if we have a newer one. A far follower's answer may still be on its way.
         if self.earlier_release_switches_snapshot(now, to) {
             self.switch_to_latest_snapshot(now, to);
@@ -326,7 +331,7 @@ impl Node {
 
     /// Handles the response to an InstallSnapshot for the snapshot that ends at `last_index`.
     #[inline(never)]
-    pub(super) fn handle_snapshot_response(
+    pub(in crate::raft) fn handle_snapshot_response(
         &mut self,
         now: Micros,
         from: NodeId,

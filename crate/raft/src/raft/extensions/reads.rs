@@ -9,12 +9,12 @@
 
 use std::collections::VecDeque;
 
-use super::effect::Effects;
-use super::event::{Assurance, Event, Role};
 use super::lease::Lease;
-use super::node::Node;
-use super::rule::Rule;
-use super::types::{LogIndex, Micros, NodeId, ReadId, Round};
+use crate::raft::effect::Effects;
+use crate::raft::event::{Assurance, Event, Role};
+use crate::raft::node::Node;
+use crate::raft::rule::Rule;
+use crate::raft::types::{LogIndex, Micros, NodeId, ReadId, Round};
 
 /// How a get is answered.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -45,7 +45,7 @@ impl ReadWay {
 
 /// A leader's reads, heartbeat rounds and lease.
 #[derive(Clone, Debug, Default)]
-pub(super) struct Reads {
+pub(in crate::raft) struct Reads {
     /// Reads that wait for this term's first commit, oldest first.
     pub deferred: Vec<(ReadId, ReadWay)>,
     /// Reads that wait for a quorum to answer their round, oldest first.
@@ -59,7 +59,7 @@ pub(super) struct Reads {
 
 /// A read that waits for a quorum to confirm the leader.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct PendingRead {
+pub(in crate::raft) struct PendingRead {
     pub read: ReadId,
     /// The commit index when the read arrived.
     pub index: LogIndex,
@@ -70,7 +70,13 @@ pub(super) struct PendingRead {
 impl Node {
     /// Handles a client's read. [`Effects::read_ready`] says when the state machine can answer it.
     #[inline(never)]
-    pub(super) fn start_read(&mut self, now: Micros, read: ReadId, way: ReadWay, effects: &mut impl Effects) {
+    pub(in crate::raft) fn start_read(
+        &mut self,
+        now: Micros,
+        read: ReadId,
+        way: ReadWay,
+        effects: &mut impl Effects,
+    ) {
         if self.role != Role::Leader {
             effects.read_lost(read);
             return;
@@ -94,7 +100,7 @@ impl Node {
     }
 
     /// Continues the deferred reads, once an entry of this term is committed.
-    pub(super) fn maybe_release_deferred_reads(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn maybe_release_deferred_reads(&mut self, now: Micros, effects: &mut impl Effects) {
         if !self.reads.deferred.is_empty() && self.knows_commit_index() {
             self.release_deferred_reads(now, effects);
         }
@@ -143,7 +149,7 @@ impl Node {
     }
 
     /// Starts a round, and sends its heartbeats at once.
-    pub(super) fn start_round(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn start_round(&mut self, now: Micros, effects: &mut impl Effects) {
         self.advance_round(now);
 
         for to in self.peers() {
@@ -158,7 +164,7 @@ impl Node {
     }
 
     /// Starts a new round, to which all messages belong from now on.
-    pub(super) fn advance_round(&mut self, now: Micros) {
+    pub(in crate::raft) fn advance_round(&mut self, now: Micros) {
         let round = self.reads.round.next();
         self.reads.round = round;
         self.progress[self.id.index()].round = round;
@@ -175,7 +181,7 @@ impl Node {
 
     /// The round of a message that is sent now.
     #[inline]
-    pub(super) fn round_to_send(&mut self, now: Micros) -> Round {
+    pub(in crate::raft) fn round_to_send(&mut self, now: Micros) -> Round {
         if now >= self.reads.next_round_at {
             self.advance_round(now);
         }
@@ -184,14 +190,14 @@ impl Node {
 
     /// Whether `to` should answer a round soon: a new one is due, or a read waits for one that `to` has not
     /// answered and may have missed.
-    pub(super) fn needs_round_from(&self, now: Micros, to: NodeId) -> bool {
+    pub(in crate::raft) fn needs_round_from(&self, now: Micros, to: NodeId) -> bool {
         let answered = self.progress[to.index()].round;
         let awaited = self.reads.pending.front().is_some_and(|first| answered < first.round);
         awaited || now >= self.reads.next_round_at
     }
 
     /// Records that a follower has answered a round. Returns false if this leader never started that round.
-    pub(super) fn acknowledge_round(
+    pub(in crate::raft) fn acknowledge_round(
         &mut self,
         now: Micros,
         from: NodeId,
@@ -221,7 +227,7 @@ impl Node {
 
     /// The latest round that a quorum has answered.
     #[inline]
-    pub(super) fn confirmed_round(&self) -> Round {
+    pub(in crate::raft) fn confirmed_round(&self) -> Round {
         Round(self.reached_by_quorum(|progress| progress.round.0))
     }
 
@@ -244,7 +250,7 @@ impl Node {
     }
 
     /// Drops all reads, because only a leader can confirm them. Their clients have to ask the next leader.
-    pub(super) fn abort_reads(&mut self, effects: &mut impl Effects) {
+    pub(in crate::raft) fn abort_reads(&mut self, effects: &mut impl Effects) {
         let Reads { deferred, pending, .. } = std::mem::take(&mut self.reads);
         let pending = pending.iter().map(|pending| pending.read);
         let deferred = deferred.iter().map(|&(read, _)| read);
@@ -258,7 +264,7 @@ impl Node {
     /// Called when another configuration takes effect. The lease ends, because the new quorums may not have
     /// promised anything. Waiting reads stay: quorums of successive configurations overlap, so the new ones
     /// can confirm them, and may have done so already.
-    pub(super) fn recheck_reads(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn recheck_reads(&mut self, now: Micros, effects: &mut impl Effects) {
         self.reset_lease();
         self.confirm_rounds(now, effects);
     }

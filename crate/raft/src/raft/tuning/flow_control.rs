@@ -6,11 +6,11 @@
 //! A missing batch may mean that the link's queue was full, and a whole window at once would overflow it again. So the
 //! leader then leaves a gap between its large batches.
 
-use super::effect::Effects;
-use super::log::{Entries, Entry};
-use super::node::Node;
-use super::progress::Pace;
-use super::types::{Micros, NodeId, Round};
+use crate::raft::effect::Effects;
+use crate::raft::log::{Entries, Entry};
+use crate::raft::node::Node;
+use crate::raft::progress::Pace;
+use crate::raft::types::{Micros, NodeId, Round};
 
 /// About what an entry adds to a message besides its command.
 const ENTRY_HEADER_BYTES: usize = 16;
@@ -20,7 +20,7 @@ const GAP_DIVISOR: u64 = 16;
 
 /// What a leader remembers after a follower has missed a large batch or chunk.
 #[derive(Clone, Debug)]
-pub(super) struct Loss {
+pub(in crate::raft) struct Loss {
     follower: NodeId,
     /// The round that started when we noticed. Answers from earlier rounds may report the same loss again.
     round: Round,
@@ -32,12 +32,12 @@ pub(super) struct Loss {
 
 impl Node {
     /// Whether this many bytes are too many to send again without asking.
-    pub(super) const fn is_large(&self, bytes: usize) -> bool {
+    pub(in crate::raft) const fn is_large(&self, bytes: usize) -> bool {
         bytes > self.limits.small_message_bytes
     }
 
     /// Whether the entries in flight to a follower are large, taken together.
-    pub(super) fn has_large_entries_in_flight(&self, to: NodeId) -> bool {
+    pub(in crate::raft) fn has_large_entries_in_flight(&self, to: NodeId) -> bool {
         let progress = &self.progress[to.index()];
         if !matches!(progress.pace, Pace::Replicate { .. }) {
             return false;
@@ -49,14 +49,14 @@ impl Node {
     }
 
     /// Sends an empty AppendEntries, which the follower accepts only if it has everything before its nextIndex.
-    pub(super) fn ask_about_entries(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn ask_about_entries(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
         let prev_log_index = self.progress[to.index()].next.previous();
         self.send_append_entries(now, to, prev_log_index, Entries::default(), effects);
     }
 
     /// Returns whether a follower's next batch has to wait, either for the answer to a probe or for its gap.
     #[inline(never)]
-    pub(super) fn hold_back_large_batch(
+    pub(in crate::raft) fn hold_back_large_batch(
         &mut self,
         now: Micros,
         to: NodeId,
@@ -96,7 +96,7 @@ impl Node {
 
     /// Notes that a follower has missed a large batch or chunk.
     #[cold]
-    pub(super) fn record_loss(&mut self, now: Micros, follower: NodeId) {
+    pub(in crate::raft) fn record_loss(&mut self, now: Micros, follower: NodeId) {
         // At first we know only that a working link carries any message within an election timeout.
         let longest = self.settings.election_timeout_most;
         let old_gap = self.loss_of(follower).map(|loss| loss.gap).filter(|&gap| gap > Micros::ZERO);
@@ -108,11 +108,11 @@ impl Node {
     }
 
     /// Whether a follower's answers may still be about messages that we sent before we noticed its last loss.
-    pub(super) fn may_report_old_loss(&self, follower: NodeId) -> bool {
+    pub(in crate::raft) fn may_report_old_loss(&self, follower: NodeId) -> bool {
         self.loss_of(follower).is_some_and(|loss| self.progress[follower.index()].round < loss.round)
     }
 
-    pub(super) fn loss_of(&self, follower: NodeId) -> Option<&Loss> {
+    pub(in crate::raft) fn loss_of(&self, follower: NodeId) -> Option<&Loss> {
         self.losses.iter().find(|loss| loss.follower == follower)
     }
 }

@@ -3,15 +3,15 @@
 //! The announcement is an empty AppendEntries without a round, and followers do not reply to it. If it is lost, the
 //! next heartbeat carries the same news.
 
-use super::effect::Effects;
-use super::log::Entries;
-use super::message::Message;
-use super::node::Node;
-use super::types::{LogIndex, Micros, NodeId};
+use crate::raft::effect::Effects;
+use crate::raft::log::Entries;
+use crate::raft::message::Message;
+use crate::raft::node::Node;
+use crate::raft::types::{LogIndex, Micros, NodeId};
 
 impl Node {
     /// Tells all followers what was just committed.
-    pub(super) fn broadcast_commit(&mut self, now: Micros, effects: &mut impl Effects) {
+    pub(in crate::raft) fn broadcast_commit(&mut self, now: Micros, effects: &mut impl Effects) {
         // New entries carry commitIndex too, so a thrifty leader sends those first.
         if self.settings.thrifty {
             self.replicate_to_quorum(now, effects);
@@ -24,7 +24,7 @@ impl Node {
 
     /// Tells one follower what is committed. If a thrifty leader has not sent it those entries yet, it does so now.
     #[inline]
-    pub(super) fn send_commit(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn send_commit(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
         if self.settings.thrifty && self.progress[to.index()].next <= self.commit_index {
             self.replicate(now, to, effects);
         } else {
@@ -34,7 +34,7 @@ impl Node {
 
     /// Announces commitIndex to a follower that holds committed entries, but does not know that they are committed.
     #[inline]
-    pub(super) fn maybe_announce_commit(&mut self, to: NodeId, effects: &mut impl Effects) {
+    pub(in crate::raft) fn maybe_announce_commit(&mut self, to: NodeId, effects: &mut impl Effects) {
         let progress = &self.progress[to.index()];
         let can_commit = self.commit_index.min(progress.matched);
 

@@ -1,13 +1,13 @@
 //! Names from earlier releases, so that programs which use them still compile.
 
-use super::configuration::Configuration;
-use super::effect::Effects;
-use super::log::Log;
-use super::message::Message;
-use super::node::Node;
-use super::nodes::NodeSet;
-use super::rule::Rules;
-use super::types::{LogIndex, Micros, NodeId, Term};
+use crate::raft::configuration::Configuration;
+use crate::raft::effect::Effects;
+use crate::raft::log::Log;
+use crate::raft::message::Message;
+use crate::raft::node::Node;
+use crate::raft::nodes::NodeSet;
+use crate::raft::rule::Rules;
+use crate::raft::types::{LogIndex, Micros, NodeId, Term};
 
 impl Node {
     /// The name of [`Self::receive`] in earlier releases.

@@ -13,9 +13,9 @@
 
 use serde::Serialize;
 
-use super::effect::Effects;
-use super::node::Node;
-use super::types::{LogIndex, Micros, NodeId, Round, Term};
+use crate::raft::effect::Effects;
+use crate::raft::node::Node;
+use crate::raft::types::{LogIndex, Micros, NodeId, Round, Term};
 
 /// Lets a replica join with an empty disk. It names a committed entry at which the replica was not a member.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -29,7 +29,7 @@ pub struct Invitation {
 
 impl Invitation {
     /// Restricts nothing. A node that was not invited has this one.
-    pub(super) const NONE: Self = Self::new(Term::ZERO, LogIndex::ZERO);
+    pub(in crate::raft) const NONE: Self = Self::new(Term::ZERO, LogIndex::ZERO);
 
     /// Rebuilds an invitation from [`Node::request_invitation`] that a host has sent or stored.
     #[must_use]
