@@ -145,6 +145,9 @@ export function streamState(file, owner = {}) {
   // Drop a torn write. Sync even if there is none, because a killed process may have left its last header unsynced.
   changeAndSync(file, 'r+', (descriptor) => fs.ftruncateSync(descriptor, HEADER_BYTES + length));
 
+  // It may also have renamed the file without syncing the folder. A power failure would then bring the old file back.
+  syncFolder(dirname(fs.realpathSync(file)));
+
   /** Makes writes durable. A `whole` write replaces the file. If this throws, the replica must stop. */
   function keep(writes) {
     const added = Buffer.from(writes.map((write) => `${JSON.stringify(write)}\n`).join(''));
@@ -295,6 +298,9 @@ export function reasonOf(error) {
 /** Has `write` fill a temporary file, which takes the place of `file` once it is durable. */
 export function replaceAtomically(file, write) {
   const temporary = `${file}.new`;
+
+  // A crash may have left a copy that we cannot write, such as one of another user.
+  fs.rmSync(temporary, { force: true });
 
   try {
     changeAndSync(temporary, 'w', (descriptor) => {

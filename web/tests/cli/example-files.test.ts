@@ -93,6 +93,16 @@ test.each<[string, (before: Buffer, byte: number, after: Buffer) => Buffer[]]>([
   }
 });
 
+test.skipIf(process.platform === 'win32')('a restart syncs the file and its folder', () => {
+  const synced: number[] = [];
+  vi.spyOn(fs, 'fsyncSync').mockImplementation((descriptor) => {
+    synced.push(fs.fstatSync(descriptor).ino);
+  });
+
+  openState(file, OWNER);
+  expect(synced).toEqual([fs.statSync(file).ino, fs.statSync(top).ino]);
+});
+
 test('a file of another replica or cluster is refused', () => {
   expect(() => openState(file, { ...OWNER, replica: '0002' })).toThrow('belongs to replica 0001');
   expect(() => openState(file, { ...OWNER, cluster: 'b' })).toThrow('belongs to another cluster');

@@ -18,6 +18,9 @@ pub(super) trait Disk: Debug {
     /// Opens an empty file at the temporary path.
     fn create_temporary(&mut self) -> io::Result<()>;
 
+    /// Closes the open file, and removes the one at the temporary path, if it can.
+    fn remove_temporary(&mut self);
+
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> io::Result<()>;
 
     fn sync(&mut self) -> io::Result<()>;
@@ -70,6 +73,9 @@ impl Disk for FileSystem {
     }
 
     fn create_temporary(&mut self) -> io::Result<()> {
+        // A crash may have left a copy that we cannot write, such as one of another user.
+        self.remove_temporary();
+
         let file = File::create(&self.temporary)?;
         if let Ok(old) = fs::metadata(&self.path) {
             file.set_permissions(old.permissions())?;
@@ -77,6 +83,14 @@ impl Disk for FileSystem {
 
         self.file = Some(file);
         Ok(())
+    }
+
+    fn remove_temporary(&mut self) {
+        // A removed file keeps its space for as long as it is open.
+        self.file = None;
+
+        // Usually there is no such file. If one stays and is in the way, creating the next one reports that.
+        let _ = fs::remove_file(&self.temporary);
     }
 
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> io::Result<()> {

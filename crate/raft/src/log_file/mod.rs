@@ -15,6 +15,9 @@
 //! must be intact, and everything beyond it is dropped, in whatever order its sectors reached the disk. This assumes
 //! that the disk writes each sector of 512 bytes atomically, and does not lie about a sync.
 //!
+//! **Keep the file on a local disk.** Its file system must be able to lock a file and to sync a folder, which some network
+//! and shared folders cannot. There, a `LogFile` refuses to start, with the system's error, such as "Invalid argument".
+//!
 //! A file that is replaced by an older copy of itself **cannot be detected.** Never restore one from a backup.
 
 mod disk;
@@ -23,7 +26,7 @@ mod lock;
 #[cfg(test)]
 mod tests;
 
-use std::io::ErrorKind;
+use std::io::{self, ErrorKind};
 use std::path::Path;
 
 use crate::codec::log_format::{Contents, Header, repeats_a_write};
@@ -314,13 +317,21 @@ fn exclusively<T>(disk: Box<dyn Disk>, start: impl FnOnce(Box<dyn Disk>) -> T) -
 
 /// Replaces the file atomically, so that a crash leaves either the old or the new one.
 fn rewrite(disk: &mut dyn Disk, contents: &mut Contents) -> Result<(), LogFileError> {
-    disk.create_temporary()?;
-    disk.write_at(0, &contents.compact())?;
-    disk.sync()?;
+    if let Err(error) = replace_with_copy(disk, &contents.compact()) {
+        // On a full disk, the unfinished copy would keep the last free space.
+        disk.remove_temporary();
+        return Err(error.into());
+    }
 
-    disk.rename()?;
     disk.sync_folder()?;
     Ok(())
+}
+
+fn replace_with_copy(disk: &mut dyn Disk, bytes: &[u8]) -> io::Result<()> {
+    disk.create_temporary()?;
+    disk.write_at(0, bytes)?;
+    disk.sync()?;
+    disk.rename()
 }
 
 /// Unix lets us go on writing to a file that has lost its name, but no restart would find those writes.

@@ -52,6 +52,7 @@ struct State {
     /// Which of the files has the path.
     named: Option<usize>,
     durably_named: Option<usize>,
+    has_temporary: bool,
 }
 
 /// Clones are the same disk.
@@ -61,7 +62,14 @@ pub struct FailingDisk(Rc<RefCell<State>>);
 impl FailingDisk {
     pub fn new(seed: u64) -> Self {
         let random = Rand32::new(seed);
-        let state = State { random, calls_left: None, files: Vec::new(), named: None, durably_named: None };
+        let state = State {
+            random,
+            calls_left: None,
+            files: Vec::new(),
+            named: None,
+            durably_named: None,
+            has_temporary: false,
+        };
         Self(Rc::new(RefCell::new(state)))
     }
 
@@ -79,6 +87,10 @@ impl FailingDisk {
 
     pub fn fail_after(&self, calls: Option<usize>) {
         self.0.borrow_mut().calls_left = calls;
+    }
+
+    pub fn has_temporary(&self) -> bool {
+        self.0.borrow().has_temporary
     }
 
     pub fn lose_power(&self) {
@@ -113,7 +125,14 @@ impl Disk for FailingDisk {
     }
 
     fn create_temporary(&mut self) -> io::Result<()> {
-        self.call(|state, _| state.files.push(File::default()))
+        self.call(|state, _| {
+            state.files.push(File::default());
+            state.has_temporary = true;
+        })
+    }
+
+    fn remove_temporary(&mut self) {
+        self.0.borrow_mut().has_temporary = false;
     }
 
     fn write_at(&mut self, offset: u64, bytes: &[u8]) -> io::Result<()> {
@@ -150,6 +169,7 @@ impl Disk for FailingDisk {
         self.call(|state, fails| {
             if !fails {
                 state.named = Some(state.files.len() - 1);
+                state.has_temporary = false;
             }
         })
     }

@@ -277,3 +277,29 @@ fn the_format_never_changes() {
     let checksum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&bytes);
     assert_eq!((bytes.len(), checksum), (212, 2_564_445_129));
 }
+
+#[test]
+fn a_failed_compaction_leaves_no_copy() {
+    for successful_calls in 0..5 {
+        let disk = FailingDisk::new(1);
+        let mut file = LogFile::create_on(disk.boxed(), &options(0), None).unwrap();
+
+        disk.fail_after(Some(successful_calls));
+        assert!(file.compact().is_err());
+        assert!(!disk.has_temporary(), "after {successful_calls} calls");
+    }
+}
+
+#[test]
+fn a_copy_that_was_left_behind_is_removed_instead_of_written_to() {
+    let scratch = Scratch::new("left");
+    scratch.create().append(&[write(1, 10)]).unwrap();
+
+    // Permissions would not stop root, so a second name shows whether the copy is written to.
+    let second_name = Scratch::new("left-link");
+    fs::write(&second_name.0, "old").unwrap();
+    fs::hard_link(&second_name.0, scratch.0.with_extension("new")).unwrap();
+
+    assert_eq!(scratch.last_index(), 1);
+    assert_eq!(second_name.bytes(), b"old");
+}
