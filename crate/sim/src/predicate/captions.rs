@@ -58,7 +58,8 @@ impl Captions {
 /// Checks that a scenario's predicates parse. The scenario reader cannot, because it does not know the
 /// language.
 ///
-/// # Errors What is wrong with a predicate, and where.
+/// # Errors
+/// What is wrong with a predicate, and where.
 #[inline(never)]
 pub fn check_scenario(scenario: &Scenario) -> Result<(), BadInput> {
     Captions::of(scenario)?;

@@ -25,7 +25,8 @@ pub const MAX_CLIENTS: u8 = 26;
 
 /// How many replicas a cluster has.
 ///
-/// # Errors If it is out of range.
+/// # Errors
+/// If it is out of range.
 pub fn replicas(item: Item<'_>) -> Result<u8, BadInput> {
     Ok(item.whole(1, MAX_REPLICAS.into())? as u8)
 }
@@ -45,14 +46,16 @@ pub(super) fn voters(item: Item<'_>, replicas: u8) -> Result<NodeSet, BadInput> 
 
 /// The number of clients.
 ///
-/// # Errors If it is out of range.
+/// # Errors
+/// If it is out of range.
 pub fn clients(item: Item<'_>) -> Result<u8, BadInput> {
     Ok(item.whole(0, MAX_CLIENTS.into())? as u8)
 }
 
 /// The seed of a run.
 ///
-/// # Errors If it is not an integer that JavaScript can hold.
+/// # Errors
+/// If it is not an integer that JavaScript can hold.
 pub fn seed(item: Item<'_>) -> Result<u64, BadInput> {
     item.whole(0, GREATEST_INTEGER)
 }
@@ -70,7 +73,8 @@ fn setting<T: SettingType>(item: Item<'_>, key: &str) -> Result<T, BadInput> {
 
 /// The range of election timeouts.
 ///
-/// # Errors If it is not a range of times.
+/// # Errors
+/// If it is not a range of times.
 pub fn election_timeout(item: Item<'_>) -> Result<(Micros, Micros), BadInput> {
     setting(item, "election_timeout_ms")
 }
@@ -82,7 +86,8 @@ pub(super) fn latency(item: Item<'_>) -> Result<(Micros, Micros), BadInput> {
 
 /// The time between two heartbeats.
 ///
-/// # Errors If it is not an allowed time.
+/// # Errors
+/// If it is not an allowed time.
 pub fn heartbeat(item: Item<'_>) -> Result<Micros, BadInput> {
     setting(item, "heartbeat_ms")
 }
@@ -128,7 +133,8 @@ pub fn share(item: Item<'_>) -> Result<f64, BadInput> {
 
 /// How gets are answered.
 ///
-/// # Errors If it is not a known read mode.
+/// # Errors
+/// If it is not a known read mode.
 pub fn reads(item: Item<'_>) -> Result<ReadWay, BadInput> {
     let named = |way: &ReadWay| Some(way.name()) == item.word();
     ReadWay::ALL.into_iter().find(named).ok_or_else(|| item.refused("log, read_index or lease"))
@@ -136,14 +142,16 @@ pub fn reads(item: Item<'_>) -> Result<ReadWay, BadInput> {
 
 /// How many sessions the store keeps open.
 ///
-/// # Errors If it is not a whole number from 1 to 1,000.
+/// # Errors
+/// If it is not a whole number from 1 to 1,000.
 pub fn sessions_kept(item: Item<'_>) -> Result<usize, BadInput> {
     setting(item, "sessions_kept")
 }
 
 /// Human-readable text. Its length is counted in characters.
 ///
-/// # Errors If it is not a string, or is too long.
+/// # Errors
+/// If it is not a string, or is too long.
 pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
     let text = item.text(usize::MAX)?;
     // A string has at least as many bytes as characters, and its byte length is free.
@@ -163,7 +171,8 @@ pub(super) fn stored(item: Item<'_>) -> Result<Text, BadInput> {
 
 /// A rule by its name.
 ///
-/// # Errors If no rule has that name.
+/// # Errors
+/// If no rule has that name.
 pub fn rule(item: Item<'_>) -> Result<Rule, BadInput> {
     let named = |rule: &Rule| Some(rule.name()) == item.word();
     Rule::ALL.iter().copied().find(named).ok_or_else(|| {
@@ -190,7 +199,8 @@ impl Cast {
 
     /// A replica by its name.
     ///
-    /// # Errors If no replica has that name.
+    /// # Errors
+    /// If no replica has that name.
     pub fn replica(self, item: Item<'_>) -> Result<NodeId, BadInput> {
         let named = item.word().and_then(|name| self.replica_named(name));
         named.ok_or_else(|| nobody(item, &item.shown(), "replica", 'S', self.replicas))
@@ -217,7 +227,8 @@ impl Cast {
 
     /// A client by its name.
     ///
-    /// # Errors If no client has that name.
+    /// # Errors
+    /// If no client has that name.
     pub fn client(self, item: Item<'_>) -> Result<ClientId, BadInput> {
         match item.word().and_then(Address::named) {
             Some(Address::Client(id)) if id.0 < self.clients => Ok(id),

@@ -58,7 +58,8 @@ impl AddressBook {
 
     /// The replica with this address; `None` for a client's address.
     ///
-    /// # Errors If it is not an address.
+    /// # Errors
+    /// If it is not an address.
     pub(super) fn find(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
         let index = self.addresses.binary_search(&WireAddress::read(item)?);
         Ok(index.ok().map(|index| NodeId(index as u8)))
@@ -66,14 +67,16 @@ impl AddressBook {
 
     /// A replica by its address.
     ///
-    /// # Errors If it is not the address of a replica in this cluster.
+    /// # Errors
+    /// If it is not the address of a replica in this cluster.
     pub fn read_replica(&self, item: Item<'_>) -> Result<NodeId, BadInput> {
         self.find(item)?.ok_or_else(|| item.refused(&self.names()))
     }
 
     /// A list of replicas, each named once.
     ///
-    /// # Errors If it is not such a list.
+    /// # Errors
+    /// If it is not such a list.
     pub fn read_set(&self, list: Item<'_>) -> Result<NodeSet, BadInput> {
         let mut set = NodeSet::default();
         for item in list.items()? {

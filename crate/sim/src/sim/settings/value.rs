@@ -175,7 +175,8 @@ places! {
 impl Kind {
     /// Reads a value of this kind.
     ///
-    /// # Errors If it is of another kind, or out of range.
+    /// # Errors
+    /// If it is of another kind, or out of range.
     pub fn read(self, item: Item<'_>) -> Result<Value, BadInput> {
         Ok(match self {
             Self::Flag => Value::Flag(item.flag()?),
