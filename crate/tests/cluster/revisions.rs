@@ -4,7 +4,7 @@ use raft_playground::raft::{Event, Micros, NodeId};
 use raft_playground::sim::What;
 use serde_json::{Value, json};
 
-use crate::played::play;
+use crate::played::{play, put};
 
 #[test]
 fn a_repair_does_not_end_a_longer_fault() {
@@ -108,8 +108,30 @@ fn a_far_follower_catches_up_after_one_snapshot() {
     let (installs, behind) = installs_and_lag(2);
     assert!(installs == 0 && behind > 2_000, "{installs} snapshots, {behind} behind");
 
-    for revision in [3, 4] {
+    for revision in [3, 4, 5] {
         let (installs, behind) = installs_and_lag(revision);
         assert!(installs == 1 && behind < 100, "revision {revision}: {installs} snapshots, {behind} behind");
     }
+}
+
+#[test]
+fn a_client_finds_the_majority_beside_a_cut_off_leader_and_follower_from_revision_5_on() {
+    let is_answered = |revision: u8, seed: u64| {
+        let scenario = json!({
+            "replicas": 5, "revision": revision, "seed": seed, "first_leader": "S1",
+            "raft": { "pre_vote": true, "check_quorum": true }, "asking": { "retry_ms": 300 },
+            "actions": [
+                put(400, "leader"),
+                { "at_ms": 600, "do": "partition", "groups": [["S1", "S2"], ["S3", "S4", "S5"]] },
+                put(600, "leader"),
+            ],
+        });
+
+        // That is time for three timeouts.
+        play(&scenario, 3_000).latencies()[1].is_some()
+    };
+    let failing_seeds = |revision| (1..=60).filter(|&seed| !is_answered(revision, seed)).collect::<Vec<_>>();
+
+    assert!(!failing_seeds(4).is_empty());
+    assert_eq!(failing_seeds(5), [0; 0]);
 }

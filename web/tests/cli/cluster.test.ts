@@ -39,7 +39,7 @@ test('a program and a seed give one hash, also beside other clusters, and its li
 });
 
 // If free play's defaults change, `Cluster` must keep the old ones for these revisions.
-test.for([3, 4])('a program that sets revision %i keeps its run across releases', async (revision) => {
+test.for([3, 4, 5])('a program that sets revision %i keeps its run across releases', async (revision) => {
   const { cluster, client } = start({ revision });
   await client.put('x', '1');
   cluster.crash(await cluster.leader());

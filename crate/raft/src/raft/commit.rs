@@ -39,6 +39,8 @@ impl Node {
 
     /// Advances commitIndex, and applies the newly committed entries in order (Figure 2, rules for all servers).
     pub(super) fn commit_and_apply(&mut self, index: LogIndex, effects: &mut impl Effects) {
+        debug_assert!(index > self.commit_index, "commitIndex only grows, so no entry is applied twice");
+
         let first_unapplied = self.commit_index.next();
         self.commit_index = index;
 

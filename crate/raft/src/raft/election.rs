@@ -191,6 +191,11 @@ impl Node {
             self.become_follower(now, self.current_term, effects);
         }
 
+        debug_assert!(
+            self.voted_for.is_none_or(|earlier| earlier == candidate)
+                || !self.rules.on(Rule::VoteOncePerTerm),
+            "a server votes for at most one candidate in a term"
+        );
         self.set_voted_for(Some(candidate));
 
         // Give the candidate time to win. Rejecting a vote does not reset the timer.
@@ -254,6 +259,8 @@ impl Node {
     }
 
     fn become_leader(&mut self, now: Micros, effects: &mut impl Effects) {
+        debug_assert!(self.role == Role::Candidate, "only a candidate becomes leader (Figure 4)");
+
         self.role = Role::Leader;
         self.set_leader(Some(self.id), effects);
 

@@ -38,7 +38,7 @@ impl Node {
 
                 // Large entries may still be on their way, so ask before sending them again.
                 if self.has_large_entries_in_flight(to) {
-                    self.ask_about_entries(now, to, effects);
+                    self.ask_about_overdue_entries(now, to, effects);
                     continue;
                 }
 
@@ -70,14 +70,27 @@ impl Node {
         }
     }
 
-    /// Sends an AppendEntries without entries.
+    /// Sends an AppendEntries without entries, and restarts the follower's timer.
     pub(super) fn send_heartbeat(&mut self, now: Micros, to: NodeId, effects: &mut impl Effects) {
+        // A heartbeat must not postpone the retry of entries that are still unanswered.
+        let next_due = now.after(self.settings.heartbeat).min(self.next_retry(now, to));
+        self.send_heartbeat_with_due(now, to, next_due, effects);
+    }
+
+    /// Like `send_heartbeat`, but the follower's next message is due at `next_due`.
+    pub(super) fn send_heartbeat_with_due(
+        &mut self,
+        now: Micros,
+        to: NodeId,
+        next_due: Micros,
+        effects: &mut impl Effects,
+    ) {
         // With matchIndex as prevLogIndex, the heartbeat passes the consistency check even if it overtakes entries in
         // flight. If we have compacted that entry, we no longer know its term, so we use index 0, which always matches.
         let match_index = self.progress[to.index()].matched;
         let prev_log_index = if match_index < self.log.base() { LogIndex::ZERO } else { match_index };
 
-        self.send_append_entries(now, to, prev_log_index, Entries::default(), effects);
+        self.send_append_entries(now, to, prev_log_index, Entries::default(), next_due, effects);
     }
 
     /// When the next message to a follower is due.

@@ -12,10 +12,10 @@ pub struct Settings {
     pub election_timeout_most: Micros,
     /// The heartbeat interval: the longest time between two messages from a leader to a follower (§5.2).
     pub heartbeat: Micros,
-    /// Max entries per AppendEntries.
+    /// Max entries per AppendEntries. Zero counts as 1.
     pub max_batch: usize,
     /// Max in-flight AppendEntries with entries, per follower. With 1, new entries wait and leave as one
-    /// batch after the next answer.
+    /// batch after the next answer. Zero counts as 1.
     pub window: usize,
     /// How long a leader waits for an answer before it resends entries. The wait doubles after each timeout,
     /// up to `heartbeat` (§5.1: servers retry). Candidates retry the same way. With zero, entries are resent
@@ -39,10 +39,22 @@ pub struct Settings {
     /// How many entries a replica applies after its snapshot before it compacts its log (§7); 0 for never. The node
     /// does not act on this: its host sends [`Input::Compact`](super::Input::Compact).
     pub snapshot_threshold: u64,
-    /// Max snapshot bytes per InstallSnapshot.
+    /// Max snapshot bytes per InstallSnapshot. Zero counts as 1.
     pub snapshot_chunk: usize,
     /// The default way to answer gets. With leases, replicas stay with the leader that they last heard from.
     pub reads: ReadWay,
+}
+
+impl Settings {
+    /// Raises each limit to at least 1. With a limit of zero, a leader could never send anything.
+    pub(super) fn without_zero_limits(self) -> Self {
+        Self {
+            max_batch: self.max_batch.max(1),
+            window: self.window.max(1),
+            snapshot_chunk: self.snapshot_chunk.max(1),
+            ..self
+        }
+    }
 }
 
 impl Default for Settings {

@@ -2,7 +2,7 @@
 
 use playground_raft::raft::LogIndex;
 
-use super::messages::{carried, granted, matched};
+use super::messages::{carried, conflict, granted, matched};
 use super::node_rig::{Sent, cluster_of};
 
 fn entries_per_message(sent: &[Sent]) -> Vec<usize> {
@@ -47,5 +47,19 @@ fn a_batch_is_dropped_by_a_follower_during_a_transfer_or_if_it_is_empty() {
         let before = node.terms();
         assert_eq!(node.proposes_all(count, 1), (None, Vec::new()));
         assert_eq!(node.terms(), before);
+    }
+}
+
+#[test]
+fn a_large_batch_follows_a_rejection_at_once_only_if_the_hint_shows_where_the_logs_match() {
+    // With the second hint, the follower has even lost the entry that it acknowledged.
+    for (hint, expected) in [((1, 1), [2]), ((0, 0), [0])] {
+        let mut leader = cluster_of(2).leader();
+        leader.hears(2, matched(1, 1));
+        leader.proposes_all(1, 2_000);
+        leader.proposes_all(1, 2_000);
+
+        let sent = leader.hears(2, conflict(1, 2, hint));
+        assert_eq!(entries_per_message(&sent), expected);
     }
 }

@@ -16,6 +16,8 @@ mod joint_consensus;
 mod late;
 mod learners;
 mod leases;
+mod limits;
+mod lossy_link;
 mod membership;
 mod messages;
 mod node_rig;

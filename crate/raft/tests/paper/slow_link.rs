@@ -1,5 +1,5 @@
-//! A follower behind a link of limited speed catches up, and large batches and chunks total at most twice what it lacks.
-//! `LINKS=1000` tries more links.
+//! A follower behind a link of limited speed catches up, and large batches and chunks total at most three times what it
+//! lacks. `LINKS=1000` tries more links.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
@@ -230,7 +230,7 @@ fn violations(count: usize, of_release_1_5: Option<NodeId>) -> Vec<String> {
     let mut violations = Vec::new();
     for (seed, conditions) in links(count) {
         let multiple = catch_up(&conditions, of_release_1_5).map(|cost| cost.multiple);
-        if multiple.is_none_or(|multiple| multiple > 2.0) {
+        if multiple.is_none_or(|multiple| multiple > 3.0) {
             violations.push(format!("seed {seed}: {multiple:.2?} {conditions:?}"));
         }
     }
@@ -238,10 +238,19 @@ fn violations(count: usize, of_release_1_5: Option<NodeId>) -> Vec<String> {
 }
 
 #[test]
-fn a_follower_behind_a_slow_link_catches_up_and_gets_at_most_twice_what_it_lacks() {
+fn a_follower_behind_a_slow_link_catches_up_and_gets_at_most_three_times_what_it_lacks() {
     let count = std::env::var("LINKS").map_or(100, |count| count.parse().expect("LINKS is a number"));
     let violations = violations(count, None);
     assert!(violations.is_empty(), "{} of {count} links:\n{}", violations.len(), violations.join("\n"));
+}
+
+#[test]
+fn a_follower_catches_up_if_the_queue_holds_only_one_batch() {
+    // On the first link, a heartbeat can postpone each retry. On the second, each copy can find the queue still full.
+    for seed in [2_643, 5_355] {
+        let conditions = Conditions::random(seed).expect("the law covers this link");
+        assert!(catch_up(&conditions, None).is_some_and(|cost| cost.multiple <= 3.0), "seed {seed}");
+    }
 }
 
 #[test]

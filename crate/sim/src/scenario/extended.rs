@@ -53,6 +53,8 @@ pub enum Revision {
     V3,
     /// A leader sends a large batch or chunk again only if it is missing.
     V4,
+    /// A leader recovers quickly from a lost batch, and a client that times out prefers a replica that it has not tried.
+    V5,
 }
 
 /// An action of any kind, and its time.
@@ -113,11 +115,12 @@ impl ExtendedScenario {
         object.set(&mut scenario.defences, "defences_off", defences)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
         if let Some(item) = object.get("revision") {
-            scenario.revision = match item.whole(1, 4)? {
+            scenario.revision = match item.whole(1, 5)? {
                 1 => Revision::V1,
                 2 => Revision::V2,
                 3 => Revision::V3,
-                _ => Revision::V4,
+                4 => Revision::V4,
+                _ => Revision::V5,
             };
         }
         scenario.layout = layout::read(&mut object, scenario.base.cast(), &mut scenario.base.warnings)?;
@@ -221,6 +224,7 @@ impl ExtendedScenario {
             Revision::V2 => keys.push(("revision", "2".into())),
             Revision::V3 => keys.push(("revision", "3".into())),
             Revision::V4 => keys.push(("revision", "4".into())),
+            Revision::V5 => keys.push(("revision", "5".into())),
         }
         if !self.layout.is_empty() {
             keys.extend(layout::write(&self.layout));

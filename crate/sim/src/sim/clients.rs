@@ -42,6 +42,8 @@ pub struct Exchange {
     /// Its session and sequence number. Boxed, because few runs have sessions and histories are long.
     command_id: Option<Box<CommandId>>,
     last: LastRequest,
+    /// The replicas that it was sent to. Once it has tried all of them, this starts again.
+    tried: NodeSet,
     /// How many of its requests timed out.
     timeouts: u8,
     /// How many of its requests were redirected.
@@ -130,6 +132,8 @@ pub struct Clients {
     uses_sessions: bool,
     /// Whether clients hold back operations that keep being redirected.
     pub(super) holds_back: bool,
+    /// Whether an operation that times out goes to a replica that it has not tried yet.
+    pub(super) prefers_untried: bool,
     retry_timers: RetryTimers,
     open: OpenRequests,
     history: Chunks<Exchange>,
@@ -161,6 +165,7 @@ impl Clients {
             sessions: vec![ClientSession::default(); usize::from(count)],
             uses_sessions: false,
             holds_back: false,
+            prefers_untried: false,
             retry_timers: RetryTimers::default(),
             open: OpenRequests::default(),
             history: Chunks::default(),
@@ -197,6 +202,7 @@ impl Clients {
             way,
             command_id: None,
             last: LastRequest { id: RequestId::default(), to: NodeId(0), message: MessageId(0) },
+            tried: NodeSet::default(),
             timeouts: 0,
             redirects: 0,
             is_held_back: false,
@@ -249,6 +255,7 @@ impl Clients {
         // The network does not duplicate requests, so this message gets the next ID.
         let Some(exchange) = self.history.get_mut(index) else { return };
         exchange.last = LastRequest { id, to, message: MessageId(context.post.last_id().0 + 1) };
+        exchange.tried.insert(to);
         if exchange.asks_again() {
             self.retry_timers.start(id, &exchange.op, exchange.timeouts, context.now);
         }
@@ -299,9 +306,15 @@ impl Clients {
                 message: None,
             });
 
-            // Try another replica: the leader, if the client has learned of one, and otherwise a random one.
+            // Avoid every replica that was tried. Otherwise a cut-off follower and its old leader could take turns.
             let silent = exchange.last.to;
-            let others: NodeSet = context.helpful.iter().filter(|&other| other != silent).collect();
+            let has_tried_all = context.helpful.without(exchange.tried).is_empty();
+            if has_tried_all || !self.prefers_untried {
+                exchange.tried = NodeSet::only(silent);
+            }
+
+            // Among the others, try the leader, if the client has learned of one, and otherwise a random one.
+            let others = context.helpful.without(exchange.tried);
             let to = match self.beliefs.leader(exchange.client) {
                 Some(leader) if others.contains(leader) => leader,
                 _ => others.drawn(&mut self.random).unwrap_or(silent),
@@ -619,6 +632,19 @@ mod tests {
             assert_eq!((client.now, again.len()), (Micros(over), 1));
             assert_ne!(again[0].1, asked);
             asked = again[0].1;
+        }
+    }
+
+    #[test]
+    fn retries_reach_every_replica_before_any_is_asked_again() {
+        let mut client = TestClient::new(Micros(100), false);
+        client.clients.prefers_untried = true;
+
+        let mut silent = client.asks()[0].1;
+        for _ in 0..10 {
+            let asked = [silent, client.waits()[0].1, client.waits()[0].1];
+            assert_eq!(asked.into_iter().collect::<NodeSet>(), NodeSet::first(3));
+            silent = asked[2];
         }
     }
 

@@ -175,7 +175,8 @@ impl Replica {
         match self.revision {
             Some(Revision::V1 | Revision::V2) => node.replay_earlier_release(),
             Some(Revision::V3) => node.replay_release_1_5(),
-            Some(Revision::V4) | None => {}
+            Some(Revision::V4) => node.replay_release_1_6(),
+            Some(Revision::V5) | None => {}
         }
     }
 

@@ -1,4 +1,4 @@
 //! What only the programs and saved runs of earlier releases need. This is not part of the algorithm.
 
 mod earlier_names;
-mod earlier_release;
+pub(super) mod earlier_release;

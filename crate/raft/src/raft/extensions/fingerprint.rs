@@ -15,6 +15,7 @@ use crate::raft::node::Node;
 use crate::raft::nodes::NodeSet;
 use crate::raft::persistence::Writes;
 use crate::raft::progress::{Pace, Progress};
+use crate::raft::tuning::follower_state::FollowerState;
 use crate::raft::types::{LogIndex, Micros, NodeId};
 
 impl NodeSet {
@@ -82,11 +83,10 @@ impl Node {
             recently_active: _,
             assume_leader_until: _,
             no_vote_until: _,
-            // Only read with snapshots or large messages.
-            backlogs: _,
-            losses: _,
+            // Only read with snapshots, with large messages, or when a removed replica returns.
+            followers: _,
             limits: _,
-            replays_earlier_release: _,
+            release: _,
             // Asserted to carry nothing.
             last_batch,
             incoming_snapshot,
@@ -142,6 +142,7 @@ impl Node {
         node.last_batch = (LogIndex::ZERO, Entries::default());
 
         if self.role == Role::Leader {
+            node.followers = vec![FollowerState::default(); names.len()];
             node.progress = vec![Progress::new(LogIndex::ZERO, Micros::ZERO); names.len()];
             for (name, progress) in names.iter().zip(&self.progress) {
                 node.progress[name.index()] = progress.clone();
@@ -186,7 +187,6 @@ impl Membership {
             is_committed: _,
             has_work: _,
             // A removed replica never returns.
-            removals: _,
             invitation: _,
         } = self;
         debug_assert!(pending_change.is_none(), "a removal waits for nobody");

@@ -68,8 +68,6 @@ pub(in crate::raft) struct Membership {
     pub has_work: bool,
     /// The change that this leader is working on.
     pub pending_change: Option<PendingChange>,
-    /// The replicas that this leader has removed.
-    pub removals: Vec<Removal>,
     /// The invitation with which this node joined.
     pub invitation: Invitation,
 }
@@ -77,7 +75,6 @@ pub(in crate::raft) struct Membership {
 /// What a leader remembers of a replica that it has removed, in case the replica returns.
 #[derive(Clone, Copy, Debug)]
 pub(in crate::raft) struct Removal {
-    node: NodeId,
     /// The index of the configuration that removed it.
     index: LogIndex,
     /// Its matchIndex at that time.
@@ -163,7 +160,6 @@ impl Membership {
             is_committed: false,
             has_work: true,
             pending_change: None,
-            removals: Vec::new(),
             invitation: Invitation::NONE,
         };
 
@@ -441,8 +437,7 @@ impl Node {
         // Remember the removed members, in case they return.
         for node in before.members().without(configuration.members()).iter() {
             let matched = self.progress[node.index()].matched;
-            self.membership.removals.retain(|removal| removal.node != node);
-            self.membership.removals.push(Removal { node, index, matched });
+            self.followers[node.index()].removal = Some(Removal { index, matched });
         }
 
         // Probe the added ones. A former member may or may not have its old log: see `detect_emptied_log`.
@@ -462,7 +457,8 @@ impl Node {
     /// cannot commit an entry or promote the replica: the removal, a later entry, is committed before the replica returns.
     #[doc(hidden)]
     pub fn predates_removal(&self, node: NodeId, index: LogIndex) -> bool {
-        self.membership.removals.iter().any(|removal| removal.node == node && index < removal.index)
+        let removal = self.followers.get(node.index()).and_then(|follower| follower.removal);
+        removal.is_some_and(|removal| index < removal.index)
     }
 
     /// Resets matchIndex to 0 if a rejection at `previous` shows that a former member has returned without its log.
@@ -476,11 +472,8 @@ impl Node {
 
         // If matchIndex has moved since the removal, either that acknowledgement or this rejection came late. Only a
         // replica that really lacks the entry keeps rejecting it.
-        let is_unchanged = self
-            .membership
-            .removals
-            .iter()
-            .any(|removal| removal.node == node && removal.matched == previous);
+        let removal = self.followers[node.index()].removal;
+        let is_unchanged = removal.is_some_and(|removal| removal.matched == previous);
         let keeps_rejecting = progress.heard.after(self.min_election_timeout()) <= now;
         if is_unchanged || keeps_rejecting {
             let progress = &mut self.progress[node.index()];
@@ -541,7 +534,6 @@ impl Node {
 
     /// Makes a new leader look at the configuration again: an earlier leader may have left a change unfinished.
     pub(in crate::raft) fn reset_change(&mut self) {
-        self.membership.removals.clear();
         self.membership.has_work = true;
         self.membership.pending_change = None;
     }

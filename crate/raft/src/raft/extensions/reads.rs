@@ -155,8 +155,7 @@ impl Node {
         for to in self.peers() {
             // Leave the follower's timer as it is. Otherwise frequent reads would keep lost entries from being resent.
             let due = self.progress[to.index()].due;
-            self.send_heartbeat(now, to, effects);
-            self.progress[to.index()].due = due;
+            self.send_heartbeat_with_due(now, to, due, effects);
         }
 
         // The leader may be a quorum by itself.

@@ -34,7 +34,6 @@ const MAX_SILENCES: u8 = 8;
 /// The entries that a leader's latest snapshot covers, but that a follower needs after an earlier one.
 #[derive(Clone, Debug)]
 pub(in crate::raft) struct Backlog {
-    follower: NodeId,
     /// The entry before the first one.
     after: LogIndex,
     /// Their size. Adding it up anew at each compaction would take quadratic time.
@@ -57,13 +56,16 @@ impl Node {
 
     /// Starts to keep the entries after our latest snapshot for a follower.
     pub(in crate::raft) fn start_backlog(&mut self, follower: NodeId) {
-        self.backlogs.retain(|backlog| backlog.follower != follower);
-        self.backlogs.push(Backlog { follower, after: self.log.snapshot_index(), bytes: 0 });
+        self.followers[follower.index()].backlog =
+            Some(Backlog { after: self.log.snapshot_index(), bytes: 0 });
     }
 
     /// Prepares the backlogs for a new snapshot that ends at `last_index`.
     pub(in crate::raft) fn update_backlogs(&mut self, last_index: LogIndex) {
-        for Backlog { follower, after, bytes } in std::mem::take(&mut self.backlogs) {
+        for follower in (0..).map(NodeId).take(self.followers.len()) {
+            let Some(Backlog { after, bytes }) = self.followers[follower.index()].backlog.take() else {
+                continue;
+            };
             let progress = &self.progress[follower.index()];
             let stored = progress.match_index_after_snapshot().min(last_index);
 
@@ -80,7 +82,7 @@ impl Node {
             let added = size_of_entries(&self.log, self.log.snapshot_index(), last_index);
             let bytes = bytes + added - size_of_entries(&self.log, after, stored);
             if bytes <= self.limits.backlog_bytes {
-                self.backlogs.push(Backlog { follower, after: stored, bytes });
+                self.followers[follower.index()].backlog = Some(Backlog { after: stored, bytes });
             }
         }
     }
@@ -94,7 +96,8 @@ impl Node {
 
     /// The last entry up to `last_index` that we keep for no follower.
     pub(in crate::raft) fn last_discardable_index(&self, now: Micros, last_index: LogIndex) -> LogIndex {
-        let mut discardable = self.backlogs.iter().map(|backlog| backlog.after).min().unwrap_or(last_index);
+        let backlogs = self.followers.iter().filter_map(|follower| follower.backlog.as_ref());
+        let mut discardable = backlogs.map(|backlog| backlog.after).min().unwrap_or(last_index);
 
         // Sending a few entries is much cheaper than sending a snapshot, so they stay until the next compaction.
         for progress in &self.progress {
@@ -117,8 +120,9 @@ impl Node {
 
     /// Whether all entries after `match_index`, up to `last_index`, can be in flight at once.
     const fn is_within_window(&self, match_index: LogIndex, last_index: LogIndex) -> bool {
-        let max_in_flight = self.settings.window as u64 * self.settings.max_batch as u64;
-        match_index.0 + max_in_flight >= last_index.0
+        // A host may say "no limit" with `usize::MAX`.
+        let max_in_flight = (self.settings.window as u64).saturating_mul(self.settings.max_batch as u64);
+        match_index.0.saturating_add(max_in_flight) >= last_index.0
     }
 }
 

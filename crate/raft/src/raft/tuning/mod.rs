@@ -2,6 +2,7 @@
 
 pub(super) mod catch_up;
 mod commit_at_once;
-pub(super) mod flow_control;
+mod flow_control;
+pub(super) mod follower_state;
 mod retry;
 mod thrifty;

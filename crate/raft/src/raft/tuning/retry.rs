@@ -7,6 +7,7 @@ use crate::raft::effect::Effects;
 use crate::raft::event::Role;
 use crate::raft::node::Node;
 use crate::raft::nodes::NodeSet;
+use crate::raft::progress::Pace;
 use crate::raft::types::{Micros, NodeId};
 
 /// This many doublings exceed any heartbeat interval.
@@ -35,13 +36,31 @@ impl Node {
         timeout.min(self.settings.heartbeat)
     }
 
+    /// When the entries in flight to a follower will time out. Never, if no early retry lies ahead.
+    pub(in crate::raft) fn next_retry(&self, now: Micros, to: NodeId) -> Micros {
+        // Without `resend`, small entries are sent again in place of a heartbeat.
+        let retries_early = self.settings.resend > Micros::ZERO || self.has_large_entries_in_flight(to);
+        if !retries_early || self.earlier_release_recovers_slowly() {
+            return Micros::NEVER;
+        }
+
+        let progress = &self.progress[to.index()];
+        let is_waiting = matches!(&progress.pace, Pace::Replicate { in_flight } if !in_flight.is_empty());
+        let retry_at = progress.heard.after(self.response_timeout(to));
+        if is_waiting && retry_at > now { retry_at } else { Micros::NEVER }
+    }
+
     /// Restarts a follower's timer after a successful response. `has_advanced` says that its matchIndex grew.
     #[inline(always)]
     pub(in crate::raft) fn restart_retry_timer(&mut self, now: Micros, follower: NodeId, has_advanced: bool) {
         let timeout = self.response_timeout(follower);
         let progress = &mut self.progress[follower.index()];
         if has_advanced {
-            progress.update_response_time(now);
+            // The answer to a question would count our own wait, and each timeout would then lengthen the next one.
+            let was_asked = std::mem::take(&mut self.followers[follower.index()].was_asked);
+            if !was_asked {
+                progress.update_response_time(now);
+            }
         }
 
         if progress.in_flight() == 0 {
