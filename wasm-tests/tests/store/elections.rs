@@ -25,3 +25,38 @@ fn half_of_the_replicas_cannot_elect_a_leader() {
         assert_ne!(cluster.leader(), "S1");
     });
 }
+
+#[test]
+fn a_restarted_replica_does_not_vote_twice_in_a_term() {
+    Cluster::builder().replicas(3).test(|cluster| {
+        cluster.partition(&["S3"]);
+        cluster.act(r#"{ "do": "time_out", "replica": "S1" }"#).unwrap();
+        assert_eq!(cluster.leader(), "S1");
+
+        cluster.partition(&["S1"]);
+        cluster.crash("S2");
+        cluster.restart("S2");
+
+        cluster.act(r#"{ "do": "time_out", "replica": "S3" }"#).unwrap();
+        cluster.sleep_ms(100);
+        assert_eq!(cluster.evaluate("S3.role"), "candidate");
+    });
+}
+
+#[test]
+fn a_longer_log_from_an_earlier_term_wins_no_election() {
+    Cluster::builder().replicas(3).seeds(1..=20).test(|cluster| {
+        let [client] = cluster.clients();
+        let old_leader = cluster.leader();
+        cluster.partition(&[old_leader]);
+        for _ in 0..10 {
+            client.to(old_leader).start_put("x", "lost");
+        }
+        client.put("x", "kept");
+
+        cluster.crash(cluster.leader());
+        cluster.sleep_ms(100);
+        cluster.heal();
+        assert_eq!(client.get("x").unwrap(), "kept");
+    });
+}

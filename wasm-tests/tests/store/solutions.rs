@@ -7,6 +7,9 @@ fn settings() -> Builder {
 }
 
 fn steps(cluster: &Cluster) {
+    // Let the first election finish.
+    cluster.sleep_ms(1000);
+
     let [client] = cluster.clients();
     client.put("x", "1");
     assert_eq!(client.get("x").unwrap(), "1");
@@ -14,8 +17,9 @@ fn steps(cluster: &Cluster) {
 
 #[test]
 fn the_steps_that_students_start_from_solve_no_exercise() {
+    // With seed 51, the first election is so slow that a client which did not wait for it would retry.
     for rule in [Rule::CandidateLogUpToDate, Rule::ReadAfterConfirmation, Rule::ApplyOnce] {
-        settings().rule_off(rule).test(steps);
+        settings().seeds((1..=20).chain([51])).rule_off(rule).test(steps);
     }
 }
 
