@@ -27,6 +27,7 @@ import { replicaOffers, take, type ReplicaOffer } from '../state/offers';
 import { hideBar } from './near';
 import { inStory } from './opening';
 import { leaveControl } from '../ui/focus';
+import { isInputMethodKey } from '../ui/input-method';
 
 const presenter = () => fetched(() => import('../panels/presenter/presenter'));
 
@@ -208,15 +209,16 @@ export function onFocus({ target }: FocusEvent): void {
 const REPEATED = new Set(['.', 'ArrowRight', ',', 'ArrowLeft', '[', ']']);
 
 export function onKey(e: KeyboardEvent): void {
+  if (isInputMethodKey(e)) return;
   // Modal dialogs and menus handle their own keys, and nothing behind them should act.
   if (document.querySelector('dialog:modal, [popover]:popover-open:not(.command-popup)')) return;
   // The stage's shortcuts rest while a place hides it.
   if (openPlace.peek() && e.key !== 'F6') {
-    if (e.key === 'Escape' && !e.defaultPrevented && !e.isComposing) leave();
+    if (e.key === 'Escape' && !e.defaultPrevented) leave();
     return;
   }
   if ((e.ctrlKey || e.metaKey) && !e.altKey && undoes(e)) return;
-  if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey || e.isComposing) return;
+  if (e.defaultPrevented || e.ctrlKey || e.metaKey || e.altKey) return;
   const target = e.target instanceof Element ? e.target : null;
   const leaves = e.key === 'Escape';
   if (target?.closest(FIELDS) && e.key !== 'F6') {

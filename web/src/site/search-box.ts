@@ -1,6 +1,7 @@
 /** The search field in the site's header, with its list of results. */
 import { CHINESE } from '../state/language.ts';
 import type { Entry, Hit } from './search.ts';
+import { isInputMethodKey } from '../ui/input-method.ts';
 
 type Search = (query: string) => Hit[];
 
@@ -109,7 +110,7 @@ export function startSearch(box: HTMLElement, host: Host): void {
   function onKey(event: KeyboardEvent): void {
     // The playground's shortcuts must not act on keys that are meant for the search.
     if (event.key !== 'F6') event.stopPropagation();
-    if (event.isComposing) return;
+    if (isInputMethodKey(event)) return;
 
     if (event.key === 'Escape') {
       if (field.value === '') leaveSearch();

@@ -24,6 +24,7 @@ import { Outcome, Verdict } from './verdict';
 import { Remarks } from './remarks';
 import { isComplete, sheet } from './sheet-state';
 import { PAGE_SIZE } from './table';
+import { isInputMethodKey } from '../ui/input-method';
 
 const onlyMissing = signal(false);
 const rowLimit = signal(PAGE_SIZE);
@@ -285,7 +286,7 @@ function Opened() {
     show(null);
   };
   const onKeyDown = (e: KeyboardEvent): void => {
-    if (e.key !== 'Escape') return;
+    if (e.key !== 'Escape' || isInputMethodKey(e)) return;
     // Keep the place open.
     e.preventDefault();
     close();

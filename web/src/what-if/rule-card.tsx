@@ -9,6 +9,7 @@ import { LineDiff, WordList } from './diff';
 import { mistakeIn, typedFor, withExpression, type Mistake } from './draft';
 import { checkChange, useModel } from './model';
 import { goTo, replacePlace } from './place';
+import { isInputMethodKey } from '../ui/input-method';
 
 const ExpressionEditor = onDemand(() => import('./expression-editor').then((m) => m.ExpressionEditor));
 
@@ -89,7 +90,7 @@ function Rule({ card, rule, expression, mistake, isOpen, setOpen, onChange }: Ru
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     // Escape closes the completions first, then the editor, and only then the place.
-    if (event.key !== 'Escape' || event.defaultPrevented || !isOpen) return;
+    if (event.key !== 'Escape' || isInputMethodKey(event) || event.defaultPrevented || !isOpen) return;
     event.preventDefault();
     finish();
   };

@@ -6,6 +6,7 @@ import type { BadInput } from '../../engine/protocol';
 import { adopt } from '../../adopt';
 import { useId } from '../../ui/use-id';
 import css from './expression.css?inline';
+import { isInputMethodKey } from '../../ui/input-method';
 
 adopt(css);
 
@@ -75,6 +76,8 @@ export function ExpressionField(props: ExpressionFieldProps) {
 
   const words = menu.value?.words ?? [];
   const keys = (e: KeyboardEvent): void => {
+    if (isInputMethodKey(e)) return;
+
     const chosen = words[active.peek()];
     if (e.key === 'ArrowDown' || e.key === 'ArrowUp') {
       const [at, count] = [active.peek(), words.length];

@@ -15,6 +15,7 @@ import { takeWantedChapter } from './open';
 import { openAtStart } from './open-at-start';
 import { Picture } from './picture';
 import { realBugOf } from './real-bugs';
+import { isInputMethodKey } from '../../ui/input-method';
 
 adopt(css);
 
@@ -43,7 +44,7 @@ export function Gallery() {
       class="gallery"
       ref={box}
       onKeyDown={(event) => {
-        if (moveFocus(event, box.current)) event.preventDefault();
+        if (!isInputMethodKey(event) && moveFocus(event, box.current)) event.preventDefault();
       }}
     >
       <div class="gallery-head">

@@ -17,6 +17,7 @@ import { Comparison } from './comparison';
 import { clamped, HoverCard, timeUnder } from './hover-card';
 import { usePointed } from './pointed';
 import { lineDuration } from './scale';
+import { isInputMethodKey } from '../../ui/input-method';
 
 adopt(css);
 
@@ -171,6 +172,7 @@ function Renaming({ name, done }: { name: string; done(to: string | null, byKey:
       value={name}
       onBlur={(event) => end(event.currentTarget.value.trim(), false)}
       onKeyDown={(event) => {
+        if (isInputMethodKey(event)) return;
         if (event.key !== 'Enter' && event.key !== 'Escape') return;
         event.preventDefault();
         event.stopPropagation();

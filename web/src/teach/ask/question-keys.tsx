@@ -17,6 +17,7 @@ import {
   type Numeric,
   type Question,
 } from './task';
+import { isInputMethodKey } from '../../ui/input-method';
 
 export function QuestionKey({ question }: { question: Question }) {
   if (question.kind === 'choice') return <ChoiceKey choice={question} />;
@@ -175,7 +176,7 @@ function OwnOptions({ choice }: { choice: Choice }) {
               editItem(choice, { options: options.with(nth, { id, says: event.currentTarget.value }) })
             }
             onKeyDown={(event) => {
-              if (event.key === 'Enter' && !event.isComposing) goOnFrom(nth);
+              if (event.key === 'Enter' && !isInputMethodKey(event)) goOnFrom(nth);
             }}
           />
           {options.length > 2 && <RemoveButton label={`Remove option ${nth + 1}`} press={() => remove(id)} />}

@@ -9,6 +9,7 @@ import { Icon } from '../../ui/icons';
 import { useId } from '../../ui/use-id';
 import { isUnmarked, neighbor, nextUnmarked, showAnswer, type WrittenAnswer } from './queue';
 import { earlierMark, setMark } from './store';
+import { isInputMethodKey } from '../../ui/input-method';
 
 interface MarkFormProps {
   answer: WrittenAnswer;
@@ -73,7 +74,7 @@ export function MarkForm({ answer, heading, notes, close }: MarkFormProps) {
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key !== 'Enter' || !event.shiftKey || event.isComposing) return;
+    if (event.key !== 'Enter' || !event.shiftKey || isInputMethodKey(event)) return;
     event.preventDefault();
     if (neighbor(-1)) goTo(() => neighbor(-1));
   }

@@ -5,6 +5,7 @@ import { shownPoints } from '../../grading/class/items';
 import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
 import { useId } from '../../ui/use-id';
 import { shareIn } from './mark-form';
+import { isInputMethodKey } from '../../ui/input-method';
 
 interface OverrideProps {
   /** Such as "question 2". */
@@ -92,7 +93,7 @@ function Fields({
   }
 
   function onKeyDown(event: KeyboardEvent): void {
-    if (event.key !== 'Escape') return;
+    if (event.key !== 'Escape' || isInputMethodKey(event)) return;
     // The student's answers stay open.
     event.preventDefault();
     event.stopPropagation();
