@@ -1,8 +1,9 @@
 import { Component } from 'preact';
-import type { EventKind, EventView } from '../engine/protocol';
+import type { EventKind } from '../engine/protocol';
 import { eventText, ms } from '../ui/format';
 import { ruleSentence } from '../engine/rule-sentences';
 import { wallClock } from '../state/run';
+import type { JoinedEvent } from './event-window';
 
 export const KIND_NAMES: Record<EventKind, string> = {
   election: 'Elections',
@@ -34,17 +35,17 @@ const SHAPES: Record<EventKind, string> = {
 };
 
 interface EventRowProps {
-  event: EventView;
+  event: JoinedEvent;
   active: boolean;
   point(): void;
   choose(): void;
 }
 
-/** Events are immutable, so a row changes only on hover, or when another run reuses its number. */
+/** Events are immutable, so a row changes only on hover, with a repeat, or when another run reuses its number. */
 export class EventRow extends Component<EventRowProps> {
   override shouldComponentUpdate({ event, active }: EventRowProps): boolean {
     const { event: now, active: was } = this.props;
-    return active !== was || event.at !== now.at || event.text !== now.text;
+    return active !== was || event.at !== now.at || event.text !== now.text || event.times !== now.times;
   }
 
   override render({ event, active }: EventRowProps) {
@@ -67,7 +68,8 @@ export class EventRow extends Component<EventRowProps> {
         </svg>
         <time>{wallClock(at) ?? ms(at)}</time>
         <span class="text">
-          {eventText(event)}{' '}
+          {eventText(event)}
+          {event.times > 1 && ` (${event.times} times)`}{' '}
           {rule ? (
             <span class="rule" title={reason}>
               {ruleSentence(event)}

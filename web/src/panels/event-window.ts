@@ -7,6 +7,8 @@ import { eventFilter, type EventFilter } from '../state/selection';
 
 /** Events fetched per request. */
 const WINDOW = 40;
+/** Repeats share a row, so up to this many events are fetched to fill the list. */
+const WIDEST_WINDOW = 320;
 /** Scrolling back past this many events drops the newest ones. */
 const MAX_HELD = 600;
 
@@ -16,10 +18,11 @@ export const kind = signal<EventKind | ''>('');
 const before = signal<number | null>(null);
 export const following = signal(true);
 export const held = signal<readonly EventView[]>([]);
+const fetchedCount = signal(WINDOW);
 const run = computed(() => `${runsSeen.value}.${changedFrame.value?.branch}`);
 
 function filter(): EventFilter {
-  const wanted: EventFilter = { count: WINDOW };
+  const wanted: EventFilter = { count: fetchedCount.value };
   if (who.value) wanted.replica = who.value;
   if (kind.value) wanted.kinds = [kind.value];
   if (before.value !== null) wanted.before = before.value;
@@ -45,6 +48,42 @@ export function follow(): void {
 export function readBack(): void {
   const first = held.peek()[0];
   if (first && first.number > 0) before.value = first.number;
+}
+
+export type JoinedEvent = EventView & { times: number };
+
+/** Every heartbeat to a crashed replica is an event. Until something else happens, equal losses share the first one's row. */
+export function joinRepeats(events: readonly EventView[]): JoinedEvent[] {
+  const rows: JoinedEvent[] = [];
+  const losses = new Map<string, JoinedEvent>();
+
+  for (const event of events) {
+    const earlier = losses.get(event.text);
+    if (earlier) {
+      earlier.times += 1;
+      continue;
+    }
+
+    const row = { ...event, times: 1 };
+    rows.push(row);
+    if (event.kind === 'network' && event.message !== undefined) losses.set(event.text, row);
+    else losses.clear();
+  }
+  return rows;
+}
+
+export const rows = computed(() => joinRepeats(held.value));
+
+/** Whether repeats leave the list too short to scroll back, although there may be earlier events. */
+export const isFullOfRepeats = computed(
+  () => held.value.length >= WIDEST_WINDOW && rows.value.length < WINDOW / 2 && held.value[0]!.number > 0,
+);
+
+function fitWindow(): void {
+  const count = fetchedCount.peek();
+  const shown = rows.value.length;
+  if (held.value.length >= count && shown < WINDOW / 2) fetchedCount.value = WIDEST_WINDOW;
+  else if (joinRepeats(held.value.slice(-WINDOW)).length >= WINDOW / 2) fetchedCount.value = WINDOW;
 }
 
 export function merge(
@@ -82,6 +121,7 @@ export function syncEvents(): () => void {
       if (events < (held.peek().at(-1)?.number ?? 0)) follow();
       if (arrived) held.value = merge(held.peek(), arrived, following.value);
     }),
+    effect(fitWindow),
   ];
   return () => {
     for (const end of ends) end();

@@ -9,7 +9,7 @@ import { frame, shownName } from '../state/run';
 import { hovered, question, selected, type Hover, type Pick } from '../state/selection';
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from '../ui/select';
-import { follow, following, held, syncEvents, kind, readBack, who } from './event-window';
+import { follow, following, isFullOfRepeats, syncEvents, kind, readBack, rows, who } from './event-window';
 import { adopt } from '../adopt';
 import css from './events.css?inline';
 
@@ -100,10 +100,15 @@ function usePlace(box: RefObject<HTMLUListElement | null>, events: readonly Even
   };
 }
 
+function showEarlier(): void {
+  following.value = false;
+  readBack();
+}
+
 function List() {
   const box = useRef<HTMLUListElement>(null);
   const active = useSignal<number | null>(null);
-  const events = held.value;
+  const events = rows.value;
   const scrolled = usePlace(box, events);
 
   const point = (event: EventView | undefined): void => {
@@ -133,6 +138,11 @@ function List() {
 
   return (
     <div class="event-box">
+      {isFullOfRepeats.value && (
+        <button class="go" onClick={showEarlier}>
+          Show earlier events
+        </button>
+      )}
       <ul
         class="event-list"
         ref={box}
