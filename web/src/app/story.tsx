@@ -130,7 +130,7 @@ export function Story() {
         {next === 'finish' ? (
           <>
             <Next press={() => finish(() => (openDialog.value = 'lessons'))}>Learn</Next>
-            <button onClick={() => void finish(openWorkbench)}>Write your own</button>
+            <button onClick={() => void finish(openWorkbench)}>Write your own Raft</button>
             <button onClick={() => void finish()}>Play freely</button>
           </>
         ) : (

@@ -23,6 +23,7 @@ import {
   showPanel,
   workbench,
 } from '../panels/view';
+import { shortened } from '../stage/draw/text';
 import { tool } from '../stage/input/tool';
 import { changedFrame, clients } from '../state/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../stage/guide/narration';
@@ -171,6 +172,8 @@ function ToolbarField() {
   );
 }
 
+const MAX_KEY_LETTERS = 8;
+
 function QuickRequests({ refusal, hasField }: { refusal: string | undefined; hasField: boolean }) {
   const put = nextPut.value;
   const get = nextGet.value;
@@ -187,7 +190,10 @@ function QuickRequests({ refusal, hasField }: { refusal: string | undefined; has
       <button {...button(`${put.client} stores this value`, () => sendRequest(put))}>
         Put {put.key}={put.value}
       </button>
-      <button {...button(`${get.client} reads ${get.key}`, () => sendRequest(get))}>Get</button>
+      <button {...button(`${get.client} reads ${get.key}`, () => sendRequest(get))}>
+        {/* Beside the field, a bare "Get" would seem to send what is typed there. */}
+        {hasField ? `Get ${shortened(get.key, MAX_KEY_LETTERS)}` : 'Get'}
+      </button>
       {/* A phone has a tab for the field. */}
       {room.value !== 'phone' && !hasField && (
         <button aria-label="Type a request…" {...button('Type a request… (P)', () => ask({}))}>

@@ -1,7 +1,8 @@
 /** The put and the get that the stage's buttons send with one click. */
 import { computed, signal } from '@preact/signals';
 import type { Action } from '../engine/protocol';
-import { act, actions, frame, scenarioText } from '../state/run';
+import { notify, ScopedNotices } from '../state/notices';
+import { act, actions, frame, playing, runsSeen, scenarioText, settings } from '../state/run';
 import { announceAnswer } from './announcer';
 
 export type Request = Extract<Action, { do: 'request' }>;
@@ -61,10 +62,21 @@ export const nextGet = computed(
     },
 );
 
+/** The run stays paused, since that is how one sets up a race. This says so until time moves. */
+const whilePaused = new ScopedNotices();
+
+for (const change of [playing, runsSeen, computed(() => frame.value?.now)])
+  change.subscribe(() => whilePaused.end());
+
 /** Returns whether the run has accepted the request. */
 export async function sendRequest(request: Request): Promise<boolean> {
   const now = frame.peek()?.now ?? 0;
   const refusal = await act(request);
-  if (!refusal) announceAnswer(request.client, now);
-  return !refusal;
+  if (refusal) return false;
+
+  announceAnswer(request.client, now);
+  if (request.op === 'get' && request.read === 'lease' && settings.peek()?.raft.reads !== 'lease')
+    notify('Leases are off in Settings. Without a lease, the leader serves this get by ReadIndex.');
+  if (!playing.peek()) whilePaused.notify('The run is paused. Press Play to see the answer.');
+  return true;
 }

@@ -222,7 +222,7 @@ test.for([
     await frame.getByRole('textbox', { name: 'Request' }).pressSequentially('put x blue');
     await button('Send').click();
     await answer(/^put.*blue.*: ok/m);
-    await button('Get').click();
+    await button(/^Get\b/).click();
     await answer(/^get.*blue/m);
     await button(/^Put x=/).click();
     await frame.locator('.scene-caption b').waitFor();

@@ -52,7 +52,7 @@ test('the introduction resumes after a reload, with its button in the same place
 
   await story(she).getByRole('button', { name: 'Skip' }).click();
   await she.page.reload();
-  await she.stage.getByRole('button', { name: 'Get', exact: true }).waitFor();
+  await she.stage.getByRole('button', { name: /^Get\b/ }).waitFor();
 });
 
 test('the default page has the command field and at most 15 other controls below its header, and remembers its panels', async ({

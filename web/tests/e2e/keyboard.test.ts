@@ -91,10 +91,18 @@ test('the whole page works without a pointer', async ({ visit }) => {
   // The Enter that ends an input method's word sends nothing.
   const devTools = await she.page.context().newCDPSession(she.page);
   await devTools.send('Input.imeSetComposition', { text: 'lo', selectionStart: 2, selectionEnd: 2 });
-  await keyboard.press('Enter');
-  await keyboard.insertText('lo');
+  const handled = { type: 'keyDown', windowsVirtualKeyCode: 229 } as const;
+  await devTools.send('Input.dispatchKeyEvent', { ...handled, key: 'Enter', text: '\r' });
+  await keyboard.insertText('l');
+
+  // Safari's Escape comes after the composition has ended, and must not leave the field.
+  await devTools.send('Input.dispatchKeyEvent', { ...handled, key: 'Escape' });
+
+  // Android's Send key is an ordinary Enter, while the last word is still in composition.
+  await devTools.send('Input.imeSetComposition', { text: 'o', selectionStart: 1, selectionEnd: 1 });
   await expect.poll(() => she.request.inputValue()).toBe('put city Oslo');
   await keyboard.press('Enter');
+  await expect.poll(() => she.request.inputValue()).toBe('');
   await keyboard.press('Escape');
   await keyboard.press('Space');
   await she.seesAnswer(/put city=.*Oslo .*\bok\b/);
@@ -128,15 +136,34 @@ test('a line that is typed while a client joins stands alone, and keys leave the
   await held[0]!.continue();
   await expect.poll(() => she.request.inputValue()).toBe('');
 
-  await keyboard.type('get b');
+  await keyboard.press('ArrowDown');
+  await examples.waitFor();
   await keyboard.press('Tab');
   await keyboard.press('Escape');
   await examples.waitFor({ state: 'detached' });
 
-  await she.request.focus();
+  await she.request.clear();
   await examples.waitFor();
   await keyboard.press('F6');
   await examples.waitFor({ state: 'detached' });
+});
+
+test('the field refuses several lines, and has the focus again after a click on Crash', async ({ visit }) => {
+  const she = await visit({ panels: '', at: '#play' });
+  const { name } = await she.seesLeader();
+
+  await she.request.evaluate((field) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'put a 1\nput b 2');
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, cancelable: true }));
+  });
+  await she.page.getByText('Send one line at a time').waitFor();
+
+  await she.stage.locator(`.replica[data-name="${name}"] .body`).click();
+  await she.stage.getByRole('button', { name: 'Crash', exact: true }).click();
+  await expect.poll(() => said(she, name)).toContain('crashed');
+  await she.page.keyboard.type('put a 1');
+  await expect.poll(() => she.request.inputValue()).toBe('put a 1');
 });
 
 test('in a narrow window, the line after a sent one is typed into the field too', async ({ visit }) => {

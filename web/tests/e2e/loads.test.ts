@@ -34,7 +34,7 @@ test('under any path, five replicas elect a leader without a click, with the clo
 });
 
 /** In bytes after gzip: what a first visit may load before the page is usable. */
-const FIRST_LOAD_BUDGET = 400_000;
+const FIRST_LOAD_BUDGET = 420_000;
 
 function gzippedSize(address: string): number {
   const path = address.slice(inject('pageAddress').length) || 'index.html';

@@ -5,11 +5,14 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { forbids } from '../../state/offers';
 import { Icon } from '../../ui/icons';
+import { isInputMethodKey } from '../../ui/input-method';
 import { line, ownKey, useAsked } from '../form';
 import { room } from '../view';
 import { examplePut, examples } from './examples';
 import css from './field.css?inline';
+import { hasSeveralLines, ONE_AT_A_TIME } from './habits';
 import { splitPrefix } from './parse';
+import { returnFocusAfterActions } from './return-focus';
 import { sendLine, type Refusal } from './send';
 
 adopt(css);
@@ -46,9 +49,31 @@ export function CommandField({ isCompact = false, children }: Props) {
     recall.current = { offset: 0, typed: text };
     refusal.value = null;
   };
+
+  /** The examples cover the clients' answers, so they make way once a request is being typed. */
+  const offerHelp = (): void => {
+    isOpen.value = splitPrefix(line.peek()).command === '' || refusal.peek() !== null;
+  };
   const open = (): void => {
     input.current?.focus();
-    isOpen.value = true;
+    offerHelp();
+  };
+
+  useLayoutEffect(() => {
+    const field = input.current!;
+    return returnFocusAfterActions(field, () => {
+      field.focus({ preventScroll: true });
+      isOpen.value = false;
+    });
+  }, []);
+
+  /** The input would join the lines, and all but the first would become part of a value. */
+  const refuseSeveralLines = (event: Event, text: string | null | undefined): void => {
+    if (!text || !hasSeveralLines(text)) return;
+
+    event.preventDefault();
+    refusal.value = { text: ONE_AT_A_TIME };
+    open();
   };
 
   useAsked(({ client, to }) => {
@@ -111,9 +136,7 @@ export function CommandField({ isCompact = false, children }: Props) {
   };
 
   const onKeyDown = (event: KeyboardEvent): void => {
-    // Safari ends a composition before its Enter arrives, and marks that key only with this code.
-    // oxlint-disable-next-line typescript/no-deprecated
-    if (event.isComposing || event.keyCode === 229) {
+    if (isInputMethodKey(event)) {
       if (event.key === 'Enter') event.preventDefault();
       return;
     }
@@ -132,8 +155,8 @@ export function CommandField({ isCompact = false, children }: Props) {
         event.preventDefault();
         void send();
       }}
-      onKeyDown={({ key, isComposing }) => {
-        if (key === 'Escape' && !isComposing) isOpen.value = false;
+      onKeyDown={(event) => {
+        if (event.key === 'Escape' && !isInputMethodKey(event)) isOpen.value = false;
       }}
       onFocusOut={({ currentTarget, relatedTarget }) => {
         if (!currentTarget.contains(relatedTarget as Node | null)) isOpen.value = false;
@@ -153,16 +176,23 @@ export function CommandField({ isCompact = false, children }: Props) {
         spellcheck={false}
         enterKeyHint="send"
         value={line.value}
-        onFocus={() => (isOpen.value = true)}
+        onFocus={offerHelp}
         onClick={open}
         onKeyDown={onKeyDown}
-        onBeforeInput={({ currentTarget }) => {
+        onPaste={(event) => refuseSeveralLines(event, event.clipboardData?.getData('text/plain'))}
+        onDrop={(event) => refuseSeveralLines(event, event.dataTransfer?.getData('text/plain'))}
+        onBeforeInput={(event) => {
+          // A phone's keyboard inserts its clipboard without a paste event.
+          refuseSeveralLines(event, event.data);
+
+          const { currentTarget } = event;
           // Otherwise the next line would become part of the last one's value.
           if (currentTarget.value === sending.current?.text) currentTarget.value = '';
         }}
         onInput={(event) => {
           edit(event.currentTarget.value);
-          isOpen.value = true;
+          // A prefix that is being typed is no call for help.
+          isOpen.value = line.peek() === '';
         }}
       />
       {(!isCompact || line.value !== '') && (

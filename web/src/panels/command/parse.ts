@@ -2,6 +2,7 @@
 import type { Op, ReadWay } from '../../engine/protocol';
 import { wellFormed } from '../../ui/format';
 import type { Request } from '../quick-request';
+import { habitHint } from './habits';
 
 /** The core's limit on a key or a value. */
 const MAX_BYTES = 10_000;
@@ -38,6 +39,9 @@ export function parseRequest(line: string): Request | string {
   if (wellFormed(line) !== line) return 'The text contains half of a character, so type that part again.';
 
   const { client = 'C1', to = 'leader', command } = splitPrefix(line);
+  const hint = habitHint(command);
+  if (hint) return hint;
+
   const receiver = to.toLowerCase() === 'leader' ? 'leader' : to.toUpperCase();
   try {
     return { do: 'request', client: client.toUpperCase(), to: receiver, ...operationOf(command) };
@@ -57,10 +61,12 @@ function operationOf(command: string): Op {
 
   switch (verb.toLowerCase()) {
     case 'put':
+    case 'set':
       return putOf(rest);
     case 'get':
       return getOf(rest);
     case 'delete':
+    case 'del':
       return deleteOf(rest);
     case 'cas':
       return casOf(rest);
@@ -99,9 +105,8 @@ function casOf(text: string): Op {
   const [expect, rest] = firstWordOf(values);
   if (rest === '') throw new Mistake('Give the old value ("" if not set) and the new one: cas lock "" me');
 
-  const value = lastValueOf(rest);
-  if (value === '') throw new Mistake('The new value cannot be empty, so use delete to remove the key.');
-  return { op: 'compare_and_set', key, expect, value };
+  // An empty new value releases a lock.
+  return { op: 'compare_and_set', key, expect, value: lastValueOf(rest) };
 }
 
 function keyOf(text: string, example: string, ends = SPACE): [key: string, rest: string] {

@@ -5,10 +5,13 @@ import type { Remedy } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run';
 import { hasRunControls } from '../../state/run-controls';
+import { embedded } from '../../state/storage';
+import { openDialog } from '../../ui/dialogs';
 import { sendRequest, type Request } from '../quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
 import { hasTask } from '../view';
-import { parseRequest } from './parse';
+import { asksForAllKeys } from './habits';
+import { parseRequest, splitPrefix } from './parse';
 
 /** Why a line was not sent. It has no text if the run has refused the request, because a notice then says why. */
 export interface Refusal {
@@ -26,6 +29,12 @@ export function nextClient(): string | undefined {
 }
 
 export async function sendLine(line: string): Promise<Request | Refusal> {
+  // An embed has no table of stores.
+  if (asksForAllKeys(splitPrefix(line).command) && !embedded) {
+    const remedy = { text: 'All stores', press: () => void (openDialog.value = 'state') };
+    return { text: 'No request lists the keys, but a table shows them all.', remedy };
+  }
+
   const request = parseRequest(line);
   if (typeof request === 'string') return { text: request };
 

@@ -1,7 +1,7 @@
 /** The dialog with the ways to share the current run. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { pause } from '../../state/run';
+import { pause, pauseFor } from '../../state/run';
 import { close, Dialog } from '../../ui/dialog';
 import { openDialog } from '../../ui/dialogs';
 import { saveRun } from '../save-run';
@@ -9,7 +9,7 @@ import { copyEmbedding, copyLink, saveMoment } from './copy-link';
 
 export function ShareDialog() {
   // Pause, so that the shared moment is the one on screen when the dialog opens.
-  useEffect(pause, []);
+  useEffect(pauseFor, []);
   return (
     <Dialog title="Share" help="share">
       <ul class="offers">
@@ -35,6 +35,8 @@ export function ShareDialog() {
 }
 
 const exports = (): void => {
+  // The export is of this moment too, so the run must not resume.
+  pause();
   openDialog.value = 'export';
 };
 
