@@ -5,6 +5,7 @@ use crate::raft::{LogIndex, Payload, Rule};
 use crate::sim::{Exchange, Handled, Kind, Reply, What};
 
 use super::case::Case;
+use super::words::request_text;
 use super::{Law, Reason};
 
 /// The reason that a write was applied more than once.
@@ -28,7 +29,8 @@ pub(super) fn twice(case: Case<'_>, write: &Exchange) -> Option<Reason> {
     };
 
     Some(Reason::of(format!(
-        "{client}'s {op} {did} {times}, first as entry {first} and last as entry {last}, because {why}{unnoticed}."
+        "{client}'s {} {did} {times}, first as entry {first} and last as entry {last}, because {why}{unnoticed}.",
+        request_text(op)
     )))
 }
 
@@ -68,7 +70,7 @@ pub(super) fn reversed(case: Case<'_>, own: &Exchange) -> Option<Reason> {
     (first < second && Law::LeaderCompleteness.holds(case.cluster)).then(|| {
         Reason::of(format!(
             "{}'s {} (entry {second}) was sent before {}'s {} (entry {first}), but took effect after it. The two requests overlapped, so either order is allowed.",
-            earlier.client, earlier.op, later.client, later.op
+            earlier.client, request_text(&earlier.op), later.client, request_text(&later.op)
         ))
     })
 }

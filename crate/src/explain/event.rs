@@ -1,6 +1,6 @@
 //! Why did this happen?
 
-use crate::raft::{Event, Lateness, LogIndex, Micros, Node, NodeId, Role, Rule};
+use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, Micros, Node, NodeId, Role, Rule};
 use crate::sim::{Address, ClientId, Record, RequestId, What};
 
 use super::case::Case;
@@ -99,8 +99,21 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         Some(Cause::Host(incident)) => answer.because(
             case.cluster.incidents().get(incident).into_iter().flat_map(|one| host::meaning(case, one)),
         ),
-        None => answer,
+        None => answer.because(log_repair(case, &record)),
     }
+}
+
+/// The law behind a follower's rejection or replacement of entries (§5.3).
+fn log_repair(case: Case<'_>, record: &Record) -> Option<Reason> {
+    let What::Node(event) = record.what else { return None };
+    let (law, rule) = match event {
+        Event::AppendRefused {
+            why: AppendRefusal::Missing { .. } | AppendRefusal::Mismatch { .. }, ..
+        } => (Law::LogMatching, Rule::ConsistencyCheck),
+        Event::Truncated { .. } => (Law::LeadersLogWins, Rule::TruncateOnlyOnConflict),
+        _ => return None,
+    };
+    Some(Reason::of(law.quote(case.cluster)?).by(rule))
 }
 
 /// The leader from which a follower got its commit index.

@@ -7,6 +7,7 @@ use crate::sim::{Exchange, Reply};
 use super::Reason;
 use super::case::Case;
 use super::effect::is_done_in_session;
+use super::words::request_text;
 
 /// A get's result depends on its position in the log, not on who asked first.
 pub(super) fn found(case: Case<'_>, exchange: &Exchange, by: NodeId) -> Option<Reason> {
@@ -41,7 +42,7 @@ struct Write {
 
 impl std::fmt::Display for Write {
     fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-        write!(out, "{} at {}", self.op, self.index)
+        write!(out, "{} at {}", request_text(&self.op), self.index)
     }
 }
 

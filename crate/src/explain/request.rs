@@ -6,6 +6,7 @@ use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Repl
 
 use super::case::{Case, event_of};
 use super::trouble::Diagnosis;
+use super::words::{outcome_text, request_text};
 use super::{Answer, Reason, entry, leader, replica, served};
 
 /// Max attempts described for one operation.
@@ -42,7 +43,7 @@ fn with_cause(case: Case<'_>, exchange: &Exchange, answer: Answer) -> Answer {
     let verdict = if exchange.last_request().is_none() || matches!(**op, Op::OpenSession { .. }) {
         format!("{client} is still waiting for its session: {cause}.")
     } else {
-        format!("{client}'s {op} waits: {cause}.")
+        format!("{} waits: {cause}.", name(exchange))
     };
     Answer::of(verdict)
         .because(remedy.map(Reason::of))
@@ -93,8 +94,8 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
         else {
             break;
         };
-        if let (number, Record { subject, what, message, .. }) = before
-            && case.trace.get(asked).is_some_and(|request| request.message == message)
+        let (number, Record { subject, what, message, .. }) = before;
+        if case.trace.get(asked).is_some_and(|request| request.message == message)
             && subject == who
             && let What::Answered { id, how: Answered::Redirect, .. } | What::OutOfPatience { id } = what
         {
@@ -207,16 +208,16 @@ fn gave_way(
 fn name(Exchange { client, op, .. }: &Exchange) -> String {
     match **op {
         Op::OpenSession { .. } => format!("{client}'s request for a session"),
-        _ => format!("{client}'s {op}"),
+        _ => format!("{client}'s {}", request_text(op)),
     }
 }
 
 fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeId, &Reply)) -> Answer {
     let took = Micros(at.0 - exchange.asked.0);
     let result = match reply {
-        Reply::Ok(Some(value)) if value.as_str().is_empty() => "not set".to_owned(),
-        Reply::Ok(Some(value)) => format!("\"{value}\""),
-        _ => reply.name().to_owned(),
+        // In the middle of a sentence, only quotes show where a value ends.
+        Reply::Ok(Some(value)) if !value.is_empty() => format!("\"{value}\""),
+        _ => outcome_text(exchange, case.cluster),
     };
     let answer = Answer::of(format!(
         "{by} answered {}: {result}, at {at} ms, {took} ms after the request.",
@@ -242,15 +243,15 @@ fn answered(case: Case<'_>, exchange: &Exchange, (at, by, reply): (Micros, NodeI
 }
 
 fn unanswered(case: Case<'_>, exchange: &Exchange, last: Option<usize>) -> Answer {
-    let Exchange { client, op, asked, .. } = exchange;
+    let Exchange { client, asked, .. } = exchange;
+    let what = name(exchange);
     let Some((id, to)) = exchange.last_request() else {
         return Answer::of(format!(
-            "{client}'s {op} has been queued since {asked} ms: {client} is waiting for its session to be \
+            "{what} has been queued since {asked} ms: {client} is waiting for its session to be \
              opened."
         ))
         .because(opening(case, *client));
     };
-    let what = name(exchange);
     if exchange.is_held_back() {
         return Answer::of(format!(
             "{what} was redirected again and again. {client} holds it back until another of its requests gets through."

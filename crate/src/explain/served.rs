@@ -6,6 +6,7 @@ use crate::sim::{Exchange, Record, Reply, What};
 
 use super::case::{Case, event_of};
 use super::found::found;
+use super::words::request_text;
 use super::{Law, Moment, Reason, effect};
 
 /// A get that bypassed the log.
@@ -192,6 +193,7 @@ fn overwritten(case: Case<'_>, get: &Exchange, value: &Text) -> Option<Reason> {
         written(&other.op).is_some() && Some(other.asked) > written_by && has_succeeded
     });
     let Exchange { client, op, .. } = newer.last()?;
+    let op = request_text(op);
     Some(Reason::of(format!(
         "The value was stale: {client}'s {op} had succeeded before {} asked.",
         get.client

@@ -150,7 +150,7 @@ pub(super) fn millis(time: Micros) -> f64 {
     time.0 as f64 / 1_000.0
 }
 
-fn has_load(cluster: &Cluster) -> bool {
+pub(super) fn has_load(cluster: &Cluster) -> bool {
     match *cluster.generator().workload() {
         Workload::Steady { rate, .. } => rate > 0.0,
         Workload::Course { requests, .. } => requests > 0,

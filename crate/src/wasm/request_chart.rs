@@ -110,7 +110,8 @@ impl Simulation {
             }
         }
 
-        shown(&RequestParts { request: AnswerView::new(number, exchange), parts }).map(Some)
+        shown(&RequestParts { request: AnswerView::new(number, exchange, &self.moment.cluster), parts })
+            .map(Some)
     }
 }
 

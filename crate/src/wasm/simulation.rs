@@ -141,10 +141,11 @@ impl Simulation {
     pub fn act(&mut self, now: f64) {
         // To reschedule a message, the queue needs the arrival time that it had before the action.
         self.write_flights();
-        let Moment { cluster, script, cuts, caption, .. } = &mut self.moment;
+        let Moment { cluster, script, cuts, caption, recent, .. } = &mut self.moment;
         let requests = cluster.clients().history().len();
         let command = script.take_any().and_then(|scripted| cluster.perform(scripted, packed::micros(now)));
-        if cluster.clients().history().len() > requests {
+        if let Some(request) = cluster.clients().history().get(requests) {
+            recent.note_request(&request.op);
             caption.request = Some(OwnRequest { index: requests, record: self.trace.len() });
         }
         cuts.note(packed::micros(now), cluster);

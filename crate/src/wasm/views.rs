@@ -2,6 +2,7 @@
 
 pub(super) mod caption;
 mod changes;
+mod clients;
 pub(super) mod mechanisms;
 mod quorums;
 mod repairs;
@@ -9,13 +10,12 @@ pub(super) mod situation;
 pub(super) mod stores;
 pub(super) mod tiles;
 mod values;
-mod words;
 
 use serde::Serialize;
 use tsify::Tsify;
 
 use crate::check::{Checker, Violation};
-use crate::explain::{Law, deciding_rule, has_cause};
+use crate::explain::{Law, deciding_rule, has_cause, words};
 use crate::kv::Session;
 use crate::raft::{Configuration, Log, LogIndex, Node, NodeId, Pace, Payload, Rule};
 use crate::sim::{ClientId, Cluster, Envelope, Exchange, Record, Replica, Reply, Topic, describe, fields};
@@ -217,7 +217,7 @@ impl ReplicaView {
         let node = replica.node();
         let name = |id: NodeId| id.to_string();
         let (durable, durable_log) = replica.disk().durable();
-        let pairs = replica.store().iter().take(PAIRS);
+        let pairs = stores::set_pairs(replica.store()).take(PAIRS);
         Self {
             name: name(replica.id()),
             up: node.is_some(),
@@ -239,7 +239,7 @@ impl ReplicaView {
             votes: node.map(|node| node.votes().iter().map(name).collect()).unwrap_or_default(),
             progress: node.map(|node| progress(node, cluster)).unwrap_or_default(),
             store: pairs.map(|(key, value)| (key.to_string(), value.to_string())).collect(),
-            store_size: replica.store().len(),
+            store_size: stores::set_pairs(replica.store()).count(),
             hands_over_to: node.and_then(Node::transfer_target).map(name),
             snapshot: SnapshotView::of(replica.log()),
             configuration: node.map(ConfigurationView::new),
@@ -320,7 +320,7 @@ pub struct EntryView {
     index: f64,
     term: f64,
     text: String,
-    /// Its label, if that differs from its text: the change that a configuration makes, or "cas x 1→2".
+    /// Its label, if that differs from its text: the change that a configuration makes, or "cas x=2 if it is 1".
     #[tsify(optional)]
     short: Option<String>,
     on: Vec<String>,
@@ -366,6 +366,8 @@ pub struct AnswerView {
     op: String,
     #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired'")]
     outcome: &'static str,
+    /// The outcome in words.
+    result: String,
     value: Option<String>,
     from: Option<String>,
     asked: f64,
@@ -373,7 +375,7 @@ pub struct AnswerView {
 }
 
 impl AnswerView {
-    pub(super) fn new(number: usize, exchange: &Exchange) -> Self {
+    pub(super) fn new(number: usize, exchange: &Exchange, cluster: &Cluster) -> Self {
         let answer = exchange.answer.as_ref();
         let value = answer.and_then(|(_, _, reply)| match reply {
             Reply::Ok(Some(value)) => Some(value.to_string()),
@@ -384,6 +386,7 @@ impl AnswerView {
             client: exchange.client.to_string(),
             op: words::request_text(&exchange.op),
             outcome: answer.map_or("", |(_, _, reply)| reply.name()),
+            result: words::outcome_text(exchange, cluster),
             value,
             from: answer.map(|(_, by, _)| by.to_string()),
             asked: exchange.asked.0 as f64,

@@ -9,7 +9,7 @@ import { onDemand } from '../ui/on-demand';
 import css from './commentary.css?inline';
 import { useComputed } from '@preact/signals';
 import { Named } from '../panels/inspector/parts';
-import { bottomPanels, closeAllPanels, room, runNote, shown } from '../panels/view';
+import { bottomPanels, closeAllPanels, hasToolbarField, room, runNote, shown } from '../panels/view';
 import { Caption } from '../stage/guide/caption';
 import { RepairBar, RepairButton } from '../stage/input/repair-bar';
 import { repairFocus } from '../stage/input/repair-steps';
@@ -18,6 +18,7 @@ import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/view-choice';
 import { frame, playback } from '../state/run';
+import { hasRunControls } from '../state/run-controls';
 
 adopt(css);
 
@@ -38,7 +39,7 @@ export function Commentary() {
       ) : null}
       {repairFocus.value && <RepairBar />}
       {captions.value.length > 0 ? <Tour /> : null}
-      {hasLeftStory.value ? <OwnRun /> : <Caption />}
+      {hasLeftStory.value ? <OwnRun /> : <Caption hint={fieldHint()} />}
       <div class="log-buttons">
         {scrolledTo.value !== null && (
           <button onClick={() => (scrolledTo.value = null)}>Newest entries</button>
@@ -122,4 +123,13 @@ function Broken({ invariant, at, text, replicas, index }: Violation) {
       </span>
     </p>
   );
+}
+
+/** The introduction ends in free play, and has not mentioned the command field. */
+function fieldHint(): string | undefined {
+  if (!hasRunControls.value || playback.value) return undefined;
+  if (hasToolbarField.value) return 'Type a request in the field above, or select a replica to act on it.';
+
+  const place = room.value === 'phone' || shown.value.includes('client') ? 'Client' : '⋯';
+  return `Type a request under ${place}, or select a replica.`;
 }

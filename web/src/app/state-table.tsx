@@ -32,6 +32,7 @@ import { sentenceOf } from '../stage/messages/message-names';
 import { networkOf, networkSentences } from '../stage/network/network';
 import { linksText, regionOf, timerText } from '../stage/replicas/replica-words';
 import { shownNotes } from '../stage/view/shown-facts';
+import { REBUILDING } from '../stage/draw/cards';
 import { entry, stepBack } from '../state/moment';
 import { changedFrame } from '../state/paced-frame';
 import { memberOf, type Member } from '../state/roles';
@@ -218,7 +219,11 @@ function Stores({ now }: { now: Frame }) {
   if (!table) return null;
   if (table.total === 0 || stores.length === 0) {
     // A playback may have keys that it does not tell of.
-    return playback.value ? null : <Sentences title="Stores" of={['No running replica has a key.']} />;
+    if (playback.value) return null;
+
+    const rebuilding = stores.filter(({ rebuilds }) => rebuilds);
+    const reasons = rebuilding.map(({ replica }) => `${replicaName(replica)} is ${REBUILDING}.`);
+    return <Sentences title="Stores" of={['No running replica has a key.', ...reasons]} />;
   }
 
   const { rows, total, differing } = table;
@@ -275,10 +280,11 @@ function StoreCell({ now, row, stores, values }: StoreCellProps) {
   const newest = newestOf(stores);
   const value = values[stores.indexOf(store)];
   const differs = value !== values[stores.indexOf(newest)];
+  const difference = store.applied < newest.applied ? 'outdated' : 'differs';
   return (
     <td data-differs={differs}>
       {value ? <WrappedText text={value} /> : <i>not set</i>}{' '}
-      {differs && <small>{store.applied < newest.applied ? 'outdated' : 'differs'}</small>}
+      {differs && <small>{store.rebuilds ? REBUILDING : difference}</small>}
     </td>
   );
 }

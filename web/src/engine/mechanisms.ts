@@ -33,22 +33,35 @@ export interface StoreFacts {
   lacks?: number;
   /** Its lastApplied. The store that has applied the most entries has the newest values. */
   applied: number;
+  /** It has restarted, and has yet to apply the entries of its log that it had applied before. */
+  rebuilds?: boolean;
   /** It has just answered a get with an outdated value. */
   stale?: Missed;
   /** The write will never reach this store. */
   lost?: Missed;
 }
 
-/** A client's last answer, and what it is waiting for. */
+/** A request, and what its client knows of the outcome. */
+export interface RequestRow {
+  /** "put x=1". */
+  op: string;
+  /** Empty until the answer has reached the client. */
+  outcome: '' | 'ok' | 'fail' | 'redirect' | 'expired';
+  /** The outcome in words: "waiting", "ok", the value of a get, "not the leader, ask S3". */
+  result: string;
+  /** The replica that was asked by name, or that gave a stale answer. */
+  to?: number;
+  /** The write that a get should have seen. */
+  stale?: Missed;
+}
+
+/** A client that has sent a request. */
 export interface ClientFacts {
   client: number;
-  /** "x is 1", "ok: put x=1". */
-  answer?: string;
-  /** The replica that gave the answer. */
-  from?: number;
-  stale?: Missed;
-  /** "put x=2". */
-  waitsFor?: string;
+  /** Its last answer. Unless that is stale, a newer request that waits takes its place. */
+  current: RequestRow;
+  /** Its last three requests, in the order sent. There are none under load, or in a playback. */
+  recent?: RequestRow[];
 }
 
 export interface Lease {

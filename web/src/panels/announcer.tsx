@@ -71,9 +71,9 @@ function announceInTurn(text: string, of: Frame): void {
   }, wait);
 }
 
-function describe({ op, outcome, value, from, asked, answered }: AnswerView): string {
+function describe({ op, result, value, from, asked, answered }: AnswerView): string {
   const took = answered === null ? '' : `, after ${duration(answered - asked)}`;
-  return `${op}: ${outcome}${value === null ? '' : ` ${value || 'not set'}`}${from ? ` from ${from}` : ''}${took}.`;
+  return `${op}: ${value === null ? '' : 'ok '}${result}${from ? `, from ${from}` : ''}${took}.`;
 }
 
 function sayAnswers(answers: AnswerView[]): void {

@@ -11,12 +11,12 @@ import { shownName } from '../state/run';
 
 adopt(css);
 
-const OUTCOMES: Record<AnswerView['outcome'], [string, IconName]> = {
+const OUTCOMES: Record<AnswerView['outcome'], [look: string, IconName]> = {
   '': ['waiting', 'wait'],
   ok: ['ok', 'ok'],
   fail: ['fail', 'fail'],
   redirect: ['redirect', 'redirect'],
-  expired: ['session expired', 'fail'],
+  expired: ['fail', 'fail'],
 };
 
 /** With more waiting requests than this, only the newest one gets a row. */
@@ -59,11 +59,10 @@ export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {
 }
 
 function Answer({ answer }: { answer: Frame['answers'][number] }) {
-  const { client, number, op, outcome, value, from, asked, answered } = answer;
-  const [usual, icon] = OUTCOMES[outcome];
-  const { word = usual } = answer;
+  const { client, number, op, outcome, result, value, from, asked, answered } = answer;
+  const [look, icon] = OUTCOMES[outcome];
   return (
-    <li class={`answer ${usual}`}>
+    <li class={`answer ${look}`}>
       <span class="sign">
         <Icon name={icon} size={14} />
       </span>
@@ -72,11 +71,8 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       </span>
       <span class="took">{answered === null ? '…' : duration(answered - asked)}</span>
       <span class="said">
-        <b>{word}</b>
-        <span class="value">
-          {outcome === 'redirect' && 'not the leader'}
-          {value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}
-        </span>
+        <b>{value === null ? result : 'ok'}</b>
+        <span class="value">{value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}</span>
         <span class="who">
           {shownName(client)}
           {from ? ` ← ${shownName(from)}` : ''}

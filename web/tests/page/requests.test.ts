@@ -21,7 +21,9 @@ test('compare-and-set fails on a different value, and a deleted key is gone', as
   await she.asks('put n 1');
   await she.seesAnswer(/put n=1 .*\bok\b/);
   await she.asks('cas n 5 2');
-  await expect.poll(async () => (await she.answers())[0]).toMatch(/\bn\b.*\bfail\b/);
+  await expect
+    .poll(async () => (await she.answers())[0])
+    .toMatch(/cas n=2 if it is 5 .*failed: n was not "5"/);
   await she.asks('delete n');
   await she.seesAnswer(/delete n .*\bok\b/);
   await she.asks('get n');
@@ -71,7 +73,7 @@ test('a follower redirects requests to the leader', async ({ visit }) => {
   const leader = await she.seesLeader();
   const follower = leader.name === 'S2' ? 'S4' : 'S2';
   await she.asks(`to ${follower}: put a 1`);
-  await she.seesAnswer(/put a=1 .*\bredirect\b/);
+  await she.seesAnswer(new RegExp(`put a=1 .*not the leader, ask ${leader.name}`));
 });
 
 test('clients send requests while the workload is on, and stop when it is off', async ({ visit }) => {

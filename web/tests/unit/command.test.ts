@@ -12,7 +12,19 @@ const { examples } = await import('../../src/panels/command/examples');
 const { hasTask } = await import('../../src/panels/view');
 
 const LETTERS = Array.from('ab1 =:"“”„\'‘\\\t　：→色😀');
-const PIECES = [...LETTERS, '""', '<b>', '$&', 'by lease', 'C2:', 'to S1', 'not set'];
+const PIECES = [
+  ...LETTERS,
+  '""',
+  '<b>',
+  '$&',
+  'by lease',
+  'C2:',
+  'to S1',
+  'not set',
+  ' --all',
+  ' NX',
+  '; get ',
+];
 const WORDS = ['put ', 'get ', 'delete ', 'cas ', 'C1: ', 'C7: ', 'to S9: ', '\ud83d', ...PIECES];
 
 function randomText(pieces: string[], below: (limit: number) => number): string {
@@ -36,6 +48,12 @@ test.each([
   ['put “color ” “dark red”', { key: 'color ', value: 'dark red' }],
   ['put x it\'s 5" long', { value: 'it\'s 5" long' }],
   ['get color by lease', { op: 'get', key: 'color', read: 'lease' }],
+  ['SET name ada\n', { op: 'put', key: 'name', value: 'ada' }],
+  ['Del name', { op: 'delete', key: 'name' }],
+  ['put t -5', { value: '-5' }],
+  ['put mode = NX', { value: 'NX' }],
+  ['put note well-known - really; yes', { value: 'well-known - really; yes' }],
+  ['cas lock me ""', { expect: 'me', value: '' }],
   ['delete color', { op: 'delete', key: 'color' }],
   ['cas lock "" me', { op: 'compare_and_set', key: 'lock', expect: '', value: 'me' }],
   ['cas lock ”” me', { expect: '', value: 'me' }],
@@ -49,7 +67,17 @@ test.each([
 });
 
 test.each([
-  ['set x 1', /^Start with put, get/],
+  ['incr x', /^Start with put, get/],
+  ['put --prev-kv foo bar', /no flags/],
+  ['put foo "bar" --lease=1234abcd', /no flags/],
+  ['get -recurse', /no flags/],
+  ['put token abc EX 60', /no flags/],
+  ['SET lock me NX PX 30000', /use cas/],
+  ['put a 1; get a', /one line at a time/],
+  ['put a 1 && get a', /one line at a time/],
+  ['put color blue to S1', /to S1: /],
+  ['cas lock not set→me', /"" if not set/],
+  ['cas lock=me if not set', /"" if not set/],
   ['C2:', /^Start with put, get/],
   ['put "" 1', /^Name a key/],
   ['put x ""', /^Add a value/],
@@ -57,7 +85,6 @@ test.each([
   ['get my key', /in quotes/],
   ['get x by magic', /by log, by read_index or by lease/],
   ['cas lock me', /old value/],
-  ['cas lock me ""', /cannot be empty/],
   [`put x ${'色'.repeat(3334)}`, /10,000 bytes/],
 ])('mistake %#', (line, sentence) => {
   expect(parseRequest(line)).toMatch(sentence);
@@ -116,6 +143,15 @@ test.each(seeds(4))('a refused line leaves the run unchanged, with seed %i', asy
   expect(refused).toBeGreaterThan(50);
 });
 
+test('a request in a paused run says so, until time moves', async () => {
+  await opens({});
+  await sendLine('put x 1');
+  expect(page.noticeText()).toMatch(/^The run is paused/);
+
+  await waits(10);
+  expect(page.noticeText()).toBeFalsy();
+});
+
 describe('the next client', () => {
   test('joins free play, whose keys stay, and every example works', async () => {
     await opens(FREE_PLAY);
@@ -123,16 +159,16 @@ describe('the next client', () => {
     for (const { line } of examples()) {
       await sendLine(line);
       await waits(300);
-      answers.push(run.frame.value!.mechanisms!.clients!.map(({ answer }) => answer));
+      answers.push(run.frame.value!.mechanisms!.clients!.map(({ current }) => current.result));
     }
 
     expect(answers).toEqual([
-      ['ok: put color=red'],
-      ['color is red'],
-      ['ok: delete color'],
-      ['ok: cas lock not set→me'],
-      ['ok: cas lock not set→me', 'failed: cas lock not set→you'],
-      [expect.stringMatching(/^not the leader|^color is not set/), 'failed: cas lock not set→you'],
+      ['ok'],
+      ['red'],
+      ['ok'],
+      ['ok'],
+      ['ok', 'failed: lock was already set'],
+      [expect.stringMatching(/^not the leader, ask S\d|^not set/), 'failed: lock was already set'],
     ]);
   });
 

@@ -142,7 +142,7 @@ test('the brief sentence is not told of a put that is answered, or that the lead
   await page.run.act(put(4, 'S1'));
   expect(textsOf(await page.watch(3000 - TICK))).toEqual([
     'C1 sends put x=4 to S1.',
-    'S1 is not the leader, and tells C1 so.',
+    'S1 is not the leader, and tells C1 to ask S3.',
   ]);
 });
 

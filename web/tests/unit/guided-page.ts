@@ -25,7 +25,7 @@ export interface Picture {
 export type GuidedPage = Awaited<ReturnType<typeof guidedPage>>;
 
 /** A first visit that plays this scenario. Only `watch` moves its clock and its timers. */
-export async function guidedPage(scenario: object, prefersStill = false) {
+export async function guidedPage(scenario: object, prefersStill = false, loadCore = load) {
   vi.resetModules();
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   const callbacks: ((ms: number) => void)[] = [];
@@ -40,7 +40,7 @@ export async function guidedPage(scenario: object, prefersStill = false) {
 
   trayWindow.value = { count: 4, first: undefined };
   narration.visibleLines.value = 1;
-  const session = new Session(load, () => 0);
+  const session = new Session(loadCore, () => 0);
   await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(session.answer(body)) });
   await loadInquiries(session);
   run.play();

@@ -302,6 +302,31 @@ test('after a heal, "Watch again" waits for the repair', async () => {
   expect(page.narration.canWatchAgain.value).toBe(true);
 });
 
+test('"Why?" beside a replacement is about the logs, and its pause keeps the sentence', async () => {
+  const page = await healed();
+  await page.watch(LONG, says(/S3 replaces/));
+  page.run.pause();
+  expect(page.look().text).toMatch(/S3 replaces/);
+
+  const reply = await page.run.ask({ type: 'explain', question: page.look().step!.question! });
+  expect(JSON.stringify(reply)).toContain("The leader's log wins");
+});
+
+test('a get at a replaced leader is not told as the new leader’s', async () => {
+  const get = { do: 'request', client: 'C1', to: 'S3', op: 'get', key: 'x' } as const;
+  const page = await after([get]);
+  await page.watch(LONG, isAnswered);
+  await page.run.act(get);
+  await page.watch(LONG, isAnswered);
+  await page.run.act({ do: 'isolate', replica: 'S3' });
+  await page.watch(LONG, says(/leads term 2, but/));
+  await page.run.act(get);
+
+  const texts = textsOf(await page.watch(LONG / 2));
+  expect(texts.join()).not.toContain('handles');
+  expect(texts.at(-1)).toContain('C1’s get x waits at S3, which has no majority.');
+});
+
 test('a repair says that the leader’s log wins only while that law holds', async () => {
   const page = await healed();
   await page.watch(LONG, says(/S3 replaces/));

@@ -33,7 +33,7 @@ describe('an operation in words', () => {
     expect(operationText(put)).toBe('put x=3');
     expect(operationText({ ...put, op: 'append' })).toBe('append x+=3');
     expect(operationText({ ...put, op: 'delete' })).toBe('delete x');
-    expect(operationText({ ...put, op: 'compare_and_set', expected: null })).toBe('cas x not set→3');
+    expect(operationText({ ...put, op: 'compare_and_set', expected: null })).toBe('cas x=3 if not set');
   });
 
   test('shortens the course’s keys to their prefixes', () => {

@@ -237,10 +237,10 @@ test('the tiles of a low table spell out their term', async () => {
   expect(textsOf(restingShapes(scene, labels.layout))).toContainEqual(expect.stringMatching(/^term 2: /));
 });
 
-test('a waiting client leaves out its last answer', async () => {
+test('an earlier answer stays with its own request while a client waits', async () => {
   const { labels } = await pictureAt('sofajraft-lease-fixed', 6);
   const card = labels.cards.find(({ id }) => id === 'client-1')!;
-  expect(textsOf(card.shapes)).toEqual(['waiting: get x']);
+  expect(textsOf(card.shapes)).toEqual(['to S1: get x', 'old', 'to S1: get x', 'waiting']);
 });
 
 test('in Figure 8 (b), the copies that cannot pass the wall cover no card', async () => {

@@ -194,9 +194,11 @@ test('a variable with the clients’ values is the store, and a read of an overw
   expect(drawn(tape, 70)).toMatchObject({
     keys: ['x'],
     stores: [{ values: ['new'] }, { values: ['old'], stale }],
-    clients: [{ answer: 'x is old', stale }],
+    clients: [{ current: { result: 'old', stale } }],
   });
-  expect(drawn(tape, 65).clients).toEqual([{ client: 0, answer: 'ok: put x=new', waitsFor: 'get x' }]);
+  expect(drawn(tape, 65).clients).toEqual([
+    { client: 0, current: { op: 'get x', outcome: '', result: 'waiting' } },
+  ]);
   expect(drawn(tape, 5).stores).toBeUndefined();
 });
 
@@ -206,7 +208,7 @@ test('a read is not stale if the puts overlap', () => {
     { at: 70, type: 'answer', id: 3, outcome: 'ok', value: 'one' },
   ];
   expect(drawn(tapeOf(put(0, 1, 'one'), put(10, 2, 'two'), get), 70).clients).toEqual([
-    { client: 0, answer: 'x is one' },
+    { client: 0, current: { op: 'get x', outcome: 'ok', result: 'one' } },
   ]);
 });
 
@@ -232,9 +234,11 @@ test.each([
     { at: 10, type: 'answer', id: 1, outcome, error },
   );
   expect(frame(tape, 10).answers).toMatchObject([
-    { op: 'put x=v3; if version 2', word: error, answered: 10 },
+    { op: 'put x=v3; if version 2', result: error, answered: 10 },
   ]);
-  expect(drawn(tape, 10).clients).toEqual([{ client: 0, answer: `${error}: put x=v3` }]);
+  expect(drawn(tape, 10).clients).toMatchObject([
+    { current: { op: 'put x=v3, if version 2', result: error } },
+  ]);
   expect(tape.lines.at(-1)!.text).toBe(`Client k hears ${error} for put x=v3; if version 2`);
 });
 

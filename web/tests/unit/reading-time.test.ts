@@ -152,7 +152,7 @@ test('a failed cas is told, even after writes have become routine', async () => 
 
   await page.run.act({ ...PUT, op: 'compare_and_set', expect: '7', value: '8' });
   await page.watch(LONG, says(/failed/));
-  expect(page.look().text).toBe('C1’s cas x 7→8 has failed.');
+  expect(page.look().text).toBe('C1’s cas x=8 if it is 7 has failed: x was not "7".');
 });
 
 test('the loser of a race for a lock is told', async () => {
@@ -161,7 +161,7 @@ test('the loser of a race for a lock is told', async () => {
     await page.run.act({ ...PUT, client, op: 'compare_and_set', expect: '1', value: client });
 
   await page.watch(LONG, says(/failed/));
-  expect(page.look().text).toBe('C2’s cas x 1→C2 has failed.');
+  expect(page.look().text).toBe('C2’s cas x=C2 if it is 1 has failed: x was not "1".');
 });
 
 test('a client that joins does not bring the general reasons back', async () => {

@@ -57,7 +57,7 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) keeps forcing/, (name) => running.includes(name) && !leads(name)],
     [/(S\d) cannot hear (S\d)/, (name, leader) => isCut(leader, name)],
     [
-      /(S\d) steps down when it learns of term (\d+)/,
+      /(S\d) steps down when it learns of (?:S\d’s )?term (\d+)/,
       (name, term) => leads(name) && read(name, REPLICA.TERM) < Number(term),
     ],
     [
@@ -71,7 +71,15 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
     [/^(S\d) is not the leader/, (name) => !leads(name) && flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^(S\d) sends C1 its answer/, (name) => flies(KIND.CLIENT_ANSWER, FLIGHT.FROM, name)],
     [/^C1 has its answer/, () => request?.outcome === 'ok'],
-    [/^C1’s .* has failed/, () => request?.outcome === 'fail'],
+    [/^C1’s .* has failed/, () => frame.answers.some(({ outcome }) => outcome === 'fail')],
+    [/learns of (S\d)’s term (\d+)/, (name, term) => read(name, REPLICA.TERM) === Number(term)],
+    [
+      /^A majority confirmed .*, so (S\d) commits it/,
+      (name) => {
+        const holders = votersOf(name).filter((one) => read(one, REPLICA.LAST) >= read(name, REPLICA.COMMIT));
+        return leads(name) && 2 * holders.length > votersOf(name).length;
+      },
+    ],
     [
       /^(S\d) handles C1’s (.*?)\.?$/,
       (name, op) => leads(name) && request?.op.startsWith(op.replace('…', '')) && request.outcome === '',

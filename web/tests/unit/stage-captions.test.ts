@@ -29,8 +29,8 @@ function opened(actions: object[]): (ms: number) => Frame {
   };
 }
 
-const linesOf = (frame: Frame, room: Room, kind: 'side' | 'client'): string[][] =>
-  cardContents(frame, room, {}).flatMap((card) => (card.kind === kind ? [card.look.lines] : []));
+const sideLines = (frame: Frame, room: Room): string[][] =>
+  cardContents(frame, room, {}).flatMap((card) => (card.kind === 'side' ? [card.look.lines] : []));
 
 describe('a follower that missed a put', () => {
   const actions = [
@@ -83,12 +83,12 @@ describe('an isolated leader whose successor crashes', () => {
   });
 
   test('a side says only whether it has a majority', () => {
-    expect(linesOf(opened(actions)(240), 'roomy', 'side')).toContainEqual(['No majority']);
+    expect(sideLines(opened(actions)(240), 'roomy')).toContainEqual(['No majority']);
   });
 
-  test('a waiting request takes the place of an earlier answer', () => {
+  test('in a single row, a waiting request takes the place of an earlier answer', () => {
     const frame = opened(actions)(240);
-    expect(linesOf(frame, 'tight', 'client')).toEqual([['waiting: put x=1']]);
-    expect(linesOf(frame, 'roomy', 'client')).toEqual([['waiting: put x=1']]);
+    const bubble = cardContents(frame, 'tight', {}).find(({ kind }) => kind === 'client');
+    expect(bubble?.look).toMatchObject({ recent: [], current: { state: 'waiting' } });
   });
 });

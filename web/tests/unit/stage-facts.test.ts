@@ -54,7 +54,7 @@ describe('stores and answers', () => {
     const at = opened('rules/read-after-confirmation');
     expect(said(at(715))).toContain("S1's store: x is old; 1 key; stale: should be x=new.");
     expect(at(715).names).toContain('stale: x is old');
-    expect(said(at(725))).toContain('C1: last answer: x is old; stale, because x=new was already committed.');
+    expect(said(at(725))).toContain('C1: get x: old, which is stale, because x=new was already committed.');
   });
 
   test('an old value is not stale if the newer put was still under way when the get began', () => {
@@ -72,11 +72,13 @@ describe('stores and answers', () => {
         { at_ms: 545, ...get, client: 'C3' },
       ],
     });
-    expect(at(600).mechanisms?.clients?.map(({ answer, stale }) => [answer, stale?.value])).toEqual([
-      ['x is old', undefined],
-      ['ok: put x=new', undefined],
-      ['x is old', 'new'],
-    ]);
+    expect(at(600).mechanisms?.clients?.map(({ current }) => [current.result, current.stale?.value])).toEqual(
+      [
+        ['old', undefined],
+        ['ok', undefined],
+        ['old', 'new'],
+      ],
+    );
   });
 
   test('a lost write is marked only once it is lost', () => {

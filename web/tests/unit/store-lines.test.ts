@@ -6,7 +6,6 @@ import { replicaName } from '../../src/engine/packed';
 import type { Action, Frame } from '../../src/engine/protocol';
 import { Session } from '../../src/engine/session';
 import type { Shape } from '../../src/stage/draw/shapes';
-import { shortenedAnswer } from '../../src/stage/draw/text';
 import { newRun } from '../../src/state/scenarios';
 import { labelProblems, labelsOf } from './labeled-stage';
 import { randomBelow, seeds } from './random';
@@ -83,10 +82,13 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
   const count = seed % 3 === 0 ? 3 : 5;
   const { session, core, frame: first } = opened({ replicas: count, seed, actions: [FIRST_PUT] });
   let frame = first;
+  const restarted: string[] = [];
   const onLaptop: { view: string; hasLines: boolean }[] = [];
 
   for (let moment = 0; moment < 30; moment++) {
-    session.answer({ type: 'act', action: randomAction(count, below) });
+    const action = randomAction(count, below);
+    if (action.do === 'restart') restarted.push(action.replica);
+    session.answer({ type: 'act', action });
     frame = frameOf(session.answer({ type: 'advance', to: frame.now + below(160_000) }));
 
     const stores = runningStores(core, frame);
@@ -106,15 +108,26 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
       if (size === LAPTOP) onLaptop.push({ view, hasLines: lines.length > 0 });
       if (lines.length === 0) continue;
 
-      const key = lines[0]!.text.split(' ')[0]!;
-      const hasSize = lines[0]!.text.includes('·');
+      // A store is rebuilt only from entries that its replica has, and has not applied.
+      const rebuilding = stores.filter(({ row }) =>
+        lines.find((line) => line.row === row)?.text.startsWith('rebuilding'),
+      );
+      for (const { name, lastApplied, lastIndex } of rebuilding) {
+        expect(restarted, where).toContain(name);
+        expect(lastApplied, where).toBeLessThan(lastIndex);
+      }
+
+      const others = stores.filter((store) => !rebuilding.includes(store));
+      const sample = lines.find(({ row }) => row === others[0]?.row)?.text ?? '';
+      const key = sample.split(' ')[0]!;
+      const hasSize = sample.includes('·');
       const lookOf = (row: number) => lines.find((line) => line.row === row)?.look;
 
-      for (const { row, store, contents } of stores) {
+      for (const { row, store, contents } of others) {
         const value = new Map(store).get(key) ?? 'not set';
         const keys = hasSize ? ` · ${store.length} ${store.length === 1 ? 'key' : 'keys'}` : '';
         expect(lines.find((line) => line.row === row)?.text, where).toBe(`${key} is ${value}${keys}`);
-        expect(lookOf(row), where).toBe(lookOf(stores.find((other) => other.contents === contents)!.row));
+        expect(lookOf(row), where).toBe(lookOf(others.find((other) => other.contents === contents)!.row));
 
         const isCutOff = ((frame.cuts[newest.row]! >> row) & 1) === 1;
         if (isCutOff && contents !== newest.contents) expect(lookOf(row), where).not.toBe(lookOf(newest.row));
@@ -185,11 +198,39 @@ test('the table finds the one differing key among 10,000, and lists only what is
   });
 });
 
+/** S1's line on a laptop, right after these actions. All replicas have applied a=7 before them. */
+function lineAfter(actions: object[]) {
+  const { frame } = opened({
+    defences_off: ['RefuseEmptyDisk'],
+    actions: [FIRST_PUT, ...actions.map((action) => ({ at_ms: 599, ...action }))],
+  });
+  return linesOn(labelsOf(frame, LAPTOP)).find(({ row }) => row === 0)?.text;
+}
+
 test.each([
-  ['failed: cas a-rather-long-name free→bob', 'failed: cas a-rather-long-n…'],
-  ['not the leader: put color=red', 'not the leader: put color=red'],
-  ['a-rather-long-name is not set', 'a-rather… is not set'],
-  ['greeting is Hello from a cluster', 'greeting is Hello f…'],
-])('“%s” keeps its outcome in a bubble', (answer, shown) => {
-  expect(shortenedAnswer(answer, 20)).toBe(shown);
+  [['crash', 'restart'], 'rebuilding from its log'],
+  [['crash', 'restart', 'crash', 'restart'], 'rebuilding from its log'],
+  [['wipe'], 'a is not set'],
+  [['crash', 'restart', 'wipe'], 'a is not set'],
+])('after %j, a store says “%s”', (faults, text) => {
+  expect(lineAfter(faults.map((fault) => ({ do: fault, replica: 'S1' })))).toBe(text);
+});
+
+test('a released lock is not set, and does not count', () => {
+  const release = { ...FIRST_PUT, at_ms: 450, op: 'compare_and_set', expect: '7', value: '' };
+  const { core, frame } = opened({ actions: [FIRST_PUT, release] });
+
+  expect(linesOn(labelsOf(frame, LAPTOP))[0]?.text).toBe('a is not set');
+  expect(frame.mechanisms?.stores?.[0]?.size).toBe(0);
+  expect(core.replica('S1')).toMatchObject({ store: [], storeSize: 0 });
+});
+
+test.each([470, 380])('on a phone’s stage of height %i, each line is right below its replica', (height) => {
+  const { frame } = opened({ actions: [{ ...FIRST_PUT, key: 'city', value: 'Lisbon' }] });
+  const stage = labelsOf(frame, { width: 390, height, hasToolbar: false });
+
+  expect(linesOn(stage).map(({ text }) => text)).toEqual(Array.from({ length: 5 }, () => 'city is Lisbon'));
+  expect(labelProblems(stage)).toEqual([]);
+  for (const { y, owners } of stage.cards.filter(({ id }) => id.startsWith('store')))
+    expect(y).toBeGreaterThan(stage.layout.replicas[owners![0]!]!.y);
 });

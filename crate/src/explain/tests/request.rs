@@ -39,7 +39,7 @@ fn a_follower_redirects_clients() {
         r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "S2", "op": "put", "key": "x", "value": "3" }"#,
     );
     run.says(r#"{ "about": "request", "client": "C1" }"#, &[
-        "S2 answered C1's put x=3: redirect, at 240.000 ms, 40.000 ms after the request.",
+        "S2 answered C1's put x=3: not the leader, ask S1, at 240.000 ms, 40.000 ms after the request.",
         "S2 redirected C1 to S1, which it followed in term 1. <- 110.000 S2 follows S1 in term 1 <- 240.000 S2's answer reaches C1: redirect",
     ]);
 }
@@ -54,7 +54,7 @@ fn a_compare_and_set_that_failed_was_carried_out() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "S1 answered C1's compare-and-set x: 1→2: fail, at 280.000 ms, 80.000 ms after the request.",
+            "S1 answered C1's cas x=2 if it is 1: failed: x was not \"1\", at 280.000 ms, 80.000 ms after the request.",
             "It went through the log: S1 appended it as entry 2, and applied it once that was committed. <- 280.000 S1's answer reaches C1: fail",
             r#"When it was applied, x was not "1"."#,
         ],
@@ -69,7 +69,7 @@ fn a_session_that_expired_says_so() {
         r#"{ "replicas": 3, "clients": 2, "network": { "latency_ms": [20, 20] }, "raft": { "election_timeout_ms": [1500, 3000], "heartbeat_ms": 200 }, "asking": { "sessions": true, "sessions_kept": 1 }, "actions": [{ "at_ms": 50, "do": "time_out", "replica": "S1" }, { "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "1" }, { "at_ms": 400, "do": "request", "client": "C2", "to": "leader", "op": "put", "key": "x", "value": "2" }, { "at_ms": 600, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" }] }"#,
     );
     run.says(r#"{ "about": "request", "client": "C1" }"#, &[
-        "S1 answered C1's put x=3: expired, at 680.000 ms, 80.000 ms after the request.",
+        "S1 answered C1's put x=3: session expired, at 680.000 ms, 80.000 ms after the request.",
         "Its session was no longer open, so S1 could not tell whether it was applied before. [ApplyOnce, §8] <- 680.000 S1's answer reaches C1: session expired",
     ]);
 }
@@ -370,7 +370,7 @@ fn a_leader_whose_entry_was_overwritten_had_accepted_the_request() {
            { "at_ms": 400, "do": "heal" }"#,
     );
     run.says(r#"{ "about": "request", "client": "C1" }"#, &[
-        "S1 answered C1's put x=3: redirect, at 580.000 ms, 380.000 ms after the request.",
+        "S1 answered C1's put x=3: not the leader, ask S2, at 580.000 ms, 380.000 ms after the request.",
         "S1 acted as leader, and wrote it to its log as entry 2 of term 1, but a different entry was committed there. <- 220.000 S1 appends put x=3 at 2, term 1",
         "S1 redirected C1 to S2, which it followed in term 2. <- 560.000 S1 follows S2 in term 2 <- 580.000 S1's answer reaches C1: redirect",
     ]);
@@ -445,7 +445,7 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
     run.says(r#"{ "about": "request", "client": "C2" }"#, &[
         "S1 answered C2's get x: \"3\", at 290.000 ms, 80.000 ms after the request.",
         "It went through the log: S1 appended it as entry 4, and applied it once that was committed. <- 290.000 S1's answer reaches C2: ok",
-        "It is in the log at index 4, after put x=3 at 2, which it read, and before compare-and-set x: 3→5 at 5.",
+        "It is in the log at index 4, after put x=3 at 2, which it read, and before cas x=5 if it is 3 at 5.",
         "The value was not stale: S1 had applied all entries that were committed before C2 asked.",
     ]);
     run.says(
@@ -453,7 +453,7 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
         &[
             "S1 answered C1's get x: \"5\", at 320.000 ms, 100.000 ms after the request.",
             "It went through the log: S1 appended it as entry 6, and applied it once that was committed. <- 320.000 S1's answer reaches C1: ok",
-            "It is in the log at index 6, after compare-and-set x: 3→5 at 5, which it read.",
+            "It is in the log at index 6, after cas x=5 if it is 3 at 5, which it read.",
             "The value was not stale: S1 had applied all entries that were committed before C1 asked.",
         ],
     );

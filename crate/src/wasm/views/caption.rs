@@ -1,10 +1,10 @@
 //! Chooses the caption under the stage: the latest turning point while it is still true, or the reader's own request.
 
+use crate::explain::words::{outcome_text, request_text};
 use crate::raft::{AppendRefusal, ChangeRefusal, Event, Node, NodeId, Pace, Role, VoteRefusal};
 use crate::sim::{Address, Cluster, Exchange, Record, Replica, Reply, Topic, Trace, Wait, What};
 
 use super::EventView;
-use super::words::{answer_text, request_text};
 
 /// The candidates for the caption.
 #[derive(Clone, Default)]
@@ -64,7 +64,7 @@ fn progress_of(exchange: &Exchange, cluster: &Cluster) -> String {
             Reply::Ok(_) if entry.0 > 0 => {
                 format!("{client}'s {op} is done: {by} applied it as entry {entry}")
             }
-            _ => format!("{by} has answered {client}: {}", answer_text(&exchange.op, reply)),
+            _ => format!("{by} has answered {client}'s {op}: {}", outcome_text(exchange, cluster)),
         };
     }
 

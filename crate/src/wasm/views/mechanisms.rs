@@ -6,35 +6,43 @@
 use serde::Serialize;
 use tsify::Tsify;
 
-use crate::kv::Text;
-use crate::raft::{Event, Node, NodeId, NodeSet, ReadWay, Role};
+use crate::explain::words::label;
+use crate::kv::{Op, Text};
+use crate::raft::{Event, LogIndex, Node, NodeId, NodeSet, ReadWay, Role};
 use crate::sim::{Address, Cluster, Record, Replica, What};
 use crate::wasm::packed::time;
 use crate::wasm::simulation::Moment;
 
+use super::clients::ClientView;
 use super::quorums::{DenialView, Denials, LeaderView, TallyView};
 use super::repairs::{RepairView, Repairs};
 use super::stores::lacking_key;
 pub(in crate::wasm) use super::values::LabelView;
-use super::values::{ClientView, StoreView, recent_keys};
-use super::words::label;
+use super::values::{StoreView, recent_keys};
 
-/// The events of the current elections and repairs.
+/// The events of the current elections, repairs and restarts.
 #[derive(Clone, Default)]
 pub(in crate::wasm) struct Recent {
     denials: Denials,
     repairs: Repairs,
     /// The replicas whose last leadership overlapped with one of a later term.
     pub replaced: NodeSet,
+    /// By replica: how much of the log that it restarted with had once been applied to its store.
+    applied_before: Vec<LogIndex>,
+    /// Whether a request has asked to store an empty value. The workload never does.
+    pub(super) has_empty_writes: bool,
 }
 
 impl Recent {
     /// Takes in a record. The cluster is as its event left it.
     #[inline]
     pub(in crate::wasm) fn see(&mut self, record: &Record, cluster: &Cluster) {
-        let (What::Node(event), Some(Address::Replica(replica))) = (&record.what, record.subject) else {
-            return;
-        };
+        let Some(Address::Replica(replica)) = record.subject else { return };
+        if let What::Restarted { last, .. } = record.what {
+            self.note_restart(replica, last, cluster);
+        }
+
+        let What::Node(event) = &record.what else { return };
         // Nearly all records of a busy run end here.
         match event {
             Event::Committed { .. } => return,
@@ -44,6 +52,29 @@ impl Recent {
         }
         self.denials.see(replica, event, cluster);
         self.repairs.see(replica, event, cluster);
+    }
+
+    /// Takes in the request that an action has made.
+    pub(in crate::wasm) fn note_request(&mut self, op: &Op) {
+        if let Op::Put { value, .. } | Op::CompareAndSet { value, .. } = op {
+            self.has_empty_writes |= value.is_empty();
+        }
+    }
+
+    #[cold]
+    fn note_restart(&mut self, id: NodeId, last: LogIndex, cluster: &Cluster) {
+        let Some(replica) = cluster.replica(id) else { return };
+        self.applied_before.resize(cluster.replicas().len(), LogIndex::ZERO);
+
+        // It may have crashed again while it was rebuilding. A wiped disk has no log to rebuild from.
+        let applied = &mut self.applied_before[id.index()];
+        *applied = replica.commit_at_crash().max(*applied).min(last);
+    }
+
+    /// Whether a replica has restarted, and has yet to apply entries that its store had before.
+    pub(super) fn is_rebuilding(&self, replica: &Replica) -> bool {
+        let before = self.applied_before.get(replica.id().index());
+        before.is_some_and(|&before| replica.applied() < before.min(replica.log().last_index()))
     }
 
     #[cold]

@@ -3,13 +3,12 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::explain::words::entry_text;
 use crate::raft::{
     AppendRefusal, Entry, Event, LogIndex, Message, Micros, Node, NodeId, NodeSet, Pace, Term,
 };
 use crate::sim::{Address, Body, Cluster};
 use crate::wasm::packed::{number, time};
-
-use super::words::entry_text;
 
 /// How many removed entries are kept to be shown.
 const MAX_REMOVED: usize = 24;

@@ -8,6 +8,7 @@ use wasm_bindgen::prelude::*;
 use crate::explain::Law;
 use crate::explain::cause::{Cause, CauseKind, CauseRank, CutShape, WaitKind};
 use crate::explain::trouble::Diagnosis;
+use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
 use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, What};
@@ -118,6 +119,9 @@ pub struct RequestView {
     answer: Option<f64>,
     /// The answer in flight says that it is done.
     is_done: bool,
+    /// The answer in flight is a redirect, and the leader that it names, if any.
+    is_redirected: bool,
+    named_leader: Option<f64>,
     /// That replica has it, and owes the answer.
     is_held: bool,
     /// The client's region is cut off from the newest leader.
@@ -273,7 +277,7 @@ fn overlaps_with(leader: &Node, cluster: &Cluster) -> Option<String> {
 
     // No order allows a request to take effect twice.
     let is_once = Law::AppliedOnce.holds(cluster) || !may_hold(leader.log(), index.previous(), &earlier.op);
-    is_once.then(|| later.op.to_string())
+    is_once.then(|| request_text(&later.op))
 }
 
 impl RestartView {
@@ -316,6 +320,8 @@ impl RequestView {
             {
                 view.answer = Some(number(envelope.id.0));
                 view.is_done = matches!(reply, Reply::Ok(_) | Reply::Opened(_));
+                view.is_redirected = matches!(reply, Reply::Redirect);
+                view.named_leader = envelope.leader.map(|leader| leader.0.into());
             }
         }
 

@@ -3,14 +3,24 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::explain::words::{label, op_of};
 use crate::kv::{Op, Store, Text};
 use crate::raft::LogIndex;
 use crate::sim::Replica;
 
-use super::words::{label, op_of};
-
 /// How many entries, and then how many keys, each frame searches for a difference.
 const LOOK_BACK: usize = 256;
+
+/// The keys that are set, with their values. A released lock stays in the store, with an empty value.
+pub(super) fn set_pairs(store: &Store) -> impl Iterator<Item = (&Text, &Text)> {
+    store.iter().filter(|(_, value)| !value.is_empty())
+}
+
+/// How many keys are set. A large store is searched only if a request has written an empty value.
+pub(super) fn key_count(store: &Store, has_empty_writes: bool) -> usize {
+    let stored = store.len();
+    if has_empty_writes || stored <= LOOK_BACK { set_pairs(store).count() } else { stored }
+}
 
 /// The most recently written key on which a replica's store differs from the newest one.
 pub(super) fn lacking_key(replica: &Replica, newest: &Replica) -> Option<Text> {
@@ -68,8 +78,7 @@ impl StoresView {
 
 /// Reads all stores side by side in one pass, which their key order allows.
 fn differing_and_same_keys<'a>(stores: &[&'a Store]) -> (Vec<&'a Text>, Vec<&'a Text>) {
-    let mut cursors: Vec<_> =
-        stores.iter().map(|store| store.iter().filter(|(_, value)| !value.is_empty()).peekable()).collect();
+    let mut cursors: Vec<_> = stores.iter().map(|store| set_pairs(store).peekable()).collect();
     let (mut differing, mut same) = (Vec::new(), Vec::new());
 
     while let Some((key, value)) = cursors.iter_mut().filter_map(|cursor| cursor.peek().copied()).min() {

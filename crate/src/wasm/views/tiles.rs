@@ -3,11 +3,11 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::explain::words::entry_text;
 use crate::raft::{Entry, Log, LogIndex, Message, Payload, Term};
 use crate::sim::{Body, Cluster, Envelope};
 
 use super::changes;
-use super::words::entry_text;
 
 /// The stage draws a longer batch as a stack, of which only the first entry shows.
 const ENTRIES_PER_MESSAGE: usize = 3;

@@ -3,13 +3,14 @@
 use serde::Serialize;
 use tsify::Tsify;
 
+use crate::explain::words::{label, reply_text, request_text};
 use crate::kv::{Op, Text};
-use crate::raft::{Micros, Node, Role};
+use crate::raft::{Micros, Node, NodeId, Role};
 use crate::sim::{Address, Body, ClientId, Cluster, Envelope, Exchange, Replica, Reply};
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Moment;
 
-use super::words::{answer_text, label, request_text};
+use super::stores::{key_count, set_pairs};
 
 const MAX_KEYS: usize = 3;
 
@@ -36,7 +37,7 @@ pub(super) fn recent_keys(cluster: &Cluster) -> Vec<&Text> {
         }
     }
     for replica in cluster.replicas() {
-        for (key, _) in replica.store().iter().take(MAX_KEYS) {
+        for (key, _) in set_pairs(replica.store()).take(MAX_KEYS) {
             add(key);
         }
     }
@@ -98,7 +99,7 @@ fn missed_write<'a>(cluster: &'a Cluster, key: &Text, value: &str, time: Micros)
 
 /// The write that a get has missed. Searching the history takes long, and only a run that has violated an invariant
 /// can have such a get.
-fn stale(get: &Exchange, reply: &Reply, moment: &Moment) -> Option<MissedView> {
+pub(super) fn stale(get: &Exchange, reply: &Reply, moment: &Moment) -> Option<MissedView> {
     moment.checker.violation()?;
     let (Op::Get { key }, Reply::Ok(value)) = (&*get.op, reply) else { return None };
     MissedView::new(missed_write(&moment.cluster, key, value.as_deref().unwrap_or_default(), get.asked)?)
@@ -110,6 +111,9 @@ pub struct StoreView {
     replica: f64,
     values: Vec<String>,
     size: usize,
+    #[tsify(optional)]
+    #[serde(skip_serializing_if = "std::ops::Not::not")]
+    rebuilds: bool,
     applied: f64,
     #[tsify(optional)]
     lacks: Option<usize>,
@@ -128,7 +132,8 @@ impl StoreView {
         let mut view = Self {
             replica: replica.id().0.into(),
             values,
-            size: replica.store().len(),
+            size: key_count(replica.store(), moment.recent.has_empty_writes),
+            rebuilds: moment.recent.is_rebuilding(replica),
             applied: number(replica.applied().0),
             lacks: keys.iter().position(|&key| Some(key) == lacks),
             stale: None,
@@ -190,49 +195,6 @@ fn answered_by<'a>(envelope: &'a Envelope, cluster: &'a Cluster) -> Option<(&'a 
     None
 }
 
-/// A client's last answer, and the operation that it waits for.
-#[derive(Serialize, Tsify)]
-#[serde(rename_all = "camelCase")]
-pub struct ClientView {
-    client: f64,
-    #[tsify(optional)]
-    answer: Option<String>,
-    #[tsify(optional)]
-    from: Option<f64>,
-    #[tsify(optional)]
-    stale: Option<MissedView>,
-    #[tsify(optional)]
-    waits_for: Option<String>,
-}
-
-impl ClientView {
-    pub(super) fn all(moment: &Moment) -> Vec<Self> {
-        let clients = moment.cluster.clients();
-        let mut views = Vec::new();
-        for client in 0..clients.count() as u8 {
-            let Some(inbox) = clients.inbox(ClientId(client)) else { continue };
-            let mut view =
-                Self { client: client.into(), answer: None, from: None, stale: None, waits_for: None };
-            if let Some(last) = inbox.last().and_then(|index| clients.history().get(index))
-                && let Some((_, by, reply)) = &last.answer
-            {
-                view.answer = Some(answer_text(&last.op, reply));
-                view.from = Some(by.0.into());
-                view.stale = stale(last, reply, moment);
-            }
-            // An operation that is older than the last answer is no longer what the client is about.
-            if let Some(&index) = inbox.open().last()
-                && Some(index) > inbox.last()
-                && let Some(open) = clients.history().get(index)
-            {
-                view.waits_for = Some(request_text(&open.op));
-            }
-            views.push(view);
-        }
-        views
-    }
-}
-
 /// The content of a message between a client and a replica.
 #[derive(Serialize, Tsify)]
 pub struct LabelView {
@@ -246,9 +208,19 @@ impl LabelView {
             request_text(op)
         } else {
             let (exchange, reply) = answered_by(envelope, &moment.cluster)?;
-            let text = answer_text(&exchange.op, reply);
+            let text = answer_label(&exchange.op, reply, envelope);
             if stale(exchange, reply, moment).is_some() { format!("stale: {text}") } else { text }
         };
         Some(Self { id: number(envelope.id.0), text })
+    }
+}
+
+/// "x is 1", "ok: put x=1". The outcome comes first, because a label may be cut at its end.
+fn answer_label(op: &Op, reply: &Reply, envelope: &Envelope) -> String {
+    let outcome = reply_text(op, reply, NodeId(envelope.from.number()), envelope.leader);
+    match (op, reply) {
+        (Op::Get { key }, Reply::Ok(_)) => format!("{} is {outcome}", label(key)),
+        (_, Reply::Fail | Reply::Redirect) => outcome,
+        _ => format!("{outcome}: {}", request_text(op)),
     }
 }

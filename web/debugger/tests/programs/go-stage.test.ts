@@ -59,7 +59,9 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
     counts: [{ has: 1, needs: 2, of: 3 }],
   });
   expect(drawnAt(append.at).commits).toMatchObject([{ index: 1, state: 'counting', counts: [{ has: 1 }] }]);
-  expect(drawnAt(append.at).clients).toEqual([{ client: 0, waitsFor: 'Start v1' }]);
+  expect(drawnAt(append.at).clients).toEqual([
+    { client: 0, current: { op: 'Start v1', outcome: '', result: 'waiting' } },
+  ]);
   for (const { log, commitIndex } of standings)
     expect([log.map(({ text }) => text), commitIndex]).toEqual([['v1', 'v2', 'v3', 'v4', 'v5'], 5]);
 });

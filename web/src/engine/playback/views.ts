@@ -23,7 +23,7 @@ import { cargoAt, mechanismsAt } from './mechanisms/mechanisms';
 import { fieldsOf } from './messages';
 import { countBy, lastBy, type Message, type Standing, type Tape } from './tape';
 import { apply, type Variables } from './variables';
-import { entryText, requestText, withVersion } from './words';
+import { entryText, outcomeText, requestText, withVersion } from './words';
 
 /** In the order of `ROLE` and `STATE`. */
 const ROLES: readonly (Role | undefined)[] = ['follower', 'pre-candidate', 'candidate', 'leader'];
@@ -163,7 +163,7 @@ function answersAt(tape: Tape, now: number): Frame['answers'] {
         heard?.error === undefined && typeof heard?.value === 'string'
           ? withVersion(heard.value, heard.version)
           : null,
-      ...(heard?.error !== undefined && { word: heard.error }),
+      result: outcomeText(request, heard, (value) => value),
       from: tape.keyOf(heard?.from) || null,
       asked: request.at,
       answered: heard?.at ?? null,

@@ -36,15 +36,17 @@ export function readText(key: string, value: string | null, version?: number): s
   return `${onStage(key)} is ${value ? withVersion(onStage(value), version) : 'not set'}`;
 }
 
-/** "x is 1", "ok: put x=1", "ErrNoKey: get x". The outcome comes first, because a label may be cut at its end. */
-export function answerText(request: Asked, { outcome, value, version, error }: EventOf<'answer'>): string {
-  const isRead = request.op === 'get' && outcome === 'ok' && error === undefined;
-  if (isRead && request.call === undefined) return readText(request.key, value ?? null, version);
-  const word = outcome === 'unknown' ? 'no answer' : outcome;
-  // The version would make the label too long.
-  const { version: expected, ...rest } = request;
-  const plain: Asked = expected === undefined ? rest : { ...rest, op: 'put' };
-  return `${error ?? (isRead ? (value ?? word) : word)}: ${requestText(plain, onStage)}`;
+/** "waiting", "ok", the value of a get, or a program's own word, such as "ErrNoKey". */
+export function outcomeText(request: Asked, answer: EventOf<'answer'> | undefined, shorten: Shorten): string {
+  if (!answer) return 'waiting';
+
+  const { outcome, value, version, error } = answer;
+  if (error !== undefined) return error;
+  if (outcome !== 'ok') return outcome === 'unknown' ? 'no answer' : 'failed';
+
+  if (request.op !== 'get') return 'ok';
+  if (value) return withVersion(shorten(value), version);
+  return request.call === undefined ? 'not set' : 'ok';
 }
 
 /** Without the ellipsis, a cut value would read as another value. */

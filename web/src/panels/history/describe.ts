@@ -27,7 +27,7 @@ export function operationText({ op, key, value, expected, result, outcome }: His
     case 'delete':
       return `delete ${name}`;
     case 'compare_and_set':
-      return `cas ${name} ${or(expected)}→${or(value)}`;
+      return `cas ${name}=${value ? short(value) : '""'} if ${expected ? `it is ${short(expected)}` : 'not set'}`;
   }
 }
 

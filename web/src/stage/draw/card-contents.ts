@@ -3,7 +3,8 @@
 import type { ClientFacts, Commit, Mechanisms, Tally } from '../../engine/mechanisms';
 import { clientName, isUp, lastIndexOf, replicaCount, roleOf, termOf, voteOf } from '../../engine/packed';
 import { ROLE } from '../../engine/protocol';
-import { pairText, type NoteLook, type StoreLook } from './cards';
+import { bubbleLook, spokenRow, type BubbleLook } from './bubble';
+import { type NoteLook, type StoreLook } from './cards';
 import {
   copies,
   copiesText,
@@ -19,7 +20,6 @@ import {
 import type { FactFrame, FactOptions, Namer } from './facts';
 import { sideLabels } from './side-labels';
 import { storeCards } from './store-cards';
-import { shortened, shortenedAnswer } from './text';
 
 /** `tight`: a phone or small circles. `crowded`: a large cluster, in which only what stands out is shown. */
 export type Room = 'roomy' | 'tight' | 'crowded';
@@ -37,7 +37,8 @@ export type CardContent = {
   isUnseen?: boolean;
 } & (
   | { kind: 'store'; look: StoreLook }
-  | { kind: 'note' | 'client'; look: NoteLook }
+  | { kind: 'note'; look: NoteLook }
+  | { kind: 'client'; look: BubbleLook }
   | { kind: 'side'; look: NoteLook; members: number[] }
 );
 
@@ -67,11 +68,7 @@ export function cardContents(
     const sentence = `${name(row)}: ${full.lines.join('; ')}.`;
     cards.push({ kind: 'note', owner: row, look: look ?? full, sentence, isWrong: false, isUnseen: !look });
   }
-  for (const client of facts.clients) {
-    const key = clientName(client.client);
-    const card = clientCard(client, room, options.nameOf?.(key) ?? key, name);
-    if (card) cards.push(card);
-  }
+  for (const client of facts.clients) cards.push(clientCard(client, room, options));
   // Last, since a side's label has the most places to choose from.
   for (const { members, up, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
@@ -204,43 +201,19 @@ function leaseText(left: number): string {
   return `Lease: ${left < 1e6 ? `${Math.ceil(left / 1e3)} ms` : `${(left / 1e6).toFixed(1)} s`} left`;
 }
 
-function clientCard(
-  { client, answer, from, stale, waitsFor }: ClientFacts,
-  room: Room,
-  name: string,
-  replicaName: Namer,
-): CardContent | null {
-  const most = room === 'roomy' ? 32 : 20;
-  const look: NoteLook = { lines: [], tone: 'client' };
-  const phrases: string[] = [];
-  if (answer !== undefined) {
-    const source = stale && from !== undefined && room === 'roomy' ? `${replicaName(from)} said: ` : '';
-    look.lines.push(source + shortenedAnswer(answer, most));
-    phrases.push(`last answer: ${shortened(answer, 100)}`);
-  }
-  if (stale) {
-    const pair = pairText(stale.key, stale.value);
-    look.tone = 'bad';
-    look.icon = 'cross';
-    look.lines.push(`stale: should be ${pair}`);
-    phrases.push(`stale, because ${pair} was already committed`);
-  }
-  if (waitsFor !== undefined) {
-    // An old "ok" would seem to answer this request. A stale answer always shows.
-    const waiting = `waiting: ${shortened(waitsFor, most)}`;
-    if (!stale) look.lines = [waiting];
-    else if (room === 'roomy') look.lines.push(waiting);
-    phrases.push(`waiting for ${shortened(waitsFor, 100)}`);
-  }
-  if (look.lines.length === 0) return null;
-  const sentence = `${name}: ${phrases.join('; ')}.`;
+function clientCard(facts: ClientFacts, room: Room, options: FactOptions): CardContent {
+  const { client, current, recent = [] } = facts;
+  const { hidesEarlierRequests = false } = options;
+  const key = clientName(client);
+
+  const spoken = hidesEarlierRequests || recent.length === 0 || current.stale ? [current] : recent;
   return {
     kind: 'client',
     owner: client,
-    look,
-    sentence,
-    isWrong: stale !== undefined,
-    isWaiting: waitsFor !== undefined,
-    isUnseen: room === 'crowded' && !stale,
+    look: bubbleLook(facts, room !== 'roomy' || hidesEarlierRequests, namerOf(options)),
+    sentence: `${options.nameOf?.(key) ?? key}: ${spoken.map(spokenRow).join('; ')}.`,
+    isWrong: current.stale !== undefined,
+    isWaiting: current.outcome === '',
+    isUnseen: room === 'crowded' && !current.stale,
   };
 }

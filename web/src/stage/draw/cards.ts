@@ -6,7 +6,7 @@ import { drawSeatRow } from '../scene/notes';
 import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from './shapes';
 import { shortened, textWidth, wrapped } from './text';
 
-const PAD = 7;
+export const PAD = 7;
 const LINE = 15;
 const WORDS = { size: 11.5 };
 const VALUE = { size: 12, bold: true };
@@ -24,7 +24,7 @@ const INKS: Record<Tone, { text: Ink; edge: Ink; fill: Ink }> = {
   accent: { text: 'accent', edge: 'accent', fill: 'surface' },
 };
 
-function framed(width: number, lines: number, tone: Tone, shapes: Shape[], dashed = false): Drawing {
+export function framed(width: number, lines: number, tone: Tone, shapes: Shape[], dashed = false): Drawing {
   const size = { width: Math.ceil(width) + 2 * PAD, height: lines * LINE + 7 };
   const { fill, edge } = INKS[tone];
   const dash = dashed ? [3, 2.5] : undefined;
@@ -35,7 +35,7 @@ function framed(width: number, lines: number, tone: Tone, shapes: Shape[], dashe
   };
 }
 
-const middleOf = (line: number): number => 3.5 + (line + 0.5) * LINE;
+export const middleOf = (line: number): number => 3.5 + (line + 0.5) * LINE;
 
 export interface StoreLook {
   key: string;
@@ -49,9 +49,17 @@ export interface StoreLook {
   warns: boolean;
   /** A second line that says what is wrong: "stale: should be x=2". */
   note?: string;
-  /** The most characters of a key or a value. */
+  /** It is empty or old only because its replica has restarted. Its contents would look like lost data. */
+  rebuilds?: boolean;
+  /** The most characters of a key or a value. Each may also use those that the other leaves. */
   letters: number;
+  /** The replica's name, where the line's place does not tell it. */
+  name?: string | undefined;
 }
+
+export const STORE_LETTERS = { roomy: 10, belowReplica: 8, tight: 6 };
+
+export const REBUILDING = 'rebuilding from its log';
 
 /** "x=1". */
 export function pairText(key: string, value: string, letters = 10): string {
@@ -68,14 +76,25 @@ export function valueText(value: string, letters: number): string {
 }
 
 /** The parts of a store's line, and their colors: a database symbol, "color is blue", and "· 4 keys". */
-export function storeParts({ key, value, size, state, warns, note, letters }: StoreLook) {
+export function storeParts(look: StoreLook) {
+  const { size, state, warns, note, rebuilds, name } = look;
+
   let ink: Ink = 'ink-2';
   if (state === 'wrong') ink = 'bad';
   else if (state === 'outdated') ink = warns ? 'warn' : 'ink-3';
 
   const symbolInk: Ink = note ? 'bad' : warns ? 'warn' : ink;
-  const text = `${shortened(key, letters)} is ${valueText(value, letters)}`;
-  return { symbolInk, ink, text, sizeText: size === undefined ? undefined : `· ${plural(size, 'key')}` };
+  const text = name ? `${name}: ${storeText(look)}` : storeText(look);
+  const sizeText = size === undefined || rebuilds ? undefined : `· ${plural(size, 'key')}`;
+  return { symbolInk, ink, text, sizeText };
+}
+
+function storeText({ key, value, letters, rebuilds }: StoreLook): string {
+  if (rebuilds) return letters > STORE_LETTERS.tight ? REBUILDING : 'rebuilding';
+
+  const roomBeside = (other: string): number => Math.max(letters, 2 * letters - other.length);
+  const shownValue = valueText(value, roomBeside(key));
+  return `${shortened(key, roomBeside(shownValue))} is ${shownValue}`;
 }
 
 /** A store's line in a frame. If the store is behind, the frame is dashed. */
@@ -147,7 +166,8 @@ export function drawNote({ lines, tone = 'plain', icon, counts = [], widest = 24
   return framed(right - PAD, row, tone, shapes);
 }
 
-const ICONS = {
+export const ICONS = {
+  arrow: (x: number, y: number) => `M${x - 4.5} ${y + 4}v-2a3 3 0 0 1 3-3h6m-3-3l3 3l-3 3`,
   check: (x: number, y: number) => checkMark(x, y, 4),
   cross: (x: number, y: number) => crossMark(x, y, 3.25),
   clock: (x: number, y: number) => `M${x} ${y - 5}a5 5 0 1 0 .01 0M${x} ${y - 2.5}v2.8h2.2`,

@@ -31,6 +31,8 @@ export interface FactOptions {
   focus?: { follower: number; part: RepairPart } | null;
   /** Marks commitIndex, lastApplied, matchIndex and nextIndex in a table. */
   showsMarkers?: boolean;
+  /** Each client's bubble has one row. */
+  hidesEarlierRequests?: boolean;
   fullSeats?: FullSeats | undefined;
 }
 

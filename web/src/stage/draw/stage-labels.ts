@@ -29,8 +29,9 @@ import {
 } from '../scene/trays';
 import { LEAST_FONT, smallFont } from '../scene/tile';
 import { crosses } from '../input/stroke';
+import { drawBubbles, type BubbleLook } from './bubble';
 import { cardContents, type CardContent, type Room } from './card-contents';
-import { drawNote, drawStore, type StoreLook } from './cards';
+import { drawNote, drawStore, STORE_LETTERS, type StoreLook } from './cards';
 import type { FactFrame, FactOptions } from './facts';
 import { drawNamedSeats, MAX_NAMED_SEATS } from './full-seats';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
@@ -48,7 +49,7 @@ import {
 import { cutLabels, linkLabels, regionLabels } from './network-labels';
 import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from './shapes';
 import { textWidth } from './text';
-import { atTray, noteLines, storeLine } from './tray-labels';
+import { atTray, belowReplica, noteLines, storeLine } from './tray-labels';
 
 /** What the stage shows below its labels. */
 export interface ShownStage {
@@ -92,7 +93,11 @@ export function stageCards(frame: FactFrame, layout: Layout, options: FactOption
   if (room !== 'roomy') return cards;
 
   const shorter = cardContents(frame, 'tight', options, hasWalls);
-  return cards.map((card) => ({ ...card, shorter: shorter.find((other) => idOf(other) === idOf(card)) }));
+  return cards.map((card) => {
+    // A bubble's look already has its shorter form.
+    if (card.kind === 'client') return card;
+    return { ...card, shorter: shorter.find((other) => idOf(other) === idOf(card)) };
+  });
 }
 
 const idOf = ({ kind, owner }: CardContent): string => `${kind}-${owner}`;
@@ -127,9 +132,14 @@ export function stageLabels(
   if (layout.trays?.view === 'table') obstacles.push(indexLineBox(layout.replicas[0]!, layout.trays));
   if (scrollbar) obstacles.push(scrollbar);
 
-  const layOutWith = (stores: StageLabel[]) => {
+  const layOutWith = (stores: StoreLabel[]) => {
+    const roles = roleLabels.map((role, row) => {
+      const store = stores.find(({ owners, takesRolePlace }) => takesRolePlace && owners?.[0] === row);
+      return store ? besideStore(role, store) : role;
+    });
+
     // What seldom changes comes first, so that it stays where it is while notes come and go.
-    const labels = [...roleLabels, ...networkLabels, ...stores, ...notes];
+    const labels = [...roles, ...networkLabels, ...stores, ...notes];
     for (const label of labels) {
       const owners = label.owners?.flatMap((slot) => layout.replicas[slot] ?? []) ?? [];
       if (owners.length > 0)
@@ -168,9 +178,11 @@ export function stageLabels(
   });
 
   const boxes = places.filter((place) => place !== undefined).map(boxOf);
-  // A client's card lies on its link, and would hide each request as it sets out.
+  // A client's card lies on its link, and would hide each request as it sets out. But on top of several rows, that
+  // request would seem to have another row's outcome.
+  const behind = seen.filter((card) => card.kind === 'client' && card.look.recent.length < 2).map(idOf);
   const inFront = places.flatMap((place, nth) =>
-    place && !labels[nth]!.id.startsWith('client') ? boxOf(place) : [],
+    place && !behind.includes(labels[nth]!.id) ? boxOf(place) : [],
   );
   const ofClients = cards.filter(({ id }) => id.startsWith('client')).map(boxOf);
   return { roles, cards, taken: [...boxes, ...obstacles], inFront, ofClients, madeFor: layout };
@@ -319,19 +331,55 @@ function importanceOf(card: CardContent): number {
 
 type StoreCard = StageCard & { kind: 'store' };
 
+type StoreLabel = StageLabel & { takesRolePlace?: boolean };
+
+const PHONE_WIDTH = 480;
+
 /** A wrong value has a frame of its own, and never gives way. */
 const isStoreLine = (card: StageCard): card is StoreCard => card.kind === 'store' && !card.isWrong;
 
 /** The labels of all stores, from the longest form to the shortest. All stores use the same form. */
-function* storeForms(stores: StoreCard[], stage: ShownStage): Generator<StageLabel[]> {
+function* storeForms(stores: StoreCard[], stage: ShownStage): Generator<StoreLabel[]> {
   if (stores.length === 0) return;
+
+  const importance = stores.some(({ look }) => look.warns) ? IMPORTANCE.differingStores : IMPORTANCE.store;
+  const withoutSize = (card: StoreCard, changes: Partial<StoreLook> = {}) =>
+    storeLabel(card, { ...card.look, size: undefined, ...changes }, importance, stage);
+
+  // A phone's replicas are so close that a line anywhere else has to say whose it is.
+  const { trays, width, regions } = stage.layout;
+  if (trays?.view === 'ring' && width < PHONE_WIDTH && regions.length === 0) {
+    for (const letters of [STORE_LETTERS.belowReplica, STORE_LETTERS.tight]) {
+      yield stores.map((card) => {
+        const line = storeLine({ ...card.look, size: undefined, letters }, trays);
+        const places = () => belowReplica(stage.layout, card.owner, line, leads(stage, card.owner));
+        return { id: idOf(card), importance, owners: [card.owner], places, takesRolePlace: true };
+      });
+    }
+    yield stores.map((card) => withoutSize(card, { name: stage.replicas[card.owner]?.name }));
+    return;
+  }
 
   // The size is not worth the place of another label.
   if (stores.some(({ look }) => look.size !== undefined))
     yield stores.map((card) => storeLabel(card, card.look, IMPORTANCE.detail, stage));
 
-  const importance = stores.some(({ look }) => look.warns) ? IMPORTANCE.differingStores : IMPORTANCE.store;
-  yield stores.map((card) => storeLabel(card, { ...card.look, size: undefined }, importance, stage));
+  yield stores.map((card) => withoutSize(card));
+  if (stores.some(({ look }) => look.rebuilds))
+    yield stores.map((card) => withoutSize(card, { letters: STORE_LETTERS.tight }));
+}
+
+/** A store's line replaces the word "Follower". Any other role moves aside if it can. */
+function besideStore(role: StageLabel, store: StageLabel): StageLabel {
+  const [taken] = store.places();
+
+  function* places(): Generator<Placed> {
+    if (role.importance === IMPORTANCE.follower) return;
+
+    for (const place of role.places()) if (!touches(place, taken!)) yield place;
+    yield* role.places();
+  }
+  return { ...role, places };
 }
 
 function storeLabel(card: StoreCard, look: StoreLook, importance: number, stage: ShownStage): StageLabel {
@@ -365,8 +413,6 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
   const importance = importanceOf(card);
   const { layout } = stage;
   const slot = card.owner + (card.kind === 'client' ? layout.replicas.length : 0);
-  const drawings = drawingsOf(card, layout);
-  if (card.shorter) drawings.push(...drawingsOf(card.shorter, layout).slice(-2));
 
   const owners = card.kind === 'side' ? card.members : [slot];
   const find = (size: Drawing): Box[] => {
@@ -374,9 +420,13 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
     if (card.kind === 'client') return clientPlaces(slot, size, layout);
     return replicaPlaces(card, size, layout);
   };
-  const everywhere = placesOf(drawings, (size) =>
-    cachedPlaces(layout, [card.kind, size.width, size.height, ...owners].join(), () => find(size)),
-  );
+  const boxesFor = (size: Drawing): Box[] =>
+    cachedPlaces(layout, [card.kind, size.width, size.height, ...owners].join(), () => find(size));
+
+  const everywhere =
+    card.kind === 'client'
+      ? bubblePlaces(card.look, boxesFor, layout)
+      : placesOf(allDrawingsOf(card, layout), boxesFor);
 
   // A narrower card outside the ring is better than a wide one that hides messages.
   function* places(): Generator<Placed> {
@@ -406,8 +456,30 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
   };
 }
 
+function bubblePlaces(
+  look: BubbleLook,
+  boxesFor: (size: Drawing) => Box[],
+  layout: Layout,
+): StageLabel['places'] {
+  return function* () {
+    for (const bubble of drawBubbles(look)) {
+      const drawing = enlarged(bubble, cardScale(layout));
+      for (const box of boxesFor(drawing)) yield placedAt(box, drawing);
+    }
+  };
+}
+
+type ReplicaCard = Exclude<StageCard, { kind: 'client' }>;
+
+function allDrawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
+  const { shorter } = card;
+  const drawings = drawingsOf(card, layout);
+  if (shorter && shorter.kind !== 'client') drawings.push(...drawingsOf(shorter, layout).slice(-2));
+  return drawings;
+}
+
 /** A card's drawings, from wide to narrow. */
-function drawingsOf(card: CardContent, layout: Layout): Drawing[] {
+function drawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   const names = card.kind === 'note' ? card.look.names : undefined;
   if (names && names.length <= MAX_NAMED_SEATS && isCramped(layout)) {
     const count = { has: names.length, needs: names.length };

@@ -4,7 +4,7 @@ import type { Mechanisms, Missed, StoreFacts } from '../../engine/mechanisms';
 import { isFrozen, membershipOf } from '../../engine/packed';
 import { plural } from '../../ui/format';
 import { isBlocked } from '../network/partition';
-import { pairText, valueText, type StoreLook } from './cards';
+import { pairText, REBUILDING, STORE_LETTERS, valueText, type StoreLook } from './cards';
 import type { FactFrame, Namer } from './facts';
 import { shortened } from './text';
 
@@ -47,7 +47,7 @@ export function storeCards(
   const wrongKey = stores.map(missedBy).find(Boolean)?.key;
   const place = wrongKey && facts.keys.includes(wrongKey) ? facts.keys.indexOf(wrongKey) : usualPlace;
   const key = facts.keys[place]!;
-  const letters = isRoomy ? 10 : 6;
+  const letters = isRoomy ? STORE_LETTERS.roomy : STORE_LETTERS.tight;
 
   return stores.map((store) => {
     const value = store.values[place] ?? '';
@@ -56,6 +56,17 @@ export function storeCards(
 
     // In an ordinary put, every follower applies a little after the leader. That is not worth a warning.
     const look: StoreLook = { key, value, size: store.size, letters, warns: isBehind && cutOff.length > 0 };
+    if (store.rebuilds && !missed) {
+      const sentence = `${name(store.replica)}'s store: ${REBUILDING}.`;
+      return {
+        kind: 'store',
+        owner: store.replica,
+        look: { ...look, rebuilds: true },
+        sentence,
+        isWrong: false,
+      };
+    }
+
     if (missed?.key === key) look.state = 'wrong';
     else if (isBehind && value !== newest.values[place]) look.state = 'outdated';
     if (missed) look.note = missedText(store, missed, letters, isRoomy);

@@ -45,19 +45,6 @@ export function shortened(text: string, most: number): string {
   return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text;
 }
 
-/** Cuts an answer, but never its outcome: neither "failed: " before a request, nor "is not set" after a long key. */
-export function shortenedAnswer(answer: string, most: number): string {
-  const outcome = /^[\w ]{2,15}: /.exec(answer)?.[0];
-  if (outcome) return outcome + shortened(answer.slice(outcome.length), most);
-
-  const keyEnd = answer.indexOf(' is ');
-  if (keyEnd < 0) return shortened(answer, most);
-
-  const [key, rest] = [answer.slice(0, keyEnd), answer.slice(keyEnd)];
-  const keyRoom = most - Math.min(rest.length, ' is not set'.length);
-  return shortened(shortened(key, keyRoom) + rest, most);
-}
-
 /** Cuts a text to a width. */
 export function fitted(text: string, type: Type, width: number): string {
   let most = text.length;

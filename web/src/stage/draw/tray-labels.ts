@@ -2,11 +2,11 @@
 
 import { stubIn } from '../replicas/entries';
 import type { Denial, Repair } from '../../engine/mechanisms';
-import type { Layout, ReplicaSpot } from '../layout/geometry';
+import { clamp, type Layout, type ReplicaSpot } from '../layout/geometry';
 import { SPACING } from '../layout/label-layout';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
 import type { Comparison } from '../scene/scene';
-import { isBeside, labelBox, type LabelKind, type Trays } from '../scene/trays';
+import { isBeside, labelBox, trayBox, type LabelKind, type Trays } from '../scene/trays';
 import { storeParts, type NoteLook, type StoreLook } from './cards';
 import { factsOf, namerOf, reasonText, type FactFrame, type FactOptions, type Namer } from './facts';
 import { drawFullSeats, MAX_NAMED_SEATS } from './full-seats';
@@ -62,6 +62,22 @@ function storePlaces(usual: Placed, spot: ReplicaSpot, trays: Trays): Placed[] {
   const spaced = { ...usual, x: usual.x - indent, width: usual.width + STORE_GAP, shapes };
   const outward = spot.side === 'right' ? 1 : -1;
   return [spaced, ...STORE_SHIFTS.map((shift) => moved(spaced, outward * shift))];
+}
+
+/** How far a line below a replica may move sideways, to make way for a wall or a neighbor. */
+const SIDESTEPS = [0, -12, 12, -24, 24];
+
+/** The places right below a replica's circle and tray. The layout must have trays. */
+export function belowReplica(layout: Layout, row: number, drawing: Drawing, leads: boolean): Placed[] {
+  const [spot, trays] = [layout.replicas[row]!, layout.trays!];
+  const tray = trayBox(spot, trays, leads);
+  const y = Math.max(tray.y + tray.height, spot.y + (leads ? trays.leaderRadius : trays.radius)) + SPACING;
+  const centered = tray.x + (tray.width - drawing.width) / 2;
+
+  return SIDESTEPS.map((shift) => {
+    const x = clamp(centered + shift, SPACING, layout.width - drawing.width - SPACING);
+    return { ...drawing, x, y };
+  });
 }
 
 /** A store's line without a frame. */

@@ -96,7 +96,7 @@ export class StageDrawing {
     this.#links.show(network.cuts, networkMarks(layout, network));
 
     const stage = { layout, network, replicas: this.#nodes.labels() };
-    const options = logOptions.peek();
+    const options = { ...logOptions.peek(), hidesEarlierRequests: true };
     const { roles, cards, taken } = stageLabels(
       stage,
       stageCards(frame, layout, options),

@@ -17,8 +17,8 @@ export interface Sentence {
   generalReason?: string | undefined;
   /** The event whose words these are. */
   event?: EventView;
-  /** What "Why?" asks. By default, it asks who leads. */
-  question?: Question | undefined;
+  /** What "Why?" asks. By default, it asks who leads. Null if the core has nothing to add. */
+  question?: Question | null | undefined;
 }
 
 export const headOf = ({ what, tile, rest = '' }: Sentence): string => what + (tile?.command ?? '') + rest;
@@ -62,7 +62,14 @@ export const capitalized = (text: string): string => text.charAt(0).toUpperCase(
 /** The most characters of a command that a sentence has room for. */
 const MAX_LETTERS = 24;
 
-export const fitted = (command: string): string => shortened(command, MAX_LETTERS);
+/** The condition of a cas has room of its own. Without it, the command would read as a put. */
+export function fitted(command: string): string {
+  const condition = command.search(/ if (?:not set$|it is )/);
+  if (condition < 0) return shortened(command, MAX_LETTERS);
+  return (
+    shortened(command.slice(0, condition), MAX_LETTERS) + shortened(command.slice(condition), MAX_LETTERS)
+  );
+}
 
 /** The one operation whose text cannot stand as a noun. */
 const OPEN_SESSION = 'open a session';

@@ -70,6 +70,11 @@ export function choosePaused(current: Step | undefined, oldest: number, choices:
   // Stepping on from a commit or a win keeps its sentence and seats, until something newer happens.
   const isNewest = current && current.at <= choices.frame.now && current.at >= (newest?.at ?? oldest);
   if (isNewest && current.seats && stillTrue(current, choices)) return current;
+
+  // One message can depose a leader and repair its log. "Why?" pauses, and must stay beside the repair.
+  const isRepair = current?.isDecisive && current.repaired !== undefined && newest?.repaired === undefined;
+  if (isNewest && isRepair && stillTrue(current, choices)) return current;
+
   return newest ?? choices.summary;
 }
 

@@ -20,7 +20,16 @@ export function summaryOf(frame: Frame, options: FactOptions): Sentence {
   const { what = whoLeads(frame, name), because, ...reasons } = causeWords(frame, name);
 
   const wait = waitText(frame, name, what, because);
-  return wait ? { what, claim: wait } : { what, ...reasons };
+  return wait ? { what, claim: wait, question: waitQuestion(frame) } : { what, ...reasons };
+}
+
+/** If the cluster works, who leads does not explain why a request waits. */
+function waitQuestion({ situation, answers }: Frame): Sentence['question'] {
+  const { wait } = situation!;
+  const request = answers.find(({ number }) => number === wait?.number);
+  if (!request || wait?.kind === 'cluster') return undefined;
+
+  return { about: 'request', client: request.client, number: request.number };
 }
 
 const leadsWithoutMajority = (leader: string): string => `${leader} leads, but has no majority.`;
@@ -175,8 +184,12 @@ function causeWords(frame: Frame, name: Namer): CauseWords {
       return stated(`${who} has a backlog of entries`);
     case 'blocking-disk':
       return { claim: `${who} sends no heartbeats while it waits for its disk.` };
-    case 'later-term':
-      return { claim: `${who} steps down when it learns of term ${cause.term}.` };
+    case 'later-term': {
+      // If the later term has a leader, the first sentence names it.
+      const ahead = rowsOf(frame).find((row) => isUp(frame, row) && termOf(frame, row) === cause.term);
+      const whose = ahead !== undefined && rows.includes(leaderRow(frame)) ? `${name(ahead)}’s ` : '';
+      return { claim: `${who} steps down when it learns of ${whose}term ${cause.term}.` };
+    }
     case 'split-vote':
       return { claim: `The votes of term ${cause.term} are split, so the replicas must vote again.` };
     case 'election':

@@ -10,7 +10,10 @@ const MAX_LETTERS = 60;
 /** "put color=red" as "color=red". A membership change gets a name that fits; the entry's tip has all of it. */
 export const commandOf = (text: string): string =>
   text
-    .replace(/^configuration |^open a (?=session$)|^put (?=[^=]*=)| \(session \d+, command \d+\)$/g, '')
+    .replace(
+      /^configuration |^open a (?=session$)|^(?:put|cas) (?=[^=]*=)| \(session \d+, command \d+\)$/g,
+      '',
+    )
     .replace(/^joint \W.*/, 'joint config')
     .replace(/^add (?=learner )/, '')
     .replace(/^only (?=S\d)/, 'voters ')

@@ -435,6 +435,9 @@ export function bodyBoxes(spot: ReplicaSpot, trays: Trays, leads = false): Box[]
   return [circle, trayBox(spot, trays, leads)];
 }
 
+/** On a lower stage, the replicas' labels need the room below the clients. */
+const HEIGHT_FOR_BUBBLES = 400;
+
 /** Undefined if anything would touch, whoever leads. */
 function ringOf(
   stage: StageSize,
@@ -450,10 +453,13 @@ function ringOf(
     if (bodyBoxes(leader, trays, true).some(isBlocked)) return undefined;
   }
 
-  // If they fit that way, clients are far enough apart for a card of two lines each.
-  const arrangements = [3.6, 2.5].map((lines) =>
-    clientsInCorners(roomOn(stage), cast.clients, spots, trays, lines * trays.font),
-  );
+  // If they fit that way, clients are far enough apart for a bubble of three lines each, or else of two.
+  const apartBy = (ems: number) =>
+    clientsInCorners(roomOn(stage), cast.clients, spots, trays, ems * trays.font);
+  const arrangements = [apartBy(3.6), apartBy(2.5)];
+  const farApart = apartBy(4.7);
+  const keepsCorners = farApart.every(({ x }, nth) => x === arrangements[0]![nth]?.x);
+  if (keepsCorners && stage.height >= HEIGHT_FOR_BUBBLES) arrangements.unshift(farApart);
   if (hasClientRow) arrangements.unshift(clientsInRow(roomOn(stage), cast.clients, trays));
   const clients = arrangements.find(({ length }) => length === cast.clients);
   if (!clients) return undefined;

@@ -159,14 +159,14 @@ function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[]
   ];
 }
 
-/** A long command takes two lines if there is room. It breaks after the first "=" or space, or a cas after its key. */
+/** A long command takes two lines if there is room. It breaks after the first "=" or space, or a cas before its "if". */
 function commandShapes(command: string, box: Box, [least, most]: [number, number], ink: Ink): Shape[] {
-  const casHead = /^cas \S+ (?=.)/.exec(command)?.[0];
+  const casHead = /^.+=.+? (?=if (?:not set|it is ))/.exec(command)?.[0];
   const split = casHead?.length ?? command.search(/[= ]./) + 1;
   const fits = textWidth(command, { size: least, bold: true }) <= roomIn(box);
   if (fits || split === 0 || box.height < 2 * least) return [textIn(box, command, [least, most], ink, true)];
 
-  // A cas has two values in one line.
+  // Each line of a cas has several words.
   const smallest = casHead ? LEAST_FONT : least;
   return [command.slice(0, split).trim(), command.slice(split)].map((line, nth) =>
     textIn({ ...box, y: box.y + (nth - 0.55) * least }, line, [smallest, least], ink, true),

@@ -209,7 +209,7 @@ export function stepDownSteps({ frame, before, options }: Moment): Step[] {
     const own: Sentence = {
       what: `${namerOf(options)(row)} steps down.`,
       why: term > termOf(before, row) ? `It has learned that term ${term} has begun.` : '',
-      question: { about: 'replica', replica: replicaName(row) },
+      question: null,
     };
     const sentence = isCaption && caption.at === frame.now ? eventSentence(caption) : own;
     return { ...sentence, id, at: frame.now, isDecisive: true, story: { kind: 'step down', id } };

@@ -15,7 +15,13 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
   const { step, index, leaderTerm, followerTerm, removed, appended, began, at = LONG_AGO } = repair;
   const [leader, follower] = [repair.leader, repair.follower].map(namerOf(options));
   const term = termOf(frame, repair.leader);
-  const question = { about: 'replica', replica: replicaName(repair.follower) } as const;
+
+  // The core explains the follower's rejection or replacement, which is the frame's caption until another event comes.
+  const { caption } = frame;
+  const isCaption =
+    caption?.kind === 'replication' && caption.subject === replicaName(repair.follower) && caption.at === at;
+  const isExplained = isCaption && (step === 'rejected' || (step === 'accepted' && removed !== undefined));
+  const question = isExplained ? ({ about: 'event', event: caption.number } as const) : null;
 
   const isOnLink = (from: number, to: number): boolean => from === repair.leader && to === repair.follower;
   const exchange = messages.filter(({ from, to }) => isOnLink(from, to) || isOnLink(to, from));
@@ -108,7 +114,7 @@ export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
       id,
       what: `${name(to)} catches up.`,
       why: `${name(from)} sends it the entries that it missed.`,
-      question: { about: 'replica', replica: replicaName(to) },
+      question: null,
       story: { kind: 'catch up', id },
     };
   });
@@ -128,7 +134,7 @@ export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
         what: `${name(to)} catches up.`,
         why: `${name(from)} sends it a snapshot.`,
         generalReason: 'The leader’s log no longer has the missing entries.',
-        question: { about: 'replica', replica: replicaName(to) },
+        question: null,
         story: { kind: 'snapshot', id },
       };
     });

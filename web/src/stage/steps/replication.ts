@@ -196,12 +196,23 @@ export function commitSteps(moment: Moment): Step[] {
     ({ kind, from, sent }) => kind === KIND.CLIENT_ANSWER && from === leader && sent === commitAnswered,
   );
   const answers = hasLayer(options.choice ?? {}, 'answers') ? sentAnswers : [];
+
+  // After a jump through time, late replies have added to those that decided.
+  const isMoreThanNeeded = confirmed.some((late) =>
+    filledBy(
+      confirmed.filter((row) => row !== late),
+      leader,
+      moment,
+    ),
+  );
+  const who = !isNew && isMoreThanNeeded && filled.rule ? 'A majority' : filled.who;
+
   const commit: Step = {
     ...travelOf(answers),
     id: `commit ${term} ${index}`,
     // After a jump through time, only the answer to a put tells when its entry was committed.
     at: isNew ? frame.now : commitAnswered,
-    what: `${filled.who} confirmed ${entryWords(entryKind, tile, index)}`,
+    what: `${who} confirmed ${entryWords(entryKind, tile, index)}`,
     tile,
     rest: `, so ${namerOf(options)(leader)} commits it${answers.length > 0 ? ' and answers' : ''}.`,
     generalReason: filled.rule,

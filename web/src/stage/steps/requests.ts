@@ -3,6 +3,7 @@
 import { isDeposed, isFrozen, isLeader, isUp, lastIndexOf, leaderRow } from '../../engine/packed';
 import { KIND, type AnswerView, type Frame } from '../../engine/protocol';
 import { namerOf } from '../draw/facts';
+import { shortened } from '../draw/text';
 import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../view/layers';
 import { lacksMajority, tooFew, workingLeader } from '../guide/reach';
@@ -25,16 +26,45 @@ export function isOneOfSeveral({ answers }: Frame): boolean {
   return previous.answered === null ? previous.outcome === '' : previous.answered > newest.asked;
 }
 
-export function requestStory({ frame, options }: Moment, request: AnswerView): Story | undefined {
+/** Whether a replica has the newest request, is about to get it, or has just answered it. */
+function isAt({ frame, messages }: Moment, row: number): boolean {
+  const progress = frame.situation?.request;
+  if (progress?.to !== row || progress.isRedirected) return false;
+
+  const isOnItsWay = !progress.isCutOff && messages.some(({ id }) => id === progress.message);
+  return progress.isHeld || progress.answer !== undefined || isOnItsWay;
+}
+
+export function requestStory(moment: Moment, request: AnswerView): Story | undefined {
+  const { frame, options } = moment;
   const leader = workingLeader(frame);
   if (leader < 0) return undefined;
 
-  const handles = withPeriod(`${namerOf(options)(leader)} handles ${requestName(request)}`);
-  const brief: Sentence = {
-    what: isOneOfSeveral(frame) ? 'Several requests follow one another.' : handles,
-    question: { about: 'request', client: request.client, number: request.number },
-  };
-  return { kind: isRead(frame) ? 'read' : 'write', id: `request ${request.number}`, brief };
+  const story = { kind: isRead(frame) ? 'read' : 'write', id: `request ${request.number}` };
+  const question = { about: 'request', client: request.client, number: request.number } as const;
+  if (isOneOfSeveral(frame))
+    return { ...story, brief: { what: 'Several requests follow one another.', question } };
+  if (!isAt(moment, leader)) return story;
+
+  const what = withPeriod(`${namerOf(options)(leader)} handles ${requestName(request)}`);
+  return { ...story, brief: { what, question } };
+}
+
+/** The most characters of a failure with its reason. */
+const MAX_FAILURE_LETTERS = 56;
+
+/** A failure is news every time, so it is part of no story. Time holds on it, or a newer request would hide it. */
+export function failureSteps({ frame, options }: Moment): Step[] {
+  if (!hasLayer(options.choice ?? {}, 'answers')) return [];
+
+  return frame.answers.flatMap((request): Step[] => {
+    const { client, number, outcome, result, answered } = request;
+    if (outcome !== 'fail' || answered === null) return [];
+
+    const what = withPeriod(`${requestName(request)} has ${shortened(result, MAX_FAILURE_LETTERS)}`);
+    const question = { about: 'request', client, number } as const;
+    return [{ id: `answered ${number}`, at: answered, what, question, isDecisive: true }];
+  });
 }
 
 /** Only the newest request is followed. */
@@ -50,9 +80,11 @@ export function requestSteps(moment: Moment): Step[] {
   const tellsCommits = hasLayer(options.choice ?? {}, 'commit');
   const common = { story, question: { about: 'request', client, number } } as const;
 
-  if (request.answered !== null && outcome === 'fail') {
-    // A failure is news every time, so it is part of no story.
-    const what = `${requestName(request)} has failed.`;
+  if (request.answered !== null && outcome === 'ok' && progress.reads !== undefined) {
+    // The value is news every time, so it is part of no story.
+    const what = withPeriod(
+      `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.result)}`,
+    );
     return [{ ...common, id: `answered ${number}`, at: request.answered, what, story: undefined }];
   }
 
@@ -64,11 +96,6 @@ export function requestSteps(moment: Moment): Step[] {
 
   if (request.answered !== null && outcome === 'ok') {
     const answered = { ...common, id: `answered ${number}`, at: request.answered };
-    if (progress.reads !== undefined) {
-      // The value is news every time, so it is part of no story.
-      const what = `${client} has its answer: ${fitted(progress.reads)} is ${fitted(request.value || 'not set')}`;
-      return [{ ...answered, what: withPeriod(what), story: undefined }];
-    }
     // The commit's sentence and the client's bubble have said it.
     return [{ ...answered, what: `${client} has its answer.`, story: undefined, isQuiet: tellsCommits }];
   }
@@ -86,8 +113,11 @@ export function requestSteps(moment: Moment): Step[] {
       const what = `${name(answer.from)} sends ${client} its answer.`;
       return [{ ...common, ...timing, id: `answer ${number}`, what }];
     }
-    if (!isLeader(frame, answer.from)) {
-      const what = `${name(answer.from)} is not the leader, and tells ${client} so.`;
+    if (progress.isRedirected && !isLeader(frame, answer.from)) {
+      const { namedLeader } = progress;
+      const namesOther = namedLeader !== undefined && namedLeader !== answer.from;
+      const advice = namesOther ? `to ask ${name(namedLeader)}` : 'so';
+      const what = `${name(answer.from)} is not the leader, and tells ${client} ${advice}.`;
       // Without a leader, the client goes from replica to replica for as long as it takes.
       const isQuiet = leaderRow(frame) < 0 || progress.isOverdue;
       return [{ ...common, ...timing, id: `redirect ${number}`, what, story: detour, isQuiet }];
@@ -122,7 +152,12 @@ export function requestSteps(moment: Moment): Step[] {
 
   // The core knows what a get waits for, which depends on how the cluster serves reads (§8).
   const { caption } = frame;
-  if (story && isRead(frame) && caption?.kind === 'client' && caption.subject === client) {
+  if (
+    isAt(moment, workingLeader(frame)) &&
+    isRead(frame) &&
+    caption?.kind === 'client' &&
+    caption.subject === client
+  ) {
     const round = messages.filter(({ kind }) => kind === KIND.HEARTBEAT || kind === KIND.APPEND_ANSWER);
     const timing = { ...travelOf(round), at: request.asked };
     return [{ ...eventSentence(caption), ...common, ...timing, id: `check ${number}` }];

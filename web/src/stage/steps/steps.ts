@@ -7,12 +7,12 @@ import { eventSentence } from '../guide/sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
 import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
 import { commitSteps, copySteps } from './replication';
-import { requestSteps } from './requests';
+import { failureSteps, requestSteps } from './requests';
 import { messagesOf, type Step } from './step';
 
 /** Of two steps at the same time, the one from the earlier source is told first. */
 const SOURCES = [
-  ...[stepDownSteps, winSteps, splitSteps, commitSteps, refusalSteps, repairSteps],
+  ...[stepDownSteps, winSteps, splitSteps, commitSteps, failureSteps, refusalSteps, repairSteps],
   ...[candidateSteps, snapshotSteps, catchUpSteps, requestSteps, copySteps],
 ];
 
@@ -70,11 +70,17 @@ function asRestart(event: Step, { situation }: Frame, options: FactOptions): Ste
   const generalReason = restart.hasKeptLog
     ? 'It has kept its log, but must learn again what is committed.'
     : undefined;
-  return { ...event, what, why: '', generalReason, isDecisive: true };
+  return { ...event, what, why: '', generalReason, question: null, isDecisive: true };
 }
 
 /** In µs. Actions that are taken together are one apart. */
 const SAME_MOMENT = 100;
+
+/** An action moves time on by a moment. A failure that was still waiting for its turn must not pass untold. */
+export function keptThroughActions(step: Step, { now }: Frame): Step {
+  const isFailure = step.isDecisive && step.question?.about === 'request';
+  return isFailure && step.at > now - SAME_MOMENT ? { ...step, at: now } : step;
+}
 
 /** A frame has only its latest event, so this names the replicas that restarted with that one. */
 export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stamped[]): Step {
@@ -89,5 +95,6 @@ export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stam
   if (names.length < 2) return step;
 
   const what = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} restart as followers.`;
-  return { ...step, what, generalReason: 'They must learn again what is committed.' };
+  // Each restart is a step of its own, so a general reason would be used up before the last one.
+  return { ...step, what, claim: 'They must learn again what is committed.', generalReason: undefined };
 }

@@ -2,9 +2,10 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { FLIGHT, type Frame } from '../../engine/protocol';
+import { endsAtQuestions, held, lessonHides } from '../../state/limits';
 import { changedFrame, slowFrame } from '../../state/paced-frame';
 import { rulesOff } from '../../state/rules-off';
-import { playback, playing, speed } from '../../state/run';
+import { playback, playing, settings, speed } from '../../state/run';
 import { lingerAt, type FactOptions, type FullSeats } from '../draw/facts';
 import { logNotes, type LogNotes } from '../draw/log-notes';
 import { stageChoice } from './layers';
@@ -28,6 +29,11 @@ export interface Told {
 /** Undefined unless the pace is guided, whether the run plays or not. */
 export const told = signal<Told | undefined>(undefined);
 
+/** Whether the reader has to predict how the run on screen goes on. */
+export const awaitsPrediction = computed(
+  () => endsAtQuestions.value || (held.value !== null && held.value.seed === settings.value?.seed),
+);
+
 export const logOptions = computed((): FactOptions => {
   const player = playback.value;
   return {
@@ -37,6 +43,8 @@ export const logOptions = computed((): FactOptions => {
     linger: lingerAt(speed.value),
     focus: repairFocus.value,
     fullSeats: fullSeats.value,
+    // An open question may ask what an earlier request returned.
+    hidesEarlierRequests: awaitsPrediction.value || lessonHides.value !== null,
     showsMarkers: showsMarkers.value && wantedView.value === 'table',
   };
 });

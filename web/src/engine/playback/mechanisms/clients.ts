@@ -1,9 +1,9 @@
 /** Each client's last answer, what it waits for, and whether it has read an overwritten value. */
-import type { ClientFacts, Missed } from '../../mechanisms';
+import type { ClientFacts, Missed, RequestRow } from '../../mechanisms';
 import { CLIENT_BASE } from '../../protocol';
 import type { EventOf } from '../events';
 import { countBy, lastBy, type Tape } from '../tape';
-import { answerText, onStage, requestText } from '../words';
+import { onStage, outcomeText, requestText } from '../words';
 
 interface Operation {
   at: number;
@@ -15,11 +15,19 @@ interface Operation {
 
 interface Heard {
   at: number;
-  text: string;
+  row: RequestRow;
   from: number;
   /** The value that a get has read. */
   read: string;
   stale: Missed | undefined;
+}
+
+function rowOf(request: EventOf<'request'>, answer?: EventOf<'answer'>): RequestRow {
+  return {
+    op: requestText(request, onStage),
+    outcome: !answer || answer.outcome === 'unknown' ? '' : answer.outcome,
+    result: outcomeText(request, answer, onStage),
+  };
 }
 
 /** The write that a get should have seen. It was acknowledged before the get began, and after all writes of the value read. */
@@ -75,7 +83,7 @@ export class Clients {
     const from = this.#tape.addressOf(answer.from);
     this.#of(request)?.heard.push({
       at,
-      text: answerText(request, answer),
+      row: { ...rowOf(request, answer), ...(stale && { stale }) },
       from,
       read: onStage(value ?? ''),
       stale,
@@ -89,14 +97,9 @@ export class Clients {
       if (countBy(asked, now) === 0) return [];
       const [{ request, ended }, last] = [lastBy(asked, now)!, lastBy(heard, now)];
       if (last?.stale) staleOf.set(last.from, last);
-      return [
-        {
-          client,
-          ...(last && { answer: last.text }),
-          ...(last?.stale && { stale: last.stale }),
-          ...(ended > now && { waitsFor: requestText(request, onStage) }),
-        },
-      ];
+
+      const showsAnswer = last && (ended <= now || last.stale);
+      return [{ client, current: showsAnswer ? last.row : rowOf(request) }];
     });
     return { clients, staleOf };
   }

@@ -1,0 +1,89 @@
+//! How the page and "Why?" word requests, outcomes and values. Traces keep the text of [`Op`].
+
+use crate::kv::{Command, Op};
+use crate::raft::{Entry, NodeId, Payload};
+use crate::sim::{Cluster, Exchange, Reply};
+
+/// A longer key is left out of a failure's reason, which may be cut at its end.
+const MAX_KEY_LETTERS: usize = 12;
+
+/// The store treats a missing key and an empty value alike.
+const NOT_SET: &str = "not set";
+
+/// A key or a value, in quotes if it would otherwise read as another one.
+pub(crate) fn label(text: &str) -> String {
+    let has_outer_space = text.starts_with(char::is_whitespace) || text.ends_with(char::is_whitespace);
+    if has_outer_space || text == NOT_SET { format!("\"{text}\"") } else { text.into() }
+}
+
+/// "put x=1", "cas lock=me if not set", "cas x=2 if it is 1".
+pub(crate) fn request_text(op: &Op) -> String {
+    match op {
+        Op::Get { key } => format!("get {}", label(key)),
+        Op::Put { key, value } => format!("put {}={}", label(key), label(value)),
+        Op::Delete { key } => format!("delete {}", label(key)),
+        Op::CompareAndSet { key, expect, value } => {
+            let value = if value.is_empty() { "\"\"".into() } else { label(value) };
+            let condition =
+                if expect.is_empty() { NOT_SET.into() } else { format!("it is {}", label(expect)) };
+            format!("cas {}={value} if {condition}", label(key))
+        }
+        Op::OpenSession { .. } => op.to_string(),
+    }
+}
+
+/// "ok", the value of a get, "failed: lock was already set", "not the leader, ask S3".
+///
+/// The reply comes from the replica `by`, and names `leader` as the leader.
+pub(crate) fn reply_text(op: &Op, reply: &Reply, by: NodeId, leader: Option<NodeId>) -> String {
+    match (op, reply) {
+        (Op::Get { .. }, Reply::Ok(Some(value))) if !value.is_empty() => label(value),
+        (Op::Get { .. }, Reply::Ok(_)) => NOT_SET.into(),
+        (_, Reply::Ok(_) | Reply::Opened(_)) => "ok".into(),
+        (Op::CompareAndSet { key, expect, .. }, Reply::Fail) => {
+            let key = if key.chars().count() > MAX_KEY_LETTERS { "the value".into() } else { label(key) };
+            if expect.is_empty() {
+                format!("failed: {key} was already set")
+            } else {
+                // Without the quotes, an expected value "set" would read as "was not set".
+                format!("failed: {key} was not \"{expect}\"")
+            }
+        }
+        (_, Reply::Fail) => "failed".into(),
+        (_, Reply::Redirect) => match leader {
+            // A leader redirects only when too many requests are waiting.
+            Some(leader) if leader == by => "too busy".into(),
+            Some(leader) => format!("not the leader, ask {leader}"),
+            None => "not the leader".into(),
+        },
+        (_, Reply::SessionExpired) => "session expired".into(),
+    }
+}
+
+/// How a request has ended, as far as its client knows.
+pub(crate) fn outcome_text(exchange: &Exchange, cluster: &Cluster) -> String {
+    let Some((_, by, reply)) = &exchange.answer else { return "waiting".into() };
+    reply_text(&exchange.op, reply, *by, named_leader(exchange, cluster))
+}
+
+/// The leader that a final redirect named. Another replica may lead by now.
+fn named_leader(exchange: &Exchange, cluster: &Cluster) -> Option<NodeId> {
+    let Some((at, _, Reply::Redirect)) = exchange.answer else { return None };
+    let (request, _) = exchange.last_request()?;
+    cluster.past_messages().between(at, at).find(|message| message.answers == Some(request))?.leader
+}
+
+/// The operation that an entry holds, if it holds one.
+pub(crate) fn op_of(entry: &Entry) -> Option<Op> {
+    let Payload::Command(bytes) = &entry.payload else { return None };
+    Some(Command::decode(bytes).ok()?.op)
+}
+
+/// An entry's text, with its operation worded as in a request.
+pub(crate) fn entry_text(entry: &Entry) -> String {
+    let text = entry.text();
+    let Some(op) = op_of(entry) else { return text };
+
+    let session = text.strip_prefix(&op.to_string()).unwrap_or_default();
+    request_text(&op) + session
+}

@@ -1,0 +1,100 @@
+//! The rows of the clients' bubbles. `web/src/engine/mechanisms.ts` documents each field.
+
+use serde::Serialize;
+use tsify::Tsify;
+
+use crate::explain::words::{outcome_text, request_text};
+use crate::kv::Op;
+use crate::sim::{ClientId, Exchange, Reply};
+use crate::wasm::measurement::has_load;
+use crate::wasm::simulation::Moment;
+
+use super::values::{MissedView, stale};
+
+const MAX_ROWS: usize = 3;
+
+/// How many of the run's latest requests are searched for those of a client.
+const LOOK_BACK: usize = 512;
+
+/// A request, and what its client knows of the outcome.
+#[derive(Serialize, Tsify)]
+pub struct RequestRowView {
+    op: String,
+    #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired'")]
+    outcome: &'static str,
+    result: String,
+    #[tsify(optional)]
+    to: Option<f64>,
+    #[tsify(optional)]
+    stale: Option<MissedView>,
+}
+
+impl RequestRowView {
+    fn new(exchange: &Exchange, moment: &Moment) -> Self {
+        let reply = exchange.answer.as_ref().map(|(_, _, reply)| reply);
+        let stale = reply.and_then(|reply| stale(exchange, reply, moment));
+
+        let to = match &exchange.answer {
+            Some((_, by, _)) if stale.is_some() => Some(*by),
+            _ if exchange.asks_again() => None,
+            _ => exchange.last_request().map(|(_, to)| to),
+        };
+        Self {
+            op: request_text(&exchange.op),
+            outcome: reply.map_or("", Reply::name),
+            result: outcome_text(exchange, &moment.cluster),
+            to: to.map(|to| to.0.into()),
+            stale,
+        }
+    }
+}
+
+/// A client that has sent a request.
+#[derive(Serialize, Tsify)]
+pub struct ClientView {
+    client: f64,
+    current: RequestRowView,
+    recent: Vec<RequestRowView>,
+}
+
+impl ClientView {
+    pub(super) fn all(moment: &Moment) -> Vec<Self> {
+        let count = moment.cluster.clients().count() as u8;
+        (0..count).filter_map(|client| Self::new(ClientId(client), moment)).collect()
+    }
+
+    fn new(client: ClientId, moment: &Moment) -> Option<Self> {
+        let current = current_row(client, moment)?;
+
+        // Under load, rows would pass faster than anyone can read.
+        let recent = if has_load(&moment.cluster) { Vec::new() } else { recent_rows(client, moment) };
+        Some(Self { client: client.0.into(), current, recent })
+    }
+}
+
+fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
+    let clients = moment.cluster.clients();
+    let inbox = clients.inbox(client)?;
+    let row = |index: usize| Some(RequestRowView::new(clients.history().get(index)?, moment));
+
+    // A stale answer stays until the next answer comes.
+    if moment.checker.violation().is_some()
+        && let Some(answered) = inbox.last().and_then(row)
+        && answered.stale.is_some()
+    {
+        return Some(answered);
+    }
+    row(inbox.last().max(inbox.open().last().copied())?)
+}
+
+fn recent_rows(client: ClientId, moment: &Moment) -> Vec<RequestRowView> {
+    let history = moment.cluster.clients().history();
+    let newest_first = (0..history.len()).rev().take(LOOK_BACK).filter_map(|index| history.get(index));
+
+    // A client opens its session by itself, so that is no request of the reader's.
+    let own = newest_first.filter(|one| one.client == client && !matches!(*one.op, Op::OpenSession { .. }));
+
+    let mut rows: Vec<_> = own.take(MAX_ROWS).map(|exchange| RequestRowView::new(exchange, moment)).collect();
+    rows.reverse();
+    rows
+}

@@ -1,0 +1,154 @@
+/** A client's bubble: its last requests, each with its outcome. */
+
+import type { ClientFacts, RequestRow } from '../../engine/mechanisms';
+import { framed, ICONS, middleOf, PAD, pairText } from './cards';
+import type { Namer } from './facts';
+import type { Drawing, Ink, Shape, Type } from './shapes';
+import { fitted, shortened, textWidth, wrapped } from './text';
+
+export interface BubbleRow {
+  /** "to S1: ". It is left out before the request is cut. */
+  prefix: string;
+  request: string;
+  result: string;
+  state: keyof typeof STATES;
+}
+
+export interface BubbleLook {
+  /** The last requests in the order sent, or none if the bubble has only one row. */
+  recent: BubbleRow[];
+  /** The row that stays where room is short. */
+  current: BubbleRow;
+}
+
+/** Each state has its own sign, so that no reader depends on the colors. */
+const STATES = {
+  waiting: { icon: 'clock', signInk: 'ink-2', ink: 'ink-2' },
+  ok: { icon: 'check', signInk: 'ok', ink: 'ink' },
+  redirect: { icon: 'arrow', signInk: 'warn', ink: 'warn' },
+  fail: { icon: 'cross', signInk: 'bad', ink: 'bad' },
+  expired: { icon: 'cross', signInk: 'bad', ink: 'bad' },
+  stale: { icon: 'cross', signInk: 'bad', ink: 'bad' },
+} as const;
+
+const REQUEST = { size: 11.5 };
+const RESULT = { size: 11.5, bold: true };
+const SIGN = 14;
+const COLUMN_GAP = 10;
+
+/** No bubble has room for more, and a value may have thousands of characters. */
+const MAX_LETTERS = { seen: 48, spoken: 100 };
+
+export function bubbleLook(
+  { current, recent = [] }: ClientFacts,
+  hasOneRow: boolean,
+  name: Namer,
+): BubbleLook {
+  // A stale answer always shows, even if three newer requests wait.
+  const lacksStale = current.stale && !recent.some(({ stale }) => stale);
+  const rows = hasOneRow || lacksStale ? [] : recent;
+  return { recent: rows.map((row) => rowOf(row, name)), current: rowOf(current, name) };
+}
+
+function rowOf({ op, outcome, result, to, stale }: RequestRow, name: Namer): BubbleRow {
+  const asked = {
+    prefix: to === undefined ? '' : `to ${name(to)}: `,
+    request: shortened(op, MAX_LETTERS.seen),
+  };
+  if (!stale) return { ...asked, result: shortened(result, MAX_LETTERS.seen), state: outcome || 'waiting' };
+
+  const correction = `stale: should be ${pairText(stale.key, stale.value)}`;
+  return { ...asked, result: `${shortened(result, 10)} (${correction})`, state: 'stale' };
+}
+
+/** A row for screen readers. */
+export function spokenRow({ op, result, stale }: RequestRow): string {
+  const text = `${shortened(op, MAX_LETTERS.spoken)}: ${shortened(result, MAX_LETTERS.spoken)}`;
+  if (!stale) return text;
+  return `${text}, which is stale, because ${pairText(stale.key, stale.value)} was already committed`;
+}
+
+/** The most width of a request and of a result, side by side. */
+const COLUMNS = [
+  { request: 240, result: 240 },
+  { request: 165, result: 205 },
+  { request: 125, result: 170 },
+];
+
+/** The most width of a request above its result, and the most lines of each. */
+const STACKS = [
+  { width: 170, request: 2, result: 2 },
+  { width: 110, request: 2, result: 3 },
+  { width: 90, request: 2, result: 3 },
+  { width: 90, request: 1, result: 2 },
+  { width: 90, request: 1, result: 1 },
+  { width: 56, request: 2, result: 4 },
+  { width: 56, request: 1, result: 1 },
+];
+
+/** From the most detail to the least. A form is drawn only if those before it have found no place. */
+export function* drawBubbles({ recent, current }: BubbleLook): Generator<Drawing> {
+  if (recent.length > 1) for (const widest of COLUMNS) yield sideBySide(recent, widest);
+  yield sideBySide([current], COLUMNS[0]!);
+
+  // A short row looks the same in several of these, and its places need only one try.
+  let last: Drawing | undefined;
+  for (const most of STACKS) {
+    const next = stacked(current, most);
+    if (next.width !== last?.width || next.height !== last.height) yield next;
+    last = next;
+  }
+}
+
+function sideBySide(rows: BubbleRow[], widest: (typeof COLUMNS)[number]): Drawing {
+  const requests = rows.map((row) => requestLines(row, widest.request, 1)[0]!);
+  const results = rows.map(({ result }) => fitted(result, RESULT, widest.result));
+  const indent = widthOf(requests, REQUEST) + COLUMN_GAP;
+
+  const shapes = rows.flatMap((row, line) => [
+    textAt(0, line, requests[line]!, REQUEST, 'ink'),
+    ...resultShapes(row, [results[line]!], indent, line),
+  ]);
+  return framed(indent + SIGN + widthOf(results, RESULT), rows.length, toneOf(rows), shapes);
+}
+
+function stacked(row: BubbleRow, most: (typeof STACKS)[number]): Drawing {
+  const request = requestLines(row, most.width, most.request);
+  const result = linesOf(row.result, RESULT, most.width - SIGN, most.result);
+
+  const shapes = [
+    ...request.map((text, line) => textAt(0, line, text, REQUEST, 'ink')),
+    ...resultShapes(row, result, 0, request.length),
+  ];
+  const width = Math.max(widthOf(request, REQUEST), SIGN + widthOf(result, RESULT));
+  return framed(width, request.length + result.length, toneOf([row]), shapes);
+}
+
+function requestLines({ prefix, request }: BubbleRow, width: number, count: number): string[] {
+  const hasRoom = wrapped(prefix + request, REQUEST, width).length <= count;
+  return linesOf(hasRoom ? prefix + request : request, REQUEST, width, count);
+}
+
+/** Wraps a text, and cuts what does not fit into `count` lines. */
+function linesOf(text: string, type: Type, width: number, count: number): string[] {
+  const lines = wrapped(text, type, width);
+  if (lines.length > count) lines.push(lines.splice(count - 1).join(' '));
+  return lines.map((line) => fitted(line, type, width));
+}
+
+function resultShapes({ state }: BubbleRow, lines: string[], indent: number, first: number): Shape[] {
+  const { icon, signInk, ink } = STATES[state];
+  return [
+    { kind: 'path', d: ICONS[icon](PAD + indent + 4.5, middleOf(first)), stroke: signInk, line: 1.5 },
+    ...lines.map((text, nth) => textAt(indent + SIGN, first + nth, text, RESULT, ink)),
+  ];
+}
+
+function textAt(indent: number, line: number, text: string, type: Type, fill: Ink): Shape {
+  return { kind: 'text', x: PAD + indent, y: middleOf(line), text, ...type, fill };
+}
+
+const widthOf = (texts: string[], type: Type): number =>
+  Math.max(...texts.map((text) => textWidth(text, type)));
+
+const toneOf = (rows: BubbleRow[]) => (rows.some(({ state }) => state === 'stale') ? 'bad' : 'client');
