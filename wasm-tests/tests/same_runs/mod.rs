@@ -95,7 +95,7 @@ impl Program<'_> {
         match (self.pick(&["get", "write", "compareAndSet"]), value) {
             ("get", _) => self.note("get", &json!([key, options]), answer(&client.start_get(key), ms)),
             ("write", None) => {
-                self.note("delete", &json!([key, options]), answer(&client.start_delete(key), ms))
+                self.note("delete", &json!([key, options]), answer(&client.start_delete(key), ms));
             }
             ("write", Some(value)) => {
                 self.note("put", &json!([key, value, options]), answer(&client.start_put(key, value), ms));
