@@ -20,6 +20,8 @@ export interface PlainHost {
   address: string;
   /** Rewrites a file's content, keyed by its path below the folder. */
   instead: Map<string, (file: string) => string>;
+  /** Files that get the status 404. */
+  missing: Set<string>;
   /** Replaces the whole site with another folder. */
   publish: (site: URL) => void;
   close: () => Promise<void>;
@@ -28,11 +30,12 @@ export interface PlainHost {
 /** The simplest static host: serves `web/dist` with no MIME type for wasm and no other headers. */
 export async function plainHost(): Promise<PlainHost> {
   const instead: PlainHost['instead'] = new Map();
+  const missing = new Set<string>();
   let site = DIST;
   const server = createServer((request, response) => {
     const path = decodeURIComponent(new URL(request.url ?? '/', 'http://host').pathname);
     const name = path.slice(FOLDER.length) || 'index.html';
-    const given = path.startsWith(FOLDER) && !name.includes('..');
+    const given = path.startsWith(FOLDER) && !name.includes('..') && !missing.has(name);
     const read = given ? readFile(new URL(name, site)) : Promise.reject(new Error('not below the folder'));
     read.then(
       (file) => {
@@ -49,6 +52,7 @@ export async function plainHost(): Promise<PlainHost> {
   return {
     address: `http://localhost:${port}${encodeURI(FOLDER)}`,
     instead,
+    missing,
     publish: (next) => (site = next),
     close: async () => {
       server.closeAllConnections();
