@@ -11,7 +11,8 @@ const WORDS: [&str; 6] = ["title", "about", "section", "shows", "captions", "vie
 
 /// Replaces a scenario's name by its content, so that reading, judging and the version all use the content.
 ///
-/// # Errors If no scenario has that name.
+/// # Errors
+/// If no scenario has that name.
 pub(super) fn inline_scenario(exercise: &mut Json) -> Result<(), BadInput> {
     let Json::Object(pairs) = exercise else { return Ok(()) };
     for (_, value) in pairs.iter_mut().filter(|(key, _)| key == "scenario") {

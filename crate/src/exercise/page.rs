@@ -159,7 +159,8 @@ enum Ask {
 
 /// Answers a question with JSON, for programs that pass questions on as text. Its key "ask" names the question.
 ///
-/// # Errors If the question or its exercise is invalid: what is wrong, and where.
+/// # Errors
+/// If the question or its exercise is invalid: what is wrong, and where.
 pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String, BadInput> {
     let json = Json::parse_any_length(question)?;
     let root = Item::root(&json, ROOT);

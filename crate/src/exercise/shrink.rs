@@ -40,7 +40,8 @@ impl Schedule {
     /// The 1-based position of the first action that the goal does not need. Adds the events that it runs to
     /// `events`.
     ///
-    /// # Errors If that takes more events than any honest hand-in needs.
+    /// # Errors
+    /// If that takes more events than any honest hand-in needs.
     fn superfluous(
         &self,
         extension: &Extension,

@@ -51,7 +51,8 @@ enum Core {
 impl Loaded {
     /// A load before an election, with trace and checks or without.
     ///
-    /// # Errors Never, because the scenario is our own.
+    /// # Errors
+    /// Never, because the scenario is our own.
     #[wasm_bindgen(constructor)]
     pub fn new(in_flight: u32, puts: u32, alone: bool) -> Result<Self, JsValue> {
         let load = load(in_flight);
