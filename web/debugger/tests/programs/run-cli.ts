@@ -10,6 +10,18 @@ import { CLI } from './open-lab';
 
 await realCore();
 
+const ONE_PROCESSOR = "process.getBuiltinModule('os').availableParallelism = () => 1";
+
+/**
+ * These runs are too short to gain from optimized WebAssembly or from a second thread, which compiles everything again.
+ * `cli.test.ts`, `go-test.test.ts` and the tests of Ctrl+C start the command line with its defaults, in each language.
+ */
+const SHORT_RUN_FLAGS = [
+  '--no-wasm-inlining',
+  '--wasm-tiering-budget=200000000',
+  `--import=data:text/javascript,${ONE_PROCESSOR}`,
+];
+
 /** `check` prints only the top of some reports, and `search --json` prints no evidence. The saved run has all of it. */
 function expectConsistentFile(path: string): void {
   if (!existsSync(path)) return;
@@ -19,7 +31,7 @@ function expectConsistentFile(path: string): void {
 }
 
 export function runCli(args: string[], cwd: string, env: NodeJS.ProcessEnv = process.env) {
-  const ended = spawnSync(process.execPath, [CLI, ...args], { cwd, env, encoding: 'utf8' });
+  const ended = spawnSync(process.execPath, [...SHORT_RUN_FLAGS, CLI, ...args], { cwd, env, encoding: 'utf8' });
   expectConsistentOutput(ended.stdout);
 
   const out = args.includes('--out') ? args[args.indexOf('--out') + 1] : undefined;
