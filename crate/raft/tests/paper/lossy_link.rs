@@ -164,11 +164,11 @@ fn with_loss_a_leader_commits_about_as_much_as_in_release_1_5() {
 #[test]
 #[ignore = "the whole table has 120 rows"]
 fn that_holds_for_the_whole_table() {
-    let against_1_5 = median_and_worst(&all_rows(), RELEASE_1_5);
-    let against_1_6 = median_and_worst(&all_rows(), RELEASE_1_6);
-    eprintln!("The median and the worst row\nagainst 1.5: {against_1_5:.2?}\nagainst 1.6: {against_1_6:.2?}");
+    let (median, (worst, row)) = median_and_worst(&all_rows(), RELEASE_1_6);
+    eprintln!("Against 1.6: median {median:.2}, and {worst:.2} for {row:?}");
 
-    let (median, (worst, _)) = against_1_5;
+    let (median, (worst, row)) = median_and_worst(&all_rows(), RELEASE_1_5);
+    eprintln!("Against 1.5: median {median:.2}, and {worst:.2} for {row:?}");
     assert!(median >= 0.95 && worst >= 0.7);
 }
 
