@@ -35,12 +35,13 @@ export async function compareGrading(
   return comparison;
 }
 
-/** What to tell a teacher whose dropped file takes the place of this browser's version. */
-export function droppedFileWarning(file: string, comparison: Comparison): string | null {
+/** What to tell a teacher who has dropped a file, and also has a version in this browser. */
+export function droppedFileWarning(file: string, comparison: Comparison, isFileInUse = true): string | null {
   if (comparison === 'same') return null;
 
   const grades = comparison === 'different' ? 'grades' : 'may grade';
-  return `${file} ${grades} differently from this browser’s version, and the file is now in use.`;
+  const inUse = isFileInUse ? 'and the file is now in use' : 'which is in use again because you edited it';
+  return `${file} ${grades} differently from this browser’s version, ${inUse}.`;
 }
 
 /** The teacher's own tasks in the order of their IDs, each followed by its earlier versions. */

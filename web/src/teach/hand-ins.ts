@@ -13,7 +13,7 @@ import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
-import { courseFilesIn } from './course-files';
+import { courseFilesIn, type DroppedCourse } from './course-files';
 import { course, gradedIdentity, earlierTexts, isReadyHomework, results } from './graded-assignment';
 import { forgetTableChoices } from './grading-choices';
 import { judgeAll } from './judges';
@@ -96,6 +96,10 @@ export const regradeAfterEdits = (): (() => void) =>
     if (isOutdated.value && preparing.value === null) untracked(() => void judge());
   });
 
+/** The dropped assignment and tasks that an edit in the form has replaced since. */
+export const replacedCourse = signal<DroppedCourse | null>(null);
+export const replacedTasks = signal<ReadonlyMap<string, string>>(new Map());
+
 const formVersion = computed(() => ({ identity: knownIdentity(), tasks: tasksSetUp(bundled.value) }));
 let formBefore = { ...formVersion.peek(), bundled: bundled.peek() };
 
@@ -109,8 +113,14 @@ formVersion.subscribe(({ identity, tasks }) => {
 
   const edited = ownTexts(tasks).filter((text) => !ownTexts(before.tasks).includes(text));
   batch(() => {
-    if (course.value && identityOf(course.value) === identity) course.value = null;
-    own.value = new Map([...own.value].filter(([id]) => !edited.some((text) => nameOf(text)?.id === id)));
+    if (course.value && identityOf(course.value) === identity) {
+      replacedCourse.value = course.value;
+      course.value = null;
+    }
+
+    const replaced = new Map([...own.value].filter(([id]) => edited.some((text) => nameOf(text)?.id === id)));
+    replacedTasks.value = new Map([...replacedTasks.value, ...replaced]);
+    own.value = new Map([...own.value].filter(([id]) => !replaced.has(id)));
   });
 });
 
@@ -401,6 +411,8 @@ export function clear(): void {
     confirmed.value = new Set();
     progress.value = null;
     course.value = null;
+    replacedCourse.value = null;
+    replacedTasks.value = new Map();
     own.value = new Map();
     wrong.value = [];
     wrongSalt.value = null;

@@ -213,6 +213,7 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const before = assignmentInForm();
   openAssignment(identityOf(read));
   const replaced = assignmentInForm();
+  const savedBefore = version && lastSavedVersion(identityOf(read));
 
   const known = read.key === undefined ? '' : saltOf(read);
   const form = { ...formOf(read, all), identity: identityOf(read) };
@@ -229,6 +230,7 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
     remedy: {
       text: 'Undo',
       press() {
+        if (savedBefore) rememberSaved(savedBefore);
         switchTo(replaced);
         switchTo(before);
       },

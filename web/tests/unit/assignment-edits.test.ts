@@ -235,3 +235,33 @@ test('an outdated file of one task is noticed too', async () => {
   await addFiles([file]);
   expect(feedback.value?.warning).toContain('grades differently');
 });
+
+test.for([
+  ['assignment', () => saved, droppedAssignmentWarning],
+  ['task', () => new File([sealed({}, '')], 'old.exercise.json'), droppedTaskWarning],
+] as const)(
+  'a new title replaces a dropped %s with other keys, and the teacher is told',
+  async ([, file, warning]) => {
+    const keys = { ...KEYS, asks: KEYS.asks.with(1, { ...KEYS.asks[1]!, value: 40 }) };
+    await editTask({}, keys);
+    await drop(file());
+
+    await editTask({ title: 'The late one' }, keys);
+    expect(await warning()).toContain('this browser’s version, which is in use again');
+
+    await drop(file());
+    expect(await warning()).toContain('the file is now in use');
+
+    handIns.clear();
+    expect(await warning()).toBeNull();
+  },
+);
+
+test('Undo after an outdated file does not ask to save what was saved already', async () => {
+  await editKey(1, { value: 40 });
+  await saveCourse();
+
+  await addFiles([saved]);
+  feedback.value!.remedy!.press();
+  expect(await saveReminder()).toBeNull();
+});
