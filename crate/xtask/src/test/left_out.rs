@@ -22,20 +22,14 @@ const LEFT_OUT: &[LeftOut] = &[
     Tests("tests/install/install", "runs with the one line that the page shows"),
     // The playground's further screen sizes and themes, and its secondary flows.
     Files("tests/e2e", "adapted covers labels layout notices presenter screenshot still-layout tab-order"),
-    Files(
-        "tests/e2e",
-        "diagram export history linked reading replica sources timeline translation views what-if",
-    ),
+    Files("tests/e2e", "diagram export history linked reading replica sources timeline translation"),
     Tests("tests/e2e/access", "no violations on a desktop"),
     Tests("tests/e2e/access", "no violations in the state table"),
     Tests("tests/e2e/embed", "is shown at every size, beside each other panel"),
     // The debugger's variations. `pinned`, `go-pinned`, `go-test` and `real-time-check` still find a bug for each
     // protocol and language.
     Files("debugger/tests/e2e", "go lines loop own-program step-access workbench"),
-    Files(
-        "debugger/tests/programs",
-        "check counts like limits lines monitor page-tutorial search search-cli",
-    ),
+    Files("debugger/tests/programs", "check counts like limits lines monitor page-tutorial search"),
     Files("debugger/tests/programs", "kv kv-tested not-tried rawnode show stalls"),
     Files(
         "debugger/tests/programs",
