@@ -33,7 +33,7 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(
             found.numbers[0] < found.numbers[1]
                 && Rc::ptr_eq(first, author(said, found.numbers[1])?)
-                && said.text.contains(&first.to_string())
+                && names_op(said.text, first)
                 && requests.len() > 1
                 && has_session != said.text.contains("without a session")
                 && (!has_session || !said.cluster.blueprint().rules.on(Rule::ApplyOnce)),
@@ -181,6 +181,14 @@ fn author<'a>(said: &'a Said<'_>, index: u64) -> Option<&'a Rc<Op>> {
     };
     let Body::Request { op, .. } = &asked.envelope.body else { return None };
     Some(op)
+}
+
+/// An answer words a compare-and-set as the page does, and not as the trace does.
+fn names_op(text: &str, op: &Op) -> bool {
+    let Op::CompareAndSet { key, expect, value } = op else { return text.contains(&op.to_string()) };
+
+    let condition = if expect.is_empty() { "not set".to_owned() } else { format!("it is {expect}") };
+    text.contains(&format!("cas {key}={value} if {condition}"))
 }
 
 fn has_op(sent: &Sent, wanted: &Rc<Op>) -> bool {
