@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { brief, outcomeText, requestText } from '../../src/engine/playback/words';
 import type { HistoryOperation, KeyReport } from '../../src/engine/protocol';
 import { documentOf } from '../../src/panels/history/file';
 import { operationText, sentence, verdictOf } from '../../src/panels/history/describe';
@@ -34,6 +35,18 @@ describe('an operation in words', () => {
     expect(operationText({ ...put, op: 'append' })).toBe('append x+=3');
     expect(operationText({ ...put, op: 'delete' })).toBe('delete x');
     expect(operationText({ ...put, op: 'compare_and_set', expected: null })).toBe('cas x=3 if not set');
+  });
+
+  test.each([
+    [null, 'me', 'cas x=me if not set', 'failed: x was already set'],
+    ['me', '', 'cas x="" if it is me', 'failed: x was not "me"'],
+    ['not set', ' a', 'cas x=" a" if it is "not set"', 'failed: x was not "not set"'],
+  ])('spells a cas from %s as the core does, also in a playback', (expected, value, request, failure) => {
+    const cas = { op: 'compare_and_set', key: 'x', expected, value } as const;
+    const failed = { ...read, ...cas, outcome: 'fail' } as const;
+    expect(sentence(failed, null, false)).toBe(`C2 ${request}, sent at 1.0 ms, failed after 4.20 ms.`);
+    expect(requestText(cas)).toBe(request);
+    expect(outcomeText(cas, { type: 'answer', at: 0, id: 0, outcome: 'fail' }, brief)).toBe(failure);
   });
 
   test('shortens the course’s keys to their prefixes', () => {

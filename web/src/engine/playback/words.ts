@@ -1,4 +1,5 @@
 /** How the stage and the lists word the requests, answers and log entries of a playback. */
+import { casFailureText, casText, labelOf, NOT_SET, type Shorten } from '../request-words';
 import type { EventOf } from './events';
 
 /** The course's keys and values have 32 characters, of which a few tell them apart. Appends differ at their end. */
@@ -11,8 +12,6 @@ export function brief(text: string, most = 24): string {
 /** The stage has little room, so it also leaves out the semicolon that ends each value of a service's clerks. */
 export const onStage = (text: string): string => brief(text, 9).replace(/(?<=v\d+);$/, '');
 
-type Shorten = (text: string) => string;
-
 /** The values of a service's clerks end in a semicolon, which can stand in for the comma. */
 const followedBy = (value: string, more: string): string =>
   `${value}${value.endsWith(';') ? '' : ','} ${more}`;
@@ -20,15 +19,23 @@ const followedBy = (value: string, more: string): string =>
 export const withVersion = (value: string, version: number | undefined): string =>
   version === undefined ? value : followedBy(value, `version ${version}`);
 
-export type Asked = Pick<EventOf<'request'>, 'op' | 'key' | 'value' | 'version' | 'call'>;
+export type Asked = Pick<EventOf<'request'>, 'op' | 'key' | 'value' | 'expected' | 'version' | 'call'>;
+
+const comparesValues = ({ op, version, call }: Asked): boolean =>
+  op === 'compare_and_set' && version === undefined && call === undefined;
 
 /** "put x=1", "get x", "put x=v3; if version 2", "Start v1". */
-export function requestText({ op, key, value, version, call }: Asked, shorten: Shorten = brief): string {
+export function requestText(request: Asked, shorten: Shorten = brief): string {
+  if (comparesValues(request)) return casText(request, shorten);
+
+  const { op, key, value, version, call } = request;
   if (call !== undefined) return `${call} ${shorten(value ?? key)}`;
-  const subject = value === undefined ? shorten(key) : `${shorten(key)}=${shorten(value)}`;
+
+  const name = labelOf(key, shorten);
+  const subject = value === undefined ? name : `${name}=${labelOf(value, shorten)}`;
   // For the checker, a Put with a version is a compare-and-set.
   if (version !== undefined) return followedBy(`put ${subject}`, `if version ${version}`);
-  return `${op === 'compare_and_set' ? 'cas' : op} ${subject}`;
+  return `${op} ${subject}`;
 }
 
 /** "x is 1". */
@@ -42,11 +49,12 @@ export function outcomeText(request: Asked, answer: EventOf<'answer'> | undefine
 
   const { outcome, value, version, error } = answer;
   if (error !== undefined) return error;
-  if (outcome !== 'ok') return outcome === 'unknown' ? 'no answer' : 'failed';
+  if (outcome === 'unknown') return 'no answer';
+  if (outcome === 'fail') return comparesValues(request) ? casFailureText(request, shorten) : 'failed';
 
   if (request.op !== 'get') return 'ok';
-  if (value) return withVersion(shorten(value), version);
-  return request.call === undefined ? 'not set' : 'ok';
+  if (value) return withVersion(labelOf(value, shorten), version);
+  return request.call === undefined ? NOT_SET : 'ok';
 }
 
 /** Without the ellipsis, a cut value would read as another value. */

@@ -1,4 +1,5 @@
 import type { HistoryOperation, KeyReport, LinearizabilityReport } from '../../engine/protocol';
+import { casText, labelOf, NOT_SET } from '../../engine/request-words';
 import { count, duration, ms, plural } from '../../ui/format';
 import { shownName } from '../../state/run';
 
@@ -12,11 +13,11 @@ function short(text: string): string {
 /** Jepsen's clients are bare numbers, which would not read as names in a sentence. */
 export const clientText = (key: string): string => shownName(key).replace(/^\d+$/, 'client $&');
 
-const or = (value: string | null | undefined): string => (value ? short(value) : 'not set');
+const or = (value: string | null | undefined): string => (value ? labelOf(value, short) : NOT_SET);
 
 /** "put x=3", "get x → 3": the request and, for a get, its result. */
 export function operationText({ op, key, value, expected, result, outcome }: HistoryOperation): string {
-  const name = key === '' ? 'register' : short(key);
+  const name = key === '' ? 'register' : labelOf(key, short);
   switch (op) {
     case 'get':
       return outcome === 'ok' ? `get ${name} → ${or(result)}` : `get ${name}`;
@@ -27,7 +28,7 @@ export function operationText({ op, key, value, expected, result, outcome }: His
     case 'delete':
       return `delete ${name}`;
     case 'compare_and_set':
-      return `cas ${name}=${value ? short(value) : '""'} if ${expected ? `it is ${short(expected)}` : 'not set'}`;
+      return casText({ key: key || name, value, expected }, short);
   }
 }
 
@@ -42,7 +43,7 @@ export function sentence(operation: HistoryOperation, point: number | null, misp
   const answer =
     returned === null
       ? 'no answer: it may or may not have taken effect'
-      : `${outcome} after ${duration(returned - invoked)}`;
+      : `${outcome === 'fail' ? 'failed' : outcome} after ${duration(returned - invoked)}`;
   const effect = point === null ? '' : `; takes effect at ${ms(point)} ms`;
   const wrong = misplaced ? '; it fits no valid order' : '';
   return `${clientText(client)} ${operationText(operation)}, sent at ${ms(invoked)} ms, ${answer}${effect}${wrong}.`;
