@@ -1,6 +1,6 @@
 /** Lines of the command field, from their text to the run's actions. */
 import { describe, expect, test } from 'vitest';
-import { parseRequest } from '../../src/panels/command/parse';
+import { parseRequest, typed } from '../../src/panels/command/parse';
 import { FREE_PLAY, newRun } from '../../src/state/scenarios';
 import { randomBelow, seeds } from './random';
 import { realPage } from './real-page';
@@ -88,6 +88,10 @@ test.each([
   [`put x ${'色'.repeat(3334)}`, /10,000 bytes/],
 ])('mistake %#', (line, sentence) => {
   expect(parseRequest(line)).toMatch(sentence);
+});
+
+test.each(['-v', '--all', '—x', '-5'])('an example with the key %s can be sent', (key) => {
+  expect(parseRequest(`get ${typed(key)}`)).toMatchObject({ key });
 });
 
 test.each(seeds(4))('any text in quotes reaches the request unchanged, with seed %i', async (seed) => {

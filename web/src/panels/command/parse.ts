@@ -51,9 +51,9 @@ export function parseRequest(line: string): Request | string {
   }
 }
 
-/** Writes a key or a value so that `parseRequest` reads it back. */
+/** Writes a key or a value so that `parseRequest` reads it back, and does not take it for a flag. */
 export const typed = (text: string): string =>
-  /^[^\s"“”„'‘’‚=＝]+$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`;
+  /^(?![-–—]\D)[^\s"“”„'‘’‚=＝]+$/.test(text) ? text : `"${text.replaceAll('"', '""')}"`;
 
 function operationOf(command: string): Op {
   const verb = /^\S*/.exec(command)![0];
