@@ -185,17 +185,17 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
     expect(truths).toHaveLength(targets.length);
 
     // The cluster is idle now.
-    const stage = labelsOf(page.look().frame, LAPTOP);
-    expect(labelProblems(stage)).toEqual([]);
-    for (const [nth, client] of CLIENTS.entries()) {
-      const drawn = textsIn(stage.cards.find(({ id }) => id === `client-${nth}`)?.shapes ?? []);
-      const lastThree = knownTo(client, page.look().frame, truths).slice(-3);
-      expect(drawn).toEqual(
-        lastThree.flatMap(({ prefix, op, result }) => [
-          expect.toBeOneOf([prefix + op, op]) as string,
-          result,
-        ]),
-      );
+    for (const view of ['ring', 'table'] as const) {
+      const stage = labelsOf(page.look().frame, LAPTOP, { view });
+      expect(labelProblems(stage)).toEqual([]);
+      for (const [nth, client] of CLIENTS.entries()) {
+        const drawn = textsIn(stage.cards.find(({ id }) => id === `client-${nth}`)?.shapes ?? []);
+        const lastThree = knownTo(client, page.look().frame, truths).slice(-3);
+
+        // A narrow bubble wraps its rows, and may leave out their prefixes.
+        const rows = lastThree.map(({ prefix, op, result }) => `(?:${prefix})?${op} ${result}`);
+        expect(drawn.join(' '), `${client} in the ${view}`).toMatch(new RegExp(`^${rows.join(' ')}$`));
+      }
     }
 
     for (const frame of new Set(page.pictures.map((picture) => picture.frame))) {

@@ -72,8 +72,10 @@ export function spokenRow({ op, result, stale }: RequestRow): string {
 const COLUMNS = [
   { request: 240, result: 240 },
   { request: 165, result: 205 },
-  { request: 125, result: 170 },
 ];
+
+/** These cut the condition of most compare-and-sets. */
+const NARROW_COLUMNS = { request: 125, result: 170 };
 
 /** The most width of a request above its result, and the most lines of each. */
 const STACKS = [
@@ -86,15 +88,22 @@ const STACKS = [
   { width: 56, request: 1, result: 1 },
 ];
 
+/** The room at the left of a table is narrow, but has the height for several requests. */
+const TALL_STACK = { width: 150, request: 2, result: 2 };
+
 /** From the most detail to the least. A form is drawn only if those before it have found no place. */
-export function* drawBubbles({ recent, current }: BubbleLook): Generator<Drawing> {
-  if (recent.length > 1) for (const widest of COLUMNS) yield sideBySide(recent, widest);
+export function* drawBubbles({ recent, current }: BubbleLook, mayBeTall: boolean): Generator<Drawing> {
+  if (recent.length > 1) {
+    for (const widest of COLUMNS) yield sideBySide(recent, widest);
+    if (mayBeTall) yield stacked(recent, TALL_STACK);
+    yield sideBySide(recent, NARROW_COLUMNS);
+  }
   yield sideBySide([current], COLUMNS[0]!);
 
   // A short row looks the same in several of these, and its places need only one try.
   let last: Drawing | undefined;
   for (const most of STACKS) {
-    const next = stacked(current, most);
+    const next = stacked([current], most);
     if (next.width !== last?.width || next.height !== last.height) yield next;
     last = next;
   }
@@ -112,16 +121,22 @@ function sideBySide(rows: BubbleRow[], widest: (typeof COLUMNS)[number]): Drawin
   return framed(indent + SIGN + widthOf(results, RESULT), rows.length, toneOf(rows), shapes);
 }
 
-function stacked(row: BubbleRow, most: (typeof STACKS)[number]): Drawing {
-  const request = requestLines(row, most.width, most.request);
-  const result = linesOf(row.result, RESULT, most.width - SIGN, most.result);
+function stacked(rows: BubbleRow[], most: (typeof STACKS)[number]): Drawing {
+  const shapes: Shape[] = [];
+  let width = 0;
+  let lines = 0;
 
-  const shapes = [
-    ...request.map((text, line) => textAt(0, line, text, REQUEST, 'ink')),
-    ...resultShapes(row, result, 0, request.length),
-  ];
-  const width = Math.max(widthOf(request, REQUEST), SIGN + widthOf(result, RESULT));
-  return framed(width, request.length + result.length, toneOf([row]), shapes);
+  for (const row of rows) {
+    const request = requestLines(row, most.width, most.request);
+    const result = linesOf(row.result, RESULT, most.width - SIGN, most.result);
+
+    for (const [nth, text] of request.entries()) shapes.push(textAt(0, lines + nth, text, REQUEST, 'ink'));
+    shapes.push(...resultShapes(row, result, 0, lines + request.length));
+
+    width = Math.max(width, widthOf(request, REQUEST), SIGN + widthOf(result, RESULT));
+    lines += request.length + result.length;
+  }
+  return framed(width, lines, toneOf(rows), shapes);
 }
 
 function requestLines({ prefix, request }: BubbleRow, width: number, count: number): string[] {

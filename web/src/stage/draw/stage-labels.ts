@@ -462,7 +462,7 @@ function bubblePlaces(
   layout: Layout,
 ): StageLabel['places'] {
   return function* () {
-    for (const bubble of drawBubbles(look)) {
+    for (const bubble of drawBubbles(look, layout.trays?.view === 'table')) {
       const drawing = enlarged(bubble, cardScale(layout));
       for (const box of boxesFor(drawing)) yield placedAt(box, drawing);
     }

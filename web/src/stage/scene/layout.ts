@@ -565,6 +565,10 @@ const ROW_WITH_TERM = 64;
 
 const SCROLLBAR = 8;
 
+/** A second client's bubble lies above the table. It gets room for three requests if the rows stay this tall. */
+const ROW_BELOW_BUBBLE = 80;
+const BUBBLE_ROW = 74;
+
 /** The room at the left of a table and at its right: a share of the stage's width, within limits. */
 const ARCS = { share: 0.17, least: 56, most: 230 };
 const LABELS = { share: 0.21, least: 150, most: 280 };
@@ -604,7 +608,13 @@ function tableOf(stage: StageSize, cast: Cast): Layout | undefined {
   // In a figure of the paper, a client has no card, and needs less room.
   const hasFreeCorner = cast.hasLetters ? !isNarrow : room.width >= 1000;
   const hasClientRow = cast.clients > (hasFreeCorner ? 1 : 0);
-  const usualHead = 24 + (hasClientRow ? clientRows(room, cast.clients) * CLIENT_PITCH.y : 0);
+  const clientHead = hasClientRow ? clientRows(room, cast.clients) * CLIENT_PITCH.y : 0;
+  const hasRoomForBubble =
+    hasFreeCorner &&
+    cast.clients === 2 &&
+    !cast.hasLetters &&
+    room.height - 24 - BUBBLE_ROW - SCROLLBAR >= cast.replicas * ROW_BELOW_BUBBLE;
+  const usualHead = 24 + (hasRoomForBubble ? BUBBLE_ROW : clientHead);
   const hasMarkerKey = cast.hasMarkers === true && room.height - usualHead < cast.replicas * LOWEST_NAMED_ROW;
   const head = usualHead + (hasMarkerKey ? 12 : 0);
   if (cast.scrolls) room.height -= clamp(room.height - head - cast.replicas * LOWEST_ROW, 0, SCROLLBAR);
