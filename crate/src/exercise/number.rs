@@ -1,7 +1,7 @@
 //! Reads a number as people type it, for a teacher's questions and for predictions.
 //!
 //! The page's fields need an answer at once, so `web/src/share/typed-number.ts` reads numbers too.
-//! `web/tests/unit/typed-number.test.ts` checks that both agree.
+//! `web/tests/unit/share/typed-number.test.ts` checks that both agree.
 
 /// The zero of each script's digits: Arabic, Persian, N'Ko, the scripts of India and Sri Lanka, Thai, Lao, Tibetan,
 /// Myanmar, Shan, Khmer and Mongolian. Unicode puts the other nine digits right after it.

@@ -1,6 +1,6 @@
 /**
  * Earlier texts of bundled scenarios. Links and files name such a scenario by its id, and must replay with the text of their
- * time; the hash of the run shows which one that is. `tests/unit/earlier.test.ts` fails if a scenario's run changes and its old
+ * time; the hash of the run shows which one that is. `tests/unit/share/earlier.test.ts` fails if a scenario's run changes and its old
  * text is not here.
  */
 const files = import.meta.glob<string>('./earlier/*.json', {

@@ -1,6 +1,6 @@
 /**
  * Reads a number as people type it, for every field and table of grading. `crate/src/exercise/number.rs` does the same
- * for students' answers and explains the characters. `tests/unit/typed-number.test.ts` checks that both agree.
+ * for students' answers and explains the characters. `tests/unit/share/typed-number.test.ts` checks that both agree.
  */
 
 const ZEROS = [

@@ -31,7 +31,11 @@ function expectConsistentFile(path: string): void {
 }
 
 export function runCli(args: string[], cwd: string, env: NodeJS.ProcessEnv = process.env) {
-  const ended = spawnSync(process.execPath, [...SHORT_RUN_FLAGS, CLI, ...args], { cwd, env, encoding: 'utf8' });
+  const ended = spawnSync(process.execPath, [...SHORT_RUN_FLAGS, CLI, ...args], {
+    cwd,
+    env,
+    encoding: 'utf8',
+  });
   expectConsistentOutput(ended.stdout);
 
   const out = args.includes('--out') ? args[args.indexOf('--out') + 1] : undefined;

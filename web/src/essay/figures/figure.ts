@@ -13,7 +13,7 @@
  *    and adjust the minutes there so that they still add up to 90.
  * 3. For a prediction, give the figure a `pause`, and give its block `given`, `ask`, `yes`, `no` and `why`.
  *    Outside chapters 4 to 8, it also needs a new `id` and a `recap`. List it under `COMPARED` in
- *    `web/tests/unit/essay-figures.test.ts`.
+ *    `web/tests/unit/lessons/essay-figures.test.ts`.
  * 4. Translate what you changed in `text/essay.md`, `text/words.json` and the glossary.
  *
  * The words within the picture are translated in `web/translations/zh/scene.json`.
@@ -31,7 +31,7 @@ export type Layer = 'timers' | 'terms' | 'logs' | 'disks';
 
 /**
  * What holds at the end of a step, by replica or client. Each text is a list of facts with commas between them,
- * such as "leader, term 2, x=B, log A1 B2, commit 2" or "ok". `tests/unit/essay-figures.test.ts` checks them.
+ * such as "leader, term 2, x=B, log A1 B2, commit 2" or "ok". `tests/unit/lessons/essay-figures.test.ts` checks them.
  */
 export type Claim = Record<string, string>;
 

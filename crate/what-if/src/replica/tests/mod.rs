@@ -386,7 +386,7 @@ fn answers_that_the_controls_cannot_give_are_refused() {
 }
 
 /// Stored assignments hold only an id, so no line may ever change. `RECORD=1` writes the file, and
-/// `web/tests/unit/replica-set.test.ts` checks it in WebAssembly.
+/// `web/tests/unit/lessons/replica-set.test.ts` checks it in WebAssembly.
 #[test]
 fn version_1_gives_the_same_cases_and_grades_in_every_release() {
     // The seeds are those of an assignment without a salt, from another implementation of HMAC-SHA-256.

@@ -1,6 +1,6 @@
 //! A learner who follows one of these wrong rules does not earn its chapter's mark.
 //!
-//! A mark needs a right answer for every branch of the chapter, which `web/tests/unit/replica.test.ts` checks over 100
+//! A mark needs a right answer for every branch of the chapter, which `web/tests/unit/lessons/replica.test.ts` checks over 100
 //! cases. So each wrong Raft must fail one of those branches with every seed. To try another, add a row to a table.
 
 use super::super::answer::Outcome;

@@ -1,0 +1,72 @@
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+
+interface Rules {
+  LAYERS: string[];
+  DEBUGGER_ENTRIES: string[];
+  default: { rules: Record<string, { create(context: object): Record<string, (node: object) => void> }> };
+}
+
+const rules = (await import(new URL('../../../build/config/lint-rules.mjs', import.meta.url).href)) as Rules;
+
+/** What the lint says of an import in a file of `web`. */
+function lint(file: string, path: string, kind = 'ImportDeclaration', rule = 'layers'): string[] {
+  const said: string[] = [];
+  const report = ({ message }: { message: string }) => said.push(message);
+  const visitor = rules.default.rules[rule]!.create({ filename: `/a/web/src/web/${file}`, report });
+  (visitor['Program'] ?? visitor[kind])?.({ source: { value: path } });
+  return said;
+}
+
+test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower layers', (kind) => {
+  expect(lint('src/panels/share/address.ts', '../../teach/teach', kind)).toEqual([
+    'panels must not import teach.',
+  ]);
+  expect(lint('src/teach/course-files.ts', '../../cli/files', kind)).toEqual(['teach must not import cli.']);
+  expect(lint('src/engine/queue.ts', '../adopt', kind)).toEqual(['engine must not import ui.']);
+  expect(lint('debugger/workbench/open.ts', '../../src/panels/view', kind)).toEqual([]);
+  expect(lint('cli/main.ts', '../src/state/run', kind)).toEqual(['cli must not import state.']);
+  expect(lint('debugger/runtimes/driver.ts', '../../src/state/run', kind)).toEqual([
+    'debugger/runtimes must not import state.',
+  ]);
+  expect(lint('debugger/runtimes/driver.ts', '../grading/report', kind)).toEqual([
+    'debugger/runtimes must not import debugger/grading.',
+  ]);
+  // A subfolder may have the name of a layer.
+  expect(lint('src/panels/files.ts', './sources/../share/opening', kind)).toEqual([]);
+});
+
+test('a panel may draw a scene, but not reach the running stage', () => {
+  expect(lint('src/panels/any.ts', '../stage/scene/resting')).toEqual([]);
+  expect(lint('src/panels/any.ts', '../stage/view/stage-view')).toEqual(['panels must not import stage.']);
+  expect(lint('src/state/any.ts', '../stage/scene/resting')).toEqual(['state must not import stage.']);
+});
+
+test('an unknown folder is an error', () => {
+  expect(lint('src/helpers/any.ts', 'preact')).toEqual([expect.stringMatching(/^helpers is not a layer/)]);
+});
+
+test.each(['ImportDeclaration', 'ImportExpression'])(
+  'only an entry file has an %s of the debugger',
+  (kind) => {
+    const said = (file: string, path: string) => lint(file, path, kind, 'debugger-entries');
+    const refused = [expect.stringMatching(/^Only these files may import the debugger/)];
+
+    expect(said('src/engine/queue.ts', '../../debugger/runtimes/driver')).toEqual(refused);
+    expect(said('tests/unit/any.test.ts', '../../debugger/page')).toEqual(refused);
+    expect(said('build/manual/pages.ts', '../../debugger/build/flaky-lab.ts')).toEqual(refused);
+    expect(said('src/main.tsx', '../debugger/page')).toEqual([]);
+    expect(said('debugger/page.ts', './workbench/open')).toEqual([]);
+  },
+);
+
+test('the map of the code lists the layers in their order, and the entry files', () => {
+  const map = readFileSync(new URL('../../../../crate/ARCHITECTURE.md', import.meta.url), 'utf8');
+  const [table] = /^\| `web\/src` .*?\n\n/ms.exec(map)!;
+  const listed = table
+    .split('\n')
+    .flatMap((row) => row.split('|')[1]?.match(/(?<=`|`\.\.\/)[\w-]+(?=`)/g) ?? []);
+
+  expect([...listed, 'main']).toEqual(rules.LAYERS);
+  for (const entry of rules.DEBUGGER_ENTRIES) expect(map).toContain(`\`${entry}\``);
+});

@@ -1,0 +1,103 @@
+import { expect, test, vi } from 'vitest';
+import type { ExerciseQuestion, Judgement } from '../../../src/engine/exercise-protocol';
+import type { Settings } from '../../../src/engine/protocol';
+import type { CurrentExercise } from '../../../src/lessons/state/current';
+
+/** Resolves the page's latest request for a verdict. */
+const judging = vi.hoisted((): { ends: (verdict: unknown) => void } => ({ ends: () => undefined }));
+
+vi.mock('../../../src/lessons/exercise/examiner', () => ({
+  examine: ({ ask }: ExerciseQuestion) =>
+    ask === 'judge' ? new Promise((ends) => (judging.ends = ends)) : Promise.resolve('{}'),
+}));
+
+test('a verdict is shown only if nothing else was chosen since', async () => {
+  vi.stubGlobal('requestAnimationFrame', () => 0);
+  vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
+  const { check, tuning, judgement, watchExercise } = await import('../exercise-modules');
+  const { exercise } = await import('../../../src/lessons/state/current');
+  const tuned = { id: 'tuned', title: 'Tuned', kind: 'tune', scenario: '{}', of: { exercise: 'tuned' } };
+  const at = tuned as unknown as CurrentExercise;
+  const verdict = { verdict: 'unsolved', parts: [] } as unknown as Judgement;
+  exercise.value = at;
+  const end = watchExercise(at);
+  for (const changes of [false, true]) {
+    const checked = check(at);
+    await new Promise((resolve) => setImmediate(resolve));
+    if (changes) tuning.value = { election_timeout_ms: [300, 600], heartbeat_ms: 50 };
+    judging.ends(verdict);
+    await checked;
+    expect(judgement.value).toEqual(changes ? null : verdict);
+  }
+  end();
+});
+
+test('saving a hand-in reports the unmet parts, from the file or else from the page', async () => {
+  const { judgement, namedRule, goalProgress } = await import('../exercise-modules');
+  const { countUnmet } = await import('../../../src/lessons/exercise/submit-exercise');
+  const at = { goal: ['one', 'two', 'three'] } as CurrentExercise;
+  judgement.value = null;
+  expect(countUnmet(at, '{ "claim": [true, false, false] }')).toBe(2);
+  expect(countUnmet(at, '{}'), 'nothing is known').toBe(0);
+  goalProgress.value = { met: [true, false], idle: [false, false], used: 0, refused: null, complete: true };
+  expect(countUnmet(at, '{}'), 'the third is for the teacher to tell').toBe(1);
+  const bug = { ...at, kind: 'bug' } as CurrentExercise;
+  expect(countUnmet(bug, '{}'), 'but that no rule is named is known').toBe(2);
+  namedRule.value = 'VoteOncePerTerm';
+  expect(countUnmet(bug, '{}')).toBe(1);
+});
+
+test('a numeric question needs a number as its answer', async () => {
+  const exercise = await import('../exercise-modules');
+  const term = { id: 'term', kind: 'a number' };
+  const open = (said: string): boolean => {
+    exercise.answers.value = { term: said };
+    return !exercise.isAnswered(term);
+  };
+  expect(['', 'term 3', 'three', '3', '0', 'none'].map(open)).toEqual([
+    true,
+    true,
+    true,
+    false,
+    false,
+    false,
+  ]);
+  exercise.answers.value = { term: 'term 3' };
+  expect(exercise.answerError(term)).toMatch(/^Enter a number/);
+});
+
+/** An exercise whose run is on the stage. */
+async function begins(id: string, given: object): Promise<CurrentExercise> {
+  const { stage } = await import('../exercise-modules');
+  const { exercise } = await import('../../../src/lessons/state/current');
+  const run = await import('../../../src/state/run');
+  const at = { id, title: id, kind: 'schedule', scenario: '{}', of: { exercise: id, tag: 'ada' }, ...given };
+  exercise.value = at as unknown as CurrentExercise;
+  run.scenarioText.value = stage.value;
+  run.settings.value = { seed: 1 } as Settings;
+  return exercise.value;
+}
+
+test('a secret rule is hidden in its run, but not in the next exercise’s', async () => {
+  const run = await import('../../../src/state/run');
+  await begins('bug', { kind: 'bug' });
+  expect(run.hidesRules.value).toBe(true);
+  await begins('next', {});
+  expect(run.hidesRules.value).toBe(false);
+});
+
+test('a solved hand-in marks its exercise, unless only the teacher can judge it', async () => {
+  const { judge, canJudgeLocally } = await import('../exercise-modules');
+  const { isSolved } = await import('../../../src/lessons/state/progress');
+  const at = await begins('handed-in', {});
+  const mark = () => isSolved({ exercise: 'handed-in', kind: 'schedule' });
+  for (const verdict of ['unsolved', 'solved']) {
+    const judged = judge(at, '{}');
+    judging.ends({ verdict, parts: [] });
+    await judged;
+    expect(mark()).toBe(verdict === 'solved');
+  }
+  expect(canJudgeLocally(await begins('bug', { kind: 'bug' }))).toBe(true);
+  const ofCourse = await begins('bug', { kind: 'bug', of: { exercise: 'bug', key: 'a' } });
+  expect(canJudgeLocally(ofCourse)).toBe(false);
+});

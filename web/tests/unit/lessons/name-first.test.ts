@@ -1,0 +1,33 @@
+/** Exercises whose run depends on the student's name. */
+import { expect, test, vi } from 'vitest';
+import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/ask-exercise';
+import { realPage } from '../real-page';
+
+vi.mock('../../../src/lessons/exercise/examiner', () => ({
+  examine: (question: ExerciseQuestion) => Promise.resolve(askExercise(question)),
+}));
+
+test('the name is asked for first, and changing it after answering needs confirmation', async () => {
+  await realPage();
+  const exercise = await import('../exercise-modules');
+  await exercise.beginExercise({ exercise: 'who-wins', key: '0'.repeat(64) });
+  const { exercise: at } = await import('../../../src/lessons/state/current');
+  const { tag } = await import('../../../src/lessons/state/current');
+  const { answers, awaitsName, setName } = exercise;
+  const { pendingName } = await import('../../../src/lessons/answers/people');
+  expect(awaitsName(at.value!)).toBe(true);
+  await setName('ada');
+  expect(awaitsName(at.value!)).toBe(false);
+  await setName('bob');
+  expect([at.value!.of.tag, pendingName.value], 'nothing is lost yet').toEqual(['bob', null]);
+
+  const hers = at.value;
+  answers.value = { term: '3' };
+  await setName('ada');
+  expect([at.value, tag.value, pendingName.value]).toEqual([hers, 'bob', 'ada']);
+  await setName('bob');
+  expect([at.value, answers.value, pendingName.value]).toEqual([hers, { term: '3' }, null]);
+  await setName('ada', true);
+  expect([at.value!.of.tag, answers.value, pendingName.value]).toEqual(['ada', {}, null]);
+});

@@ -1,0 +1,63 @@
+/** A playback infers from messages what a leader counts. The live run reads that from the leader, so it checks the inference. */
+import { expect, test } from 'vitest';
+import { rpcOf } from '../../../src/engine/playback/guessed-rpc';
+import { mechanismsAt } from '../../../src/engine/playback/mechanisms/mechanisms';
+import { Tape } from '../../../src/engine/playback/tape';
+import { Queue } from '../../../src/engine/queue';
+import { Session } from '../../../src/engine/session';
+import { playbackOfRun } from '../../../src/sources/own-run';
+import { scenarios } from '../../../src/state/scenario-list';
+import { realCore } from '../real-core';
+import { frameOf } from '../replies';
+
+const END = 1_500_000;
+const MOMENTS = 60;
+
+const instance = (await realCore())();
+
+function exported(text: string): Tape {
+  const core = instance.open(text, undefined);
+  core.keep_journal('ndjson');
+  const queue = new Queue(core, instance.memory);
+  const { header, events } = playbackOfRun(core, () => queue.runUntil(END, 1), END);
+  core.free();
+  return new Tape(header, events);
+}
+
+// The inference assumes Raft's rules.
+const all = await Promise.all(scenarios.map(async ({ id, load }) => ({ id, text: await load() })));
+const withAllRules = all.filter(({ text }) => {
+  const core = instance.open(text, undefined);
+  const { rules } = core.settings();
+  core.free();
+  return rules.every(({ on }) => on);
+});
+
+/** A playback shows no count after a duplicated reply, or without any message. */
+const WITH_FEWER_NOTES = ['lossy-network', 'etcd-lone-member-fixed'];
+
+test('each bundled run has the same commit notes live and as a playback', () => {
+  const session = new Session(
+    () => instance,
+    () => 0,
+  );
+  const states = new Set<string>();
+  for (const { id, text } of withAllRules) {
+    const tape = exported(text);
+    expect(tape.messages.filter(({ event }) => rpcOf(event) !== event.rpc)).toEqual([]);
+
+    session.answer({ type: 'open', text });
+    // The live run pauses at a violation, before the other events of that instant.
+    const end = tape.violations[0]?.at ?? END;
+    const times = [...new Set(tape.events.map(({ at }) => at))].filter((at) => at < end);
+    const stride = Math.ceil(times.length / MOMENTS);
+    for (const to of times.filter((_, nth) => nth % stride === 0)) {
+      const { commits: shown = [] } = mechanismsAt(tape, to);
+      let live = frameOf(session.answer({ type: 'advance', to })).mechanisms?.commits ?? [];
+      if (WITH_FEWER_NOTES.includes(id) && shown.length === 0) live = [];
+      expect({ id, to, notes: new Set(shown) }).toEqual({ id, to, notes: new Set(live) });
+      for (const { state } of shown) states.add(state);
+    }
+  }
+  expect(states).toEqual(new Set(['counting', 'committed', 'earlier-term']));
+}, 120_000);

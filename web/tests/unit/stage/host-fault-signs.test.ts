@@ -1,0 +1,42 @@
+/** Every fault of a host shows on the timeline and on the stage. `crate/src/wasm/hosts.rs` chooses how. */
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { MARK, MARKED } from '../../../src/engine/marks';
+import { REPLICA } from '../../../src/engine/protocol';
+import { Session } from '../../../src/engine/session';
+import { realCore } from '../real-core';
+import { frameOf } from '../replies';
+
+const load = await realCore();
+
+const TYPES = readFileSync(new URL('../../../src/engine/pkg/raft_playground.d.ts', import.meta.url), 'utf8');
+const DECLARATION = /export type HostFault =.*?\};$/ms.exec(TYPES)![0];
+const NAMES = [...DECLARATION.matchAll(/do: '(\w+)'/g)].map((match) => match[1]!);
+
+/** Some faults apply only after another action, or with a further key. */
+const BEFORE: Record<string, string> = { resume: 'pause', rejoin: 'remove' };
+const KEYS: Record<string, object> = { clock: { rate: 2 } };
+
+const WITHOUT_MARK = ['backup'];
+const WITHOUT_NOTE = ['backup', 'resume', 'rejoin'];
+
+test.each(NAMES)('%s has a mark, and a note while it lasts', (name) => {
+  const actions = [
+    { at_ms: 1, do: 'time_out', replica: 'S1' },
+    ...(BEFORE[name] ? [{ at_ms: 480, do: BEFORE[name], replica: 'S3' }] : []),
+    { at_ms: 600, do: name, replica: 'S3', ...KEYS[name] },
+  ];
+  const session = new Session(load, () => 0);
+  session.answer({ type: 'open', text: JSON.stringify({ replicas: 3, actions }) });
+  const frame = frameOf(session.answer({ type: 'advance', to: 601_000 }));
+
+  const reply = session.answer({ type: 'timeline' });
+  const marks = reply.type === 'timeline' ? [...reply.timeline.branches[0]!.marks] : [];
+  const hasMark = marks.some(
+    (what, nth) =>
+      nth % MARK.STRIDE === MARK.WHAT && what >= MARKED.PAUSE && marks[nth + MARK.AT] === 600_000,
+  );
+
+  expect(hasMark).toBe(!WITHOUT_MARK.includes(name));
+  expect(frame.replicas[2 * REPLICA.STRIDE + REPLICA.NOTE] !== 0).toBe(!WITHOUT_NOTE.includes(name));
+});
