@@ -56,6 +56,8 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await exercise(she).getByText(': true for now').waitFor();
   await she.picks('Network', 'Heal all');
   await she.standsStill();
+  // Her last key went into the field, so an action with the mouse returns the focus there.
+  await she.stage.focus();
   await stepsUntil(she, async () => (await met(she).count()) === 4);
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();

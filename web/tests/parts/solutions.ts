@@ -30,6 +30,8 @@ const meets = (she: Person, parts: number) => async (): Promise<boolean> =>
 export async function puts(she: Person, to: string, value: string): Promise<void> {
   await she.asks(`to ${to}: put x ${value}`);
   await she.standsStill();
+  // The field keeps the focus after Send, so a shortcut would be typed into it.
+  await she.stage.focus();
 }
 
 export async function stopsTheCluster(she: Person): Promise<void> {
