@@ -3,7 +3,7 @@ import { Session } from '../../src/engine/session';
 import { readLink } from '../../src/share/link';
 import { realCore } from '../unit/real-core';
 
-const session = new Session(await realCore());
+const loadCore = await realCore();
 
 /** The hash that the page's engine reaches with a cluster's link, which must open the history. */
 export async function hashOfLink(link: string): Promise<string> {
@@ -11,6 +11,8 @@ export async function hashOfLink(link: string): Promise<string> {
   if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
   expect(run.view).toEqual({ foot: 'history' });
 
+  // Test files share this module. A session from an earlier file would use a core that another file has replaced.
+  const session = new Session(loadCore);
   const { scenario, seed, actions, moment } = run;
   session.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
   const reply = session.answer({ type: 'go', processed: moment.processed });
