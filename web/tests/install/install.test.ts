@@ -324,8 +324,11 @@ describe('from a git URL', () => {
     await run('cargo', ['add', '--git', url, 'raft-playground']);
     // Dependents ask for this version.
     expect(read('Cargo.toml')).toMatch(/^raft-playground = .*version = "0\.1\./m);
-    writeFileSync(join(folder, 'src/main.rs'), `fn main() {\n${example}\nprint!("{reply:?}"); }`);
-    expect(await run('cargo', ['run'], profile)).toBe('Ok(Some("1"))');
+    writeFileSync(
+      join(folder, 'src/main.rs'),
+      `fn main() {\n${example}\nprint!("{}", run.cluster().replicas().len()); }`,
+    );
+    expect(await run('cargo', ['run'], profile)).toBe('3');
   });
 
   test('Raft and the store can be used without the other crates', async () => {
