@@ -24,11 +24,14 @@ const path = (name: string): string => fileURLToPath(new URL(`../../../${name}`,
 
 await realCore();
 
-let loading: Promise<Python> | undefined;
-export const python = () =>
-  (loading ??= Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) }));
+const loadPython = () => Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) });
 
-export const service = new Service(python);
+let loading: Promise<Python> | undefined;
+
+/** An interpreter holds one program at a time, and the service's may still hold an earlier test file's run. */
+export const python = () => (loading ??= loadPython());
+
+export const service = new Service(loadPython);
 
 export const testFile = (keys: object = {}): string =>
   JSON.stringify({ lifetime: 5, replicas: 3, requests: 0, start_wait: 2, end_wait: 1, ...keys });
