@@ -56,7 +56,7 @@ export const run = command({
     seed: value('N', "the seed (default: the scenario's)"),
     until: value(
       'MS|PREDICATE',
-      "stop after MS virtual milliseconds, or when the predicate becomes true (default: the scenario's end, or 10000)",
+      "stop after MS virtual milliseconds or a time such as 5s, or when the predicate becomes true (default: the scenario's end, or 10000)",
     ),
     json: flag('print one JSON object'),
     ...COMPARE_OPTIONS,

@@ -26,7 +26,10 @@ export const trace = command({
       'text (the default), ndjson for trace checkers, shiviz with vector clocks, or playback for the page',
     ),
     json: flag('the same as --format ndjson'),
-    until: value('MS', "stop after MS virtual milliseconds (default: the scenario's end, or 10000)"),
+    until: value(
+      'MS',
+      "stop after MS virtual milliseconds or a time such as 5s (default: the scenario's end, or 10000)",
+    ),
     seed: value('N', "the seed (default: the scenario's)"),
   },
   examples: [
