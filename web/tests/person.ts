@@ -26,7 +26,7 @@ export class Person {
   readonly stage: Locator;
   readonly inspector: Locator;
   readonly client: Locator;
-  /** The command field. */
+  /** The request field. */
   readonly request: Locator;
   readonly events: Locator;
   readonly logs: Locator;
@@ -236,7 +236,7 @@ export class Person {
     await this.transport.getByLabel('Speed').selectOption({ label: `${wanted}× speed` });
   }
 
-  /** Types a line into the command field, wherever that is, and sends it. */
+  /** Types a line into the request field, wherever that is, and sends it. */
   async asks(line: string): Promise<void> {
     if (!(await this.request.isVisible())) await this.page.keyboard.press('p');
     await this.request.fill(line);

@@ -125,7 +125,7 @@ function Broken({ invariant, at, text, replicas, index }: Violation) {
   );
 }
 
-/** The introduction ends in free play, and has not mentioned the command field. */
+/** The introduction ends in free play, and has not mentioned the request field. */
 function fieldHint(): string | undefined {
   if (!hasRunControls.value || playback.value) return undefined;
   if (hasToolbarField.value) return 'Type a request in the field above, or select a replica to act on it.';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
 import { asked, type Asked } from './view';
 
-/** The text of the command field, and the key of the last line that it sent. */
+/** The text of the request field, and the key of the last line that it sent. */
 export const line = signal('');
 export const ownKey = signal<string | undefined>(undefined);
 

@@ -201,10 +201,10 @@ export interface Asked {
   to?: string;
 }
 
-/** A call of `ask` that the command field or a program's form has yet to handle. Both load later. */
+/** A call of `ask` that the request field or a program's form has yet to handle. Both load later. */
 export const asked = signal<Asked | null>(null);
 
-/** Whether the toolbar has the command field. Otherwise the Client panel has it. */
+/** Whether the toolbar has the request field. Otherwise the Client panel has it. */
 export const hasToolbarField = signal(false);
 
 /** Moves the focus to where requests are entered. */

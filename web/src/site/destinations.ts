@@ -185,7 +185,7 @@ const TOOLS = {
   client: {
     title: 'Send a request',
     summary: 'Put, get, delete or compare-and-set any key, or generate load.',
-    keywords: 'client form, command field, cas, lock, write a value, read a key, workload',
+    keywords: 'client form, request field, command field, cas, lock, write a value, read a key, workload',
   },
   partition: {
     title: 'Partition the network',

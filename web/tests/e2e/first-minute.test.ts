@@ -55,7 +55,7 @@ test('the introduction resumes after a reload, with its button in the same place
   await she.stage.getByRole('button', { name: /^Get\b/ }).waitFor();
 });
 
-test('the default page has the command field and at most 15 other controls below its header, and remembers its panels', async ({
+test('the default page has the request field and at most 15 other controls below its header, and remembers its panels', async ({
   visit,
 }) => {
   const she = await visit({ panels: '' });

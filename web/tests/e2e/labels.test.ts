@@ -41,7 +41,7 @@ async function seesClearStage(she: Person, circle: number, message: string): Pro
   await she.seesPictures(3);
 
   const problems = async () => {
-    // Like a menu, the command field's examples lie over the stage for as long as the field has the focus.
+    // Like a menu, the request field's examples lie over the stage for as long as the field has the focus.
     await she.stage.focus();
     return she.page.evaluate(problemsOnStage, circle);
   };

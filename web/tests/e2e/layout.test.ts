@@ -86,7 +86,7 @@ test('on a laptop, one press lines up all of Figure 7, and a link keeps the tabl
   await expect.poll(() => other.logsOnStage()).toMatch(/^table/);
 });
 
-test('on a laptop, five replicas stay large when the command field takes the focus', async ({ visit }) => {
+test('on a laptop, five replicas stay large when the request field takes the focus', async ({ visit }) => {
   for (const at of ['#play', '#lesson.06-a-cut-network', '#exercise.two-leaders']) {
     const she = await visit({ panels: '', at, viewport: { width: 1366, height: 768 } });
     if (at !== '#play') await she.page.locator('.guide').waitFor();

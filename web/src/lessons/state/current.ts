@@ -27,7 +27,7 @@ export interface CurrentExercise extends OpenExercise {
 
 export const exercise = signal<CurrentExercise | null>(null);
 
-/** Resets the page to what the texts assume: default speeds, an empty command field and no open sheet. */
+/** Resets the page to what the texts assume: default speeds, an empty request field and no open sheet. */
 export function resetView(): void {
   view.value = null;
   workbench.value = null;

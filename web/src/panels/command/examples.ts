@@ -1,4 +1,4 @@
-/** The lines that the command field offers. Each one works in the run on the stage. */
+/** The lines that the request field offers. Each one works in the run on the stage. */
 import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/packed';
 import { ROLE } from '../../engine/protocol';
 import { frame, settings } from '../../state/run';

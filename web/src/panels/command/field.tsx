@@ -1,4 +1,4 @@
-/** The command field, with its examples. It is in the toolbar or in the Client panel, and keeps its text in both. */
+/** The request field, with its examples. It is in the toolbar or in the Client panel, and keeps its text in both. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';

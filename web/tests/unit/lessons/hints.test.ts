@@ -1,4 +1,4 @@
-/** An exercise's hints solve it when followed word for word, with the command field's examples. */
+/** An exercise's hints solve it when followed word for word, with the request field's examples. */
 import { expect, test } from 'vitest';
 import { realCore } from '../real-core';
 

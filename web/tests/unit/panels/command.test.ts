@@ -1,4 +1,4 @@
-/** Lines of the command field, from their text to the run's actions. */
+/** Lines of the request field, from their text to the run's actions. */
 import { describe, expect, test } from 'vitest';
 import { parseRequest, typed } from '../../../src/panels/command/parse';
 import { FREE_PLAY, newRun } from '../../../src/state/scenarios';
