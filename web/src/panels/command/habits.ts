@@ -4,6 +4,8 @@ export const ONE_AT_A_TIME = 'Send one line at a time, with one request in it.';
 
 const AS_TEXT = 'To send this as text, put it in quotes.';
 
+const REPLICA_FIRST = `Name the replica first, as in “to S1: get color”. ${AS_TEXT}`;
+
 /** A key or a value in straight or curly quotes. */
 const QUOTED = /(?<=[\s=＝])(?:"[^"]*(?:""[^"]*)*"|["“”„].*?["“”„]|['‘’‚].*?['‘’‚])(?=[\s=＝;]|$)/gs;
 
@@ -13,12 +15,19 @@ const redisOption = (option: string): RegExp =>
 
 const HABITS: [pattern: RegExp, hint: string][] = [
   [/(?:;|&&) ?(?:C\d+: ?)?(?:put|set|get|del|delete|cas) /i, `${ONE_AT_A_TIME} ${AS_TEXT}`],
-  // A phone turns two hyphens into a dash. A negative number is no flag.
-  [/ (?:--?|[–—])[a-z]/i, `There are no flags. ${AS_TEXT}`],
-  [redisOption('NX|XX|IFEQ'), `There are no flags. To write only on a condition, use cas: cas lock "" me`],
+  // A negative number is no flag.
+  [/ (?!-inf(?:inity)?\b)--?[a-z]/i, `There are no flags. ${AS_TEXT}`],
+  // A phone turns two hyphens into a dash. Before a capital letter, a dash is more likely text, as in "—Ada".
+  [/ [–—][a-z]/, `There are no flags. ${AS_TEXT}`],
+  [
+    redisOption('NX|XX|IFEQ'),
+    `There are no flags. ${AS_TEXT} To write only on a condition, use cas: cas lock "" me`,
+  ],
   [redisOption('[EP]X(?:AT)? \\d+|KEEPTTL'), `There are no flags, and keys do not expire. ${AS_TEXT}`],
   [/^set \S+ \S+ get$/i, `There are no flags. ${AS_TEXT}`],
-  [/^\S+ \S.* (?:to|from) S\d+$/i, `Name the replica first, as in “to S1: get color”. ${AS_TEXT}`],
+  [/^\S+ \S.* to S\d+$/i, REPLICA_FIRST],
+  // In a put, "hello from S1" is an ordinary value.
+  [/^(?:get|del|delete) \S.* from S\d+$/i, REPLICA_FIRST],
   // The page's own labels are not the field's syntax.
   [
     /^cas (?:\S+ not set\b|\S+=.* if )/i,
