@@ -4,6 +4,7 @@ use serde::Deserialize;
 use serde::de::value::{Error, StrDeserializer};
 
 use crate::raft::{Event, LogIndex, Micros};
+use crate::sim::RequestId;
 
 use super::record::{Answered, Record, What};
 
@@ -56,26 +57,58 @@ const fn of(what: &What) -> Option<Marked> {
     }
 }
 
+/// The requests that were sent since the last commit or success.
+struct Wait {
+    since: Micros,
+    first: RequestId,
+    unanswered: usize,
+    last_answer: Micros,
+}
+
+impl Wait {
+    /// When the clients stopped waiting, or `now` if they still wait.
+    const fn end(&self, now: Micros) -> Micros {
+        if self.unanswered == 0 { self.last_answer } else { now }
+    }
+}
+
 /// The marks of a run up to `now` in the order of time. A run without progress for longer than `stall_after` has stalled.
 pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micros) -> Vec<Mark> {
     let mut marks: Vec<Mark> = Vec::new();
-    // Since when requests are pending without progress.
-    let mut waiting: Option<Micros> = None;
-    let stall = |since: Option<Micros>, until: Micros| {
-        since.filter(|&since| until.0.saturating_sub(since.0) > stall_after.0).map(|at| Mark {
-            what: Marked::Stall,
-            at,
-            until,
-        })
+    let mut waiting: Option<Wait> = None;
+
+    let is_long = |from: Micros, to: Micros| to.0.saturating_sub(from.0) > stall_after.0;
+    let stall = |wait: Option<Wait>, now: Micros| {
+        let wait = wait?;
+        let mark = Mark { what: Marked::Stall, at: wait.since, until: wait.end(now) };
+        is_long(mark.at, mark.until).then_some(mark)
     };
+
     for record in trace {
         match record.what {
-            What::Asked { .. } => _ = waiting.get_or_insert(record.at),
+            What::Asked { id, .. } => {
+                // A request soon after a redirect continues the wait, so endless redirects are a stall.
+                let ended = waiting.take_if(|wait| is_long(wait.end(record.at), record.at));
+                marks.extend(stall(ended, record.at));
+
+                let new_wait = Wait { since: record.at, first: id, unanswered: 0, last_answer: record.at };
+                waiting.get_or_insert(new_wait).unanswered += 1;
+            }
             What::Node(Event::Committed { .. }) | What::Answered { how: Answered::Ok, .. } => {
                 marks.extend(stall(waiting.take(), record.at));
             }
+            // A client that asked one particular replica is done after its redirect.
+            What::Answered { id, how: Answered::Redirect | Answered::Fail | Answered::Expired, .. } => {
+                if let Some(wait) = &mut waiting
+                    && id >= wait.first
+                {
+                    wait.unanswered = wait.unanswered.saturating_sub(1);
+                    wait.last_answer = record.at;
+                }
+            }
             _ => {}
         }
+
         if let Some(what) = of(&record.what) {
             // An action that cuts many links gets one mark.
             let mark = Mark::moment(what, record.at);
@@ -150,14 +183,23 @@ const fn newly(record: &Record) -> Option<LogIndex> {
 mod tests {
     use super::*;
     use crate::raft::{NodeId, NodeSet, Term};
-    use crate::sim::{Address, RequestId};
+    use crate::sim::Address;
 
     fn record(at: u64, what: What) -> Record {
         Record { at: Micros(at), subject: Some(Address::Replica(NodeId(0))), what, message: None }
     }
 
     fn asked(at: u64) -> Record {
-        record(at, What::Asked { to: NodeId(0), id: RequestId(1) })
+        record(at, What::Asked { to: NodeId(0), id: RequestId(at) })
+    }
+
+    fn redirected(at: u64, asked_at: u64) -> Record {
+        record(at, What::Answered { by: NodeId(0), id: RequestId(asked_at), how: Answered::Redirect })
+    }
+
+    fn stalls(trace: &[Record], now: u64) -> Vec<(u64, u64)> {
+        let found = marks(trace.iter().copied(), Micros(100), Micros(now));
+        found.iter().map(|mark| (mark.at.0, mark.until.0)).collect()
     }
 
     fn committed(at: u64, index: u64) -> Record {
@@ -199,6 +241,20 @@ mod tests {
         let stall = |at, until| Mark { what: Marked::Stall, at: Micros(at), until: Micros(until) };
         assert_eq!(marks(trace.into_iter(), Micros(100), Micros(450)), [stall(60, 300)]);
         assert_eq!(marks(trace.into_iter(), Micros(100), Micros(501)), [stall(60, 300), stall(400, 501)]);
+    }
+
+    #[test]
+    fn a_redirect_that_the_client_does_not_follow_is_no_stall() {
+        assert_eq!(stalls(&[asked(10), redirected(30, 10)], 900), []);
+        assert_eq!(stalls(&[asked(10), redirected(30, 10), asked(500), committed(540, 1)], 900), []);
+    }
+
+    #[test]
+    fn a_redirect_hides_no_request_that_still_waits() {
+        let in_circles = [asked(10), redirected(60, 10), asked(60), redirected(110, 60), asked(110)];
+        assert_eq!(stalls(&in_circles, 150), [(10, 150)]);
+        assert_eq!(stalls(&[asked(10), asked(20), redirected(30, 20)], 900), [(10, 900)]);
+        assert_eq!(stalls(&[asked(10), committed(15, 1), asked(20), redirected(30, 10)], 900), [(20, 900)]);
     }
 
     #[test]
