@@ -28,6 +28,8 @@ import { startingAt, Timeline, type Checkpoints } from './timeline';
 const TIME_SLICE = 10;
 /** The same on the way to a far moment, where a reply only moves the progress bar. */
 const SEEKING_TIME_SLICE = 50;
+/** The same for a replay that the user should not see, as when a client joins. */
+const REOPENING_TIME_SLICE = 500;
 /** Events between two clock checks: well under a millisecond of work. */
 const BATCH = 512;
 
@@ -91,7 +93,7 @@ export class Session {
   #answer(request: Request): Reply {
     switch (request.type) {
       case 'open':
-        if (request.keepsBranches && this.#run) return this.#reopen(this.#run, request.text);
+        if (request.keepsBranches && this.#run) return this.#reopen(this.#run, request.text, request.to ?? 0);
         return this.#open(request.text, request.seed, request.actions ?? [], request.to ?? 0);
       case 'seed':
         return { type: 'seed', seed: this.#instance.freshSeed() };
@@ -183,13 +185,17 @@ export class Session {
     return this.#opened(run);
   }
 
-  /** Replaces a run's scenario, keeps its branches, and goes to time zero. */
-  #reopen({ core, settings, timeline }: Run, text: string): Reply {
+  /** Replaces a run's scenario, keeps its branches, and replays it toward `to`. A long replay stops early. */
+  #reopen({ core, settings, timeline }: Run, text: string, to: number): Reply {
     this.#run = this.#start(text, settings.seed, timeline.branches, BEGINNING);
     core.free();
 
     // A branch saves checkpoints only beyond its end, and the old ones are gone.
     Object.assign(timeline.branch, startingAt(timeline.branch.from));
+
+    this.#advance(this.#run, to, REOPENING_TIME_SLICE);
+    this.#run.queue.takeDropped();
+    this.#run.settings = this.#run.core.settings();
     return this.#opened(this.#run);
   }
 

@@ -68,7 +68,7 @@ async function replayWith(text: string): Promise<boolean> {
   const { now, end } = frame.peek()!;
 
   isReopening.value = true;
-  const refusal = await open(text, { keepsBranches: true, to: 0 });
+  const refusal = await open(text, { keepsBranches: true, to: now });
   isReopening.value = false;
   if (refusal) return false;
 

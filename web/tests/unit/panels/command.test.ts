@@ -182,6 +182,17 @@ describe('the next client', () => {
     ]);
   });
 
+  test('joins without showing an earlier moment of the run', async () => {
+    await opens({}, 600);
+    const shownTimes = new Set<number>();
+    const stop = run.frame.subscribe((frame) => void shownTimes.add(frame!.now));
+    await sendLine('C2: get x');
+    stop();
+
+    expect(run.settings.value!.clients).toBe(2);
+    expect([...shownTimes]).toEqual([600_000]);
+  });
+
   test('joins a run with regions', async () => {
     await opens({ regions: { West: ['S1', 'S2', 'C1'], East: ['S3', 'S4', 'S5'] } });
     await sendLine('put x 1');
