@@ -77,18 +77,18 @@ pub fn marks(trace: impl Iterator<Item = Record>, stall_after: Micros, now: Micr
     let mut marks: Vec<Mark> = Vec::new();
     let mut waiting: Option<Wait> = None;
 
-    let is_long = |from: Micros, to: Micros| to.0.saturating_sub(from.0) > stall_after.0;
     let stall = |wait: Option<Wait>, now: Micros| {
         let wait = wait?;
         let mark = Mark { what: Marked::Stall, at: wait.since, until: wait.end(now) };
-        is_long(mark.at, mark.until).then_some(mark)
+        let is_long = mark.until.0.saturating_sub(mark.at.0) > stall_after.0;
+        is_long.then_some(mark)
     };
 
     for record in trace {
         match record.what {
             What::Asked { id, .. } => {
-                // A request soon after a redirect continues the wait, so endless redirects are a stall.
-                let ended = waiting.take_if(|wait| is_long(wait.end(record.at), record.at));
+                // A client follows a redirect at once, which continues its wait. A later request begins a new one.
+                let ended = waiting.take_if(|wait| wait.end(record.at) < record.at);
                 marks.extend(stall(ended, record.at));
 
                 let new_wait = Wait { since: record.at, first: id, unanswered: 0, last_answer: record.at };
@@ -246,7 +246,7 @@ mod tests {
     #[test]
     fn a_redirect_that_the_client_does_not_follow_is_no_stall() {
         assert_eq!(stalls(&[asked(10), redirected(30, 10)], 900), []);
-        assert_eq!(stalls(&[asked(10), redirected(30, 10), asked(500), committed(540, 1)], 900), []);
+        assert_eq!(stalls(&[asked(10), redirected(30, 10), asked(90), committed(130, 1)], 900), []);
     }
 
     #[test]
