@@ -26,7 +26,7 @@ const HABITS: [pattern: RegExp, hint: string][] = [
   [redisOption('[EP]X(?:AT)? \\d+|KEEPTTL'), `There are no flags, and keys do not expire. ${AS_TEXT}`],
   [/^set \S+ \S+ get$/i, `There are no flags. ${AS_TEXT}`],
   [/^\S+ \S.* to S\d+$/i, REPLICA_FIRST],
-  // In a put, "hello from S1" is an ordinary value.
+  // In a write, "hello from S1" is an ordinary value.
   [/^(?:get|del|delete) \S.* from S\d+$/i, REPLICA_FIRST],
   // The page's own labels are not the field's syntax.
   [
