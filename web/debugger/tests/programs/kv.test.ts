@@ -180,7 +180,7 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
       );
       const { answers, mechanisms } = frameAt(tape, 1.99e6, 1.99e6, {});
       expect(answers.filter(({ client }) => client === 'C2')).toMatchObject([
-        { op: 'get y', word: 'ErrNoKey' },
+        { op: 'get y', result: 'ErrNoKey' },
         { op: 'put y=v2; if version 0', outcome: 'ok' },
         { op: 'get y', value: 'v2; version 1' },
       ]);
