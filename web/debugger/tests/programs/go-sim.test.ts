@@ -305,6 +305,12 @@ test('a simulated socket does not reach a real server', async () => {
   }
 });
 
+test('server processes also run under the tester of early 2026, which has no annotator', async () => {
+  const daemons = await build(join(copyOf('early-daemons'), 'counter'));
+  const { outcome, output } = await daemons.run({ test: 'TestKillEndsOneServer', seed: 1 });
+  expect(outcome, output).toEqual({ kind: 'passed' });
+});
+
 test('server processes run as goroutines, and their shared variables cause no failure', async () => {
   const daemons = await build(join(copyOf('daemons'), 'counter'));
   for (const seed of [1, 2, 3]) {
