@@ -245,6 +245,11 @@ fn why_rejected(rejection: Rejection) -> String {
             " The two logs match at prevLogIndex {previous}, so backing up is not the answer. Check the prevLogTerm that the \
              leader sends, and the follower's consistency check (§5.3)."
         ),
+        Rejection::AtFirstIndex => {
+            " These requests are already at the start of the log. Check the prevLogIndex and prevLogTerm that the leader \
+             sends with its first entry, and that the follower's consistency check accepts them (§5.3)."
+                .into()
+        }
         Rejection::BacksUpInVain => {
             " The leader does back up after rejections (§5.3).".into()
         }

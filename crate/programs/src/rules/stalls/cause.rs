@@ -197,6 +197,8 @@ pub enum Rejection {
     LogsMatch {
         previous: i64,
     },
+    /// prevLogIndex is at most 0, but the run does not show that the logs match there.
+    AtFirstIndex,
     BacksUpInVain,
     BacksUpByOne(SmallSteps),
     BacksUpSlowly,

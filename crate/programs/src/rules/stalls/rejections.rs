@@ -5,7 +5,7 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
-use crate::engine::rpc::RpcKind;
+use crate::engine::rpc::{Rpc, RpcKind};
 use crate::observe::activity::Exchange;
 use crate::observe::sight::Need;
 use crate::observe::state::common_prefix;
@@ -37,6 +37,14 @@ fn previous_term(request: &Exchange) -> Option<i64> {
     request.rpc.numbers.of_append().previous_term
 }
 
+/// Whether a call is about the position before the first entry, where all logs match.
+pub(super) fn is_at_start_of_log(rpc: &Rpc) -> bool {
+    let asked = rpc.numbers.of_append();
+    rpc.call.is_some()
+        && asked.previous_index.is_some_and(|index| index <= 0)
+        && asked.previous_term.is_none_or(|term| term <= 0)
+}
+
 /// The request's prevLogIndex if the two logs match there, whether the program counts its entries from 0 or from 1.
 pub(super) fn matching_index(
     monitor: &Monitor,
@@ -44,6 +52,11 @@ pub(super) fn matching_index(
     follower: NodeId,
     request: &Exchange,
 ) -> Option<i64> {
+    // This needs no log, which we may not have recognized yet.
+    if is_at_start_of_log(&request.rpc) && monitor.services.of_replicas[follower.index()].saved == 0 {
+        return previous_index(request);
+    }
+
     let log = &monitor.state(leader).log;
     let mut shared = 0;
     if monitor.sight.has(Need::LOG) && monitor.sight.has(Need::TermsOfEntries) {
@@ -192,6 +205,9 @@ impl<'a> Rejections<'a> {
         }
         if self.lowering_line().is_some() || previous.windows(2).any(|two| two[1] < two[0]) {
             return Rejection::BacksUpInVain;
+        }
+        if previous.last().is_some_and(|&index| index <= 0) {
+            return Rejection::AtFirstIndex;
         }
         if !previous.is_empty() || self.are_all_the_same() {
             return Rejection::NeverBacksUp;

@@ -2,7 +2,7 @@
 
 use std::collections::{BTreeMap, BTreeSet};
 
-use crate::engine::rpc::{Rpc, RpcKind};
+use crate::engine::rpc::RpcKind;
 use crate::observe::activity::Exchange;
 use crate::raft::{Micros, NodeId};
 use crate::rules::monitor::Monitor;
@@ -10,7 +10,7 @@ use crate::rules::monitor::Monitor;
 use super::cause::{Diagnosis, LineOf, Pattern, Rejection, Sample, SmallSteps, Stage};
 use super::heartbeats::SHORTEST_TIMEOUT;
 use super::messages::{MIN_ELECTIONS, MIN_REPEATS, Window};
-use super::rejections::matching_index;
+use super::rejections::{is_at_start_of_log, matching_index};
 
 /// A few rejections are normal after every change of leader.
 const MIN_REJECTIONS: usize = 5;
@@ -82,7 +82,7 @@ impl<'a> Repair<'a> {
                 continue;
             }
             if rpc.refuses() {
-                if answers_start_of_log(rpc) {
+                if is_at_start_of_log(rpc) {
                     open.rejected_start = rpc.numbers.of_append().previous_index;
                 }
                 if let Some(last) = open.rejections.last().filter(|last| last.rpc.term == rpc.term) {
@@ -129,7 +129,12 @@ impl<'a> Repair<'a> {
         let lowered =
             monitor.trail.links.get(&(leader, self.follower)).and_then(|link| link.next_index.line());
         let (line_of, place) = match lowered {
-            Some(line) if !matches!(reason, Rejection::NeverBacksUp | Rejection::LogsMatch { .. }) => {
+            Some(line)
+                if !matches!(
+                    reason,
+                    Rejection::NeverBacksUp | Rejection::AtFirstIndex | Rejection::LogsMatch { .. }
+                ) =>
+            {
                 (LineOf::LowersNextIndex, Some(line))
             }
             _ => (LineOf::RejectedCall, request.and_then(|one| one.place.clone())),
@@ -173,17 +178,11 @@ impl<'a> Repair<'a> {
         let most_tried = by_term.into_values().max_by_key(BTreeSet::len).unwrap_or_default();
         match most_tried.len() {
             0 => Rejection::Unknown,
+            1 if most_tried.iter().all(|&index| index <= 0) => Rejection::AtFirstIndex,
             1 if !self.is_finished && self.length > 0 => Rejection::NeverBacksUp,
             _ => SmallSteps::among(&most_tried).map_or(Rejection::BacksUpSlowly, Rejection::BacksUpByOne),
         }
     }
-}
-
-fn answers_start_of_log(response: &Rpc) -> bool {
-    let asked = response.numbers.of_append();
-    response.call.is_some()
-        && asked.previous_index.is_some_and(|index| index <= 0)
-        && asked.previous_term.is_none_or(|term| term <= 0)
 }
 
 /// In microseconds: for each term, from its leader's first request to its last.

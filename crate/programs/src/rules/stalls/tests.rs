@@ -185,6 +185,26 @@ fn the_advice_after_rejections_fits_the_state_of_the_follower() {
     }
 }
 
+#[test]
+fn a_leader_at_index_0_is_not_told_to_back_up_even_if_the_logs_are_unknown() {
+    for (has_calls, previous_term, reason) in [
+        (true, 0, Rejection::LogsMatch { previous: 0 }),
+        (true, 1, Rejection::AtFirstIndex),
+        (false, 0, Rejection::AtFirstIndex),
+    ] {
+        let mut rejected = calls(RpcKind::AppendEntries, true, |_| 0);
+        for (nth, one) in (0..).zip(&mut rejected) {
+            one.rpc.call = has_calls.then_some(nth / 2);
+            one.rpc.numbers =
+                Numbers::from_iter([("prevlogindex".into(), 0), ("prevlogterm".into(), previous_term)]);
+        }
+
+        let monitor = Monitor::new(3, Sight::default());
+        let stall = Stall { window: &window(&rejected), monitor: &monitor, leader: None, late: None };
+        assert_eq!(stall.diagnose().unwrap().cause.rejection, Some(reason));
+    }
+}
+
 /// Replica 0 of a course's cluster, which gets a request "first" at the start.
 struct Follower {
     watch: RequestWatch,
