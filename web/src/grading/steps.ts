@@ -36,10 +36,18 @@ const PARTS: Record<string, [title: string, methods: string]> = {
 };
 
 function checksOf(name: string): StepCheck[] {
-  // In Figure 8 a leader has entries that it never sends, which the check of AppendEntries cannot follow.
   if (name === 'figure-8') return ['commits', 'clients'];
   // In "All of it" a student may also change the code between the methods.
-  return CHECKS.filter((check) => name !== 'all' || check !== 'conventions');
+  if (name === 'all') return CHECKS.filter((check) => check !== 'conventions');
+  return CHECKS.filter((check) => name === 'append' || check !== 'edge-cases');
+}
+
+/** Numbers 37 to 42 are scripts, and with `edge-cases` also 43 to 46: `crate/programs/src/protocols/cs3700/step_scripts.rs`. */
+function schedulesOf(name: string): number {
+  // Mistakes about votes need rival candidates at the right moment, which few schedules have.
+  if (['vote', 'election', 'crash', 'all'].includes(name)) return 200;
+  if (name === 'figure-8') return 12;
+  return name === 'append' ? 43 : 42;
 }
 
 export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
@@ -52,9 +60,7 @@ export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
     .trim(),
   checks: checksOf(name),
   faults: [...FAULTS],
-  // Mistakes about votes need rival candidates at the right moment, which few schedules have. Numbers 37 to 42 are the
-  // scripts of `crate/programs/src/protocols/cs3700/step_scripts.rs`.
-  schedules: ['vote', 'election', 'crash', 'all'].includes(name) ? 200 : name === 'figure-8' ? 12 : 42,
+  schedules: schedulesOf(name),
   ...(name === 'figure-8' && { aim: name }),
   courseTests: name === 'all',
 }));

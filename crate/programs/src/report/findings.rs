@@ -101,7 +101,7 @@ impl BugReport {
 
         match self.finding.name {
             Title::Error => !has_line,
-            Title::Agreement => !has_line || is_vague_stall,
+            title if title.is_unserved_client() => !has_line || is_vague_stall,
             _ => false,
         }
     }

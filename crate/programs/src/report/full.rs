@@ -284,7 +284,9 @@ impl StoredBug {
         let end = actions
             .iter()
             .map(|line| line.at)
-            .filter(|_| fault.name == Title::Agreement.text())
+            .filter(|_| {
+                fault.name == Title::Agreement.text() || fault.name == Title::ClientNeverServed.text()
+            })
             .fold(last.at, u64::max);
         let actions = actions.into_iter().filter(|line| line.at <= end);
         let actions =

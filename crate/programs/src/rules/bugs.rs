@@ -170,6 +170,7 @@ mod tests {
     use super::super::finding::MissedPut;
     use super::*;
     use crate::raft::{Micros, NodeId};
+    use crate::rules::sentences::title::Title;
 
     fn kind(name: &str) -> Kind {
         let (key, read, value) = Default::default();
@@ -186,7 +187,7 @@ mod tests {
             "lost" => Kind::CommittedLost { entry: 1, term: 2 },
             "order" => Kind::ApplyOutOfOrder { index: 3, last: 3 },
             "panic" => Kind::Failed { text: String::new(), cause: None },
-            "stall" => Kind::NeverServed { faults_end: Micros::ZERO, why: None },
+            "stall" => Kind::NeverServed { title: Title::Agreement, faults_end: Micros::ZERO, why: None },
             "deadlock" => Kind::Deadlock { goroutines: Vec::new(), holds: Vec::new() },
             "early" => Kind::EarlyAnswer { key, value, holders: 1 },
             "slow" => Kind::TooSlow { limit: "", cause: String::new() },

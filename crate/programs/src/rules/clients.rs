@@ -8,6 +8,7 @@ use crate::observe::observation::{Holders, Observation};
 use crate::raft::{Micros, NodeSet};
 
 use super::finding::{Finding, Kind, MissedPut};
+use super::sentences::title::Title;
 use super::transition::Transition;
 
 /// How long a cluster gets to recover from its last fault, and then to answer a request.
@@ -117,5 +118,10 @@ pub fn check_progress(history: &History, now: Micros, faults_end: Micros) -> Opt
         own.peek().is_some_and(|first| operation.invoked >= first.invoked.after(RECOVERY_TIME))
             && own.all(|other| other.is_open)
     })?;
-    Some(Finding::new(ignored.invoked, ignored.to, Kind::NeverServed { faults_end, why: None }, None))
+    Some(Finding::new(
+        ignored.invoked,
+        ignored.to,
+        Kind::NeverServed { title: Title::Agreement, faults_end, why: None },
+        None,
+    ))
 }

@@ -87,7 +87,7 @@ pub enum Kind {
     ServiceDeadlock { goroutines: Vec<Goroutine>, holds: Vec<Hold> },
     Storm(Busiest),
     /// A client is never served, although nothing has disturbed the cluster since `faults_end`.
-    NeverServed { faults_end: Micros, why: Option<StallCause> },
+    NeverServed { title: Title, faults_end: Micros, why: Option<StallCause> },
     /// `terms` and `applied` have a number for each replica; `applied` is none if only elections are tried.
     NoProgress { faults_end: Micros, terms: Vec<i64>, leaders: Vec<NodeId>, applied: Option<Vec<i64>>, why: Option<StallCause> },
     /// A leader commits nothing while only a bare majority is connected.
@@ -356,9 +356,9 @@ impl Kind {
             Self::Storm(ref busiest) =>
                 Is::new(Nature::Other, None, Some(Part::Progress), Affects::Nothing)
                     .says(Title::Storm, move |_, _| format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
-            Self::NeverServed { faults_end, ref why } =>
+            Self::NeverServed { title, faults_end, ref why } =>
                 Is::stall()
-                    .says(Title::Agreement, move |who, cluster| format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(faults_end), why_stalled(why.as_ref(), cluster.names, Delivery::Answer))),
+                    .says(title, move |who, cluster| format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(faults_end), why_stalled(why.as_ref(), cluster.names, Delivery::Answer))),
             Self::NoProgress { faults_end, ref terms, ref leaders, ref applied, ref why } =>
                 Is::stall()
                     .says(Title::NoProgress, move |_, cluster| format!("All peers have been up and connected since {}, but {}{}", seconds(faults_end), after_recovery(terms, leaders, applied.as_deref(), cluster.names), why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh))),

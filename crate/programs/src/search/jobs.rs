@@ -117,8 +117,9 @@ impl ProgramSearch {
             (plan.wants_consequence, plan.traces) = (sought.is_some() || !ends_by_itself, sought.is_some());
         }
         // These bugs get their line from variables that are no part of Raft's state, such as a list of waiting requests.
-        let needs_variables =
-            |sought: &Sighting| matches!(sought.bug.finding.name, Title::NoAnswer | Title::Agreement);
+        let needs_variables = |sought: &Sighting| {
+            matches!(sought.bug.finding.name, Title::NoAnswer | Title::Agreement | Title::ClientNeverServed)
+        };
         plan.watches_all = plan.traces && sought.is_some_and(needs_variables);
         plan.explains = matches!(self.phase, Phase::Trace(_));
         Some(TrialJob { protocol, plan })

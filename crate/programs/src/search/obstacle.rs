@@ -44,7 +44,7 @@ impl Obstacle {
                 .is_some_and(|signs| signs.silent.len() == signs.replicas) =>
             {
                 match finding.name {
-                    Title::Agreement => Some(Self::NoHello(Vec::new())),
+                    title if title.is_unserved_client() => Some(Self::NoHello(Vec::new())),
                     Title::IncorrectDatagram => Some(Self::OtherProtocol(finding)),
                     // Such as a datagram that is not text. An error with a line is a bug in any protocol.
                     Title::Error if finding.place.is_none() => Some(Self::OtherProtocol(finding)),

@@ -6,16 +6,20 @@ import { methodsOf, STEPS, withBodies, type Step } from '../../../src/grading/st
 import { methodsOfStep, planOf } from '../../grading/step-code';
 import type { Program } from '../../../src/engine/program';
 import { starter } from '../../runtimes/starters';
-import { tried } from './run';
+import { AGAINST_THE_TASK, ALLOWED, BUGS } from './habits';
+import { searched, tried } from './run';
 import { BROKEN, CORRECT } from './step-solutions';
 import { edited } from './wrong-solutions';
 
 const SCRIPTED = [37, 38, 39, 40, 41, 42];
+const EDGE_CASES = [43, 44, 45, 46];
 
 function bugIn(program: Program, step: Step, schedule: number) {
   expect(schedule).toBeLessThanOrEqual(step.schedules);
   return tried(program, drawn_schedule(planOf(step), schedule - 1));
 }
+
+const stepNamed = (name: string): Step => STEPS.find(({ id }) => id === `write-${name}`)!;
 
 for (const language of ['javascript', 'python'] as const) {
   test.each(STEPS)(
@@ -50,6 +54,11 @@ for (const language of ['javascript', 'python'] as const) {
   test(`the complete starter in ${language} passes the scripted schedules`, async () => {
     for (const schedule of SCRIPTED)
       expect(await bugIn(starter(language, 'complete'), STEPS[0]!, schedule), `${schedule}`).toBeNull();
+    for (const schedule of EDGE_CASES)
+      expect(
+        await bugIn(starter(language, 'complete'), stepNamed('all'), schedule),
+        `${schedule}`,
+      ).toBeNull();
   });
 }
 
@@ -59,4 +68,40 @@ test('a teacher’s step with the checks of the first release keeps its random s
     expect(drawn_schedule(stored, schedule - 1).seed).toBe(schedule);
     expect(drawn_schedule(planOf(STEPS[0]!), schedule - 1).seed).not.toBe(schedule);
   }
+});
+
+test.each(ALLOWED)('a correct Raft that %s passes', async (_, step, schedule, ...edit) => {
+  expect(await bugIn(edited('javascript', ...edit), stepNamed(step), schedule)).toBeNull();
+});
+
+test.each(AGAINST_THE_TASK)(
+  'a correct Raft that %s is told what the task asks',
+  async (_, step, schedule, title, ...edit) => {
+    const bug = await bugIn(edited('javascript', ...edit), stepNamed(step), schedule);
+    expect(bug?.name).toBe(title);
+    expect(bug?.text).toMatch(/the task asks/i);
+    expect(bug?.text).not.toMatch(/§|Figure/);
+  },
+);
+
+test.each(BUGS)('a Raft that %s fails', async (_, step, schedule, title, ...edit) => {
+  expect((await bugIn(edited('javascript', ...edit), stepNamed(step), schedule))?.name).toBe(title);
+});
+
+test('a found bug records the edge cases, and a run without them gets no extra heartbeats', async () => {
+  const [, step, , title, ...edit] = BUGS[0]!;
+  const [program, plan] = [edited('javascript', ...edit), planOf(stepNamed(step))];
+  const { seed, replicas, actions, checks } = (await searched(program, plan)).found!;
+  const replay = (stored = checks!) =>
+    tried(program, {
+      protocol: { name: 'course', amongOurs: true, checks: stored },
+      seed,
+      replicas,
+      actions,
+    });
+
+  expect((await replay())?.name).toBe(title);
+  expect(await replay(checks!.filter((check) => check !== 'edge-cases'))).toBeNull();
+  for (const schedule of EDGE_CASES)
+    expect(drawn_schedule(planOf(STEPS[0]!), schedule - 1).seed).toBe(schedule);
 });

@@ -4,6 +4,7 @@ use crate::engine::action::{Action, Timed, put};
 use crate::engine::process::ProcessCall;
 use crate::engine::traffic::STORM;
 use crate::raft::{Micros, NodeId, NodeSet};
+use crate::report::title::Title;
 use crate::rules::bugs::{self, Bug};
 use crate::rules::clients::{answers_due, check_order, check_progress, has_recovered};
 use crate::rules::finding::{Finding, Kind};
@@ -158,6 +159,16 @@ const fn is_stall(bug: &Bug) -> bool {
     matches!(bug.finding.kind, Kind::NeverServed { .. })
 }
 
+fn with_title_of_step(mut stall: Finding, run: &Run) -> Finding {
+    let check = run.adapter_as::<CourseAdapter>().and_then(|course| course.conformance.as_ref());
+    if let Kind::NeverServed { title, .. } = &mut stall.kind
+        && check.is_some_and(|check| !check.keeps_earlier_titles())
+    {
+        *title = Title::ClientNeverServed;
+    }
+    stall
+}
+
 /// The bugs by Raft's standards, not by those of the course's tests.
 fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
     let (all, history) = (run.observer.names.all(), &run.observer.monitor.history);
@@ -170,7 +181,7 @@ fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
         && run.processes.paused.is_empty();
     let (mut bugs, stall) =
         (Vec::new(), check_progress(history, run.now, run.disturbed).filter(|_| can_serve));
-    let stall = stall.map(|stall| stall.diagnosed(diagnose(run)));
+    let stall = stall.map(|stall| with_title_of_step(stall, run).diagnosed(diagnose(run)));
     let dropped = run.adapter_as::<CourseAdapter>().and_then(CourseAdapter::first_dropped_request);
     let late = stall.into_iter().chain(dropped).map(|finding| run.observer.monitor.explain(finding));
     for finding in findings.into_iter().chain(run.storm()).chain(late) {

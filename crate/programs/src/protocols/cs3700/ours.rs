@@ -7,9 +7,10 @@ use crate::engine::message::Names;
 use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
 use crate::engine::processes::Native;
 use crate::raft::{Micros, NodeId};
+use crate::rules::conformance::Check;
 use crate::scenario::{Json, Revision, written};
 
-use super::adapter::ms;
+use super::adapter::{FIRST, ms};
 
 /// Election timeouts in schedules, which take turns by the seed: slow, so that the program leads; quick and close
 /// together, so that it sees rival candidates; and about as fast as the program.
@@ -20,6 +21,8 @@ pub struct Ours {
     durable: Vec<Json>,
     member: Option<Member>,
     has_greeted: bool,
+    /// The program's address, if it gets the heartbeats of [`Self::heartbeat_before`].
+    extra_heartbeats_to: Option<Json>,
     /// The entries as the page shows them.
     log: Vec<String>,
     /// The variables as they were last reported; none if the run is not recorded.
@@ -27,7 +30,7 @@ pub struct Ours {
 }
 
 impl Ours {
-    pub fn new(names: &Names, replica: NodeId, schedule: Option<u64>) -> Self {
+    pub fn new(names: &Names, replica: NodeId, schedule: Option<u64>, checks: &[Check]) -> Self {
         // Only the two calls of Figure 2, with timeouts in the range that students choose.
         let raft = match schedule {
             None => json!({ "election_timeout_ms": [500, 1000], "heartbeat_ms": 150, "reads": "read_index" }),
@@ -39,7 +42,36 @@ impl Ours {
         let peers: Vec<&str> =
             names.all().iter().filter(|&id| id != replica).map(|id| names.of(id)).collect();
         let options = json!({ "id": names.of(replica), "peers": peers, "raft": raft });
-        Self { options, durable: Vec::new(), member: None, has_greeted: false, log: Vec::new(), shown: None }
+
+        // Some schedules go without them, or a follower that resets its timer only on a heartbeat would pass.
+        let adds_heartbeats =
+            checks.contains(&Check::EdgeCases) && schedule.is_some_and(|seed| seed % 6 != 1);
+        let extra_heartbeats_to = adds_heartbeats.then(|| Json::Text(names.of(FIRST).into()));
+
+        Self {
+            options,
+            durable: Vec::new(),
+            member: None,
+            has_greeted: false,
+            extra_heartbeats_to,
+            log: Vec::new(),
+            shown: None,
+        }
+    }
+
+    /// An empty copy of an AppendEntries to the program. Our own heartbeats start at matchIndex, and so always fit the
+    /// follower's log. Those of Figure 2 start at nextIndex, and the follower has to check them.
+    fn heartbeat_before(&self, message: &Json) -> Option<Json> {
+        let is_to_program = self.extra_heartbeats_to.as_ref()? == message.get("dst")?;
+        let has_entries = matches!(message.get("entries")?, Json::List(entries) if !entries.is_empty());
+        if !is_to_program || !has_entries {
+            return None;
+        }
+
+        let Json::Object(mut fields) = message.clone() else { return None };
+        let (_, entries) = fields.iter_mut().find(|(name, _)| name == "entries")?;
+        *entries = Json::List(Vec::new());
+        Some(Json::Object(fields))
     }
 
     /// `changed` is the first entry that the step has written, counted from 0.
@@ -102,9 +134,11 @@ impl Native for Ours {
             Some(datagram) => member.receive(datagram, ms(now)),
             None => member.tick(ms(now)),
         };
-        let mut output: Vec<Output> = result
-            .messages
+
+        let heartbeat = result.messages.iter().find_map(|message| self.heartbeat_before(message));
+        let mut output: Vec<Output> = heartbeat
             .iter()
+            .chain(&result.messages)
             .map(|message| Output::Send { datagram: written(message), place: None })
             .collect();
         if let Some(why) = result.refused {

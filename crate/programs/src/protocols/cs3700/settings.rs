@@ -118,7 +118,7 @@ impl Course {
         for id in names.all().without(NodeSet::only(FIRST)).iter() {
             if let Some(process) = run.processes.get(id).filter(|_| self.among_ours) {
                 process.native =
-                    Some(Box::new(Ours::new(&names, id, self.checks.as_ref().map(|_| setup.seed))));
+                    Some(Box::new(Ours::new(&names, id, self.checks.as_ref().map(|_| setup.seed), checks)));
             }
         }
         Ok(run)

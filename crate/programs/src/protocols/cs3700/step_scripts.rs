@@ -7,9 +7,9 @@ use crate::engine::action::{Action, Timed, get, put};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::conformance::Check;
 use crate::schedules::cases::{Case, FaultKind};
-use crate::schedules::schedule::{START_MS, Schedule};
+use crate::schedules::schedule::{SCHEDULE_HOP, START_MS, Schedule};
 use crate::sim::Action::{Crash, Cut, Heal, HealAll, Isolate, Restart};
-use crate::sim::{self, Target};
+use crate::sim::{self, Target, Tuning};
 
 use super::adapter::FIRST;
 use super::schedules::{FAULTS_END_MS, REPLICAS, drawn, probes};
@@ -25,6 +25,10 @@ const SCRIPTS: [fn() -> Scripted; 6] = [
     long_old_log_of_rival,
     deposed_with_requests,
 ];
+
+/// These follow the others, with [`Check::EdgeCases`].
+const EDGE_CASES: [fn() -> Scripted; 4] =
+    [rival_after_winner, stale_votes, stale_acknowledgements, stale_candidates];
 
 /// The seed decides the timeouts of our replicas: 1,100 to 1,400 ms, so that the program leads, or 400 to 480 ms.
 const SEED_OF_SLOW_PEERS: u64 = 3;
@@ -53,11 +57,21 @@ pub fn of_step(
 /// The script that is a step's schedule of this number, if any is. A step with only the six checks of the first
 /// release has none, because a teacher's stored step must keep its schedules.
 fn scripted(number: u64, checks: &[Check], faults: &[FaultKind]) -> Option<Scripted> {
-    let is_wanted =
-        checks.iter().any(|check| matches!(check, Check::Saves | Check::Hints | Check::Conventions));
-    let is_allowed = faults.contains(&FaultKind::Cuts) && faults.contains(&FaultKind::Restarts);
     let nth = usize::try_from(number.checked_sub(FIRST_NUMBER)?).ok()?;
-    let mut scripted = SCRIPTS.get(nth).filter(|_| is_wanted && is_allowed)?();
+    let mut scripted = SCRIPTS.iter().chain(&EDGE_CASES).nth(nth)?();
+
+    let has_restarts = faults.contains(&FaultKind::Restarts);
+    let is_wanted = if nth < SCRIPTS.len() {
+        has_restarts
+            && checks.iter().any(|check| matches!(check, Check::Saves | Check::Hints | Check::Conventions))
+    } else {
+        let is_allowed = faults.contains(&FaultKind::Delay) && (has_restarts || !scripted.restarts());
+        is_allowed && checks.contains(&Check::EdgeCases)
+    };
+    if !is_wanted || !faults.contains(&FaultKind::Cuts) {
+        return None;
+    }
+
     scripted.add(FAULTS_END_MS, HealAll);
     scripted.script.extend(probes(Micros::from_millis(FAULTS_END_MS), NodeSet::first(REPLICAS)));
     scripted.script.sort_by_cached_key(|timed| timed.at);
@@ -76,6 +90,21 @@ impl Scripted {
     fn keep_down(&mut self, replica: NodeId, from_ms: u64, to_ms: u64) {
         self.add(from_ms, Crash(replica));
         self.add(to_ms, Restart(replica));
+    }
+
+    fn restarts(&self) -> bool {
+        self.script.iter().any(|timed| matches!(timed.action.of_scenario(), Some(Restart(_))))
+    }
+
+    /// Holds back all that is sent to the program in this period. A hold takes only the messages in flight, so the
+    /// network is slow meanwhile.
+    fn hold_incoming(&mut self, from_ms: u64, to_ms: u64) {
+        let latency = |hop| sim::Action::Tune(Tuning { latency: Some((hop, hop)), ..Tuning::default() });
+        self.add(from_ms, latency(Micros::from_millis(101)));
+        for ms in (from_ms..=to_ms).step_by(100) {
+            self.add(ms, Action::Hold(peers().map(|peer| (peer, FIRST)).collect()));
+        }
+        self.add(to_ms, latency(SCHEDULE_HOP));
     }
 }
 
@@ -168,5 +197,71 @@ fn deposed_with_requests() -> Scripted {
     case.add(1_310, Action::Puts { to: FIRST, key: "w".into(), first: 2, count: 12 });
     case.add(3_200, HealAll);
     case.add(3_700, Isolate(FIRST));
+    case
+}
+
+/// The program votes, hears from the winner, and is then asked by a rival of the same term. Usually the winner's no-op
+/// would be a second reason to reject the rival. Here the program's log stays empty, so its vote is the only one.
+fn rival_after_winner() -> Scripted {
+    let (winner, rival) = (NodeId(1), NodeId(2));
+    let mut case = Scripted::new(SEED_OF_SLOW_PEERS);
+    case.add(START_MS, cut_from_program());
+    // The program starts one election before this crash, and one just before the winner does.
+    case.keep_down(FIRST, 1_050, 3_150);
+    for peer in peers() {
+        case.keep_down(peer, 3_000, if peer == winner { 3_000 } else { 3_500 });
+    }
+    case.add(3_000, Cut(vec![(winner, rival)]));
+    case
+}
+
+/// The votes of the program's first election arrive during a later one.
+fn stale_votes() -> Scripted {
+    let mut case = Scripted::new(SEED_OF_SLOW_PEERS);
+    case.hold_incoming(350, 1_150);
+    case.add(1_150, Isolate(FIRST));
+    case.add(2_200, Action::Release);
+    case.add(2_300, HealAll);
+    case
+}
+
+/// One follower acknowledges entries that the next leader overwrites. When the program leads again, neither that
+/// follower's old matchIndex nor its late responses may count for the new entries at those indexes.
+fn stale_acknowledgements() -> Scripted {
+    let follower = NodeId(1);
+    let mut case = Scripted::new(SEED_OF_SLOW_PEERS);
+    case.add(1_200, Action::ConnectOnly { center: FIRST, with: vec![follower] });
+    case.add(1_210, Action::Puts { to: FIRST, key: "w".into(), first: 1, count: 6 });
+    case.hold_incoming(1_450, 1_850);
+    case.keep_down(follower, 1_860, FAULTS_END_MS);
+
+    // The other three elect a leader. Its no-op arrives while they are down, so that nobody appends the puts again.
+    case.add(1_860, HealAll);
+    case.add(1_860, Isolate(FIRST));
+    case.add(3_000, HealAll);
+    case.add(3_000, cut_from_program());
+    case.hold_incoming(3_000, 3_300);
+    peers().skip(1).for_each(|peer| case.keep_down(peer, 3_300, 3_400));
+    case.add(3_310, Action::Release);
+    case.add(3_311, Action::Hold(vec![(follower, FIRST)]));
+    case.add(3_400, HealAll);
+
+    // The program has won again, and a put reaches only one other replica.
+    case.add(4_800, Action::Release);
+    case.add(4_850, Action::ConnectOnly { center: FIRST, with: vec![NodeId(2)] });
+    case.add(4_900, put(0, Target::Replica(FIRST), "x", "v7"));
+    case
+}
+
+/// For over 2 s, the program rejects one candidate of an old term after another. That must not reset its timer.
+fn stale_candidates() -> Scripted {
+    let mut case = Scripted::new(SEED_OF_QUICK_PEERS);
+    case.add(START_MS, Action::ConnectOnly { center: FIRST, with: peers().collect() });
+    case.add(START_MS, cut_from_program());
+    // Each peer is up for two elections.
+    for (peer, ms) in peers().zip([2_200, 3_000, 3_800, 4_600]) {
+        case.keep_down(peer, START_MS, ms);
+        case.keep_down(peer, ms + 1_000, FAULTS_END_MS);
+    }
     case
 }

@@ -1,4 +1,4 @@
-//! The ways in which a replica departs from Figure 2.
+//! The ways in which a replica departs from Figure 2, or from its task.
 
 use crate::raft::NodeId;
 
@@ -55,8 +55,10 @@ pub enum Breach {
         own: Position,
     },
     NoElection,
-    TimerNotReset {
+    /// Messages do not show whether the timer was not reset, or is too short.
+    EarlyElection {
         after_ms: u64,
+        has_earlier_title: bool,
     },
     WrongLastEntry {
         said: Position,
@@ -134,9 +136,11 @@ pub enum Breach {
         message: String,
         what: &'static str,
     },
+    /// Messages do not show whether the replica has committed too much, or reports something else.
     HintTooHigh {
         said: i64,
         known: i64,
+        has_earlier_title: bool,
     },
     HintTooLow {
         said: i64,
@@ -161,7 +165,6 @@ pub enum Breach {
     WrongBatch {
         after: i64,
         count: i64,
-        right: i64,
     },
     NotRedirected {
         op: &'static str,

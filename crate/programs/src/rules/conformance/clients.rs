@@ -19,6 +19,7 @@ pub struct Pending {
     pub was_sent_back: bool,
     /// The followers that have responded to the replica since the request first arrived.
     pub heard: NodeSet,
+    commit_at_arrival: i64,
 }
 
 impl Conformance {
@@ -39,6 +40,7 @@ impl Conformance {
                 may_be_logged: false,
                 was_sent_back: false,
                 heard: NodeSet::default(),
+                commit_at_arrival: self.commit,
             });
         }
     }
@@ -52,12 +54,25 @@ impl Conformance {
         index.map(|index| index as i64)
     }
 
+    /// Whether a get may have been committed in an entry without its id. A replica can remember the index instead.
+    fn may_be_committed(&self, get: &Pending) -> bool {
+        let key = Some(Json::Text(get.request.key.clone()));
+        let committed = self.log.iter().take(self.commit as usize + 1);
+        let mut since_arrival = committed.skip(get.commit_at_arrival as usize + 1);
+        since_arrival.any(|entry| entry.is("get") && entry.key == key && entry.request.is_none())
+    }
+
     pub(super) fn answer(&mut self, message: &Message, names: &Names) {
         let Some(nth) = self.pending(message) else { return };
         self.requests[nth].answers += 1;
         let pending = &self.requests[nth];
         let (op, is_put) = (pending.request.op(), pending.request.value.is_some());
-        let leader = self.leader.filter(|&leader| leader != self.id).map(|leader| names.of(leader));
+        // §8 redirects to the most recent leader, even if its term is over.
+        let leader = self
+            .leader
+            .or(self.last_leader)
+            .filter(|&leader| leader != self.id)
+            .map(|leader| names.of(leader));
         let breach = match &message.content {
             _ if pending.answers > pending.arrivals => Breach::AnsweredTwice { op },
             Content::Answer(Answer::Redirect(to)) if leader != Some(to) => {
@@ -71,7 +86,9 @@ impl Conformance {
                     _ => Breach::EarlyAnswer { op },
                 },
                 None if is_put => Breach::EarlyAnswer { op },
-                None if !self.is_majority(pending.heard.len()) => Breach::UnconfirmedRead,
+                None if !self.is_majority(pending.heard.len()) && !self.may_be_committed(pending) => {
+                    Breach::UnconfirmedRead
+                }
                 _ => return,
             },
             _ => return,

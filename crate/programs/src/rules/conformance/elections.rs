@@ -37,9 +37,9 @@ impl Conformance {
     }
 
     pub(super) fn stand(&mut self, request: &Message) {
-        let (term, said, own) = (number(request, "term"), last_entry_in(request), self.end());
-        // A candidate may ask its peers one by one, or again.
-        if self.role == Role::Candidate && term == self.term {
+        let (term, said) = (number(request, "term"), last_entry_in(request));
+        // A candidate may ask its peers one by one, or again. It may still do so when the deciding vote has arrived.
+        if self.role != Role::Follower && term == self.term {
             return;
         }
         if term != self.term + 1 {
@@ -48,9 +48,13 @@ impl Conformance {
         if let Some(waited) =
             self.must_reset.map(|at| self.now.0 - at.0).filter(|&waited| waited < SOONEST_ELECTION)
         {
-            self.fail(Check::Elections, Breach::TimerNotReset { after_ms: (waited + 500) / 1_000 });
+            let (after_ms, has_earlier_title) = (waited / 1_000, self.keeps_earlier_titles());
+            self.fail(Check::Elections, Breach::EarlyElection { after_ms, has_earlier_title });
         }
-        if said != own && !(Some(said.term) == self.unsent && said.index > own.index) {
+
+        self.add_unseen_entries(said);
+        let own = self.end();
+        if said != own {
             self.wrong_log(Check::Elections, Breach::WrongLastEntry { said, own });
         }
         (self.role, self.term, self.vote, self.leader) = (Role::Candidate, term, Some(self.id), None);

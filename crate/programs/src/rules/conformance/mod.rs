@@ -47,11 +47,15 @@ pub enum Check {
     Hints,
     /// What the texts of the bundled steps ask for, although a correct Raft could do it in another way.
     Conventions,
+    /// Demands nothing, but gives the other checks more to see: heartbeats that do not fit the log, and schedules with
+    /// stale messages.
+    #[serde(rename = "edge-cases")]
+    EdgeCases,
 }
 
 impl Check {
     #[cfg(any(test, fuzzing))]
-    pub const ALL: [Self; 9] = [
+    pub const ALL: [Self; 10] = [
         Self::Votes,
         Self::Elections,
         Self::Heartbeats,
@@ -61,6 +65,7 @@ impl Check {
         Self::Saves,
         Self::Hints,
         Self::Conventions,
+        Self::EdgeCases,
     ];
 }
 
@@ -83,6 +88,8 @@ struct Entry {
     key: Option<Json>,
     value: Option<Json>,
     request: Option<String>,
+    /// Whether the replica has not sent this entry yet, so that only its term is known.
+    is_unseen: bool,
 }
 
 /// The replica's state at an earlier moment.
@@ -107,6 +114,12 @@ pub struct Conformance {
     term: i64,
     vote: Option<NodeId>,
     leader: Option<NodeId>,
+    /// The leader that it last heard from, in any term.
+    last_leader: Option<NodeId>,
+    /// Its term and vote when it last sent a message with a term.
+    promised: (i64, Option<NodeId>),
+    /// Whether it has restarted since that message.
+    may_have_lost_term: bool,
     /// Begins with a dummy entry, so that entries count from 1.
     log: Vec<Rc<Entry>>,
     /// A term in which it led, if its log may end in entries that it never sent.
@@ -142,6 +155,9 @@ impl Conformance {
             term: 0,
             vote: None,
             leader: None,
+            last_leader: None,
+            promised: (0, None),
+            may_have_lost_term: false,
             log: vec![Rc::default()],
             unsent: None,
             commit: 0,
@@ -163,7 +179,13 @@ impl Conformance {
         self.role == Role::Leader && self.checks.contains(&Check::Clients)
     }
 
+    /// Stored bugs are recognized by their titles. So a run with only the earlier checks keeps the earlier titles.
+    pub fn keeps_earlier_titles(&self) -> bool {
+        !self.checks.contains(&Check::EdgeCases)
+    }
+
     pub fn restart(&mut self, now: Micros) {
+        self.may_have_lost_term = true;
         self.crashed = Some(self.state());
         (self.role, self.leader, self.must_reset, self.may_reset) = (Role::Follower, None, None, now);
         (self.announced_commit, self.has_synced) = (0, false);
@@ -191,6 +213,12 @@ impl Conformance {
         if let Some(malformed) = sent.iter().find_map(|message| malformed(message)) {
             return self.breach.take().or(Some(malformed));
         }
+
+        let first_with_term = sent.iter().find(|message| has_term(message));
+        if let Some(message) = first_with_term {
+            self.allow_lost_term(message);
+        }
+
         let before = self.state();
         if let Some(message) = received {
             self.receive(message, sent);
@@ -207,6 +235,10 @@ impl Conformance {
         }
         self.check_saves(&before, sent, sent_before_sync);
         self.check_conventions(&before, received, sent, names);
+
+        if first_with_term.is_some() {
+            (self.promised, self.may_have_lost_term) = ((self.term, self.vote), false);
+        }
         self.breach.take()
     }
 
@@ -351,6 +383,11 @@ fn malformed(message: &Message) -> Option<Breach> {
     };
     let field = fields.iter().find(|field| !is_valid(field))?;
     Some(Breach::Malformed { message: message.name.clone(), field })
+}
+
+/// Whether this is one of Figure 2's messages.
+fn has_term(message: &Message) -> bool {
+    matches!(message.name.trim_end_matches("Response"), "RequestVote" | "AppendEntries")
 }
 
 fn number(message: &Message, field: &str) -> i64 {

@@ -13,13 +13,17 @@ use super::{Breach, Check, Conformance, Entry, Position, Role, flag, number};
 /// The most entries in one AppendEntries, as in the starters.
 const BATCH: i64 = 50;
 
+/// No schedule makes a log this long. The limit keeps a wrong index from using up the memory.
+const LONGEST_LOG: i64 = 10_000;
+
 impl Entry {
     pub(super) fn is(&self, name: &str) -> bool {
         matches!(&self.op, Some(Json::Text(op)) if op == name)
     }
 
     fn is_same(&self, other: &Self) -> bool {
-        (self.term, &self.op, &self.value) == (other.term, &other.op, &other.value)
+        // Our replicas pass on only the value of a put.
+        (self.term, &self.op) == (other.term, &other.op) && (!self.is("put") || self.value == other.value)
     }
 }
 
@@ -27,10 +31,12 @@ fn entries_in(request: &Message) -> Vec<Rc<Entry>> {
     let Some(Json::List(entries)) = request.fields.get("entries") else { return Vec::new() };
     let read = |entry: &Json| Entry {
         term: entry.get("term").and_then(integer).unwrap_or_default(),
-        op: entry.get("op").cloned(),
+        // Our replicas also take an entry with a key and no op for a put.
+        op: entry.get("op").cloned().or_else(|| entry.get("key").map(|_| Json::Text("put".into()))),
         key: entry.get("key").cloned(),
         value: entry.get("value").cloned(),
         request: if let Some(Json::Text(id)) = entry.get("MID") { Some(id.clone()) } else { None },
+        is_unseen: false,
     };
     entries.iter().map(read).map(Rc::new).collect()
 }
@@ -40,6 +46,16 @@ fn previous_entry_in(request: &Message) -> Position {
 }
 
 impl Conformance {
+    /// The replica says that it has this entry. A leader may append entries long before it sends them.
+    pub(super) fn add_unseen_entries(&mut self, Position { term, index }: Position) {
+        if Some(term) != self.unsent || index > LONGEST_LOG {
+            return;
+        }
+        while self.end().index < index {
+            self.log.push(Rc::new(Entry { term, is_unseen: true, ..Entry::default() }));
+        }
+    }
+
     /// The replica has received AppendEntries, and responded.
     pub(super) fn append(&mut self, leader: NodeId, request: &Message, response: &Message) {
         let (term, after, success) =
@@ -52,6 +68,8 @@ impl Conformance {
         }
         (self.role, self.leader, self.must_reset, self.may_reset) =
             (Role::Follower, Some(leader), Some(self.now), self.now);
+        self.last_leader = Some(leader);
+
         let own = self.term_at(after.index);
         if !success {
             if own == Some(after.term) {
@@ -93,7 +111,8 @@ impl Conformance {
         let least = announced_before.min(self.announced_commit);
         match response.fields.get("rejectHint").and_then(integer) {
             Some(said) if said > self.commit => {
-                self.fail(Check::Hints, Breach::HintTooHigh { said, known: self.commit });
+                let has_earlier_title = self.keeps_earlier_titles();
+                self.fail(Check::Hints, Breach::HintTooHigh { said, known: self.commit, has_earlier_title });
             }
             Some(said) if said < least => {
                 self.fail(Check::Conventions, Breach::HintTooLow { said, known: least });
@@ -116,11 +135,16 @@ impl Conformance {
         if self.role != Role::Leader {
             self.fail(Check::Elections, Breach::NoMajority { term });
         }
+
+        let mut matched = 0;
         for receiver in &request.receivers {
             if let Address::Replica(peer) = receiver {
                 self.heartbeats.insert(*peer, self.now);
+                matched = matched.max(self.matches.get(peer).copied().unwrap_or_default());
             }
         }
+
+        self.add_unseen_entries(after);
         if self.term_at(after.index) != Some(after.term) {
             return self.fail(Check::Heartbeats, Breach::WrongPreviousEntry(after));
         }
@@ -129,26 +153,29 @@ impl Conformance {
         for (index, entry) in (after.index + 1..).zip(entries) {
             self.check_entry(index, entry, term);
         }
+
+        // A leader may announce only what this follower can commit, as etcd's heartbeats do.
+        let least = committed.min(matched).min(after.index + count);
         if said > self.commit {
             self.fail(Check::Commits, Breach::EarlyCommit { said, known: self.commit });
-        } else if said < committed && self.term_at(committed) == Some(term) {
+        } else if said < least && self.term_at(committed) == Some(term) {
             self.fail(Check::Commits, Breach::CommitMissed { said, known: committed });
         }
-        let right = BATCH.min(self.end().index - after.index);
-        if count != right {
-            self.fail(Check::Conventions, Breach::WrongBatch { after: after.index, count, right });
+
+        if count > BATCH || (count == 0 && after.index < self.end().index) {
+            self.fail(Check::Conventions, Breach::WrongBatch { after: after.index, count });
         }
     }
 
     /// The leader of `term` sends an entry. If it is a new one, it joins the log.
     fn check_entry(&mut self, index: i64, entry: Rc<Entry>, term: i64) {
-        if let Some(held) = self.log.get(index as usize) {
+        if let Some(held) = self.log.get(index as usize).filter(|held| !held.is_unseen) {
             if !held.is_same(&entry) {
                 self.fail(Check::Heartbeats, Breach::WrongEntries { index });
             }
             return;
         }
-        if entry.term != term {
+        if entry.term != self.term_at(index).unwrap_or(term) {
             self.fail(Check::Heartbeats, Breach::WrongEntries { index });
         // Each put of a schedule has a value of its own.
         } else if entry.is("put") && self.log.iter().any(|held| held.is_same(&entry)) {
@@ -159,7 +186,11 @@ impl Conformance {
         {
             self.fail(Check::Conventions, Breach::AppendedTwice { op: "get", index });
         }
-        self.log.push(entry);
+
+        match self.log.get_mut(index as usize) {
+            Some(unseen) => *unseen = entry,
+            None => self.log.push(entry),
+        }
     }
 
     /// The replica leads, and a follower has responded.

@@ -7,9 +7,24 @@ use std::rc::Rc;
 
 use crate::engine::message::Message;
 
-use super::{Breach, Check, Conformance, Earlier, flag};
+use super::{Breach, Check, Conformance, Earlier, flag, number};
 
 impl Conformance {
+    /// A replica may learn a term from a response, and save it only before its next message. So a crash may lose that
+    /// term. The first message after the restart shows whether it did.
+    pub(super) fn allow_lost_term(&mut self, sent: &Message) {
+        let mut term = number(sent, "term");
+        if sent.name == "RequestVote" {
+            term -= 1;
+        }
+
+        let (promised_term, promised_vote) = self.promised;
+        if self.may_have_lost_term && (promised_term..self.term).contains(&term) {
+            self.term = term;
+            self.vote = promised_vote.filter(|_| term == promised_term);
+        }
+    }
+
     pub(super) fn check_saves(
         &mut self,
         before: &Earlier,

@@ -248,7 +248,7 @@ fn a_term_has_one_vote_which_may_be_repeated() {
 #[test]
 fn an_election_begins_after_300_ms_to_2_s_of_silence() {
     let stands = |replica: Replica, ms, request| replica.after_ms(ms).sends(&[SYNC, to_all(request)]);
-    let early = Some(Breach::TimerNotReset { after_ms: 299 });
+    let early = Some(Breach::EarlyElection { after_ms: 299, has_earlier_title: false });
     assert_eq!(stands(voter(), 299, ask(2, at(0, 0))), early);
     assert_eq!(stands(follower(), 299, ask(3, at(2, 2))), early);
     assert_eq!(stands(voter(), 300, ask(2, at(0, 0))), None);
@@ -312,18 +312,21 @@ fn each_peer_gets_a_heartbeat_every_300_ms() {
 fn a_leader_sends_what_its_log_holds() {
     let sends = |after, entries: &[Value]| leader().sends(&[to_all(append(1, after, entries, 0))]);
     assert_eq!(sends(at(1, 0), &[]), Some(Breach::WrongPreviousEntry(at(1, 0))));
-    assert_eq!(sends(at(2, 1), &[]), Some(Breach::WrongPreviousEntry(at(2, 1))));
+    assert_eq!(sends(at(2, 0), &[]), Some(Breach::WrongPreviousEntry(at(2, 0))));
+    assert_eq!(sends(at(1 << 40, 1), &[]), Some(Breach::WrongPreviousEntry(at(1 << 40, 1))));
+    assert_eq!(sends(at(2, 1), &[]), None, "it may have an entry that it has not sent yet");
     assert_eq!(sends(at(0, 0), &[entry("put", "a")]), Some(Breach::WrongEntries { index: 1 }));
     assert_eq!(sends(at(1, 1), &[no_op(0)]), Some(Breach::WrongEntries { index: 2 }));
     assert_eq!(sends(at(0, 0), &[no_op(1), entry("put", "a")]), None);
 }
 
 #[test]
-fn a_leader_sends_the_rest_of_its_log_up_to_a_batch() {
+fn a_leader_sends_between_one_entry_and_a_batch() {
     let sends = |count| leader().sends(&[to_all(append(1, at(0, 0), &vec![no_op(1); count], 0))]);
-    assert_eq!(sends(0), Some(Breach::WrongBatch { after: 0, count: 0, right: 1 }));
-    assert_eq!(sends(51), Some(Breach::WrongBatch { after: 0, count: 51, right: 50 }));
+    assert_eq!(sends(0), Some(Breach::WrongBatch { after: 0, count: 0 }));
+    assert_eq!(sends(51), Some(Breach::WrongBatch { after: 0, count: 51 }));
     assert_eq!([sends(1), sends(50)], [None, None]);
+    assert_eq!(leader_with("put").sends(&[to(2, append(1, at(0, 0), &[no_op(1)], 0))]), None);
 }
 
 /// Stands in term 3 with the follower's two entries, and lacks one vote.
@@ -376,7 +379,10 @@ fn only_a_conflict_cuts_the_log() {
 fn a_follower_commits_up_to_the_leaders_index_and_not_beyond_the_message() {
     let short = || from(1, append(2, at(1, 2), &[], 2));
     let hints = |replica: Replica, hint| replica.gets(short(), &[to(1, accept(2, 1, hint))]);
-    assert_eq!(hints(follower(), 2), Some(Breach::HintTooHigh { said: 2, known: 1 }));
+    assert_eq!(
+        hints(follower(), 2),
+        Some(Breach::HintTooHigh { said: 2, known: 1, has_earlier_title: false })
+    );
     // The response may have been filled in before the commit.
     assert_eq!([hints(follower(), 1), hints(follower(), 0)], [None, None]);
     let informed = || follower().after(from(1, append(2, at(2, 2), &[], 2)), &[to(1, accept(2, 2, 2))]);
@@ -534,5 +540,67 @@ fn the_checks_of_the_first_release_ask_for_nothing_new() {
         [Check::Votes, Check::Elections, Check::Heartbeats, Check::Entries, Check::Commits, Check::Clients];
     assert_eq!(unsynced_with_wrong_hint(&first), None);
     assert!(matches!(unsynced_with_wrong_hint(&[Check::Saves]), Some(Breach::NotSaved { .. })));
-    assert!(matches!(unsynced_with_wrong_hint(&[Check::Hints]), Some(Breach::HintTooHigh { .. })));
+    assert!(matches!(
+        unsynced_with_wrong_hint(&[Check::Hints]),
+        Some(Breach::HintTooHigh { has_earlier_title: true, .. })
+    ));
+}
+
+#[test]
+fn entries_that_a_leader_sends_only_in_a_later_term_are_still_checked() {
+    let elected_again = || {
+        leader()
+            .after(request("put", "a"), &[])
+            .after(from(1, refuse(2)), &[])
+            .after_ms(300)
+            .after(None, &[SYNC, to_all(ask(3, at(2, 1)))])
+            .after(from(1, vote(3, true)), &[])
+            .after(from(2, vote(3, true)), &[to_all(append(3, at(2, 1), &[no_op(3)], 0))])
+    };
+    let repair = |entry| [to_all(append(3, at(1, 1), &[entry, no_op(3)], 0))];
+    assert_eq!(elected_again().sends(&repair(no_op(3))), Some(Breach::WrongEntries { index: 2 }));
+
+    let answers = |matched| {
+        elected_again()
+            .after(None, &repair(entry("put", "a")))
+            .after(from(1, accept(3, 3, 0)), &[])
+            .gets(from(2, accept(3, matched, 0)), &[answer("ok", "a")])
+    };
+    assert_eq!(answers(2), Some(Breach::OldEntryAnswered { op: "put", index: 2, term: 1 }));
+    assert_eq!(answers(3), None);
+}
+
+#[test]
+fn an_entry_may_come_back_as_our_replicas_write_it() {
+    let resends =
+        |op, fields| leader_with(op).sends(&[to(2, append(1, at(1, 1), &[with(entry(op, "a"), fields)], 0))]);
+    assert_eq!(resends("get", json!({ "value": null })), None);
+    assert_eq!(resends("put", json!({ "value": null })), Some(Breach::WrongEntries { index: 2 }));
+
+    let without_op = json!({ "term": 1, "key": "x", "value": "a" });
+    assert_eq!(leader_with("put").sends(&[to(2, append(1, at(1, 1), &[without_op], 0))]), None);
+}
+
+#[test]
+fn a_crash_may_lose_a_term_that_no_message_has_promised() {
+    let informed = || candidate().after(from(2, vote(5, false)), &[]);
+    let stands = |replica: Replica, term| replica.after_ms(300).sends(&[SYNC, to_all(ask(term, at(0, 0)))]);
+    assert_eq!([stands(informed().restarted(), 2), stands(informed().restarted(), 6)], [None, None]);
+    assert!(matches!(stands(informed().restarted(), 1), Some(Breach::TermForgotten { .. })));
+    assert!(matches!(stands(informed(), 2), Some(Breach::WrongTerm { .. })));
+
+    let second_vote = informed().restarted().gets(from(3, ask(1, at(0, 0))), &[SYNC, to(3, vote(1, true))]);
+    assert!(matches!(second_vote, Some(Breach::TwoVotes { .. })));
+}
+
+#[test]
+fn a_deposed_leader_may_answer_a_committed_get_whose_entry_has_no_id() {
+    let answers = |commit| {
+        let without_id = with(entry("get", "a"), json!({ "MID": null }));
+        leader().after(request("get", "a"), &[to_all(append(1, at(1, 1), &[without_id], 0))]).gets(
+            from(1, append(2, at(2, 1), &[], commit)),
+            &[answer("ok", "a"), to(1, accept(2, 2, commit))],
+        )
+    };
+    assert_eq!([answers(1), answers(2)], [Some(Breach::UnconfirmedRead), None]);
 }

@@ -30,6 +30,7 @@ titles! {
     Linearizability = "Linearizability",
     Storm = "Storm",
     Agreement = "Agreement",
+    ClientNeverServed = "Client never served",
     NoAnswer = "No answer",
     TooSlow = "Too slow",
     TestFailed = "Test failed",
@@ -45,6 +46,7 @@ titles! {
     VoteForOlderLog = "Vote for an older log",
     NoElection = "No election",
     TimerNotReset = "Timer not reset",
+    EarlyElection = "Early election",
     WrongLastEntry = "Wrong last entry",
     SilentWinner = "Silent winner",
     NoMajority = "No majority",
@@ -57,6 +59,7 @@ titles! {
     ConflictAccepted = "Conflict accepted",
     WrongMatchIndex = "Wrong matchIndex",
     EarlyCommit = "Early commit",
+    WrongCommitIndex = "Wrong commit index",
     CommitMissed = "Commit missed",
     AppendedTwice = "Appended twice",
     AnsweredTwice = "Answered twice",
@@ -116,6 +119,10 @@ titles! {
 }
 
 impl Title {
+    pub const fn is_unserved_client(self) -> bool {
+        matches!(self, Self::Agreement | Self::ClientNeverServed)
+    }
+
     pub const fn blames_crash(self) -> bool {
         matches!(self, Self::TermForgotten | Self::VoteForgotten | Self::LogForgotten)
     }

@@ -21,6 +21,7 @@ use crate::raft::{Micros, NodeId};
 use super::finding::{Explanation, Finding, Kind};
 use super::list::{MonitorRule, RULES};
 use super::monitor::Monitor;
+use super::sentences::title::Title;
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
@@ -146,7 +147,7 @@ fn each_finding_belongs_to_the_rule_that_switches_it_off() {
         (Kind::AppliedWithoutMajority { index: 1, holders }, Rule::ApplyOnMajority),
         (Kind::EarlyAnswer { key: "x".into(), value: "v".into(), holders }, Rule::AnswerAfterCommit),
         (Kind::LogForgotten { entry }, Rule::PersistBeforeReply),
-        (Kind::NeverServed { faults_end: Micros::ZERO, why: None }, Rule::Progress),
+        (Kind::NeverServed { title: Title::Agreement, faults_end: Micros::ZERO, why: None }, Rule::Progress),
     ] {
         assert_eq!((kind.rule(), kind.is_cause()), (Some(rule), rule != Rule::Progress), "{kind:?}");
     }

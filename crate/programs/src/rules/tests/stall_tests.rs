@@ -23,7 +23,12 @@ fn bugs_after_removal(is_repaired: bool, later: Finding) -> usize {
 #[test]
 fn a_broken_rule_explains_a_stall_or_a_failure_only_while_its_damage_lasts() {
     let at = Micros::from_millis(20_000);
-    let stall = || Finding::of_cluster(at, Kind::NeverServed { faults_end: Micros::ZERO, why: None });
+    let stall = || {
+        Finding::of_cluster(
+            at,
+            Kind::NeverServed { title: Title::Agreement, faults_end: Micros::ZERO, why: None },
+        )
+    };
     let failure = |id: NodeId| Finding::new(at, id, Kind::Failed { text: String::new(), cause: None }, None);
     for later in [stall(), failure(B), failure(A)] {
         assert_eq!(bugs_after_removal(false, later.clone()), 1, "{later:?}");
