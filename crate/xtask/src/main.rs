@@ -9,6 +9,8 @@ mod fuzz;
 mod half;
 mod imports;
 mod lint;
+#[cfg(test)]
+mod manifest_tests;
 mod mutants;
 mod package;
 mod release;
@@ -16,6 +18,7 @@ mod search;
 mod serve;
 mod setup;
 mod stamp;
+mod strictness;
 mod test;
 mod wasm_tool;
 

@@ -6,7 +6,7 @@ use std::path::PathBuf;
 
 use crate::build::Build;
 use crate::process::{bundled_script, command, finish, quietly, run};
-use crate::{Outcome, project, stamp};
+use crate::{Outcome, project, stamp, strictness};
 
 pub fn folder(build: Build) -> PathBuf {
     project::target().join(if build == Build::Full { "package" } else { "quick/package" })
@@ -58,7 +58,8 @@ pub fn lint_server() -> Outcome {
     run("cargo", &["fmt", "--check"], &server)?;
     finish(
         command("cargo", &server)
-            .args(["clippy", "--quiet", "--locked", "--", "--deny", "warnings"])
+            .args(["clippy", "--quiet", "--locked", "--"])
+            .args(strictness::lint_options()?)
             .env("CARGO_TARGET_DIR", project::target().join("install")),
     )
 }
