@@ -68,6 +68,55 @@ test('cas takes and releases a lock, and delete removes a key', () => {
   expect(stdout).toMatch(/Use it like this:\n {2}cas .*\nUse it like this:\n {2}delete /);
 });
 
+/** Runs a copy of the example with this code in place of its prompt, and returns what the code returns. */
+function withClient(code: string): unknown {
+  const file = join(folder, 'examples/udp-cluster.mjs');
+  const example = readFileSync(file, 'utf8').replace(
+    'await readCommands(cluster);',
+    'console.log(JSON.stringify(await use(cluster, new Client(cluster))));',
+  );
+  writeFileSync(file, `${example}\nasync function use(cluster, client) {${code}}`);
+
+  const { status, stdout, stderr } = type([]);
+  expect(status, stderr).toBe(0);
+  return JSON.parse(stdout.trim().split('\n').at(-1)!);
+}
+
+test('overlapping writes across a crash of the leader are all stored, and only one takes a lock', () => {
+  const result = withClient(`
+    const put = (key) => client.write({ type: 'put', key, value: key });
+    const lock = (value) => client.write({ type: 'compare_and_set', key: 'lock', expect: '', value });
+    await put('first');
+
+    // The network loses the first writes until a new leader serves requests, so later writes could overtake them.
+    const send = cluster.send.bind(cluster);
+    cluster.send = (message) => ['a', 'ann'].includes(message.value) || send(message);
+    const early = [put('a'), lock('ann')];
+    await cluster.kill(await cluster.leader());
+    await client.get('first');
+    const late = [put('b'), lock('bob')];
+    await client.get('first');
+    cluster.send = send;
+
+    const answers = await Promise.all([...early, ...late]);
+    const stored = await Promise.all(['a', 'b', 'lock'].map((key) => client.get(key)));
+    return { answers: answers.map(({ type }) => type), stored: stored.map(({ value }) => value) };
+  `);
+  expect(result).toEqual({ answers: ['ok', 'ok', 'ok', 'fail'], stored: ['a', 'b', 'ann'] });
+});
+
+test('an expired session fails one write, and the next write opens a new session', () => {
+  const result = withClient(`
+    const put = (by, value) => by.write({ type: 'put', key: 'x', value });
+    await put(client, 'first');
+    await Promise.allSettled(Array.from({ length: 64 }, () => put(new Client(cluster), 'other')));
+
+    const [expired] = await Promise.allSettled([put(client, 'second'), put(client, 'third')]);
+    return [expired.reason?.message, (await client.get('x')).value];
+  `);
+  expect(result).toEqual(['The session has expired. The put may or may not have taken effect.', 'third']);
+});
+
 test('the cluster runs with one missing file, but not with two', () => {
   rmSync(join(folder, 'S2.jsonl'));
   const withTwo = type(['get gate']);
