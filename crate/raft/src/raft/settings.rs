@@ -22,7 +22,8 @@ pub struct Settings {
     /// with the next heartbeat, and votes are requested again only in the next election.
     pub resend: Micros,
     /// Whether a leader waits at least twice a follower's recent response time, if that exceeds `resend`.
-    /// This avoids resending messages that are only late.
+    /// This avoids resending messages that are only late. A response is not measured if the leader had to ask about
+    /// large entries, so with large commands, `resend` should exceed the usual round trip.
     pub resend_adapts: bool,
     /// Whether a leader sends new entries at once only to as many followers as a quorum needs. The others get
     /// them in turn, with their next heartbeat, or as soon as a chosen follower does not answer within
