@@ -70,6 +70,7 @@ fn no_wait_lasts_forever() {
 
     assert_fails("no leader after 10000 ms", |cluster| down(cluster).leader().len());
     assert_fails("C1's get of \"x\"", |cluster| down(cluster).clients::<1>()[0].get("x"));
+    assert_fails("got no answer in 10000 ms", |cluster| down(cluster).clients::<1>()[0].put("x", "1"));
     assert_fails("not committed after 10000 ms", |cluster| down(cluster).configure(&["S1"]));
     assert_fails("still false after 10000 ms", |cluster| cluster.wait_until(|| cluster.leader() == "S6"));
     assert_fails("reached its end", |cluster| down(cluster).sleep_ms(u64::MAX));
@@ -133,6 +134,65 @@ fn act_returns_a_refusal() {
         assert!(cluster.act(r#"{ "do": "drop", "message": 1 }"#).is_err());
         assert_eq!(cluster.hash(), hash);
     });
+}
+
+#[test]
+fn a_fault_that_finds_nobody_is_refused_unless_it_can_hit_later() {
+    for kind in ["crash", "isolate", "pause"] {
+        let fault =
+            |more: &str| format!(r#"{{ "do": "fault", "kind": "{kind}", "target": "leader"{more} }}"#);
+
+        Cluster::test(|cluster| {
+            let refusal = cluster.act(&fault(r#", "for_ms": 100"#)).unwrap_err();
+            assert!(refusal.to_string().ends_with("there is no leader to hit"), "{refusal}");
+            assert_eq!(cluster.act(&fault(r#", "for_ms": 100, "every_ms": 5000"#)), Ok(()));
+            assert_eq!(cluster.act(&fault(r#", "for_ms": 100, "within_ms": 1"#)), Ok(()));
+
+            cluster.leader();
+            assert_eq!(cluster.act(&fault(r#", "for_ms": 100"#)), Ok(()));
+        });
+    }
+}
+
+#[test]
+fn the_documented_actions_without_an_effect_are_not_refused() {
+    Cluster::test(|cluster| {
+        assert_eq!(cluster.act(r#"{ "do": "kill_leader" }"#), Ok(()));
+        for action in ["restart", "crash", "crash", "time_out", "compact"] {
+            assert_eq!(cluster.act(&format!(r#"{{ "do": "{action}", "replica": "S1" }}"#)), Ok(()));
+        }
+    });
+}
+
+#[test]
+fn a_request_outlives_the_name_of_its_replica() {
+    Cluster::test(|cluster| {
+        let [client] = cluster.clients();
+        client.put("x", "1");
+
+        let gets = (1..=5).map(|number| client.to(&format!("S{number}")).start_get("x"));
+        assert_eq!(gets.filter(|get| get.wait().is_ok()).count(), 1);
+    });
+}
+
+#[test]
+#[should_panic(expected = "because its session has expired")]
+fn a_failed_request_names_an_expired_session() {
+    with(r#"{ "start_with_sessions": false, "asking": { "sessions_kept": 1 } }"#).clients(2).test(
+        |cluster| {
+            let [ann, bob] = cluster.clients();
+            for client in [ann, bob, ann] {
+                client.put("x", "1");
+            }
+        },
+    );
+}
+
+#[test]
+#[should_panic(expected = "asks for votes in term 1 before its own vote is on disk")]
+fn a_candidate_is_not_said_to_send_itself_a_vote() {
+    let slow_disk = with(r#"{ "disk": { "sync_ms": 50 } }"#);
+    slow_disk.rule_off(crate::Rule::PersistBeforeReply).test(|cluster| cluster.sleep_ms(1000));
 }
 
 #[test]

@@ -42,6 +42,9 @@ fn vote(look: &Look<'_>, term: Term, candidate: Option<NodeId>) -> CheckResult {
         return Ok(());
     }
     look.broken(Invariant::PersistBeforeSend, None, move || match candidate {
+        Some(to) if to == look.node => {
+            format!("{to} asks for votes in term {term} before its own vote is on disk")
+        }
         Some(to) => format!("{} sends {to} its vote in term {term} before it is on disk", look.node),
         None => {
             format!("{} sends a message in term {term}, but its disk holds term {}", look.node, durable.term)
