@@ -87,6 +87,36 @@ test('a tab shows the answers that another tab gives', async ({ open }) => {
   await expect.poll(() => choice.isChecked()).toBe(false);
 });
 
+test('an unpacked submission brings its drafts, like its zip', async ({ open }) => {
+  const at = await courseFragment({ ...SHORT_COURSE, exercises: [{ id: 'stop-the-cluster' }] });
+  const folder = await mkdtemp(join(tmpdir(), 'unpacked-'));
+  onTestFinished(() => rm(folder, { recursive: true }));
+
+  (await realCore())();
+  const run = { actions: [], until_ms: 100 };
+  const answer = askExercise({ ask: 'hand_in', exercise: 'stop-the-cluster', tag: 'Ada', ...run });
+  const draft = JSON.stringify({ ...run, actions: [{ at_ms: 50, do: 'crash', replica: 'S1' }] });
+  await writeFile(join(folder, 'stop-the-cluster.json'), answer);
+  await writeFile(join(folder, RECORD_FILE), JSON.stringify({ tasks: { 'stop-the-cluster': { draft } } }));
+  await writeFile(join(folder, '.DS_Store'), '');
+
+  const page = await open({ at });
+  const task = page
+    .getByRole('region', { name: 'Assignment' })
+    .getByRole('button', { name: /^Stop the cluster/ });
+  await task.waitFor();
+
+  // A script cannot put a folder into a drop, but the browser's own protocol can.
+  const browser = await page.context().newCDPSession(page);
+  const data = { items: [], files: [folder], dragOperationsMask: 1 };
+  for (const type of ['dragEnter', 'dragOver', 'drop'] as const)
+    await browser.send('Input.dispatchDragEvent', { type, x: 300, y: 200, data });
+
+  await page.getByText('Loaded the submission of Ada.').waitFor();
+  await task.click();
+  await expect.poll(() => page.getByText(/^\d of 6 actions/).innerText()).toMatch(/^1 of/);
+});
+
 test('with blocked storage, the page says so and offers the file', async ({ open }) => {
   const blockStorage = (): void => {
     Object.defineProperty(window, 'localStorage', {

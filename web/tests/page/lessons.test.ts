@@ -31,6 +31,14 @@ test("a hand-in holds the exercise's run and the student's name", async ({ visit
     exercise(she).getByRole('button', { name: 'Save submission' }).click(),
   ]);
   expect(saved.suggestedFilename()).toBe('stop-the-cluster-李娜.json');
+
+  const reminder = exercise(she).getByText(/save your submission again/);
+  await she.seesNotice(/Submit the newest file/);
+  await expect.poll(() => reminder.count()).toBe(0);
+  await she.clicks('S3');
+  await she.page.keyboard.press('c');
+  await reminder.waitFor();
+  await expect.poll(() => she.page.getByText(/Submit the newest file/).count()).toBe(0);
 });
 
 test("a reload and its address restore a lesson's position, but a link to its run does not open the lesson", async ({

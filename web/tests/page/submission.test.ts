@@ -94,6 +94,39 @@ test('a student answers her own puzzles, and one file earns their points', async
   expect(stdout).toMatch(/,points,max_points\r\n.*,Ann,puzzles-v2-winners-easy-2,unsolved,0\.5,.*,3,6\r\n$/);
 });
 
+test('after an answer changes, the page says to save again, and then to submit the newest file', async ({
+  open,
+}) => {
+  const exercises = [{ id: PUZZLES }, { id: 'stop-the-cluster' }];
+  const page = await open({ at: await courseFragment({ title: 'Week 5', lessons: [], exercises }) });
+  const list = courseOn(page);
+  const reminder = /save your submission again/;
+
+  async function save(): Promise<void> {
+    await saved(page, () => page.getByRole('button', { name: 'Save submission' }).click());
+    await page.getByText(/Submit the newest file/).waitFor();
+    await expect.poll(() => page.getByText(reminder).count()).toBe(0);
+  }
+
+  await list.getByLabel('Name or ID').fill('Ann');
+  await page.keyboard.press('Tab');
+  await list.getByRole('button', { name: /^Who can win/ }).click();
+  await list.getByRole('checkbox', { name: 'S1' }).check();
+  await save();
+
+  await list.getByRole('checkbox', { name: 'S2' }).check();
+  await list.getByText(reminder).waitFor();
+  await expect.poll(() => page.getByText(/Saved as/).count()).toBe(0);
+  await save();
+
+  // The reminder follows the student to an exercise's card, and back.
+  await list.getByRole('button', { name: /^Stop the cluster/ }).click();
+  await page.getByRole('button', { name: 'Add to submission' }).click();
+  await page.locator('.hand-in').getByText(reminder).waitFor();
+  await page.getByRole('button', { name: 'Show all tasks' }).click();
+  await list.getByText(reminder).waitFor();
+});
+
 test('each task says how long it takes and what protects it, and has a preview', async ({ open }) => {
   const dialog = await picksTasks(await open({ at: '#teach' }));
   const task = (title: string) => dialog.locator('.task-row', { hasText: title });

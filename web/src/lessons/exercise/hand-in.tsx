@@ -6,9 +6,11 @@ import { ms } from '../../ui/format';
 import { EvictionNote } from '../../ui/eviction-note';
 import { StorageWarning } from '../../ui/storage-warning';
 import { storedDraft, submittedDraft, workIn } from '../answers/exercise-draft';
+import { isFileOutdated, SAVE_AGAIN } from '../answers/saved-files';
 import { statusOf } from '../answers/status';
 import { answerOf } from '../answers/store';
 import { SubmittedAnswer } from '../answers/submitted-answer';
+import { answerKey } from '../answers/task';
 import { MAX_TAG_LENGTH, tag, type CurrentExercise } from '../state/current';
 import { check } from './check';
 import { actsOnRun, isPersonal, kindOf } from './kinds/all';
@@ -28,6 +30,8 @@ export const offersFile = (exercise: CurrentExercise, wantsFile: boolean): boole
 export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; showsFile: boolean }) {
   const isAssigned = isInAssignment(exercise);
   const isOpen = isUnlocked(exercise);
+  const task = taskOf(exercise);
+  const isOutdated = isFileOutdated(isAssigned ? task.owner : answerKey(task));
 
   return (
     <div class="hand-in">
@@ -40,7 +44,7 @@ export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; sho
         ) : null}
         {isAssigned && !hasQuestions(exercise) ? (
           <button
-            class={statusOf(taskOf(exercise)).isDone ? '' : 'primary'}
+            class={statusOf(task).isDone ? '' : 'primary'}
             disabled={isOpen}
             onClick={() => ifValid(() => addToSubmission(exercise))}
           >
@@ -57,6 +61,7 @@ export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; sho
           </button>
         )}
       </div>
+      {isOutdated && <p class="verdict advice">{SAVE_AGAIN}</p>}
       {showsFile && !isAssigned && <EvictionNote of="answers" />}
       {exercise.back ? null : <StoredAnswer exercise={exercise} />}
       {!kindOf(exercise).isCheckedByRun && <LastCheck exercise={exercise} />}

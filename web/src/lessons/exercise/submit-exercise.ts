@@ -5,12 +5,14 @@ import { dismissBad } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { markDownloaded, objectIn } from '../../state/saved-work';
 import { openDialog } from '../../ui/dialogs';
+import { storedDraft, workIn } from '../answers/exercise-draft';
 import { chooseAnswer, namesOtherRule } from '../answers/replace';
+import { savedMessage, watchSavedFile } from '../answers/saved-files';
 import { scored } from '../answers/score';
 import { answerOf, isWorse, restorePrevious, type Answer } from '../answers/store';
 import { answerKey, draftKey } from '../answers/task';
 import { UPLOAD_RULE } from '../answers/upload-rule';
-import { tag, notifyAboutExercise, type CurrentExercise } from '../state/current';
+import { exercise as openExercise, tag, notifyAboutExercise, type CurrentExercise } from '../state/current';
 import { handInOf, judge } from './check';
 import { hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
@@ -106,12 +108,35 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
   if (text === null) return;
   const name = `${exercise.id}-${fileName(tag.peek(), 'hand-in')}.json`;
   download(name, 'application/json', text);
+  watchHandIn(exercise, text);
   dismissBad();
   const open = countUnmet(exercise, text);
   const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
-  notifyAboutExercise(`Saved as ${name}. Submit this file.${rest}`, open > 0 ? 'info' : 'good');
+  notifyAboutExercise(savedMessage(name) + rest, open > 0 ? 'info' : 'good');
   if (canJudgeLocally(exercise)) await judge(exercise, text);
   markDownloaded([answerKey(taskOf(exercise)), draftKey(taskOf(exercise))]);
+}
+
+/** Outside an assignment, the file has the attempt on the stage. With a teacher's questions, it has the stored answer. */
+function watchHandIn(exercise: CurrentExercise, file: string): void {
+  const task = taskOf(exercise);
+  const key = answerKey(task);
+
+  function currentWork(): string {
+    const stored = hasQuestions(exercise) ? answerOf(task) : null;
+    return stored?.text ?? workIn(storedDraft(task));
+  }
+  const saved = currentWork();
+
+  watchSavedFile(key, {
+    isOutdated() {
+      const isOpen = openExercise.value !== null && answerKey(taskOf(openExercise.value)) === key;
+      if (!isOpen) return false;
+
+      // Saving may store the file as the first answer. Work that was removed leaves nothing to save.
+      return ![saved, file, ''].includes(currentWork());
+    },
+  });
 }
 
 /** Counts the goal parts that the student's page knows to be unmet. Most hand-ins list them in `claim`. */

@@ -1,0 +1,44 @@
+/** The submissions that this tab has saved, and the reminder to save again once an answer changes. */
+import { computed, signal, untracked } from '@preact/signals';
+import { dismiss, notices, notify } from '../../state/notices';
+
+export const SAVE_AGAIN = 'Your answers have changed, so save your submission again.';
+
+const SUBMIT_NEWEST =
+  'Submit the newest file: if you saved before, your browser may add a number to its name.';
+
+export const savedMessage = (file: string): string => `Saved as ${file}. ${SUBMIT_NEWEST}`;
+
+interface SavedFile {
+  /** Reads signals. False while another student or other work is open. */
+  isOutdated(): boolean;
+  /** Looks at the editor's code, which no signal of the playground follows. */
+  compareCode?(): Promise<void>;
+}
+
+/** The key is an assignment's owner, or else it names a single task. */
+const savedFiles = signal<ReadonlyMap<string, SavedFile>>(new Map());
+
+export function watchSavedFile(key: string, file: SavedFile): void {
+  savedFiles.value = new Map(savedFiles.peek()).set(key, file);
+}
+
+export const isFileOutdated = (key: string): boolean => savedFiles.value.get(key)?.isOutdated() ?? false;
+
+export function compareSavedCode(): void {
+  for (const file of savedFiles.peek().values()) void untracked(() => file.compareCode?.());
+}
+
+const outdatedKeys = computed(() => [...savedFiles.value.keys()].filter(isFileOutdated).join());
+let reminder = 0;
+
+// The student may change an answer far from the button that saves it.
+outdatedKeys.subscribe((keys) => {
+  dismiss(reminder);
+  if (keys === '') return;
+
+  for (const { id, text } of notices.peek()) {
+    if (text.includes(SUBMIT_NEWEST)) dismiss(id);
+  }
+  reminder = notify(SAVE_AGAIN);
+});
