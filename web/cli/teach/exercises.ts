@@ -18,8 +18,10 @@ import { questionIn } from '../../src/share/single-question';
 import { readStepFile } from '../../src/grading/steps';
 import { loadCore } from '../core';
 import { readText } from '../files';
+import { warn } from '../output';
 import { Failure } from '../status';
 import { isRandomId, nameOfAssignment } from '../../src/share/assignment-id';
+import { versionWarnings, type TaskFile } from './versions';
 
 /** Returns the validated texts of the exercises, the salt as their course spells it, and its points. */
 export async function exercises(
@@ -47,6 +49,8 @@ export async function exercises(
       throw thrown;
     }
   }
+  for (const warning of versionWarnings(read)) warn(warning);
+
   const known = read.find(({ spelling }) => spelling !== undefined)?.spelling;
   const points = read.flatMap((one) => Object.entries(one.points ?? {}));
   const courses = read.flatMap(({ course }) => course ?? []);
@@ -110,13 +114,7 @@ async function spellingIn({ key, title }: Course, file: string, salt: string): P
 async function exercisesIn(
   file: string,
   salt: string,
-): Promise<{
-  file: string;
-  texts: string[];
-  spelling?: string | undefined;
-  points?: Points | undefined;
-  course?: Course;
-}> {
+): Promise<TaskFile & { spelling?: string | undefined }> {
   const text = await readText(file, COURSE_LIMITS.bytes);
   if (text.trim() === '') throw new Failure(`${file}: the file is empty`);
 

@@ -27,6 +27,14 @@ function parsed(text: string): Fields {
   }
 }
 
+/** The order in which an action reads well. A file's own order depends on the control that made the action. */
+const FIRST_FIELDS = ['do', 'client', 'replica', 'message', 'to', 'op', 'key', 'expect', 'value'];
+
+function describeAction(action: Fields): string {
+  const fields = new Set([...FIRST_FIELDS.filter((field) => field in action), ...Object.keys(action)]);
+  return Array.from(fields, (field) => shown(action[field])).join(' ');
+}
+
 /** No exercise allows more actions. */
 const MAX_LINES = 500;
 
@@ -44,10 +52,7 @@ export function answerIn(handIn: string, exercise = '', listsAnswers = true): An
       ...listOf(listsAnswers ? answers : []).map(({ question, answer }) => [asked(question), answer]),
       ...Object.entries(fieldsOf(settings)),
       ...(rule === undefined ? [] : [['The missing rule', rule]]),
-      ...listOf(actions).map(({ at_ms, ...action }) => [
-        `${shown(at_ms)} ms`,
-        Object.values(action).map(shown).join(' '),
-      ]),
+      ...listOf(actions).map(({ at_ms, ...action }) => [`${shown(at_ms)} ms`, describeAction(action)]),
     ];
     return {
       lines: lines.slice(0, MAX_LINES).map(([label, value]) => [shown(label), shown(value)]),

@@ -1,12 +1,21 @@
 /** Files that are dropped with the submissions take the place of this browser's assignment or tasks, until the next edit. */
+import { bundledExercises } from '../lessons/exercise/bundled-exercises';
 import { identityOf } from '../share/assignment-id';
 import { idOfStep } from '../share/course';
 import { browserVersionOf } from './assignments';
-import { compareGrading, droppedFileWarning } from './compare-grading';
+import { compareGrading, droppedFileWarning, type Comparison } from './compare-grading';
+import type { FileVersion } from './course-files';
 import { course, gradedIdentity } from './graded-assignment';
-import { own as droppedTasks, replacedCourse, replacedTasks, salt } from './hand-ins';
+import {
+  courseVersions,
+  own as droppedTasks,
+  replacedCourse,
+  replacedTasks,
+  salt,
+  taskVersions,
+} from './hand-ins';
 import { knownSalts } from './salts';
-import { bundled, compareWithFile } from './set-up';
+import { bundled, compareWithFile, formOf } from './set-up';
 
 export async function droppedAssignmentWarning(): Promise<string | null> {
   const dropped = course.value ?? replacedCourse.value;
@@ -19,6 +28,40 @@ export async function droppedAssignmentWarning(): Promise<string | null> {
     await compareWithFile(version, dropped, [salt.value, ...knownSalts()]),
     isInUse,
   );
+}
+
+/** Compares the dropped files with each other. Neither their names nor their dates prove which one is newer. */
+export async function competingFilesWarning(): Promise<string | null> {
+  const salts = [salt.value, ...knownSalts()];
+  const lists = [...droppedTasks.value.keys()].map((id) => taskVersions.value.get(id) ?? []);
+  if (course.value?.file) lists.unshift(courseVersions.value);
+
+  const warnings = await Promise.all(lists.map((versions) => warningAboutVersions(versions, salts)));
+  const text = warnings.filter((warning) => warning !== null).join(' ');
+  return text === '' ? null : `${text} To choose a file, drop it again by itself.`;
+}
+
+async function warningAboutVersions(
+  versions: readonly FileVersion[],
+  salts: readonly string[],
+): Promise<string | null> {
+  if (versions.length < 2) return null;
+
+  const used = versions.at(-1)!;
+  const all = await bundledExercises().catch(() => []);
+  const files: Record<Comparison, string[]> = { same: [], different: [], unknown: [] };
+
+  for (const { file, content } of versions.slice(0, -1)) {
+    const comparison = await compareGrading(formOf(content, all), formOf(used.content, all), all, salts);
+    const hasSameSalt = content.key === used.content.key;
+    files[hasSameSalt ? comparison : 'different'].push(file);
+  }
+
+  const others = [...files.different, ...files.unknown];
+  if (others.length === 0) return null;
+
+  const grades = files.unknown.length > 0 ? 'may grade' : 'grades';
+  return `${used.file} is in use, and ${grades} differently from ${others.join(' and ')}.`;
 }
 
 export async function droppedTaskWarning(): Promise<string | null> {

@@ -29,7 +29,7 @@ import {
   wrong,
   wrongSalt,
 } from './hand-ins';
-import { droppedAssignmentWarning, droppedTaskWarning } from './dropped-versions';
+import { competingFilesWarning, droppedAssignmentWarning, droppedTaskWarning } from './dropped-versions';
 import { course, isReadyHomework, results, setUpCourse } from './graded-assignment';
 import { choices, choose } from './grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
@@ -117,6 +117,7 @@ export function HandIns() {
         </div>
       </div>
       <CourseInfo />
+      <CheckedWarning check={competingFilesWarning} />
       <CheckedWarning check={droppedAssignmentWarning} />
       <CheckedWarning check={droppedTaskWarning} />
       <OtherAssignments />

@@ -13,7 +13,7 @@ import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { isJudged, skippedMessage } from '../share/hand-in-files';
 import { spellingsOf } from '../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../panels/dropped';
-import { courseFilesIn, type DroppedCourse } from './course-files';
+import { courseFilesIn, type CourseFiles, type DroppedCourse, type FileVersion } from './course-files';
 import { course, gradedIdentity, earlierTexts, isReadyHomework, results } from './graded-assignment';
 import { forgetTableChoices } from './grading-choices';
 import { judgeAll } from './judges';
@@ -57,6 +57,9 @@ export const preparing = signal<string | null>(null);
 export const notJudged = signal(0);
 /** Custom exercises dropped with the hand-ins, by id. */
 export const own = signal<ReadonlyMap<string, string>>(new Map());
+/** The dropped files that compete to be the assignment, and to be each task. The last of a list is in use. */
+export const courseVersions = signal<readonly FileVersion[]>([]);
+export const taskVersions = signal<ReadonlyMap<string, readonly FileVersion[]>>(new Map());
 /** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
 export const linked = signal<ReadonlyMap<string, string>>(new Map());
 /** The marks in the last dropped file that had any. */
@@ -228,6 +231,7 @@ async function takeFiles(found: Found): Promise<void> {
   const given = await courseFilesIn(others, others.length === files.length, salt.value);
   const saltFromFile = await fittingSalt(given.course?.key);
   batch(() => {
+    noteVersions(given);
     course.value = given.course ?? course.value;
     // Fill in the salt if this browser has stored it.
     const courseSalt = given.course ? (saltOf(given.course) ?? saltFromFile ?? typed.value?.text) : undefined;
@@ -243,6 +247,27 @@ async function takeFiles(found: Found): Promise<void> {
   });
 
   if (isFirstDrop && course.value === null) chooseAssignment(names);
+}
+
+function noteVersions(given: CourseFiles): void {
+  if (given.course) {
+    const identity = identityOf(given.course);
+    const earlier = courseVersions.value.filter(({ content }) => identityOf(content) === identity);
+    courseVersions.value = joinVersions(earlier, given.courseVersions);
+  }
+
+  const byTask = new Map(taskVersions.value);
+  for (const [id, added] of given.taskVersions) byTask.set(id, joinVersions(byTask.get(id) ?? [], added));
+  taskVersions.value = byTask;
+}
+
+/** A teacher who drops one of the files again has chosen it. */
+function joinVersions(
+  earlier: readonly FileVersion[],
+  added: readonly FileVersion[],
+): readonly FileVersion[] {
+  const hasChosen = earlier.some(({ file }) => added.some((one) => one.file === file));
+  return hasChosen ? added : [...earlier, ...added];
 }
 
 /** Chooses the assignment that the most files name, if this browser knows it. */
@@ -414,6 +439,8 @@ export function clear(): void {
     replacedCourse.value = null;
     replacedTasks.value = new Map();
     own.value = new Map();
+    courseVersions.value = [];
+    taskVersions.value = new Map();
     wrong.value = [];
     wrongSalt.value = null;
     judgedWith.value = null;

@@ -369,3 +369,27 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
     { name: 'figure-8', score: 0, max_score: 10, status: 'failed', output: 'nothing was submitted' },
   ]);
 });
+
+test('with two versions of an assignment, verify names the files that gave the keys and the points', async () => {
+  const text = await readFile('../crate/exercises/04-two-leaders/exercise.json', 'utf8');
+  const [first, last] = [join(folder, 'first.course.json'), join(folder, 'last.course.json')];
+  const assignment = { title: 'Week 2', lessons: [], exercises: [{ text }], points: { 'two-leaders': 3 } };
+  await writeFile(first, courseFileOf(assignment));
+
+  async function verifyWith(change: object): Promise<Ended> {
+    await writeFile(last, courseFileOf({ ...assignment, ...change }));
+    return called('verify', join(handIns, 'ada.json'), '--exercise', first, '--exercise', last, '--json');
+  }
+
+  const tooHard = JSON.stringify({ ...(JSON.parse(text) as object), budget: { actions: 1, time_ms: 10 } });
+  const mixed = await verifyWith({ exercises: [{ text: tooHard }], points: { 'two-leaders': 7 } });
+  expect(mixed.stderr).toContain(`Its answer keys come from ${first}, and its points from ${last}.`);
+  expect(mixed.stdout).toContain('"max_points":7');
+  expect(mixed.status).toBe(0);
+
+  expect((await verifyWith({ exercises: [{ text }, { id: 'who-wins' }] })).stderr).toContain(
+    'different tasks',
+  );
+  expect((await verifyWith({ counts: 'latest' })).stderr).toContain('which upload counts');
+  expect((await verifyWith({ due: 'Friday' })).stderr).not.toContain(last);
+});

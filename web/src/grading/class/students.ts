@@ -125,10 +125,12 @@ export function identify<File extends Placed>(
         : 'No submission was found.';
       remarks.push({ kind: 'no submission', text: hasUnlistedTeams ? `${text} ${CANVAS_TEAMS}` : text });
     }
+    // A team's upload has the team's name.
+    const individuals = own.filter(({ key }) => matches?.get(key)?.entries.length === 1);
     const id = entry.platformId || (entry.ids[0] ?? '');
     students.push({
       key: `row ${entry.row}`,
-      name: nameOfEntry(entry),
+      name: nameOfRow(entry, individuals),
       id,
       entry,
       submitters: own,
@@ -151,6 +153,14 @@ export function identify<File extends Placed>(
   if (!roster) noteSimilarNames(students);
   noteOtherNames(students);
   return students;
+}
+
+/** A gradebook in another language may have no column that we recognize as the name. */
+function nameOfRow(entry: RosterEntry, submitters: readonly Submitter[]): string {
+  if (entry.name !== '') return entry.name;
+
+  const named = submitters.find(({ uploader }) => uploader?.name);
+  return named ? nameOfSubmitter(named) : nameOfEntry(entry);
 }
 
 function notOnRoster(candidates: readonly RosterEntry[]): Remark {

@@ -442,3 +442,12 @@ describe('teams', () => {
     expect(students[1]!.remarks[0]!.text).toContain('only one member of each team');
   });
 });
+
+test('a row whose name we cannot read takes the name of its uploader', () => {
+  const roster = rosterOf(
+    'Identificador,Nome completo,Status,Nota,Nota máxima,Pode mudar,Envio,Comentários\n' +
+      'Participante501,Ana Lima,Enviado,,"5,00",Sim,-,\n',
+  );
+  const upload = puzzles('Ana Lima_501_assignsubmission_file/a.json', 'Ana', 1);
+  expect(summary([upload], { roster })).toEqual(['Ana Lima | 5']);
+});

@@ -116,6 +116,13 @@ describe('the answer in a hand-in', () => {
     actions: [{ at_ms: 5, do: 'crash', replica: 'S1' }],
   });
 
+  test('words a request alike in any order of its fields', () => {
+    const put = { at_ms: 5, do: 'request', client: 'C1', to: 'leader', key: 'x', op: 'put', value: '1' };
+    const actions = [put, Object.fromEntries(Object.entries(put).toReversed())];
+    const line = ['5 ms', 'request C1 leader put x 1'];
+    expect(answerIn(JSON.stringify({ actions })).lines).toEqual([line, line]);
+  });
+
   test('has questions in the exercise’s words, settings, the rule and the actions', () => {
     expect(answerIn(handIn, '{"questions":[{"id":"who","says":"Who leads?"}]}').lines).toEqual([
       ['Who leads?', 'S2'],

@@ -7,6 +7,7 @@ import { askExercise } from '../../../src/engine/ask-exercise';
 import { courseFileOf } from '../../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../../src/panels/dropped';
 import * as courseForm from '../../../src/teach/course-form';
+import { competingFilesWarning } from '../../../src/teach/dropped-versions';
 import * as graded from '../../../src/teach/graded-assignment';
 import * as handIns from '../../../src/teach/hand-ins';
 import * as salts from '../../../src/teach/salts';
@@ -235,6 +236,35 @@ describe('hand-ins are judged', () => {
     judging.onJudge = () => undefined;
     await handIns.judge();
     expect(handIns.notJudged.value).toBe(0);
+  });
+});
+
+describe.each([
+  { kind: 'an assignment', fileOf: course },
+  { kind: 'a task', fileOf: (text: string) => text },
+])('two versions of $kind', ({ fileOf }) => {
+  const warning = 'b.json is in use, and grades differently from a.json.';
+
+  test('get a warning that outlasts the next drop, until the teacher chooses one', async () => {
+    await take({ 'a.json': fileOf(exercise(4)), 'b.json': fileOf(exercise(5)) });
+    await take({ 'ada.json': handIn(exercise(5)) });
+    expect(verdicts()).toEqual(['ada.json: solved']);
+    expect(await competingFilesWarning()).toContain(warning);
+
+    await take({ 'a.json': fileOf(exercise(4)) });
+    expect(await competingFilesWarning()).toBeNull();
+  });
+
+  test('get that warning if they come one after the other', async () => {
+    await take({ 'a.json': fileOf(exercise(4)) });
+    await take({ 'b.json': fileOf(exercise(5)) });
+    expect(await competingFilesWarning()).toContain(warning);
+  });
+
+  test('get none if only their wording differs', async () => {
+    const reworded = JSON.stringify({ ...(JSON.parse(exercise(4)) as object), title: 'Another title' });
+    await take({ 'a.json': fileOf(exercise(4)), 'b.json': fileOf(reworded) });
+    expect(await competingFilesWarning()).toBeNull();
   });
 });
 
