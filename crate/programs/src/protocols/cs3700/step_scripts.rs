@@ -27,8 +27,8 @@ const SCRIPTS: [fn() -> Scripted; 6] = [
 ];
 
 /// These follow the others, with [`Check::EdgeCases`].
-const EDGE_CASES: [fn() -> Scripted; 4] =
-    [rival_after_winner, stale_votes, stale_acknowledgements, stale_candidates];
+const EDGE_CASES: [fn() -> Scripted; 5] =
+    [rival_after_winner, stale_votes, stale_acknowledgements, stale_candidates, voters_in_later_term];
 
 /// The seed decides the timeouts of our replicas: 1,100 to 1,400 ms, so that the program leads, or 400 to 480 ms.
 const SEED_OF_SLOW_PEERS: u64 = 3;
@@ -262,6 +262,17 @@ fn stale_candidates() -> Scripted {
     for (peer, ms) in peers().zip([2_200, 3_000, 3_800, 4_600]) {
         case.keep_down(peer, START_MS, ms);
         case.keep_down(peer, ms + 1_000, FAULTS_END_MS);
+    }
+    case
+}
+
+/// Only the denied votes tell the program of a later term, because restarts keep its peers from starting elections.
+fn voters_in_later_term() -> Scripted {
+    let mut case = Scripted::new(SEED_OF_SLOW_PEERS);
+    case.add(START_MS, Action::ConnectOnly { center: FIRST, with: peers().collect() });
+    case.keep_down(FIRST, START_MS, 3_200);
+    for ms in [3_150, 4_200] {
+        peers().for_each(|peer| case.keep_down(peer, ms, ms));
     }
     case
 }
