@@ -196,12 +196,14 @@ export class Cluster {
 
     const { title, seed } = this.#driver.read((run) => run.settings());
     const { processed } = this.#driver.read((run) => run.counters());
+    const violation = this.#driver.read((run) => run.violation());
     const shared: SharedRun = {
       scenario: { text: this.#scenario, name: title },
       seed,
       actions: [...this.#driver.actions],
       moment: { now: this.#driver.now, processed, hash: this.hash },
-      view: { foot: 'history' },
+      // An invariant usually breaks before any client notices, so the history would still say "Linearizable".
+      view: violation ? {} : { foot: 'history' },
     };
 
     const fragment = await withTimeStopped(() => checkedFragmentOf(shared));

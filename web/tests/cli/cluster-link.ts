@@ -5,11 +5,10 @@ import { realCore } from '../unit/real-core';
 
 const loadCore = await realCore();
 
-/** The hash that the page's engine reaches with a cluster's link, which must open the history. */
+/** The hash that the page's engine reaches with a cluster's link, which must open the history unless an invariant broke. */
 export async function hashOfLink(link: string): Promise<string> {
   const run = await readLink(new URL(link).hash);
   if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
-  expect(run.view).toEqual({ foot: 'history' });
 
   // Test files share this module. A session from an earlier file would use a core that another file has replaced.
   const session = new Session(loadCore);
@@ -19,5 +18,6 @@ export async function hashOfLink(link: string): Promise<string> {
   if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
 
   expect(reply.frame.hash).toBe(moment.hash);
+  expect(run.view).toEqual(reply.frame.violation ? {} : { foot: 'history' });
   return reply.frame.hash;
 }
