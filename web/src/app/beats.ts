@@ -71,13 +71,13 @@ function put(now: Frame, up: number[], leader: number): Beat {
     return {
       chapter: 2,
       lead: `${name} is the leader.`,
-      rest: 'Its first entry, a no-op, holds no data. Give the cluster something to store.',
+      rest: 'Its first entry, a no-op, holds no data. You are the client, C1. Give the cluster something to store.',
       speed,
       next: 'put',
     };
   const isEverywhere = up.every((row) => commitIndexOf(now, row) === lastIndexOf(now, leader));
   if (request.outcome !== 'ok') {
-    const rest = `You are the client, C1. ${name} commits the put once a majority, 3 of 5, has stored it.`;
+    const rest = `${name} commits the put once a majority, 3 of 5, has stored it.`;
     return { chapter: 2, lead: `${name} handles your put.`, rest, speed };
   }
   if (!isEverywhere) {
@@ -87,7 +87,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
   return {
     chapter: 3,
     lead: 'Every log has color=red.',
-    rest: `A majority was enough to commit it. Now crash the leader, ${name}.`,
+    rest: `A tile is dashed until its replica knows that the entry is committed. Now crash the leader, ${name}.`,
     speed,
     next: leader,
   };
@@ -126,7 +126,7 @@ function crashes(now: Frame, up: number[], leader: number): Beat {
   return {
     chapter: 4,
     lead: `${replicaName(leader)} leads now, and nothing is lost.`,
-    rest: 'Crash two more.',
+    rest: 'Each election begins a new term, a period with at most one leader. Crash two more.',
     speed,
     next,
   };

@@ -112,7 +112,12 @@ test('after the introduction, the sentence explains the restarts', async ({ visi
   const she = await visit({ isGuided: true, panels: null });
   const story = she.page.getByRole('region', { name: 'Introduction' });
 
-  for (const words of ['something to store', 'Every log has', 'Crash two more', 'Crash one more']) {
+  for (const words of [
+    'You are the client, C1',
+    'A tile is dashed until',
+    'begins a new term',
+    'Crash one more',
+  ]) {
     await story.getByText(words).waitFor();
     await story.getByRole('button', { name: /^(Put|Crash)/ }).click();
   }
