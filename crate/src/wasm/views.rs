@@ -6,6 +6,7 @@ mod clients;
 pub(super) mod mechanisms;
 mod quorums;
 mod repairs;
+mod retries;
 pub(super) mod situation;
 pub(super) mod stores;
 pub(super) mod tiles;

@@ -16,6 +16,8 @@ use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
 
+use super::retries::{RetryKind, has_retries};
+
 /// A longer log is not searched for a request's command.
 const MAX_SEARCHED: u64 = 64;
 
@@ -52,6 +54,9 @@ pub struct SituationView {
     /// The newest leader's last entry, and the one that it committed last.
     last_entry: Option<EntryKind>,
     committed_entry: Option<EntryKind>,
+    /// For each of these two, if it repeats an earlier entry.
+    last_retry: Option<RetryKind>,
+    committed_retry: Option<RetryKind>,
     /// When it sent the answer for that committed entry, if the answer is still in flight.
     commit_answered: Option<f64>,
     /// Until then: a later request on that entry's key, which took effect before it.
@@ -151,6 +156,11 @@ impl Simulation {
             view.committed_entry = EntryKind::at(leader.log(), leader.commit_index());
             view.commit_answered = commit_answered(leader, cluster);
             view.overlaps_with = view.commit_answered.and_then(|_| overlaps_with(leader, cluster));
+
+            if has_retries(cluster) {
+                view.last_retry = RetryKind::at(leader.log(), leader.log().last_index(), cluster);
+                view.committed_retry = RetryKind::at(leader.log(), leader.commit_index(), cluster);
+            }
         }
 
         if let Some(caption) = self.moment.caption.record

@@ -16,12 +16,18 @@ import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../view/layers';
 import { canSucceed, isLasting, lacksMajority, reaches } from '../guide/reach';
 import { fitted, periodAfter, type Sentence } from '../guide/sentence';
-import { isOneOfSeveral, requestStory } from './requests';
+import { isOneOfSeveral, ONLY_ONCE, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
 import type { Moment, Step, Story } from './step';
 
 /** The kind of story that a new leader's first entry has. */
 export const NO_OP = 'no-op';
+
+/** What follows from a second copy of a write in the log. */
+const RETRY_CLAIMS = {
+  'applied-once': 'It takes effect only once.',
+  'applied-again': 'It may take effect twice.',
+};
 
 /** An entry as its tile, if the frame has it. */
 function entryOf({ trays }: Frame, row: number, index: number): NonNullable<Sentence['tile']> | undefined {
@@ -31,7 +37,13 @@ function entryOf({ trays }: Frame, row: number, index: number): NonNullable<Sent
 }
 
 /** The words before an entry's tile. They name the entry if there is no tile. */
-function entryWords(kind: EntryKind | undefined, tile: Sentence['tile'], index: number): string {
+function entryWords(
+  kind: EntryKind | undefined,
+  tile: Sentence['tile'],
+  index: number,
+  isRetry: boolean,
+): string {
+  if (isRetry) return tile ? 'the retried ' : `the retried entry ${index}`;
   if (!tile) return `entry ${index}`;
   if (kind === 'configuration') return 'the membership change ';
   return tile.command === 'session' ? 'the new ' : '';
@@ -99,15 +111,16 @@ export function copySteps(moment: Moment): Step[] {
   }
   if (!isCounted) return [];
 
-  const words = entryWords(entryKind, tile, index);
+  const retry = frame.situation?.lastRetry;
+  const words = entryWords(entryKind, tile, index, retry !== undefined);
   const isNew = before !== undefined && lastIndexOf(before, leader) < index;
   const hasFollowers = frame.cuts.length > 1;
   const copying = {
     ...common,
     what: `${name} ${hasFollowers ? 'copies' : 'appends'} ${words}`,
     tile,
-    rest: hasFollowers ? ' to its followers.' : periodAfter(tile?.command ?? ''),
-    story: entryStory(moment, entryKind, id),
+    rest: hasFollowers && !retry ? ' to its followers.' : periodAfter(tile?.command ?? ''),
+    story: retry ? { kind: id, id } : entryStory(moment, entryKind, id),
   };
   // The entry may have waited long for a majority, and then only its copies are news.
   const later = { ...travelOf(copies), id: `${id} later` };
@@ -124,7 +137,9 @@ export function copySteps(moment: Moment): Step[] {
   }
 
   const rule = `It commits once ${neededText(frame, leader, options)} have confirmed.`;
-  const explanation = older ? { claim: older } : { generalReason: rule };
+  const explanation = older
+    ? { claim: older }
+    : { generalReason: retry === 'applied-once' ? ONLY_ONCE : rule };
   const reason = hasLayer(options.choice ?? {}, 'commit') && explanation;
   const { request, cause } = frame.situation ?? {};
   // If the entry takes long, the summary says why, also in a paused frame.
@@ -188,7 +203,8 @@ export function commitSteps(moment: Moment): Step[] {
     index < lastIndexOf(frame, leader) || messages.some(({ kind }) => kind === KIND.CLIENT_REQUEST);
 
   const id = `copy ${term} ${index}`;
-  const copying = entryStory(moment, entryKind, id);
+  const retry = frame.situation?.committedRetry;
+  const copying = retry ? { kind: id, id } : entryStory(moment, entryKind, id);
   // Counted apart, since the reader may have seen puts that never came this far.
   const story = copying && { ...copying, kind: `committed ${copying.kind}` };
 
@@ -207,14 +223,16 @@ export function commitSteps(moment: Moment): Step[] {
   );
   const who = !isNew && isMoreThanNeeded && filled.rule ? 'A majority' : filled.who;
 
+  const name = namerOf(options)(leader);
+  const words = entryWords(entryKind, tile, index, retry !== undefined);
   const commit: Step = {
     ...travelOf(answers),
     id: `commit ${term} ${index}`,
     // After a jump through time, only the answer to a put tells when its entry was committed.
     at: isNew ? frame.now : commitAnswered,
-    what: `${who} confirmed ${entryWords(entryKind, tile, index)}`,
+    what: `${who} confirmed ${words}`,
     tile,
-    rest: `, so ${namerOf(options)(leader)} commits it${answers.length > 0 ? ' and answers' : ''}.`,
+    rest: `, so ${name} commits it${answers.length > 0 ? ' and answers' : ''}.`,
     generalReason: filled.rule,
     question: { about: 'entry', replica: replicaName(leader), index },
     entry: { row: leader, index },
@@ -224,6 +242,11 @@ export function commitSteps(moment: Moment): Step[] {
     isQuiet: hasMoreToCome && isOneOfSeveral(frame) && entryKind !== 'configuration',
     story: entryKind === 'no-op' ? { kind: NO_OP, id } : story,
   };
+  if (retry && !overlapsWith) {
+    // The retry's effect is the news here, and the seats show the majority.
+    const head = { what: `${name} commits ${words}`, rest: periodAfter(tile?.command ?? '') };
+    return [{ ...commit, ...head, claim: RETRY_CLAIMS[retry], generalReason: undefined }];
+  }
   if (!overlapsWith) return [commit];
 
   // A reader would conclude that Raft has lost the newer write, so this is told every time.

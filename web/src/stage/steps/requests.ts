@@ -17,6 +17,8 @@ import {
 } from '../guide/sentence';
 import { travelOf, type Moment, type Step, type Story } from './step';
 
+export const ONLY_ONCE = 'It takes effect only once, even if a log holds it twice.';
+
 const isRead = ({ situation }: Frame): boolean => situation?.request?.reads !== undefined;
 
 /** Whether the newest request was sent before the one before it was answered. */
@@ -194,7 +196,6 @@ function isRetryNeedless(frame: Frame, { op }: AnswerView): boolean {
 
 function retryReason(frame: Frame): string {
   const { isInNoLog, appliesOnce } = frame.situation!.request!;
-  if (appliesOnce && !isInNoLog && !isRead(frame))
-    return 'It takes effect only once, even if a log holds it twice.';
+  if (appliesOnce && !isInNoLog && !isRead(frame)) return ONLY_ONCE;
   return 'A client retries when no answer comes.';
 }

@@ -95,6 +95,32 @@ test.for<[string, object, RegExp]>([
   expect(textsOf(await page.watch(LONG, isAnswered))).toContainEqual(expect.stringMatching(words));
 });
 
+const WITHOUT_SESSIONS = { ...PLAY, asking: { retry_ms: 300 }, start_with_sessions: undefined };
+
+test.for<[string, object, string]>([
+  ['with sessions', PLAY, 'It takes effect only once.'],
+  ['without sessions', WITHOUT_SESSIONS, 'It may take effect twice.'],
+  ['without their rule', { ...PLAY, rules_off: ['ApplyOnce'] }, ''],
+])(
+  'the second copy of a put is told as a retry, and an equal put is not, %s',
+  async ([, scenario, reason]) => {
+    const page = await after([PUT], scenario);
+    await page.watch(LONG, says(/copies x=1/));
+    await page.run.act({ do: 'crash', replica: 'S3' });
+    await page.watch(LONG, isAnswered);
+
+    const retries = page.pictures.filter(says(/the retried x=1/));
+    expect(textsOf(retries).join()).toMatch(/copies the retried.*commits the retried/);
+    expect(reasonOf(retries.at(-1)!.step!)).toBe(reason);
+    expect(page.pictures.some(says(/only once/))).toBe(scenario === PLAY);
+
+    page.run.play();
+    await page.watch(LONG, isAnswered);
+    await page.run.act(PUT);
+    expect(textsOf(await page.watch(LONG, isAnswered)).join()).not.toContain('retried');
+  },
+);
+
 test('a request that reached no log is retried, and not told as new', async () => {
   const page = await after([PUT, ...each('crash', 'S3')]);
   const texts = textsOf(await page.watch(LONG, isAnswered));
