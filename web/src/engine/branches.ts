@@ -1,5 +1,5 @@
 /** The tree of a run's branches, with undo and redo. `Session` and `Player` share it, and each replays in its own way. */
-import type { Reply, Stamped } from './protocol';
+import type { BranchView, Reply, Stamped } from './protocol';
 
 /** A moment of a run: a time, and the number of events so far, since several may share a time. */
 export interface Moment {
@@ -106,7 +106,7 @@ export class Branches<Data> {
   }
 
   /** The reply that lists all branches. */
-  reply(extent: (branch: Data) => { end: number; marks: Float64Array }): Reply {
+  reply(extent: (branch: Data) => Pick<BranchView, 'end' | 'marks' | 'leaderships'>): Reply {
     const branches = Array.from(this.all.values(), (branch) => {
       const { number, parent, from, actions, name } = branch;
       return {

@@ -21,6 +21,7 @@ export type Inquiry =
   | AnswerInquiry
   | StoresInquiry
   | ReplayInquiry
+  | EffectsInquiry
   | MeasureInquiry;
 
 export type MeasureInquiry =
@@ -49,6 +50,12 @@ export type StoresInquiry = { ask: 'stores'; replicas: number; skipped: number; 
  * milliseconds per request: ask again until `done`.
  */
 export type ReplayInquiry = { ask: 'replay'; text: string };
+
+/** Asks what each action of this branch would do in a scenario. Ask again until `done`. */
+export type EffectsInquiry = { ask: 'effects'; text: string };
+
+/** Null if an action does nothing. Otherwise it describes the message that the action hits, or is empty. */
+export type ActionEffect = string | null;
 
 /** How the settings that can change during a run are shown. It is the same for every run. */
 export type SettingsInquiry = { ask: 'settings' };
@@ -133,6 +140,7 @@ export type InquiryAnswer =
   | { ask: 'events'; events: EventView[] }
   | ({ ask: 'stores' } & StoresView)
   | { ask: 'replay'; done: boolean; isSame: boolean }
+  | { ask: 'effects'; done: boolean; effects: ActionEffect[] }
   /** The next part of the journal, and the share of it that is written, from 0 to 1. */
   | { ask: 'journal'; journal: number; text: string; share: number; done: boolean }
   /** In the order of the page. */

@@ -1,3 +1,4 @@
+import { ActionEffects } from './action-effects';
 import type { BadInputTest, Instance } from './core';
 import type { Inquiry, InquiryAnswer, Valued } from './find-protocol';
 import { Search } from './finder';
@@ -15,6 +16,7 @@ interface Runs {
   tour?: Tour | undefined;
   find?: Search | undefined;
   replay?: SecondRun | undefined;
+  effects?: ActionEffects | undefined;
 }
 
 /**
@@ -96,6 +98,13 @@ export class Inquiries {
         if (!runs.replay?.isOf(on)) end('replay');
         const answer = this.#replay(instance, on, inquiry.text, more);
         if (answer.done) end('replay');
+        return answer;
+      }
+      case 'effects': {
+        if (runs.effects?.text !== inquiry.text || !runs.effects.isOf(on)) end('effects');
+        runs.effects ??= new ActionEffects(instance, { ...on, text: inquiry.text });
+        const answer = runs.effects.answer(more);
+        if (answer.done) end('effects');
         return answer;
       }
       case 'complete':

@@ -7,6 +7,9 @@
  */
 export const MARK = { WHAT: 0, AT: 1, UNTIL: 2, TERM: 3, STRIDE: 4 } as const;
 
+/** A time in which one replica was the newest leader. `UNTIL` is Infinity while it lasts. */
+export const LEADERSHIP = { TERM: 0, FROM: 1, UNTIL: 2, STRIDE: 3 } as const;
+
 export const MARKED = {
   ELECTION: 0,
   CRASH: 1,

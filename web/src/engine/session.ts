@@ -453,6 +453,7 @@ function timelineOf(timeline: Timeline): Reply {
   return timeline.branches.reply(({ end, marks }) => ({
     end: end.now,
     marks: marks?.packed ?? new Float64Array(0),
+    leaderships: marks?.leaderships,
   }));
 }
 
@@ -473,9 +474,12 @@ function noBranch(number: number): Reply {
 
 /** The client history and the faults so far. */
 function pastOf({ core, queue }: Run): Past {
+  const operations: Past['operations'] = core.history().operations;
+  for (const rejection of core.history_rejections()) operations[rejection.number]!.rejection = rejection;
+
   return {
     at: queue.now,
-    operations: core.history().operations,
+    operations,
     faults: core.faults(),
     stalls: core.stalls(queue.now),
     notes: core.lasting_causes(),

@@ -28,7 +28,7 @@ export interface Checkpoints {
   /** How far it has been run. */
   end: Moment;
   /** Its notable events, and up to which moment they are known. */
-  marks: { upTo: Moment; packed: Float64Array } | null;
+  marks: { upTo: Moment; packed: Float64Array; leaderships: Float64Array } | null;
   /** After `from`, in order of time. */
   checkpoints: Checkpoint[];
   /** Events between two checkpoints. */
@@ -137,7 +137,11 @@ export class Timeline {
   mark(): void {
     const { branch } = this;
     if (this.isPast || (branch.marks !== null && isUpTo(branch.end, branch.marks.upTo))) return;
-    branch.marks = { upTo: branch.end, packed: this.#core.marks(this.#queue.now) };
+    branch.marks = {
+      upTo: branch.end,
+      packed: this.#core.marks(this.#queue.now),
+      leaderships: this.#core.leaderships(),
+    };
   }
 
   /** Calls `look`, which may go to other moments, and comes back to the current one. */

@@ -113,6 +113,13 @@ impl Watcher for Meter {
 }
 
 impl Meter {
+    /// Who led when, without the cost of a whole measurement. A leadership that lasts ends at [`Micros::NEVER`].
+    #[doc(hidden)]
+    #[must_use]
+    pub fn leaderships(&self) -> Vec<Leadership> {
+        self.leaders.leaderships(Micros::NEVER)
+    }
+
     /// The figures of the watched run, which has been run up to `now`.
     #[must_use]
     pub fn measurement(&self, cluster: &Cluster, now: Micros) -> Measurement {

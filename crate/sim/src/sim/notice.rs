@@ -5,11 +5,12 @@
 
 use std::rc::Rc;
 
-use crate::raft::{Micros, NodeId};
+use crate::raft::{Event, Micros, NodeId};
 use crate::trace::record::{Record, What};
 
 use super::cluster::Cluster;
 use super::cluster_action::ClusterAction;
+use super::faults::Happened;
 use super::injector::{FaultKind, FaultTarget};
 
 /// The number in the record of the first notice. The numbers of incidents begin at twice this.
@@ -79,6 +80,28 @@ impl Cluster {
     #[must_use]
     pub fn missed_faults(&self) -> usize {
         self.notices.iter().filter(|notice| matches!(notice.what, Noticed::Missed { .. })).count()
+    }
+
+    /// Whether a record says that an action was refused. With `must_hit`, so is a fault that finds nobody.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn is_refusal(&self, record: &Record, must_hit: bool) -> bool {
+        if let Some(incident) = self.incident(record) {
+            matches!(incident.what, Happened::NoEffect(_))
+        } else if let Some(notice) = self.notice(record) {
+            match notice.what {
+                Noticed::NoEffect(_) => true,
+                Noticed::Missed { .. } => must_hit,
+                _ => false,
+            }
+        } else if let What::Node(event) = record.what {
+            matches!(
+                event,
+                Event::ChangeRefused { .. } | Event::TransferRefused { .. } | Event::ProposalRefused { .. }
+            )
+        } else {
+            matches!(record.what, What::NobodyLeads | What::AskedWhileDown | What::MessageGone)
+        }
     }
 
     pub(super) fn record_notice(&mut self, what: Noticed) {

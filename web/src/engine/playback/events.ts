@@ -21,6 +21,10 @@ export interface Header {
   seed?: number;
   /** When it ends; at the last event by default. */
   end?: number;
+  /** The time at which the file opens, paused. By default, it plays from the start. */
+  opensAt?: number;
+  /** The members that run the reader's own code. */
+  yours?: string[];
   /** The wall-clock time of the start, in ms since 1970, if the source has one. */
   epoch?: number;
   /** The zone in which the wall clock is shown, in minutes east of UTC. */

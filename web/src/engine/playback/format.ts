@@ -93,6 +93,7 @@ export const mistakeInHeader = (header: unknown): string | null =>
     clients: optional(names(MAX_CLIENTS)),
     seed: optional(WHOLE),
     end: optional(WHOLE),
+    opensAt: optional(WHOLE),
     epoch: optional(WHOLE),
     zone: optional(['a whole number of minutes', Number.isSafeInteger]),
     skips: optional(listOf(pairOf(WHOLE, WHOLE))),
@@ -102,7 +103,7 @@ export const mistakeInHeader = (header: unknown): string | null =>
         (value) => isObject(value) && Object.values(value).every(TEXT[1]),
       ]),
     ),
-  });
+  }) ?? mistakeInFields(header, { yours: optional(listOf(oneOf(...(header as Header).members))) });
 
 /** Members go by their place in the header. The stage draws a mark for each one that a count includes. */
 function quorumFields(members: number): Fields {

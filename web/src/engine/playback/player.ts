@@ -30,6 +30,7 @@ import {
   entryAt,
   frameAt,
   glanceAt,
+  leadershipsOf,
   linesAt,
   marksOf,
   operationsOf,
@@ -166,8 +167,10 @@ export class Player {
     return this.#options.presentation ?? {};
   }
 
-  get yours(): string | undefined {
-    return this.#options.yours;
+  /** Whether a replica, such as "S1", runs the person's code. */
+  isYours(key: string): boolean {
+    const { members, yours = [] } = this.header;
+    return key === this.#options.yours || yours.includes(members[rowOf(key)]!);
   }
 
   /** Whether the stage hides a client. The course starts eight, and a short run of a program uses few of them. */
@@ -419,7 +422,11 @@ export class Player {
   }
 
   #timeline(): Reply {
-    return this.#branches.reply(({ end, tape }) => ({ end, marks: marksOf(tape) }));
+    return this.#branches.reply(({ end, tape }) => ({
+      end,
+      marks: marksOf(tape),
+      leaderships: leadershipsOf(tape),
+    }));
   }
 
   async #inquire(inquiry: Inquiry): Promise<Reply> {

@@ -306,6 +306,16 @@ export function marksOf({ elections, faults, pauses, violations }: Tape): Float6
   );
 }
 
+/** As `LEADERSHIP` lays them out. A source may not tell when a leader steps down, so each lasts until the next. */
+export function leadershipsOf({ elections }: Pick<Tape, 'elections'>): Float64Array {
+  const wins: { at: number; term: number }[] = [];
+  for (const { at, term = 0 } of elections) {
+    // Delayed votes can still elect the leader of an earlier term.
+    if (term > (wins.at(-1)?.term ?? 0)) wins.push({ at, term });
+  }
+  return Float64Array.from(wins.flatMap(({ at, term }, nth) => [term, at, wins[nth + 1]?.at ?? Infinity]));
+}
+
 export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): Stretch {
   const { from, to, mostArrows } = inquiry;
   const messages = tape.messagesIn(from - 1, to);

@@ -64,7 +64,7 @@ class ReplicaNode {
     this.#sizes = sizesOf(layout);
     this.#moveRole(spot.label);
     this.#role.setAttribute('font-size', String(roleFontSize(layout)));
-    this.#yours = playback.peek()?.yours === name ? svg('tspan', { class: 'yours' }) : null;
+    this.#yours = playback.peek()?.isYours(name) ? svg('tspan', { class: 'yours' }) : null;
     this.#role.append(this.#word, this.#note, this.#yours ?? '');
     this.element = svg(
       'g',

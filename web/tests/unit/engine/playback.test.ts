@@ -121,6 +121,14 @@ test('files of version 1 are read whole, and written as version 2', () => {
   expect(readPlayback([...linesOf(RUN)].join('\r\n') + '{"at": 70, "ty')).toEqual(RUN);
 });
 
+test.each([{ opensAt: -1 }, { yours: 'a' }, { yours: ['nobody'] }])(
+  'a header with %j is refused',
+  (fields) => {
+    const text = JSON.stringify({ raft_playground_playback: 1, members: ['a'], ...fields });
+    expect(readPlayback(text)).toHaveProperty('message', expect.stringContaining(Object.keys(fields)[0]!));
+  },
+);
+
 test.each(seeds(3))('a damaged file is refused with a place, or plays (seed %i)', (seed) => {
   const below = randomBelow(seed);
   const others = ['null', '-1', '0', '1e99', '9007199254740991', '[]', '{}', '"b"', '"__proto__"', ''];
