@@ -1,7 +1,7 @@
 /** Converts between times and positions on a time line. */
 import type { CaptionMoment } from '../../engine/find-protocol';
 import type { Action, BranchView } from '../../engine/protocol';
-import { MARK, MARKED } from '../../engine/marks';
+import { LEADERSHIP, MARK, MARKED } from '../../engine/marks';
 
 const STEPS = [1, 1.5, 2, 3, 5, 7.5, 10];
 
@@ -105,19 +105,19 @@ export interface TermBand {
   width: number;
 }
 
-/** A band from each election that was won to the next, or to the end of the line. At most one starts in each pixel. */
-export function termBands(marks: Float64Array, all: number, width: number): TermBand[] {
-  const bands: TermBand[] = [];
-  for (let at = 0; at < marks.length; at += MARK.STRIDE) {
-    const term = marks[at + MARK.TERM]!;
-    const previous = bands.at(-1);
-    // Delayed votes can still elect the leader of an earlier term.
-    if (term <= (previous?.term ?? 0) || marks[at + MARK.AT]! > all) continue;
+/** A band for each leadership, however short. At most one starts in each pixel. */
+export function termBands(leaderships: ArrayLike<number>, all: number, width: number): TermBand[] {
+  const placeOf = (time: number) => Math.min(Math.round((time / all) * width), width);
 
-    const left = Math.round((marks[at + MARK.AT]! / all) * width);
-    if (previous) previous.width = left - previous.left;
-    if (previous?.width === 0) bands.pop();
-    bands.push({ term, left, width: width - left });
+  const bands: TermBand[] = [];
+  for (let at = 0; at < leaderships.length; at += LEADERSHIP.STRIDE) {
+    const from = leaderships[at + LEADERSHIP.FROM]!;
+    if (from > all) break;
+
+    const left = placeOf(from);
+    const right = placeOf(leaderships[at + LEADERSHIP.UNTIL]!);
+    if (bands.at(-1)?.left === left) bands.pop();
+    bands.push({ term: leaderships[at + LEADERSHIP.TERM]!, left, width: Math.max(right - left, 1) });
   }
   return bands;
 }

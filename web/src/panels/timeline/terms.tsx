@@ -1,4 +1,4 @@
-/** The terms of a run, as colored bands under the timeline's marks. */
+/** The times in which a run had a leader, as colored bands under the timeline's marks. */
 import { MARK, MARKED } from '../../engine/marks';
 import type { BranchView } from '../../engine/protocol';
 import { captions } from '../../state/tour';
@@ -10,7 +10,7 @@ const LETTER_WIDTH = 6.5;
 const MARK_REACH = 7;
 
 export function Terms({ branch, all, width }: { branch: BranchView; all: number; width: number }) {
-  const { marks, actions, end } = branch;
+  const { marks, leaderships = [], actions, end } = branch;
   const times = [...actions, ...captions.value].flatMap(({ at }) => at ?? []);
   for (let at = 0; at < marks.length; at += MARK.STRIDE) {
     if (marks[at + MARK.WHAT] !== MARKED.STALL) times.push(marks[at + MARK.AT]!);
@@ -19,12 +19,12 @@ export function Terms({ branch, all, width }: { branch: BranchView; all: number;
   const placeOf = (time: number) => Math.round((time / all) * width);
   const taken = [...new Set(times.map(placeOf))].sort((a, b) => a - b);
 
-  return termBands(marks, all, width).map((band) => {
+  return termBands(leaderships, all, width).map((band) => {
     const label = labelOf(band, taken, placeOf(end));
     const place = { left: `${band.left}px`, width: `${band.width}px`, textIndent: `${label?.indent ?? 0}px` };
     return (
       <b
-        key={band.term}
+        key={band.left}
         class="term-band"
         data-label={label?.text}
         style={{ ...colours(band.term), ...place }}

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MARKED } from '../../../src/engine/marks';
+import { leadershipsOf } from '../../../src/engine/playback/views';
 import type { BranchView } from '../../../src/engine/protocol';
 import {
   actionWords,
@@ -45,7 +46,7 @@ describe('a time line', () => {
     expect(drawn[0]!.path.match(/M/g)).toHaveLength(1);
   });
 
-  it('has a band for each term that was won, and none for an unknown or outdated one', () => {
+  it('of a playback has a band for each term that was won, and none for an unknown or outdated one', () => {
     const elections = [
       [50, 0],
       [100, 1],
@@ -53,8 +54,8 @@ describe('a time line', () => {
       [401, 4],
       [600, 3],
     ] as const;
-    const marks = Float64Array.from(elections.flatMap(([at, term]) => [MARKED.ELECTION, at, at, term]));
-    expect(termBands(marks, 1000, 100)).toEqual([
+    const leaderships = leadershipsOf({ elections: elections.map(([at, term]) => ({ at, term })) });
+    expect(termBands(leaderships, 1000, 100)).toEqual([
       { term: 1, left: 10, width: 30 },
       { term: 4, left: 40, width: 60 },
     ]);
