@@ -1,5 +1,5 @@
 /** Turns faults into labelled time intervals. */
-import { replicaName } from '../../engine/packed';
+import { replicaName, rowOf } from '../../engine/packed';
 import type { Fault } from '../../engine/protocol';
 import { shownName } from '../../state/run';
 
@@ -37,6 +37,28 @@ export function bandsOf(faults: readonly Fault[]): Band[] {
   }
   // Skip faults that were healed at the instant they began.
   return bands.filter(({ from, to }) => to > from);
+}
+
+/** Like `bandsOf`, but replicas that are down together share a band: "S1, S2 down". */
+export function sharedBandsOf(faults: readonly Fault[]): Band[] {
+  const bands = bandsOf(faults).filter(({ kind }) => kind !== 'down');
+  const down = new Set<string>();
+  let current: Band | null = null;
+
+  for (const fault of faults) {
+    if (fault.what === 'crash') down.add(fault.replica);
+    else if (fault.what === 'restart') down.delete(fault.replica);
+    else continue;
+
+    if (current) current.to = fault.at;
+    const names = [...down].sort((a, b) => rowOf(a) - rowOf(b)).map((replica) => shownName(replica));
+    current =
+      down.size === 0
+        ? null
+        : { kind: 'down', from: fault.at, to: Infinity, text: `${names.join(', ')} down` };
+    if (current) bands.push(current);
+  }
+  return bands.filter(({ from, to }) => to > from).sort((a, b) => a.from - b.from);
 }
 
 /** "S1 S2 | S3 S4 S5" for a clean partition, otherwise the number of cut links. Null if none are cut. */

@@ -23,7 +23,7 @@ import {
 } from './view-state';
 import { barAt, marksIn, type Marks } from './marks';
 import { AXIS, BandNames, Bands, Bars, Clients, Grid, GUTTER, Times } from './picture';
-import { BAR, LANE } from './rows';
+import { BAR, barTop, LANE } from './rows';
 import { panned, ticks, timeAt, xOf, zoomed } from './span';
 import { isNavigationKey, stepFrom } from './navigation';
 
@@ -55,7 +55,7 @@ export function Chart({ axis, rows }: ChartParts) {
     const place = cursor.value === null ? undefined : drawn.value?.rows.places[cursor.value];
     const list = scroller.current;
     if (!place || !list) return;
-    const top = drawn.value!.rows.rows[place.row]!.y + place.lane * LANE;
+    const top = drawn.value!.rows.rows[place.row]!.y + place.lane * drawn.value!.rows.laneHeight;
     list.scrollTop = Math.min(Math.max(list.scrollTop, top + 2 * LANE - list.clientHeight), top);
   });
 
@@ -166,7 +166,7 @@ function Outline({ of: at, look, width }: { of: number | null; look: string; wid
   const { invoked, returned } = now.operations[at]!;
   const x = xOf(span.value, width, invoked);
   const end = returned === null ? x + 14 : xOf(span.value, width, returned);
-  const y = now.rows.rows[place.row]!.y + place.lane * LANE + (LANE - BAR) / 2 + 1;
+  const y = barTop(now.rows, now.rows.rows[place.row]!, place.lane);
   return (
     <rect
       class={look}

@@ -6,9 +6,10 @@ import { past } from '../../state/recording';
 import { frame, runsSeen } from '../../state/run';
 import { replicas } from '../../state/paced-frame';
 import { hovered, type Hover } from '../../state/selection';
-import { bandsOf } from './bands';
+import { bandsOf, sharedBandsOf } from './bands';
 import { drawnOf, type Bar, type Drawn } from './marks';
 import { rowsOf } from './rows';
+import { isShort } from './size';
 import { panned, showing, whole, zoomed, type Span } from './span';
 
 /** The length of an empty history, in µs. */
@@ -16,7 +17,10 @@ const MIN_LENGTH_US = 1000;
 
 export const drawn = computed<Drawn | null>(() => {
   const now = past.value;
-  return now && drawnOf(now.operations, rowsOf(now.operations), bandsOf(now.faults), now.report);
+  if (!now) return null;
+
+  const bands = isShort.value ? sharedBandsOf(now.faults) : bandsOf(now.faults);
+  return drawnOf(now.operations, rowsOf(now.operations, isShort.value), bands, now.report);
 });
 
 export const limits = computed<Span>(() => whole(Math.max(past.value?.at ?? 0, MIN_LENGTH_US)));

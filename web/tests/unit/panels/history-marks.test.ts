@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { HistoryOperation, LinearizabilityReport } from '../../../src/engine/protocol';
-import { bandsOf, cutText } from '../../../src/panels/history/bands';
+import { bandsOf, cutText, sharedBandsOf } from '../../../src/panels/history/bands';
 import { barAt, drawnOf, marksIn, type Drawn, type Marks } from '../../../src/panels/history/marks';
 import { outline } from '../../../src/panels/history/picture';
 import { LANE, rowsOf } from '../../../src/panels/history/rows';
@@ -162,7 +162,7 @@ describe('bars', () => {
     expect(marksIn(long, { from: 0, to: 400 }, 30).bars[0]!.text).toBe('');
   });
 
-  test('have a mark where they take effect, if they are wide enough', () => {
+  test('have a mark for their place in the valid order, if they are wide enough', () => {
     const report: LinearizabilityReport = {
       verdict: 'linearizable',
       keys: [
@@ -231,6 +231,36 @@ describe('bands', () => {
     const { bands } = marks(drawnOf(operations, rowsOf(operations), bandsOf(faults), FINE));
     expect(bands.map(({ label }) => label)).toEqual(['S1 down', 'S2 down', '', '', '', '']);
     expect(bands[1]!.line).toBe(1);
+  });
+});
+
+describe('a short history', () => {
+  const operations = [put('C1', 0, 5), put('C1', 10, 900), put('C1', 990, null)];
+  const faults = sharedBandsOf([
+    { at: 100, what: 'crash', replica: 'S3' },
+    { at: 101, what: 'crash', replica: 'S1' },
+    { at: 102, what: 'crash', replica: 'S2' },
+    { at: 995, what: 'restart', replica: 'S1' },
+  ]);
+  const picture = marks(drawnOf(operations, rowsOf(operations, true), faults, FINE));
+
+  test('has each request and its outcome beside its bar or in it', () => {
+    const [early, long, late] = picture.bars;
+    expect(picture.bars.map(({ text }) => text)).toEqual([
+      'put x=1 → ok',
+      'put x=1 → ok',
+      'put x=1 → no answer',
+    ]);
+    expect([early!.textX, long!.textX]).toEqual([5, undefined]);
+    expect(late!.textX).toBeLessThan(880);
+    expect(barAt(picture, 40, early!.y + 5)).toBe(early);
+  });
+
+  test('names all replicas that are down together', () => {
+    expect(picture.bands.filter(({ label }) => label)).toMatchObject([
+      { from: 102, to: 995, label: 'S1, S2, S3 down' },
+      { from: 995, to: Infinity, label: 'S2, S3 down' },
+    ]);
   });
 });
 

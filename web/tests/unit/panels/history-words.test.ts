@@ -44,7 +44,8 @@ describe('an operation in words', () => {
   ])('spells a cas from %s as the core does, also in a playback', (expected, value, request, failure) => {
     const cas = { op: 'compare_and_set', key: 'x', expected, value } as const;
     const failed = { ...read, ...cas, outcome: 'fail' } as const;
-    expect(sentence(failed, null, false)).toBe(`C2 ${request}, sent at 1.0 ms, failed after 4.20 ms.`);
+    const outcome = failure.replace('failed', 'failed after 4.20 ms');
+    expect(sentence(failed, false)).toBe(`C2 ${request}, sent at 1.0 ms, ${outcome}.`);
     expect(requestText(cas)).toBe(request);
     expect(outcomeText(cas, { type: 'answer', at: 0, id: 0, outcome: 'fail' }, brief)).toBe(failure);
   });
@@ -54,11 +55,9 @@ describe('an operation in words', () => {
   });
 
   test('has its times and its outcome', () => {
-    expect(sentence(read, 2000, false)).toBe(
-      'C2 get x → 3, sent at 1.0 ms, ok after 4.20 ms; takes effect at 2.0 ms.',
-    );
-    expect(sentence({ ...read, outcome: 'unknown', returned: null }, null, false)).toContain('no answer');
-    expect(sentence(read, null, true)).toContain('fits no valid order');
+    expect(sentence(read, false)).toBe('C2 get x → 3, sent at 1.0 ms, ok after 4.20 ms.');
+    expect(sentence({ ...read, outcome: 'unknown', returned: null }, false)).toContain('no answer');
+    expect(sentence(read, true)).toContain('fits no valid order');
   });
 });
 
@@ -67,6 +66,12 @@ describe('the verdict in words', () => {
     const said = verdictOf({ verdict: 'linearizable', keys: [keyOf('linearizable')] }, [read]);
     expect(said).toMatchObject({ tone: 'good', title: 'Linearizable', misplaced: [] });
     expect(said.text).toContain('1 operation on 1 key');
+  });
+
+  test('is not green beside a broken invariant', () => {
+    const said = verdictOf({ verdict: 'linearizable', keys: [keyOf('linearizable')] }, [read], true);
+    expect(said).toMatchObject({ tone: 'open', title: 'Linearizable' });
+    expect(said.text).toContain('An invariant is violated');
   });
 
   test('an empty history says so', () => {

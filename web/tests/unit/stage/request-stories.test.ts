@@ -1,13 +1,21 @@
 /**
  * In seeded stories, bubbles and sentences agree with the run's history, and with the messages that were delivered.
+ * The history's panel agrees with those messages too, and the timeline's bands agree with the trace.
  * `STORIES=100` runs a larger sample.
  */
 import { expect, test, vi } from 'vitest';
 import { isUp, leaderRow, replicaName, rowOf } from '../../../src/engine/packed';
 import { KIND, type Action, type Frame, type HistoryOperation } from '../../../src/engine/protocol';
+import type { EventView, Past, Stamped } from '../../../src/engine/protocol';
+import { sharedBandsOf } from '../../../src/panels/history/bands';
+import { sentence } from '../../../src/panels/history/describe';
+import { drawnOf, marksIn } from '../../../src/panels/history/marks';
+import { rowsOf } from '../../../src/panels/history/rows';
+import { termBands } from '../../../src/panels/timeline/scale';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { messagesOf } from '../../../src/stage/steps/step';
 import { newRun } from '../../../src/state/scenarios';
+import { duration, ms } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, type GuidedPage, type Picture } from '../guided-page';
 import { labelProblems, labelsOf } from '../labeled-stage';
 import { randomBelow, seeds } from '../random';
@@ -159,6 +167,100 @@ function misplacesRequest({ text, frame }: Picture, truths: Truth[], deliveries:
   return !hasArrived && !(text.includes('handles') && isOnItsWay);
 }
 
+/** Compares each bar and its sentence with the action that began it, and with the answer that ended it. */
+function expectTrueHistory(past: Past, actions: readonly Stamped[], deliveries: Delivery[]): void {
+  const { operations, report, at: end } = past;
+  const requests = actions.flatMap(({ at, action }) => (action.do === 'request' ? [{ at, ...action }] : []));
+
+  // At one pixel for each microsecond.
+  const { bars } = marksIn(
+    drawnOf(operations, rowsOf(operations, true), [], report),
+    { from: 0, to: end },
+    end,
+  );
+  expect(bars).toHaveLength(requests.length);
+
+  for (const bar of bars) {
+    const request = requests[bar.operation]!;
+    const operation = operations[bar.operation]!;
+    const said = sentence(operation, false);
+    expect(bar.x).toBeCloseTo(request.at);
+
+    const traced = `${request.op.replaceAll('_', '-')} ${request.key}`;
+    const ids = deliveries
+      .filter(({ sent, fields }) => sent >= request.at && fields.get('operation')?.startsWith(traced))
+      .map(({ fields }) => fields.get('request'));
+
+    // Answers to equal requests may arrive together.
+    const ended = Math.round(bar.x + bar.width);
+    const answers = deliveries.filter(
+      ({ to, at, fields }) => to === request.client && at === ended && ids.includes(fields.get('request')),
+    );
+    if (answers.length === 0) {
+      expect(bar).toMatchObject({ look: 'open', text: `${wordsOf(operation)} → no answer` });
+      expect(said).toContain(`sent at ${ms(request.at)} ms, no answer`);
+      continue;
+    }
+
+    const found = operation.expected ? `not "${operation.expected}"` : 'already set';
+    const allowed = answers.map(({ fields }) => {
+      const [outcome, reason] = {
+        ok: ['ok', ''],
+        fail: ['failed', `: ${request.key} was ${found}`],
+        redirect: ['redirected', `: not the leader, ask ${fields.get('leader')}`],
+      }[fields.get('answer')!]!;
+      const result = request.op === 'get' && outcome === 'ok' ? fields.get('value') || 'not set' : outcome;
+      return {
+        label: `${wordsOf(operation)} → ${result}${reason}`,
+        isCrossed: outcome !== 'ok',
+        times: `${ms(request.at)} ms, ${outcome} after ${duration(ended - request.at)}${reason}.`,
+      };
+    });
+    expect(allowed).toContainEqual({
+      label: bar.text,
+      isCrossed: bar.look === 'fail',
+      times: said.split(', sent at ')[1],
+    });
+  }
+
+  // No success is drawn as "no answer".
+  const successes = deliveries.filter(({ fields }) => fields.get('answer') === 'ok');
+  for (const { x } of bars.filter(({ look }) => look === 'open')) {
+    const asked = deliveries.find(({ from, sent }) => CLIENTS.includes(from) && sent === Math.round(x));
+    expect(successes.map(({ fields }) => fields.get('request'))).not.toContain(asked?.fields.get('request'));
+  }
+}
+
+/** Reads from the trace's sentences who leads and who is down, and compares the bands after each event. */
+function expectTrueBands(trace: EventView[], leaderships: Float64Array, { faults, at: end }: Past): void {
+  const terms = termBands(leaderships, end, end);
+  const crashes = sharedBandsOf(faults).filter(({ kind }) => kind === 'down');
+  const down = new Set<string>();
+  let newest = { name: '', term: 0, leads: false };
+
+  for (const [nth, { at, text }] of trace.entries()) {
+    const [, name = '', verb, term] = /^(S\d) (wins term (\d+)|crashes|restarts|steps down)/.exec(text) ?? [];
+    if (Number(term) > newest.term) newest = { name, term: Number(term), leads: true };
+    else if (name === newest.name) newest.leads = false;
+
+    if (verb === 'crashes') down.add(name);
+    if (verb === 'restarts') down.delete(name);
+
+    const next = trace[nth + 1]?.at ?? end;
+    for (const time of next > at ? [at, next - 1] : []) {
+      const led = terms.filter(({ left, width }) => left <= time && time < left + width);
+      expect(
+        led.map((band) => band.term),
+        `at ${time}`,
+      ).toEqual(newest.leads ? [newest.term] : []);
+
+      const labels = crashes.filter(({ from, to }) => from <= time && time < to).map((band) => band.text);
+      expect(labels, `at ${time}`).toEqual(down.size > 0 ? [`${[...down].sort().join(', ')} down`] : []);
+    }
+  }
+  expect(newest.term).toBeGreaterThan(0);
+}
+
 /** In these, an action once hid a failure's sentence, or a row was cut short. */
 const ONCE_FAILED = [24757, 56433, 64352, 72271, 198975, 286084, 373193, 444464, 547411];
 
@@ -183,6 +285,15 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
     );
     const truths = reply.past.operations.map((one, nth) => truthOf(one, targets[nth]!, deliveries));
     expect(truths).toHaveLength(targets.length);
+
+    expectTrueHistory(reply.past, page.run.actions.value, deliveries);
+
+    const { inquire } = await import('../../../src/state/find');
+    const { events } = page.look().frame;
+    const trace = await inquire({ ask: 'events', before: events, count: events });
+    const line = await page.run.ask({ type: 'timeline' });
+    if (trace?.ask !== 'events' || line?.type !== 'timeline') throw new Error('the run has no trace');
+    expectTrueBands(trace.events, line.timeline.branches[0]!.leaderships!, reply.past);
 
     // The cluster is idle now.
     for (const view of ['ring', 'table'] as const) {

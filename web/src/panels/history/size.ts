@@ -1,0 +1,76 @@
+/** How much room a history needs. This follows from all requests of the run, so the stage stays put while it plays. */
+import { computed } from '@preact/signals';
+import { useMemo, useRef } from 'preact/hooks';
+import type { Action } from '../../engine/protocol';
+import { isTestFile } from '../../engine/test-file';
+import { past } from '../../state/recording';
+import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run';
+import { AXIS } from './picture';
+import { PADDING, SHORT_LANE } from './rows';
+
+type ScriptedAction = Action & { at_ms: number };
+
+const MAX_SHORT_HISTORY = 12;
+
+/** When the reader sends more requests, the panel grows by this many lanes at a time. */
+const MORE_LANES = 4;
+
+/** The height of the heading, the verdict and the status line together, and that of each further line, in rem. */
+const TEXT_HEIGHT = 7.25;
+const NOTE_HEIGHT = 2.25;
+
+/** The scenario's own actions. Null if it has a load from the start. */
+const script = computed((): ScriptedAction[] | null => {
+  const text = scenarioText.value;
+  if (text === null || isTestFile(text)) return null;
+
+  // The core has accepted the text. `trim` removes a byte order mark.
+  const scenario = JSON.parse(text.trim()) as {
+    actions?: ScriptedAction[];
+    workload?: { rate?: number; course?: object };
+  };
+  return scenario.workload?.rate || scenario.workload?.course ? null : (scenario.actions ?? []);
+});
+
+/** How many requests the whole run has. Infinity if that is unknown. */
+const requestCount = computed((): number => {
+  if (playback.value) return can('act') ? Infinity : (past.value?.operations.length ?? Infinity);
+  if (!script.value) return Infinity;
+
+  const scriptEnd = actions.value.find(({ endsScript }) => endsScript)?.at ?? Infinity;
+  const all = [
+    ...script.value.filter(({ at_ms }) => at_ms * 1000 <= scriptEnd),
+    ...actions.value.map(({ action }) => action),
+  ];
+  if (all.some((action) => action.do === 'tune' && action.workload?.rate)) return Infinity;
+  return all.filter((action) => action.do === 'request').length;
+});
+
+export const isShort = computed(
+  () => Math.max(requestCount.value, past.value?.operations.length ?? 0) <= MAX_SHORT_HISTORY,
+);
+
+const clientCount = computed(() => playback.value?.header.clients?.length ?? settings.value?.clients ?? 1);
+
+/** The lines that follow the verdict's first one. */
+const noteCount = computed(() => {
+  const { stalls = [], notes = [], report } = past.value ?? {};
+  return Math.min(stalls.length, 1) + notes.length + Number(report?.verdict === 'not linearizable');
+});
+
+/** The panel's height in CSS. Undefined for a long history, which takes all the room that it may. */
+export function usePanelHeight(): string | undefined {
+  const requests = requestCount.value;
+  const firstLanes = useMemo(() => requests || MORE_LANES, [runsSeen.value, isShort.value]);
+
+  // A note that appears while the run plays gets its room at the next pause.
+  const notes = useRef(noteCount.peek());
+  if (!playing.value) notes.current = noteCount.value;
+
+  if (!isShort.value) return undefined;
+
+  const addedLanes = Math.ceil(Math.max(requests - firstLanes, 0) / MORE_LANES) * MORE_LANES;
+  const lanes = Math.min(firstLanes + addedLanes, MAX_SHORT_HISTORY);
+  const chart = AXIS.height + lanes * SHORT_LANE + Math.min(clientCount.value, lanes) * PADDING;
+  return `min(${TEXT_HEIGHT + notes.current * NOTE_HEIGHT}rem + ${chart}px, 50dvh)`;
+}
