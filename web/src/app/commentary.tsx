@@ -17,6 +17,7 @@ import { stageChoice } from '../stage/view/layers';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/view-choice';
+import { linkedRun } from '../state/linked-run';
 import { frame, playback } from '../state/run';
 import { hasRunControls } from '../state/run-controls';
 
@@ -24,6 +25,7 @@ adopt(css);
 
 const Tour = onDemand(() => import('./tour').then((m) => m.Tour));
 const OwnRun = onDemand(() => import('./own-run').then((m) => m.OwnRun));
+const WatchFromStart = onDemand(() => import('./watch-from-start').then((m) => m.WatchFromStart));
 
 export function Commentary() {
   useEffect(syncTour, []);
@@ -41,6 +43,7 @@ export function Commentary() {
       {captions.value.length > 0 ? <Tour /> : null}
       {hasLeftStory.value ? <OwnRun /> : <Caption hint={fieldHint()} />}
       <div class="log-buttons">
+        {linkedRun.value && <WatchFromStart />}
         {scrolledTo.value !== null && (
           <button onClick={() => (scrolledTo.value = null)}>Newest entries</button>
         )}

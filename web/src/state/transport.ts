@@ -65,6 +65,9 @@ export class Transport {
    */
   opensUntil: number = ROLE.LEADER;
 
+  /** Playing does not go beyond this time, in µs. Whoever sets it also pauses there. */
+  stopsAt = Infinity;
+
   guide: Guide | null = null;
   /** False once the reader has chosen a fixed speed, even after a lesson has gone back to the opening rule. */
   readonly wantsGuide = signal(true);
@@ -212,7 +215,7 @@ export class Transport {
     this.#leftOver = wanted - whole;
 
     const end = this.#ports.end();
-    const to = Math.min(from + whole, limit, now < end ? end : Infinity);
+    const to = Math.min(from + whole, limit, this.stopsAt, now < end ? end : Infinity);
     if (to <= from) return;
 
     this.#advancing = true;

@@ -17,7 +17,13 @@ import { embedded } from '../../state/storage';
 import { hasTask } from '../view';
 import { scenarioWith, withoutScript, type Cluster } from './rewrite-scenario';
 
-const SETTING_ACTIONS: readonly Action['do'][] = ['tune', 'layout', 'move', 'link', 'election_timeout'];
+export const SETTING_ACTIONS: readonly Action['do'][] = [
+  'tune',
+  'layout',
+  'move',
+  'link',
+  'election_timeout',
+];
 
 /** A lesson or an exercise recognizes its run by the scenario, so it always starts over with its own settings. */
 export function hasOwnSettings(): boolean {

@@ -7,11 +7,12 @@ import type { Rebuilt } from '../../sources/logs/rebuild';
 import type { Loss, Report } from '../../sources/logs/why';
 import type { Opened } from '../../sources/sources';
 import type { Job, Outcome, SourceCalls } from '../../sources/worker';
+import { linkedRun } from '../../state/linked-run';
 import { goTo } from '../../state/moment';
 import { notify } from '../../state/notices';
 import { fetched } from '../../state/parts';
 import { setSpeedOfRun, showPlayback } from '../../state/playback';
-import { playback, notifyAboutMoment, notifyAboutRun, transport } from '../../state/run';
+import { frame, playback, notifyAboutMoment, notifyAboutRun, transport } from '../../state/run';
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
 import { openText } from '../open-text';
@@ -98,9 +99,16 @@ export async function showOther(read: Playback, notes: string[] = []): Promise<v
   const recorded = read.header.test === undefined ? null : await fetched(() => debuggerPart('recordedTest'));
   if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
   if (notes.length > 0) notifyAboutRun(notes.join(' '));
-  if (read.header.members.length > 0) return;
-  showBottomPanel('history');
-  await goTo(read.events.at(-1)?.at ?? 0);
+
+  const { members, opensAt } = read.header;
+  if (members.length === 0) {
+    showBottomPanel('history');
+    await goTo(opensAt ?? read.events.at(-1)?.at ?? 0);
+  } else if (opensAt !== undefined) {
+    const now = Math.min(opensAt, frame.peek()!.end);
+    linkedRun.value = { actions: [], moment: { now, processed: Infinity } };
+    await goTo(now);
+  }
 }
 
 /** The loss that nobody asked for and that kept the cluster waiting longest. */

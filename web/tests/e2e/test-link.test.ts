@@ -1,0 +1,73 @@
+/** What a test's link or playback opens. */
+import { expect } from 'vitest';
+import type { Person } from '../person';
+import { test } from './browser';
+
+const LAPTOP = { viewport: { width: 1366, height: 768 }, panels: '' };
+
+/** The nine requests of the store's guide. */
+const GUIDE =
+  '#2.eJzNVtty2jAQ_RWNnpoZT8aSL9i8ZtofyGPIMMLeBBVjubKAUIbv6X_0y7qybAJJcOmQgcID0q519uhI7PGG1hmUQktFhxtq4MXQId2MSkJG1EhTwIgOcfhNA5CqEOsR9VxSTNTCtEm5BKKhKmQmagIFZIYIUoDIQZMvv39Ft_zmlnwV2ZRUC4NP4ghqfGQuvistzZpM4ElpINIQifGyXoGG3C0Nbm53NbsatmzUxrJCQmmaEG9DNUBu56ydl2BWSs9sqNmZjRXCQJmtx_Nm5YMLE8Ichv1w7kaPXrdG6dzysguMXoANbzs1MiNVuY-16XAwadoyse97r-FcOfk0_FhAbdpdupzblcvfsYOUaZc5fQ9SqnKpanGINoO1S7wchJeiWLTniyVcfOsdpz-4Nv31Mfr8FPrJheg_w3H1_86SsWur_POYysFJ_MNr8z96ycOT-F_qlp93Tbh_bZmP_hmjk_hf6poclXm9o2l_HncWs5Q1tvJ9ixH1TJbPB_ahwejOPILdTqz11HVnBG89ojZCm_FKmun4_WNb6tFSzAHdd-e1dOs1XkaHzOschg4fNqgiHXLOfZ52cWveOVp4JyCiOdkwdMdwZmzSyYQzVeEMTxaHqAeOM1Uom2iOsYHJbXUo8_o-07JCHMtz67niAWc89s8pjsfypnhPuZBFaRidUy7HtxID_1AxjfFzsQ1GgxS_55TL1LwSGsaizPF2vZYuVDbDCbxU-FaG870zFmXZxylOkwHnJ3Hin8ZpoiZ9nBI_Zf5FdLLivNLq45T6jCXJ_6UTSwboY-_vb6ZFPUWY9kUaI_esFycNBjwNTsHh_TgDHrP3In2AE_ThcNQ6DcPP6nrNC_2eqpWQvW2Pp6kfDz5qC01vP0XYR4_O1byhuKGlWtlemgSJBa20ytAXbL8PQ-zsU6vNkLI8jGIQCe47FLGILOxSwsoCPCll9zqVtVEa_WL7ByzWB4I';
+
+const watchButton = (she: Person) => she.stage.getByRole('button', { name: 'Watch from the start' });
+
+test('a short history shows every outcome, and the stage keeps its size while the link plays', async ({
+  visit,
+}) => {
+  const she = await visit({ ...LAPTOP, at: GUIDE });
+  const labels = she.history.locator('.h-text', { hasText: '→' });
+  await she.history.getByText('put order=paid → ok').waitFor();
+  await expect.poll(() => labels.count()).toBe(9);
+
+  const rows = she.history.locator('.history-rows');
+  await expect.poll(() => rows.evaluate((list) => list.scrollHeight - list.clientHeight)).toBe(0);
+  const [box, end] = [await she.stage.boundingBox(), await she.clock()];
+
+  // After this reload, the page has run only the link's beginning.
+  await watchButton(she).click();
+  await expect.poll(() => she.clock()).toBeLessThan(end);
+  await she.pause();
+  await she.loadsAgain();
+  await she.history.waitFor();
+  await expect.poll(() => she.stage.boundingBox()).toEqual(box);
+
+  await she.setSpeed('1');
+  await watchButton(she).click();
+  await expect.poll(() => she.clock()).toBe(end);
+  await watchButton(she).waitFor();
+  await expect.poll(() => she.stage.boundingBox()).toEqual(box);
+});
+
+test('a playback opens at its failure, names the reader’s replicas, and plays from the start', async ({
+  visit,
+}) => {
+  const she = await visit(LAPTOP);
+  const events = [
+    { at: 1000, type: 'state', member: 'a', role: 'leader', term: 1 },
+    { at: 200_000, type: 'violation', name: 'Two votes', text: 'b votes twice', members: ['b'] },
+    { at: 300_000, type: 'crash', member: 'c' },
+  ];
+
+  for (const yours of [['b'], ['a', 'b', 'c']]) {
+    const header = { raft_playground_playback: 1, members: ['a', 'b', 'c'], opensAt: 200_000, yours };
+    await she.drops('failed.jsonl', [header, ...events].map((line) => JSON.stringify(line)).join('\n'));
+    await expect.poll(() => she.stage.locator('.yours').count()).toBe(yours.length);
+    await watchButton(she).waitFor();
+    await expect.poll(() => she.clock()).toBe(200);
+    await expect.poll(() => she.stage.locator('.say').getByText('b votes twice').count()).toBe(1);
+  }
+
+  await watchButton(she).click();
+  await expect.poll(() => she.clock()).toBeLessThan(200);
+  await expect.poll(() => she.clock()).toBe(200);
+  await watchButton(she).waitFor();
+});
+
+/** A client without a session retries a cas, which fails although it took effect. No invariant breaks. */
+const NOT_LINEARIZABLE =
+  '#1.eJylUc1OwzAMfhX0nX1otoWyXHkDOC6oCqnHwtqkJNnGVPXdUbohEDtytP392R6RLHsTXYAakfkzQ2HUyC53rKE0ng7-bqVBGpGHzlmTNJQkDds59rlUgjQSc6uh6hl3dMkFf8V5zqcQ9xpq1OhMZm_PTV94G7GgxeKFNEJsOc4COR54Ig2T9s6_XUiRc7xSllU1m6ViUBpb06WZkLKJuTm5vGtuxiB40zPUZRtMNOctcWFsLliozQiToarvVjlIG6AQ-ePAKYOuK0PhUYCQy7Bj03IEIQxQeOMC2_MZCu_hFdNEF1Up62Ut_iNtQz-YyI3xbZP-2BD4c2Bb6CAcTXcou_bO868E62q1XN0ksNGkHej7uVB4lj8kUT0sVv_LfXuSF0If-pk1wocTlBBS3suKMMRgOaXyGnG_JuxKOIVWGtvKrREPa1HLqi4PPDo-FYFtCMV-51IO8Yxp-gKWeuQR';
+
+test('a phone opens the history of a link if that is not linearizable', async ({ open }) => {
+  const page = await open({ viewport: { width: 390, height: 844 }, panels: '', at: NOT_LINEARIZABLE });
+  await expect.poll(() => page.locator('.history-verdict').innerText()).toContain('Not linearizable');
+});

@@ -1,0 +1,115 @@
+/** What the page does with the actions that a link brings. */
+import { expect, test, vi } from 'vitest';
+import type { Action, Stamped } from '../../../src/engine/protocol';
+import { messagesOf } from '../../../src/stage/steps/step';
+import { newRun } from '../../../src/state/scenarios';
+import { guidedPage } from '../guided-page';
+
+// There is no document to style here.
+vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+
+const RULE = 'CandidateLogUpToDate';
+const PUT = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' } as const;
+
+/** Without the rule, S1 wins although it has missed a put. */
+const MISSED_PUT: Stamped[] = [
+  { at: 400_000, action: { do: 'tune', network: { latency_ms: [5, 9] } } },
+  { at: 500_000, action: { do: 'isolate', replica: 'S1' } },
+  { at: 500_001, action: PUT },
+  { at: 900_000, action: { do: 'heal' } },
+  { at: 900_001, action: { do: 'time_out', replica: 'S1' } },
+];
+
+/** Runs the actions up to a time, and then opens that moment as a link. */
+async function openLink(keys: object, actions: Stamped[], to: number, isNew = true) {
+  const scenario = { ...newRun('Test', [12, 22]), ...keys };
+  const text = JSON.stringify(scenario);
+  const page = await guidedPage(scenario);
+  const { openShared } = await import('../../../src/panels/share/opening');
+
+  await page.run.open(text, { actions, to });
+  const linked = page.look().frame;
+  const moment = { now: to, processed: linked.counters.processed, hash: linked.hash };
+  await openShared(
+    { scenario: { text, name: 'Test' }, seed: 1, actions, moment, view: {} },
+    undefined,
+    isNew,
+  );
+
+  const { canWatchFromStart, watchFromStart } = await import('../../../src/app/watch-from-start');
+  const { switchRule } = await import('../../../src/panels/settings/switch-rule');
+  const { goTo } = await import('../../../src/state/moment');
+  const { notices } = await import('../../../src/state/notices');
+  return { ...page, linked, canWatchFromStart, watchFromStart, switchRule, goTo, notices };
+}
+
+test.for([0, 30])('a link plays to its moment and stops there, with a load of %i', async (rate) => {
+  const page = await openLink({ workload: { rate } }, MISSED_PUT, 612_345);
+  expect(page.canWatchFromStart.value).toBe(true);
+
+  await page.watchFromStart();
+  expect(page.look().frame.now).toBe(0);
+  await page.watch(100_000, () => !page.run.playing.value);
+  expect(page.look().frame).toMatchObject({ now: 612_345, end: 612_345, hash: page.linked.hash });
+  expect(page.run.actions.value).toEqual(MISSED_PUT);
+
+  page.run.play();
+  await page.watch(10_000);
+  expect(page.look().frame.now).toBeGreaterThan(612_345);
+});
+
+test('an action of the reader cancels the stop', async () => {
+  const page = await openLink({}, MISSED_PUT, 300_000);
+  await page.watchFromStart();
+  await page.run.act({ do: 'crash', replica: 'S5' });
+  await page.watch(30_000);
+  expect(page.look().frame.now).toBeGreaterThan(300_000);
+
+  page.run.pause();
+  expect(page.canWatchFromStart.value).toBe(false);
+});
+
+test('after a reload, the reader’s own actions do not count as a link’s', async () => {
+  const page = await openLink({}, [{ at: 400_000, action: PUT }], 500_000, false);
+  expect(page.canWatchFromStart.value).toBe(false);
+
+  await page.switchRule(RULE, false);
+  expect(page.run.actions.value).toEqual([]);
+});
+
+test('switching a rule keeps the actions, and switching back gives the same violation', async () => {
+  const page = await openLink({ rules_off: [RULE] }, MISSED_PUT, 1_000_000);
+  const { violation, hash } = page.linked;
+  expect(violation).not.toBeNull();
+
+  await page.switchRule(RULE, true);
+  await page.goTo(1_000_000);
+  expect(page.run.actions.value).toEqual(MISSED_PUT);
+  expect(page.look().frame.violation).toBeNull();
+  expect(page.notices.value).toEqual([]);
+
+  await page.switchRule(RULE, false);
+  await page.goTo(1_000_000);
+  expect(page.look().frame).toMatchObject({ violation, hash });
+
+  await page.run.restart();
+  await page.switchRule(RULE, true);
+  expect(page.run.actions.value).toEqual([]);
+});
+
+test('a notice names an action that cannot happen with the rule', async () => {
+  const { linked } = await openLink({ rules_off: [RULE] }, MISSED_PUT, 920_000);
+  const needingLeader: Action[] = [
+    { do: 'drop', message: Math.max(...messagesOf(linked).map(({ id }) => id)) },
+    { do: 'fault', kind: 'crash', target: 'leader' },
+  ];
+
+  for (const action of needingLeader) {
+    const page = await openLink({ rules_off: [RULE] }, [...MISSED_PUT, { at: 920_000, action }], 1_000_000);
+    await page.switchRule(RULE, true);
+    expect(page.notices.value[0]?.text).toMatch(new RegExp(`“${action.do} .*” at 920.0 ms cannot happen`));
+
+    await page.switchRule(RULE, false);
+    expect(page.notices.value).toEqual([]);
+  }
+});
