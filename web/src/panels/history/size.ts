@@ -5,6 +5,7 @@ import type { Action } from '../../engine/protocol';
 import { isTestFile } from '../../engine/test-file';
 import { past } from '../../state/recording';
 import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run';
+import { room, shown } from '../view';
 import { AXIS } from './picture';
 import { PADDING, SHORT_LANE } from './rows';
 
@@ -16,8 +17,8 @@ const MAX_SHORT_HISTORY = 12;
 const MORE_LANES = 4;
 
 /** The height of the heading, the verdict and the status line together, and that of each further line, in rem. */
-const TEXT_HEIGHT = 7.25;
-const NOTE_HEIGHT = 2.25;
+const TEXT_HEIGHT = 5.6875;
+const NOTE_HEIGHT = 1.75;
 
 /** The scenario's own actions. Null if it has a load from the start. */
 const script = computed((): ScriptedAction[] | null => {
@@ -55,7 +56,8 @@ const clientCount = computed(() => playback.value?.header.clients?.length ?? set
 /** The lines that follow the verdict's first one. */
 const noteCount = computed(() => {
   const { stalls = [], notes = [], report } = past.value ?? {};
-  return Math.min(stalls.length, 1) + notes.length + Number(report?.verdict === 'not linearizable');
+  const mayWrap = report?.verdict === 'not linearizable' || room.value !== 'wide' || shown.value.length > 0;
+  return Math.min(stalls.length, 1) + notes.length + Number(mayWrap);
 });
 
 /** The panel's height in CSS. Undefined for a long history, which takes all the room that it may. */
@@ -63,9 +65,9 @@ export function usePanelHeight(): string | undefined {
   const requests = requestCount.value;
   const firstLanes = useMemo(() => requests || MORE_LANES, [runsSeen.value, isShort.value]);
 
-  // A note that appears while the run plays gets its room at the next pause.
+  // Notes come and go while a run plays. Their room is given back at the next pause.
   const notes = useRef(noteCount.peek());
-  if (!playing.value) notes.current = noteCount.value;
+  notes.current = Math.max(noteCount.value, playing.value ? notes.current : 0);
 
   if (!isShort.value) return undefined;
 
