@@ -90,6 +90,13 @@ function claimsOf(frame: Frame): [RegExp, (...parts: string[]) => unknown][] {
       (name) => leads(name) && read(name, REPLICA.COMMIT) < read(name, REPLICA.LAST),
     ],
     [/^(S\d) copies/, (name) => leads(name) && read(name, REPLICA.COMMIT) < read(name, REPLICA.LAST)],
+    [
+      /^(S\d) commits the retried/,
+      (name) => {
+        const holders = votersOf(name).filter((one) => read(one, REPLICA.LAST) >= read(name, REPLICA.COMMIT));
+        return leads(name) && 2 * holders.length > votersOf(name).length;
+      },
+    ],
     [/^(S\d)’s first entry as leader/, leads],
     [
       /^(\w+) of \w+ confirmed .*, so (S\d) commits it/,
