@@ -5,6 +5,7 @@ import type { Action } from '../../engine/protocol';
 import { isTestFile } from '../../engine/test-file';
 import { past } from '../../state/recording';
 import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run';
+import { embedded } from '../../state/storage';
 import { room, shown } from '../view';
 import { AXIS } from './picture';
 import { PADDING, SHORT_LANE } from './rows';
@@ -69,7 +70,8 @@ export function usePanelHeight(): string | undefined {
   const notes = useRef(noteCount.peek());
   notes.current = Math.max(noteCount.value, playing.value ? notes.current : 0);
 
-  if (!isShort.value) return undefined;
+  // An embed's author has chosen its size.
+  if (!isShort.value || embedded) return undefined;
 
   const addedLanes = Math.ceil(Math.max(requests - firstLanes, 0) / MORE_LANES) * MORE_LANES;
   const lanes = Math.min(firstLanes + addedLanes, MAX_SHORT_HISTORY);
