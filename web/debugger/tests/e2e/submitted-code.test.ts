@@ -99,3 +99,34 @@ test('a cell of code opens at the method that the student wrote, with its failin
   await cell.getByText('startElection() {').waitFor();
   await expect.poll(() => cell.locator('mark').count()).toBe(1);
 });
+
+for (const isAssigned of [true, false]) {
+  test(`an edit to saved code asks to save again, ${isAssigned ? 'in' : 'outside'} an assignment`, async ({
+    open,
+  }) => {
+    const course = { title: 'Week 6', lessons: [], exercises: [], steps: [{ id: 'write-vote' }] };
+    const page = await open({ at: isAssigned ? await courseFragment(course) : '#step.write-vote' });
+    if (isAssigned)
+      await page
+        .getByRole('region', { name: 'Assignment', exact: true })
+        .getByRole('button', { name: /^Answer a vote/ })
+        .click();
+    await page.getByRole('button', { name: 'JavaScript', exact: true }).click();
+
+    async function edit(): Promise<void> {
+      await page.locator('.cm-content').click();
+      await page.keyboard.insertText('/* An edit */');
+    }
+
+    await edit();
+    if (!isAssigned) await page.locator('.workbench').getByRole('button', { name: 'Options' }).click();
+    await page.getByText('Submit…').click();
+    await page.getByLabel('Name or ID').fill('Ada');
+    await saved(page, () => page.getByRole('button', { name: 'Save submission' }).click());
+    await page.getByText(/Submit the newest file/).waitFor();
+
+    await edit();
+    await page.getByText(/save your submission again/).waitFor();
+    await expect.poll(() => page.getByText(/Submit the newest file/).count()).toBe(0);
+  });
+}

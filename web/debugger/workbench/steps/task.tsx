@@ -4,6 +4,8 @@ import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
 import { languageOf } from '../../../src/engine/program';
+import { digestOfCode } from '../../../src/lessons/answers/code';
+import { compareSavedCode, savedMessage, watchSavedFile } from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
 import { MAX_TAG_LENGTH, tag } from '../../../src/lessons/state/current';
 import { NameQuestion } from '../../../src/lessons/assignment/name-question';
@@ -18,6 +20,7 @@ import { notify } from '../../../src/state/notices';
 import { fetched } from '../../../src/state/parts';
 import { download, fileName } from '../../../src/ui/download';
 import { draft, focusAsked, showLine } from '../draft';
+import { openWork } from '../storage/works';
 import { solved } from './stepping';
 import { enterName, pendingName } from '../../../src/lessons/answers/people';
 import { student } from '../../../src/state/student';
@@ -105,6 +108,26 @@ async function saveAssignment(assignment: Course, step: Step): Promise<void> {
   if (saved) notify(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
 }
 
+// Until a step's code has passed Check, each edit changes the assignment's answer.
+draft.subscribe(compareSavedCode);
+
+function saveStep(step: Step, name: string): void {
+  const { main, files } = draft.peek()!;
+  const file = `${step.id}-${fileName(name, 'hand-in')}.json`;
+  download(
+    file,
+    'application/json',
+    codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
+  );
+
+  const work = openWork.peek();
+  const saved = digestOfCode({ main, files });
+  watchSavedFile(`step ${step.id}`, {
+    isOutdated: () => openWork.value === work && draft.value !== null && digestOfCode(draft.value) !== saved,
+  });
+  notify(savedMessage(file), 'good');
+}
+
 export function HandIn({ step, close }: { step: Step; close(): void }) {
   const field = useRef<HTMLInputElement>(null);
   useLayoutEffect(() => field.current?.focus(), []);
@@ -122,15 +145,10 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
     takeName();
     if (pendingName.peek() !== null || student.peek() !== author) return;
 
-    const [name, { main, files }] = [tag.peek().trim(), draft.peek()!];
+    const name = tag.peek().trim();
     if (name === '') notify('Enter your name or ID to save a submission.', 'bad');
     else if (assignment) void saveAssignment(assignment, step);
-    else
-      download(
-        `${step.id}-${fileName(name, 'hand-in')}.json`,
-        'application/json',
-        codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
-      );
+    else saveStep(step, name);
   };
   return (
     <form class="bench-row step-hand-in" onSubmit={save}>
