@@ -17,7 +17,7 @@ use super::faults::FaultState;
 use super::initial_sessions::initial_store;
 use super::removed_entries::RemovedEntries;
 use super::replica::{ReplicaContext, Written};
-use super::waiting::Requests;
+use super::serving::Requests;
 use crate::trace::record::{Record, What};
 
 /// A replica without its Raft state.
