@@ -11,7 +11,7 @@ use crate::sim::{Cluster, Replica};
 
 use super::packed::time;
 
-/// What the stage says about a replica beside its role. The numbers are indexes of `NOTES` in `stage/replicas/nodes.ts`.
+/// What the stage says about a replica beside its role. The numbers are indexes of `NOTES` in `stage/replicas/role-label.ts`.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(super) enum Note {
     Nothing,
