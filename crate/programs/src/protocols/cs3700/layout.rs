@@ -6,6 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::observe::sight::{Need, Sight};
 use crate::observe::variables::Meaning;
+use crate::run::adapter::Baseline;
 
 use super::appends::Appends;
 use super::entry::Field;
@@ -78,6 +79,31 @@ impl Layout {
     pub fn meaning_of(&self, variable: &str) -> Option<Meaning> {
         self.variables.iter().find(|(_, name)| *name == variable).map(|(&meaning, _)| meaning)
     }
+}
+
+/// The layout of a program that is known to use the names of Figure 2, and to count its entries from 1.
+pub fn baseline_of_figure_2() -> Baseline {
+    let saying_yes =
+        |name: &str, flag: &str| Signature { name: name.into(), flags: vec![(flag.into(), true)] };
+    let votes = Votes {
+        request: Signature { name: "RequestVote".into(), flags: Vec::new() },
+        grant: saying_yes("RequestVoteResponse", "voteGranted"),
+    };
+    let appends = Appends {
+        request: "AppendEntries".into(),
+        term: "term".into(),
+        accept: saying_yes("AppendEntriesResponse", "success"),
+    };
+
+    Baseline::of(&Layout {
+        variables: Meaning::ALL.map(|meaning| (meaning, meaning.name().into())).into(),
+        leader: Some(r#""leader""#.into()),
+        first_key: 1,
+        entry_term: Some(Field::Named("term".into())),
+        votes: Some(votes),
+        appends: Some(appends),
+        ..Layout::default()
+    })
 }
 
 /// The program's RequestVote, and its response that grants a vote.

@@ -46,4 +46,5 @@ pub mod transcript;
 pub mod verdict;
 mod vote_lines;
 
+pub use layout::baseline_of_figure_2;
 pub use settings::Course;

@@ -10,6 +10,7 @@ use crate::raft::{Micros, NodeId};
 use crate::rules::conformance::Check;
 use crate::scenario::{Json, Revision, written};
 
+use super::Course;
 use super::adapter::{FIRST, ms};
 
 /// Election timeouts in schedules, which take turns by the seed: slow, so that the program leads; quick and close
@@ -23,6 +24,8 @@ pub struct Ours {
     has_greeted: bool,
     /// The program's address, if it gets the heartbeats of [`Self::heartbeat_before`].
     extra_heartbeats_to: Option<Json>,
+    /// The program's address, if responses to it carry our commit index as their hint.
+    commit_hints_to: Option<Json>,
     /// The entries as the page shows them.
     log: Vec<String>,
     /// The variables as they were last reported; none if the run is not recorded.
@@ -30,7 +33,10 @@ pub struct Ours {
 }
 
 impl Ours {
-    pub fn new(names: &Names, replica: NodeId, schedule: Option<u64>, checks: &[Check]) -> Self {
+    pub fn new(names: &Names, replica: NodeId, seed: u64, course: &Course) -> Self {
+        let schedule = course.checks.as_ref().map(|_| seed);
+        let checks = course.checks.as_deref().unwrap_or_default();
+
         // Only the two calls of Figure 2, with timeouts in the range that students choose.
         let raft = match schedule {
             None => json!({ "election_timeout_ms": [500, 1000], "heartbeat_ms": 150, "reads": "read_index" }),
@@ -54,6 +60,7 @@ impl Ours {
             member: None,
             has_greeted: false,
             extra_heartbeats_to,
+            commit_hints_to: course.hints_commit_index.then(|| Json::Text(names.of(FIRST).into())),
             log: Vec::new(),
             shown: None,
         }
@@ -129,11 +136,19 @@ impl Native for Ours {
             let failure = Failure::of("is a built-in replica and cannot read what it has stored");
             return Step { output: vec![Output::Exit(failure)], ..Step::default() };
         };
-        let result = match datagram {
+        let mut result = match datagram {
             _ if !std::mem::replace(&mut self.has_greeted, true) => member.hello(),
             Some(datagram) => member.receive(datagram, ms(now)),
             None => member.tick(ms(now)),
         };
+
+        if let Some(program) = &self.commit_hints_to {
+            for message in &mut result.messages {
+                if message.get("dst") == Some(program) && message.get("success").is_some() {
+                    hint_commit_index(message, member);
+                }
+            }
+        }
 
         let heartbeat = result.messages.iter().find_map(|message| self.heartbeat_before(message));
         let mut output: Vec<Output> = heartbeat
@@ -152,6 +167,14 @@ impl Native for Ours {
         }
         self.durable.extend(result.writes);
         Step { wake: result.deadline.map(|ms| (ms * 1_000.0).round()), output, work: None }
+    }
+}
+
+fn hint_commit_index(response: &mut Json, member: &Member) {
+    let index = json!(member.status())["commitIndex"].as_u64().unwrap_or_default();
+    if let Json::Object(fields) = response {
+        fields.retain(|(name, _)| name != "rejectHint");
+        fields.push(("rejectHint".into(), Json::Number(index.into())));
     }
 }
 

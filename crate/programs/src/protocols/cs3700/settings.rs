@@ -64,6 +64,10 @@ pub struct Course {
     pub unput_keys: bool,
     /// Whether a trial ends soon after its faults. A stored schedule has the actions of that trial, and runs on.
     pub is_brief: bool,
+    /// Makes our replicas send the program their commit index as `rejectHint`, as the Rust lab's API promises. Their
+    /// usual hint can be higher. The lab stores no runs, so this is never written.
+    #[serde(skip)]
+    pub hints_commit_index: bool,
 }
 
 impl Course {
@@ -117,8 +121,7 @@ impl Course {
         );
         for id in names.all().without(NodeSet::only(FIRST)).iter() {
             if let Some(process) = run.processes.get(id).filter(|_| self.among_ours) {
-                process.native =
-                    Some(Box::new(Ours::new(&names, id, self.checks.as_ref().map(|_| setup.seed), checks)));
+                process.native = Some(Box::new(Ours::new(&names, id, setup.seed, self)));
             }
         }
         Ok(run)

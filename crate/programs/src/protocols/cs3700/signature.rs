@@ -8,8 +8,8 @@ use crate::scenario::Json;
 /// The type of a message with its boolean fields, which tell a grant from a refusal and a vote from a pre-vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Signature {
-    name: String,
-    flags: Vec<(String, bool)>,
+    pub(super) name: String,
+    pub(super) flags: Vec<(String, bool)>,
 }
 
 impl Signature {
