@@ -27,6 +27,7 @@ export const MANUAL_TOPICS = {
   kv: 'go.html#key-value-and-sharded-labs',
   rawnode: 'rawnode.html',
   steps: 'steps.html',
+  rustLab: 'rust-lab.html',
   search: 'search.html',
   explore: 'explore.html',
   logs: 'logs.html',

@@ -5,10 +5,9 @@
 import { exec } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
-import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { preview } from 'vite';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
@@ -25,6 +24,7 @@ import {
 } from '../../src/share/npm-package';
 import { IS_WINDOWS, PATIENTLY, writeProgram } from '../scripts';
 import { folder, install, ROOT, run, TARBALL, TARGET, unzipSite } from './installed';
+import { commitWorkingTree } from './repository';
 
 const DIST = resolve('dist');
 const SOLUTION = resolve('tests/stored/hand-ins/two-leaders.json');
@@ -264,27 +264,9 @@ describe('the npm package', () => {
 });
 
 describe('from a git URL', () => {
-  const repository = join(TARGET, 'install/raft-playground.git');
-  const url = pathToFileURL(repository).href;
-
-  // A commit of the working tree. The same files give the same commit, so that Cargo reuses its last build.
+  let url = '';
   beforeAll(async () => {
-    mkdirSync(repository, { recursive: true });
-    const date = '2025-01-01T00:00:00Z';
-    const env = {
-      GIT_DIR: repository,
-      GIT_WORK_TREE: ROOT,
-      GIT_INDEX_FILE: undefined,
-      GIT_AUTHOR_DATE: date,
-      GIT_COMMITTER_DATE: date,
-    };
-    const git = async (...args: string[]) =>
-      (
-        await run('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.org', ...args], env, ROOT)
-      ).trim();
-    await git('init');
-    await git('add', '--all');
-    await git('update-ref', 'HEAD', await git('commit-tree', '-m', 'test', await git('write-tree')));
+    url = await commitWorkingTree('raft-playground');
   });
 
   const cargoInstall = (env: NodeJS.ProcessEnv) =>

@@ -18,6 +18,7 @@ const LEFT_OUT: &[LeftOut] = &[
     Suite("browsers"),
     Suite("oldest-go"),
     Files("tests/install", "browser npx"),
+    Files("debugger/tests/install", "rust-lab"),
     Tests("tests/install/install", "from a git URL"),
     Tests("tests/install/install", "runs with the one line that the page shows"),
     // The playground's further screen sizes and themes, and its secondary flows.

@@ -8,6 +8,7 @@ import { pickFile } from '../../../src/panels/scenario-list';
 import { storeCodingLanguage, storedCodingLanguage, LANGUAGES } from '../../../src/state/coding-language';
 import { Segments } from '../../../src/ui/fields';
 import { Icon } from '../../../src/ui/icons';
+import { ManualLink } from '../../../src/ui/manual-link';
 import { bringsGo, draft, path, postponed, replace, whenStored, type Path } from '../draft';
 import { ComingWithGo } from '../go/get-command';
 import css from './overview.css?inline';
@@ -80,6 +81,7 @@ function Learn() {
         {writes && <Segments label="Language" value={writes} options={LANGUAGES} set={choose} />}
       </div>
       {writes === null ? <AskLanguage among={LANGUAGES} /> : <Steps language={writes} />}
+      <ManualLink topic="rustLab" text="Or write Raft in Rust, on your own machine" />
     </section>
   );
 }

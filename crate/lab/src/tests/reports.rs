@@ -1,0 +1,67 @@
+//! What a failed test prints and writes.
+
+use std::any::TypeId;
+
+use serde_json::Value;
+
+use super::{Changed, failure};
+use crate::{Host, Replica, State, Step, order, try_step};
+
+const SCREEN_LINES: usize = 24;
+
+pub fn assert_well_formed(step: Step, report: &str, playback: &str) {
+    assert!(report.lines().filter(|line| !line.starts_with('[')).count() <= SCREEN_LINES);
+
+    let is_camel_case =
+        |word: &&str| word.starts_with(char::is_lowercase) && word.contains(char::is_uppercase);
+    assert_eq!(report.split(|letter: char| !letter.is_alphabetic()).find(is_camel_case), None);
+
+    let lines: Vec<Value> = playback.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
+    let (header, events) = lines.split_first().unwrap();
+    assert!(events.is_sorted_by_key(|event| event["at"].as_u64()));
+    assert_eq!(header["yours"].as_array().unwrap().len(), if step == Step::Cluster { 5 } else { 1 });
+
+    let violations = Vec::from_iter(events.iter().filter(|event| event["type"] == "violation"));
+    assert_eq!(violations.len(), 1);
+    assert_eq!(violations[0]["at"], header["opensAt"]);
+    assert!(report.contains(violations[0]["text"].as_str().unwrap()));
+}
+
+fn silent(host: Host, state: State) -> Box<dyn Replica> {
+    Box::new(Changed { change: |_, _| None, ..Changed::start(host, state) })
+}
+
+#[test]
+fn the_report_prints_if_the_file_cannot_be_written() {
+    let report = try_step(Step::Vote, &silent, "no-such-folder/failed.jsonl").unwrap_err();
+    assert!(report.contains("No response") && report.contains("could not be saved"), "{report}");
+}
+
+#[test]
+fn the_readme_and_the_manual_quote_the_first_failure() {
+    let (report, _) = failure(Step::Vote, |_, _| None).unwrap();
+    let (first_sentence, _) = report.trim_start().split_once('.').unwrap();
+
+    assert!(include_str!("../../../../README.md").contains(first_sentence), "{report}");
+    for line in report.lines().filter(|line| *line != "FILE") {
+        assert!(include_str!("../../../../web/docs/rust-lab.md").contains(line), "{report}");
+    }
+}
+
+#[test]
+fn after_a_failure_the_later_steps_of_that_replica_fail_without_running() {
+    let (mine, other) = (TypeId::of::<u8>(), TypeId::of::<u16>());
+    assert_eq!(order::in_turn(mine, Step::Vote, &|| Ok(())), Ok(()));
+    assert_eq!(order::in_turn(mine, Step::Append, &|| Err("report".into())), Err("report".into()));
+
+    let has_run = std::cell::Cell::new(false);
+    for step in [Step::Election, Step::Cluster] {
+        let result = order::in_turn(mine, step, &|| {
+            has_run.set(true);
+            Ok(())
+        });
+        assert!(result.unwrap_err().starts_with("Not checked, because step 2 failed."));
+    }
+    assert!(!has_run.get());
+    assert_eq!(order::in_turn(other, Step::Cluster, &|| Ok(())), Ok(()));
+}

@@ -1,0 +1,177 @@
+//! Puts states, messages and calls into words, with the names that a student sees in her Rust.
+
+use std::collections::BTreeMap;
+
+use crate::host::{Effect, Line};
+use crate::platform::Panic;
+use crate::process::{Call, Input, Timer};
+use crate::wire::name;
+use crate::{AppendEntries, Entry, Message, State};
+
+/// A longer list of entries shows only its last terms.
+const MAX_TERMS: usize = 6;
+
+/// The checks' sentences serve every language, and use the names on the left.
+const RUST_NAMES: [(&str, &str); 13] = [
+    ("commitIndex", "commit_index"),
+    ("currentTerm", "current_term"),
+    ("lastLogIndex", "last_log_index"),
+    ("lastLogTerm", "last_log_term"),
+    ("leaderCommit", "leader_commit"),
+    ("matchIndex", "match_index"),
+    ("nextIndex", "next_index"),
+    ("prevLogIndex", "prev_log_index"),
+    ("prevLogTerm", "prev_log_term"),
+    ("rejectHint", "commit_index"),
+    ("saved and synced", "saved"),
+    ("votedFor", "voted_for"),
+    ("voteGranted", "vote_granted"),
+];
+
+pub(crate) fn with_rust_names(sentence: &str) -> String {
+    RUST_NAMES.iter().fold(sentence.into(), |text, (shared, rust)| text.replace(shared, rust))
+}
+
+pub(crate) fn panic(call: &Call, panic: &Panic) -> String {
+    const ON_TODO: &str = "Every step delivers all kinds of messages, timeouts and requests, so leave a later step's \
+        method empty instead of writing todo!().";
+
+    let what = format!("{} panics in {}", name(call.replica), method(&call.input));
+    match panic.message.as_deref().and_then(|message| message.lines().next()) {
+        Some(message)
+            if message.starts_with("not yet implemented") || message.starts_with("not implemented") =>
+        {
+            format!("{what}: {message}. {ON_TODO}")
+        }
+        Some(message) => format!("{what}: {}.", message.trim_end_matches('.')),
+        None => format!(
+            "{what}. The test's output has the panic's message and line. Does it say \"not yet implemented\"? {ON_TODO}"
+        ),
+    }
+}
+
+pub(crate) fn endless_work(calls: &[Call]) -> String {
+    let mut counts = BTreeMap::<Line, usize>::new();
+    for (_, line) in calls.iter().flat_map(Call::effects_without_prints) {
+        *counts.entry(line).or_default() += 1;
+    }
+
+    let time = seconds(calls.last().map_or(0, |call| call.at));
+    let mut text = format!("the run reached the lab's limit on messages and calls within {time}.");
+    if let Some((busiest, count)) = counts.into_iter().max_by_key(|&(_, count)| count) {
+        text += &format!(" {} used the host most often, {count} times.", line(busiest));
+    }
+    text + " Look for a response that always causes another request, or for a timer that barely waits."
+}
+
+pub(crate) fn method(input: &Input) -> &'static str {
+    match input {
+        Input::Start { .. } => "start",
+        Input::Timeout => "on_timeout",
+        Input::Message(..) => "on_message",
+        Input::Request(_) => "on_request",
+    }
+}
+
+/// `fired` is the timer that was running before the call, if it is known.
+pub(crate) fn input(input: &Input, fired: Option<Timer>) -> String {
+    match (input, fired) {
+        (Input::Start { .. }, _) => "starts with what it has saved".into(),
+        (Input::Timeout, Some(fired)) => format!("times out: its timer was {}", timer(fired)),
+        (Input::Timeout, None) => "times out".into(),
+        (Input::Message(from, got), _) => format!("gets from {}: {}", name(*from), message(got)),
+        (Input::Request(request), _) => format!("gets from client {}: {:?}", request.client, request.command),
+    }
+}
+
+/// `group` is one effect, or the same message to several peers.
+pub(crate) fn effect(group: &[&(Effect, Line)]) -> String {
+    let receivers = group.iter().filter_map(|(effect, _)| match effect {
+        Effect::Send(to, _) => Some(name(*to)),
+        _ => None,
+    });
+
+    let (first, place) = group[0];
+    let text = match first {
+        Effect::Send(_, sent) => {
+            format!("sends to {}: {}", Vec::from_iter(receivers).join(", "), message(sent))
+        }
+        Effect::Answer(request, value) => {
+            format!("answers the {:?} of client {} with {value:?}", request.command, request.client)
+        }
+        Effect::Redirect(request, leader) => {
+            format!("redirects the {:?} of client {} to {leader:?}", request.command, request.client)
+        }
+        Effect::Save => "saves".into(),
+        Effect::SetTimer(ms) => format!("sets its timer to {ms} ms"),
+        Effect::Print(text) => format!("prints {text}"),
+    };
+    format!("{text} ({})", line(place))
+}
+
+fn message(message: &Message) -> String {
+    match message {
+        Message::RequestVote(request) => format!("{request:?}"),
+        Message::RequestVoteResponse(response) => format!("{response:?}"),
+        Message::AppendEntriesResponse(response) => format!("{response:?}"),
+        Message::AppendEntries(AppendEntries {
+            term,
+            prev_log_index,
+            prev_log_term,
+            entries,
+            leader_commit,
+        }) => {
+            let entries = indexes_and_terms(*prev_log_index, entries);
+            format!(
+                "AppendEntries {{ term: {term}, prev_log_index: {prev_log_index}, prev_log_term: {prev_log_term}, \
+                 entries: {entries}, leader_commit: {leader_commit} }}"
+            )
+        }
+    }
+}
+
+/// All fields but the log and the store.
+pub(crate) fn fields(state: &State) -> [String; 5] {
+    [
+        format!("role: {:?}", state.role),
+        format!("current_term: {}", state.current_term),
+        format!("voted_for: {:?}", state.voted_for),
+        format!("leader: {:?}", state.leader),
+        format!("commit_index: {}", state.commit_index),
+    ]
+}
+
+pub(crate) fn log(state: &State) -> String {
+    match state.log.split_first() {
+        Some((Entry { term: 0, .. }, entries)) => indexes_and_terms(0, entries),
+        _ => format!("{} entries, and no placeholder at index 0", state.log.len()),
+    }
+}
+
+/// Entries that follow the index `previous`, as in `[index 1 to 3 of term 1, index 4 of term 2]`.
+fn indexes_and_terms(mut previous: usize, entries: &[Entry]) -> String {
+    let mut parts = Vec::new();
+    for same_term in entries.chunk_by(|one, next| one.term == next.term) {
+        let (first, last) = (previous.saturating_add(1), previous.saturating_add(same_term.len()));
+        let indexes = if first == last { first.to_string() } else { format!("{first} to {last}") };
+        parts.push(format!("index {indexes} of term {}", same_term[0].term));
+        previous = last;
+    }
+
+    if parts.len() > MAX_TERMS {
+        parts.splice(..parts.len() - MAX_TERMS, ["…".into()]);
+    }
+    format!("[{}]", parts.join(", "))
+}
+
+pub(crate) fn timer(timer: Timer) -> String {
+    format!("set to {} ms at {} ({})", timer.ms, seconds(timer.set_at), line(timer.line))
+}
+
+fn line(line: Line) -> String {
+    format!("{}:{}", line.file(), line.line())
+}
+
+pub(crate) fn seconds(micros: u64) -> String {
+    format!("{:.3} s", micros as f64 / 1e6)
+}

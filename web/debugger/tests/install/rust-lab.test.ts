@@ -1,0 +1,70 @@
+/** The Rust lab's starter works in a teacher's own repository, under `cargo test` and under `wasm-pack test`. */
+import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeAll, beforeEach, expect, test } from 'vitest';
+import { folder, ROOT, run, TARGET } from '../../../tests/install/installed';
+import { commitWorkingTree } from '../../../tests/install/repository';
+
+const readLab = (file: string): string => readFileSync(join(ROOT, 'crate/lab', file), 'utf8');
+const STARTER = readLab('starter/src/lib.rs');
+const SOLUTION = readLab('src/tests/solution.rs');
+
+/** Somebody may be writing their own Raft in this checkout. */
+const HAS_BEGUN = STARTER.match(/\{\s+\/\/ TODO\s+(false\s+)?\}/g)?.length !== 12;
+
+const ENV = { CARGO_TARGET_DIR: join(TARGET, 'install/rust-lab') };
+const cargo = (step: string) => run('cargo', ['test', step], ENV);
+const wasmPack = (step: string) =>
+  run('wasm-pack', ['test', '--mode', 'no-install', '--node', '.', '--', step], ENV);
+
+const write = (code: string): void => writeFileSync(join(folder, 'src/lib.rs'), code);
+
+let url = '';
+beforeAll(async () => {
+  url = await commitWorkingTree('rust-lab');
+});
+
+beforeEach(() => {
+  writeFileSync(
+    join(folder, 'Cargo.toml'),
+    readLab('starter/Cargo.toml').replace('path = ".."', `git = "${url}"`),
+  );
+  // With the project's versions, our test runner fits, and no newly published crate can fail this test.
+  cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
+  cpSync(join(ROOT, 'crate/lab/starter/tests/steps.rs'), join(folder, 'tests/steps.rs'));
+  mkdirSync(join(folder, 'src'));
+});
+
+test.skipIf(HAS_BEGUN)('the new starter compiles without a warning, and shows one failure', async () => {
+  write(STARTER);
+  const output = await cargo('step').catch(String);
+
+  expect(output).not.toContain('warning');
+  expect(output.match(/^No response: /gm)).toHaveLength(1);
+  expect(output).toContain('0 passed; 6 failed');
+});
+
+test('both runners write the same playback for a bug, and remove it after the fix', async () => {
+  const file = join(folder, 'failed-step-2.jsonl');
+  const playbacks = new Set<string>();
+
+  for (const runner of [cargo, wasmPack]) {
+    write(SOLUTION.replace('.is_none_or(|own| own.term != request.prev_log_term)', '.is_none()'));
+    await expect(runner('step_2')).rejects.toThrow(/Conflict accepted: .*failed-step-2\.jsonl/s);
+    playbacks.add(readFileSync(file, 'utf8'));
+
+    write(SOLUTION);
+    expect(await runner('step_2')).toContain('1 passed');
+    expect(existsSync(file)).toBe(false);
+  }
+  expect(playbacks.size).toBe(1);
+});
+
+test('a panic in WebAssembly gets its report and its playback', async () => {
+  write(SOLUTION.replace('self.state.voted_for = None;', 'panic!("my own words");'));
+  const output = await wasmPack('step_1').catch(String);
+
+  expect(output).toContain('my own words');
+  expect(output).toContain('Panic: 0000 panics in on_message');
+  expect(existsSync(join(folder, 'failed-step-1.jsonl'))).toBe(true);
+});
