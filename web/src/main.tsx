@@ -12,7 +12,7 @@ import { setSubmissionLoader } from './panels/own-submission';
 import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/storage';
 import { setActivityLoader } from './state/learning';
-import { fetched } from './state/parts';
+import { importOrNotify } from './state/parts';
 import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/state/addresses'));
@@ -23,7 +23,7 @@ watchForTranslation();
 
 const root = document.getElementById('app');
 if (root) {
-  if (embedded) void fetched(() => import('./embed/embed')).then((part) => part?.show(root));
+  if (embedded) void importOrNotify(() => import('./embed/embed')).then((part) => part?.show(root));
   else {
     bufferKeys();
     render(<App />, root);

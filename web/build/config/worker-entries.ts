@@ -32,7 +32,7 @@ export function workerEntries(): Plugin {
       if (wrong.length > 0) {
         this.error(
           `${wrong.join(', ')} imports the entry of its worker, which WebKit would run a second time. ` +
-            'Pass what it needs as an argument, as src/engine/session.ts does for inquiries.ts.',
+            'Pass what it needs as an argument, as src/engine/simulator.ts does for inquiries.ts.',
         );
       }
     },

@@ -1,7 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { initSync } from '../../src/engine/pkg/raft_playground.js';
 import type { Action, Request } from '../../src/engine/protocol';
-import { Session } from '../../src/engine/session';
+import { Simulator } from '../../src/engine/simulator';
 import { loadWasm } from '../../src/engine/wasm';
 import { FIRST_SCENARIO, FREE_PLAY } from '../../src/state/scenarios';
 import { printCounters } from './counters';
@@ -14,7 +14,7 @@ const FRAME = process.argv.includes('--few-frames') ? 500_000 : 5000;
 
 const file = process.argv.at(-1)!;
 const whole = { first: await readFile(file), rest: () => new Uint8Array() };
-const session = new Session(await loadWasm(whole), () => 0);
+const simulator = new Simulator(await loadWasm(whole), () => 0);
 
 let now = 0;
 openPage();
@@ -98,6 +98,6 @@ function act(action: Action): void {
 }
 
 function request(body: Request): void {
-  const reply = session.answer(body);
+  const reply = simulator.answer(body);
   if (reply.type === 'refused' || reply.type === 'restored') throw new Error(JSON.stringify(reply));
 }

@@ -17,7 +17,7 @@ import {
 } from '../../src/share/shared-program';
 import { DESTINATIONS } from '../../src/site/destinations';
 import { notify, notifyError } from '../../src/state/notices';
-import { fetched } from '../../src/state/parts';
+import { importOrNotify } from '../../src/state/parts';
 import { rememberStep } from '../../src/state/step-titles';
 import {
   availableFor,
@@ -45,7 +45,7 @@ const BENCH = {
   name: 'Your program',
   isDebug: true,
   address: DESTINATIONS.write.address,
-  Panel: onDemand(() => import('./frame/workbench').then((m) => m.Workbench), fetched, Loading),
+  Panel: onDemand(() => import('./frame/workbench').then((m) => m.Workbench), importOrNotify, Loading),
   Overlay: onDemand(() => import('./beside').then((m) => m.OnStage)),
 };
 

@@ -1,13 +1,13 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
 import { cutCount, replicaName } from '../engine/packed';
 import { redo, stepBack, undo, jumpTo } from '../state/moment';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run';
 import { question, selected } from '../state/selection';
 import { neighbouringSpeed, singleKeys } from '../state/preferences';
 import { tool } from '../stage/input/tool';
 import {
-  ask,
+  focusRequestField,
   closePanel,
   isSeen,
   view,
@@ -29,7 +29,7 @@ import { inStory } from './opening';
 import { leaveControl } from '../ui/focus';
 import { isInputMethodKey } from '../ui/input-method';
 
-const presenter = () => fetched(() => import('../panels/presenter/presenter'));
+const presenter = () => importOrNotify(() => import('../panels/presenter/presenter'));
 
 interface Binding {
   /** Values of `KeyboardEvent.key`. */
@@ -170,7 +170,7 @@ function find(): void {
 function enterRequest(): void {
   // The forms for students' programs may have no text field.
   if (!playback.peek()) opened = performance.now();
-  ask({});
+  focusRequestField({});
 }
 
 /** When presenting, the next step may also be a scripted action. */
@@ -180,7 +180,7 @@ function nextCaption(): void {
 }
 
 const askOfSelected = async (): Promise<void> =>
-  (await fetched(() => import('../panels/why/answer')))?.askOfSelected();
+  (await importOrNotify(() => import('../panels/why/answer')))?.askOfSelected();
 
 function withMessage(what: 'deliver' | 'drop'): void {
   const message = chosenMessage();

@@ -7,7 +7,7 @@ import { rowOf } from '../engine/packed';
 import type { MessageView } from '../engine/protocol';
 import { Icon } from '../ui/icons';
 import { Offers } from '../panels/inspector/parts';
-import { ask, hasToolbarField, shown, togglePanel, workbench } from '../panels/view';
+import { focusRequestField, hasToolbarField, shown, togglePanel, workbench } from '../panels/view';
 import { arrange, boxOfMessage } from '../stage/messages/arrangement';
 import { clamp, type Box, type Layout, type Point } from '../stage/layout/geometry';
 import { centerOf, trayOutlines } from '../stage/layout/label-layout';
@@ -75,7 +75,9 @@ export function NearSelection() {
     return (
       (details || hasToolbarField.value) && (
         <Near name={name} at={layout.clients[nth]} reach={34}>
-          {can('request') && <button onClick={() => ask({ client: name })}>Send a request…</button>}
+          {can('request') && (
+            <button onClick={() => focusRequestField({ client: name })}>Send a request…</button>
+          )}
           {details}
         </Near>
       )

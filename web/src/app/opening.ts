@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { introductionRun } from '../state/view-choice';
 import { embedded, readStorage, PANELS_KEY } from '../state/storage';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../state/loading';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { ask, onceRunning, open, runsSeen, start, transport } from '../state/run';
 import { FIRST_SCENARIO, FREE_PLAY, newRun } from '../state/scenarios';
 
@@ -34,7 +34,7 @@ export function openPage(): void {
   const isLink = (embedded ? /^#(\d|scenario\.)/ : /^#\d/).test(location.hash);
   void start(null);
   if (!embedded && !isLink && leavesStage(location.hash)) beginLoadingPlace();
-  void (isLink ? fetched : onceRunning)(() => import('./settled')).then((part) =>
+  void (isLink ? importOrNotify : onceRunning)(() => import('./settled')).then((part) =>
     part ? part.settled(inStory) : endLoadingPlace(),
   );
 

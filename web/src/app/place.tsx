@@ -3,7 +3,7 @@ import type { ComponentType } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { SECTIONS } from '../site/sections';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { transport } from '../state/run';
 import { PLACES, placeTitle, type PlaceName } from '../ui/dialogs';
 import { Loading } from '../ui/loading';
@@ -34,7 +34,7 @@ function content(load: () => Promise<ComponentType>): ComponentType {
       return <Content />;
     };
   };
-  return onDemand(loadWithFocus, fetched, Loading);
+  return onDemand(loadWithFocus, importOrNotify, Loading);
 }
 
 const CONTENTS: Record<PlaceName, ComponentType> = {

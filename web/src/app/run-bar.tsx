@@ -25,7 +25,7 @@ import { openStageLogs } from '../puzzles/open';
 import { mayHaveProgress } from '../site/position';
 import { markersItem, tableItem, ViewSwitch } from '../stage/input/view-switch';
 import { redo, undo } from '../state/moment';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { can } from '../state/run';
 import { startOver } from '../panels/settings/start-over';
 import { canShowChart, toggleChart } from '../panels/timeline/chart/fold';
@@ -35,9 +35,11 @@ import { inStory } from './opening';
 const ContinueLink = onDemand(() => import('../lessons/path/continue-link').then((m) => m.ContinueLink));
 
 const opens = (name: DialogName) => () => (openDialog.value = openDialog.value === name ? null : name);
-const search = async () => (await fetched(() => import('../search/failure-search')))?.openSearch('random');
-const askAboutThis = async () => (await fetched(() => import('../teach/ask/open')))?.askAboutThis();
-const present = async () => (await fetched(() => import('../panels/presenter/presenter')))?.togglePresenter();
+const search = async () =>
+  (await importOrNotify(() => import('../search/failure-search')))?.openSearch('random');
+const askAboutThis = async () => (await importOrNotify(() => import('../teach/ask/open')))?.askAboutThis();
+const present = async () =>
+  (await importOrNotify(() => import('../panels/presenter/presenter')))?.togglePresenter();
 
 const panel = (text: string, which: View): Item => ({
   text,

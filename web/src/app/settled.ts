@@ -7,7 +7,7 @@ import { workbench } from '../panels/view';
 import { syncSpeedToStorage } from '../state/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../state/storage';
 import { activities, openLessonBefore } from '../state/learning';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { logsForTask } from '../state/puzzles';
 import { prefersStill } from '../state/motion';
 import { frame, open, play } from '../state/run';
@@ -20,8 +20,8 @@ const OFFLINE_DELAY = 2000;
 /** The sessionStorage key of the open workbench's name. */
 const OPEN_WORKBENCH = 'raft-playground.workbench';
 
-const taskEditor = () => fetched(() => import('../teach/ask/open'));
-const failureSearch = () => fetched(() => import('../search/failure-search'));
+const taskEditor = () => importOrNotify(() => import('../teach/ask/open'));
+const failureSearch = () => importOrNotify(() => import('../search/failure-search'));
 
 const showEditor = async () => (await taskEditor())?.showEditor();
 const showRandomSearch = async () => (await failureSearch())?.openSearch('random');
@@ -93,5 +93,5 @@ async function restoreActivity(): Promise<void> {
   const left = openLessonBefore();
   if (left === null) return;
   await activities();
-  await (await fetched(() => import('../lessons/state/restore')))?.restoreTask(left);
+  await (await importOrNotify(() => import('../lessons/state/restore')))?.restoreTask(left);
 }

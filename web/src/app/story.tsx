@@ -8,7 +8,7 @@ import type { Frame } from '../engine/protocol';
 import { openDialog } from '../ui/dialogs';
 import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
 import { textOf, type Sentence } from '../stage/guide/sentence';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { act, actions, frame, play, playing, runsSeen, transport } from '../state/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
 import { inStory } from './opening';
@@ -35,7 +35,7 @@ const leave = (): void => void (inStory.value = false);
 
 async function openWorkbench(): Promise<void> {
   // The column's content loads first, or it would open blank and then change its width.
-  if (await fetched(() => debuggerPart('workbench'))) (await programs())?.openProgram();
+  if (await importOrNotify(() => debuggerPart('workbench'))) (await programs())?.openProgram();
 }
 
 /** Sets the pace, and ends the story when the visitor asks for another run or a panel. */

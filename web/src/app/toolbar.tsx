@@ -8,12 +8,12 @@ import { Loading } from '../ui/loading';
 import { Menu, type MenuFormProps } from '../ui/menu';
 import { onDemand } from '../ui/on-demand';
 import { lossPercent, plural } from '../ui/format';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { editRegions } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';
 import { embedded } from '../state/storage';
 import {
-  ask,
+  focusRequestField,
   hasToolbarField,
   isGuided,
   presenting,
@@ -37,17 +37,17 @@ import { CommandField } from '../panels/command/field';
 
 const LoadForm = onDemand<MenuFormProps>(
   () => import('../panels/controls/load').then((m) => m.LoadForm),
-  fetched,
+  importOrNotify,
   Loading,
 );
 const NetworkForm = onDemand<MenuFormProps>(
   () => import('../panels/controls/network').then((m) => m.NetworkForm),
-  fetched,
+  importOrNotify,
   Loading,
 );
 const FaultsForm = onDemand(
   () => import('../panels/controls/faults').then((m) => m.FaultsForm),
-  fetched,
+  importOrNotify,
   Loading,
 );
 
@@ -107,7 +107,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
         <button
           aria-disabled={noPut !== undefined}
           title={noPut ?? (startsCommands ? `${verb} a command (P)` : 'Store or read a value (P)')}
-          onClick={() => (noPut ? notifyAboutMoment(noPut) : ask({}))}
+          onClick={() => (noPut ? notifyAboutMoment(noPut) : focusRequestField({}))}
         >
           <Icon name="key" />
           {startsCommands ? `${verb}…` : 'Put a key…'}
@@ -196,7 +196,7 @@ function QuickRequests({ refusal, hasField }: { refusal: string | undefined; has
       </button>
       {/* A phone has a tab for the field. */}
       {room.value !== 'phone' && !hasField && (
-        <button aria-label="Type a request…" {...button('Type a request… (P)', () => ask({}))}>
+        <button aria-label="Type a request…" {...button('Type a request… (P)', () => focusRequestField({}))}>
           <Icon name="more" size={14} />
         </button>
       )}

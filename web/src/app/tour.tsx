@@ -7,7 +7,7 @@ import { storyOf } from '../panels/gallery/real-bugs';
 import { title } from '../panels/open-text';
 import { presenting } from '../panels/view';
 import { showOnly } from '../stage/view/layers';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { scenarioText } from '../state/run';
 import { hasLeftStory } from '../state/story';
 import { captions, ending, latest } from '../state/tour';
@@ -36,7 +36,7 @@ const TourCard = onDemand(() => import('./tour-card').then((m) => m.TourCard));
 
 function followStory(text: string): () => void {
   let isCurrent = true;
-  void fetched(() => storyOf(title.peek(), text)).then((story) => {
+  void importOrNotify(() => storyOf(title.peek(), text)).then((story) => {
     if (!isCurrent) return;
     knownStory.value = { text, story };
     ending.value = story && {

@@ -1,4 +1,4 @@
-/** The tree of a run's branches, with undo and redo. `Session` and `Player` share it, and each replays in its own way. */
+/** The tree of a run's branches, with undo and redo. `Simulator` and `Player` share it, and each replays in its own way. */
 import type { BranchView, Reply, Stamped } from './protocol';
 
 /** A moment of a run: a time, and the number of events so far, since several may share a time. */

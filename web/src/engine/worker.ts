@@ -1,12 +1,12 @@
-/** Runs a session in a worker. */
+/** Runs a simulator in a worker. */
 import { serveInWorker } from '../workers/serve';
 import type { Reply, Request } from './protocol';
-import { Session } from './session';
+import { Simulator } from './simulator';
 import { loadWasm } from './wasm';
 
 const calls = loadWasm().then((load) => {
-  const session = new Session(load);
-  return { ready: () => null, handle: (request: Request, now?: number) => session.handle(request, now) };
+  const simulator = new Simulator(load);
+  return { ready: () => null, handle: (request: Request, now?: number) => simulator.handle(request, now) };
 });
 
 export type EngineCalls = Awaited<typeof calls>;

@@ -9,7 +9,7 @@ import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../engine/test-file';
 import { dismiss, dismissBad, notices, notify } from '../state/notices';
 import { storeTest, nameOfPasted } from '../state/own-tests';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { filesForTeach } from '../state/teach-part';
 import { openDialog } from '../ui/dialogs';
 import { openCourseFile, openExerciseFile } from './course';
@@ -62,13 +62,13 @@ function tookSalt(files: readonly File[]): boolean {
 
 async function withZipsOpened(files: readonly File[], wrong: string[]): Promise<readonly File[]> {
   if (!files.some(({ name }) => isZipName(name))) return files;
-  return (await (await fetched(() => import('./unzipped')))?.unzipped(files, wrong)) ?? [];
+  return (await (await importOrNotify(() => import('./unzipped')))?.unzipped(files, wrong)) ?? [];
 }
 
 export async function openAsLogs(given: readonly File[]): Promise<void> {
   const wrong: string[] = [];
   const files = await withZipsOpened(given, wrong);
-  if (files.length > 0) await (await fetched(() => import('./sources/open')))?.openElsewhere(files);
+  if (files.length > 0) await (await importOrNotify(() => import('./sources/open')))?.openElsewhere(files);
   notifyErrors(wrong);
 }
 
@@ -127,7 +127,7 @@ async function tookFromElsewhere(files: readonly File[]): Promise<boolean> {
   for (const file of files) {
     const start = await startOf(file);
     if (!/\.(?:log|edn|t?gz|xz|zst|bz2|tar|journal)$/.test(file.name) && !isFromElsewhere(start)) continue;
-    await (await fetched(() => import('./sources/open')))?.openElsewhere(files);
+    await (await importOrNotify(() => import('./sources/open')))?.openElsewhere(files);
     return true;
   }
   return false;

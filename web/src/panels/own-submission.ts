@@ -1,5 +1,5 @@
 /** Opens a student's own submission. That code is a layer above the panels, so `main.tsx` says how to load it. */
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 
 export interface SubmittedFile {
   text: string;
@@ -12,4 +12,4 @@ let load: () => Promise<{ continueFrom(files: readonly SubmittedFile[]): Promise
 
 export const setSubmissionLoader = (loader: typeof load): void => void (load = loader);
 
-export const submissions = () => fetched(load);
+export const submissions = () => importOrNotify(load);

@@ -6,7 +6,7 @@ import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
 import type { Language, Program } from '../engine/program';
 import type { CourseStep } from '../share/course';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import type { Owner } from '../state/student';
 
 interface Programs {
@@ -56,4 +56,4 @@ export async function debuggerPart<Name extends keyof Parts>(name: Name): Promis
 }
 
 /** Null if the code could not be fetched, which is reported. */
-export const programs = (): Promise<Programs | null> => fetched(() => debuggerPart('programs'));
+export const programs = (): Promise<Programs | null> => importOrNotify(() => debuggerPart('programs'));

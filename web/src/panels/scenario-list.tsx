@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import type { Bundled } from '../state/scenario-list';
 import { ownTests } from '../state/own-tests';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { bundledScenarios } from '../state/scenarios';
 import { openDialog } from '../ui/dialogs';
 import { title as current, openText } from './open-text';
@@ -10,7 +10,7 @@ import { title as current, openText } from './open-text';
 export const COURSE_TESTS = 'Course tests';
 
 const bundled = signal<readonly Bundled[]>([]);
-void fetched(bundledScenarios).then((all) => (bundled.value = all ?? []));
+void importOrNotify(bundledScenarios).then((all) => (bundled.value = all ?? []));
 
 const own = computed(() =>
   ownTests.value.map(({ id, name, text }): Bundled => {
@@ -70,7 +70,7 @@ export function OwnFile() {
 }
 
 async function openFetched(load: () => Promise<string>, title: string): Promise<void> {
-  const text = await fetched(load);
+  const text = await importOrNotify(load);
   openDialog.value = null;
   if (text !== null) await openText(text, title);
 }
@@ -83,7 +83,7 @@ input.onchange = async () => {
   const chosen = [...(input.files ?? [])];
   // Allow the same file to be picked again after an edit.
   input.value = '';
-  await (await fetched(() => import('./files')))?.openFiles(chosen);
+  await (await importOrNotify(() => import('./files')))?.openFiles(chosen);
 };
 
 /** Call it before any `await`: WebKit opens the file picker only within the click or key press itself. */

@@ -201,14 +201,14 @@ export interface Asked {
   to?: string;
 }
 
-/** A call of `ask` that the request field or a program's form has yet to handle. Both load later. */
+/** A call of `focusRequestField` that the request field or a program's form has yet to handle. Both load later. */
 export const asked = signal<Asked | null>(null);
 
 /** Whether the toolbar has the request field. Otherwise the Client panel has it. */
 export const hasToolbarField = signal(false);
 
 /** Moves the focus to where requests are entered. */
-export function ask(what: Asked): void {
+export function focusRequestField(what: Asked): void {
   if (!hasToolbarField.value) showPanel('client');
   asked.value = what;
 }

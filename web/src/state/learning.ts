@@ -4,7 +4,7 @@
  */
 import { signal } from '@preact/signals';
 import { writeStorage, readStorageOnReload } from './storage';
-import { fetched } from './parts';
+import { importOrNotify } from './parts';
 
 const STORAGE_KEY = 'raft-playground.at-hand';
 
@@ -28,7 +28,7 @@ export const setActivityLoader = (loader: typeof load): void => void (load = loa
 /** Null if the code could not be fetched, which is reported. */
 export function activities(): Promise<Activities | null> {
   learning.value = true;
-  return fetched(load);
+  return importOrNotify(load);
 }
 
 /** Closes the lesson or exercise, if one is open. */

@@ -2,7 +2,7 @@
 import { notify } from './notices';
 
 /** Returns what `load` imports. If that fails, shows a notice and returns null. */
-export async function fetched<Part>(load: () => Promise<Part>): Promise<Part | null> {
+export async function importOrNotify<Part>(load: () => Promise<Part>): Promise<Part | null> {
   try {
     return await load();
   } catch {

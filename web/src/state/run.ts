@@ -1,17 +1,17 @@
 import { batch, computed, effect, signal } from '@preact/signals';
-import { Client } from '../engine/client';
+import { EngineWorker } from '../engine/engine-worker';
 import type { Action, BadInput, Frame, Reply, Request, Settings, Stamped } from '../engine/protocol';
 import type { Player } from '../engine/playback/player';
 import { guard, secrets } from './limits';
 import { prefersStill } from './motion';
 import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remedy } from './notices';
-import { fetched } from './parts';
+import { importOrNotify } from './parts';
 import { FIRST_SCENARIO, isDemonstration } from './scenarios';
 import { question, selected, watched } from './selection';
 import { Transport } from './transport';
 import { storyOf } from './variations';
 
-/** Answers requests: the worker's client, or a session in a test. */
+/** Answers requests: an `EngineWorker`, or a `Simulator` in a test. */
 export interface Engine {
   request(body: Request): Promise<Reply>;
 }
@@ -127,13 +127,16 @@ const running = new Promise<void>((resolve) => (runs = resolve));
 export async function onceRunning<Part>(load: () => Promise<Part>): Promise<Part | null> {
   asking.value = asking.peek() + 1;
   await running;
-  const part = await fetched(load);
+  const part = await importOrNotify(load);
   asking.value = asking.peek() - 1;
   return part;
 }
 
 /** Starts the engine and opens a scenario, or none. The page calls this once. */
-export async function start(text: string | null = FIRST_SCENARIO, on: Engine = new Client()): Promise<void> {
+export async function start(
+  text: string | null = FIRST_SCENARIO,
+  on: Engine = new EngineWorker(),
+): Promise<void> {
   engine = on;
   effect(() => {
     const watch = watched.value;

@@ -23,7 +23,7 @@ export function studentKey(name: string, id = student.value): string {
 export const nameOfStudent = (id: string): string => readWork(studentKey('tag', id)) ?? '';
 
 /** The name on the student's submissions. */
-export const tag = computed(() => nameOfStudent(student.value));
+export const studentName = computed(() => nameOfStudent(student.value));
 
 export function renameStudent(name: string, id = student.peek()): void {
   writeWork(studentKey('tag', id), name || null, { asksBeforeClosing: false });

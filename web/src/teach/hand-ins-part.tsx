@@ -2,7 +2,7 @@ import { computed, signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { countUnusedMarks } from '../grading/class/marks';
 import { byVerdict } from '../grading/results';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { Intro } from '../site/cards';
 import { Segments, Switch } from '../ui/fields';
 import { Icon } from '../ui/icons';
@@ -233,7 +233,7 @@ const writing = signal<string | null>(null);
 async function saveFeedback(): Promise<void> {
   writing.value = 'Writing…';
   try {
-    const loaded = await fetched(() => import('./feedback/save'));
+    const loaded = await importOrNotify(() => import('./feedback/save'));
     await loaded?.saveFeedback(
       (done, all) => (writing.value = `Writing ${count(done + 1)} of ${count(all)}…`),
     );

@@ -9,7 +9,7 @@ import { questionIn, textOfQuestion, whatIfTaskIn, type SingleQuestion } from '.
 import { KIND_NAMES, type Activity } from '../site/activity';
 import { findActivity } from '../site/catalog';
 import { notifyError } from '../state/notices';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
 import { own, ownOf, removeOwn, type OwnExercise } from './course-form';
 import { FACTS_OF_DRAWING, FACTS_OF_WHAT_IF } from './task-facts';
@@ -49,7 +49,7 @@ function addWhatIf(task: WhatIfTask, name: string): void {
 }
 
 async function addOwnChange(task: WhatIfTask): Promise<void> {
-  const model = await fetched(() => import('../what-if/model'));
+  const model = await importOrNotify(() => import('../what-if/model'));
   const described = await model?.describeTask(task);
   if (!described) return;
 

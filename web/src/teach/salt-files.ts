@@ -5,7 +5,7 @@ import { examine } from '../lessons/exercise/examiner';
 import type { Dropped } from '../panels/dropped';
 import { isSaltName, MAX_SALT_LENGTH, spellingFor } from '../share/salt-spellings';
 import { notify } from '../state/notices';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { download, fileName } from '../ui/download';
 import { isFilesOnly, setFilesOnly } from './salt-storage';
 import { markSaltDownloaded, publishedSalts, salt as saltInForm, saltOf, storeSalt } from './salts';
@@ -87,7 +87,7 @@ export async function keepInFilesOnly(): Promise<void> {
       'good',
     );
   } else if (salts.length > 1) {
-    const zip = await fetched(() => import('./salt-zip'));
+    const zip = await importOrNotify(() => import('./salt-zip'));
     if (zip === null) return;
 
     zip.saveSaltZip(salts.map(({ title, salt }) => ({ name: nameFor(title), salt })));

@@ -3,7 +3,7 @@ import { Icon } from '../ui/icons';
 import { plural } from '../ui/format';
 import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
 import { Intro } from '../site/cards';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { DropHere } from '../ui/drop-here';
 import { StorageWarning } from '../ui/storage-warning';
 import { useId } from '../ui/use-id';
@@ -108,7 +108,7 @@ function Contents() {
 }
 
 async function saveAutograder(): Promise<void> {
-  const loaded = await fetched(() => import('./autograder-download'));
+  const loaded = await importOrNotify(() => import('./autograder-download'));
   await loaded?.saveAutograder();
 }
 

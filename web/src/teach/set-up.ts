@@ -33,7 +33,7 @@ import { MAX_LINK_LENGTH } from '../share/link';
 import { questionIn } from '../share/single-question';
 import type { Remedy } from '../state/notices';
 import { isLocalAddress, LOCAL_LINK } from '../share/local-address';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import {
   added,
   budgets,
@@ -118,7 +118,7 @@ export const missing = computed(() => {
 export const bundled = signal<readonly BundledExercise[]>([]);
 
 export async function loadBundled(): Promise<void> {
-  bundled.value = (await fetched(bundledExercises)) ?? bundled.value;
+  bundled.value = (await importOrNotify(bundledExercises)) ?? bundled.value;
 }
 
 /** The kinds of exercise whose answers depend on the salt. */
@@ -204,7 +204,7 @@ function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
 async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const read = await courseIn({ name: file.name, file });
   if ('place' in read) return { text: `${file.name}: ${read.place}: ${read.message}`, good: false };
-  const all = await fetched(bundledExercises);
+  const all = await importOrNotify(bundledExercises);
   if (all === null) return null;
 
   const version = browserVersionOf(identityOf(read));
@@ -278,7 +278,7 @@ export async function compareWithFile(
   // After a reload, the salt's field may be empty although the assignment has one.
   if (!isBlank(version.salt) && isOtherSalt(file, version.salt)) return 'different';
 
-  const all = await fetched(bundledExercises);
+  const all = await importOrNotify(bundledExercises);
   return all ? compareGrading(version.form, formOf(file, all), all, salts) : 'unknown';
 }
 
@@ -355,7 +355,7 @@ export async function courseSetUp(): Promise<Course | null> {
   const identity = ensureIdentity();
   // Read the salt now: the field may change while the key is computed.
   const its = storedSpelling(salt.value) ?? salt.value.normalize('NFC');
-  const all = await fetched(bundledExercises);
+  const all = await importOrNotify(bundledExercises);
   if (all === null) return null;
   const key = isBlank(its) ? undefined : await examine({ ask: 'key', salt: its });
   if (key === null) return null;

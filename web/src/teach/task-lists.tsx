@@ -25,7 +25,7 @@ import { QuestionAdders, OwnQuestions } from './question-lists';
 import { hasSalt } from './assignments';
 import { addFiles, bundled, toggle } from './set-up';
 import { factsOfExercise, factsOfOwnTask, factsOfLesson, factsOfPuzzles, factsOfStep } from './task-facts';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { hasKeys } from './keys';
 import { TaskRow } from './task-row';
 
@@ -190,7 +190,7 @@ export function StepRow({ activity }: RowProps) {
 }
 
 async function editOwn(exercise: string): Promise<void> {
-  const editor = await fetched(() => import('./ask/open'));
+  const editor = await importOrNotify(() => import('./ask/open'));
   await editor?.editExercise(exercise);
 }
 

@@ -9,7 +9,7 @@ import { Prose } from '../lessons/card/prose';
 import { TextWithTables } from '../lessons/sheet/tables';
 import { TaskText } from '../lessons/sheet/task-text';
 import { PuzzleQuestionView } from '../puzzles/question';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { onDemand } from '../ui/on-demand';
 import { caseBlocks } from '../grading/feedback/cases';
 import { Blocks } from './feedback/blocks';
@@ -41,7 +41,7 @@ function useLoaded<T>(name: string, load: () => Promise<T | null>): T | null {
 }
 
 function LessonPreview({ id }: { id: string }) {
-  const lesson = useLoaded<Lesson>(id, () => fetched(() => loadLesson(id)));
+  const lesson = useLoaded<Lesson>(id, () => importOrNotify(() => loadLesson(id)));
   if (lesson === null) return null;
   return (
     <>

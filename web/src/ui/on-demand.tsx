@@ -1,11 +1,11 @@
 /** A component that loads when first shown. `fetch` can control when and how it loads. `Placeholder` shows meanwhile. */
 import { signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 
 export function onDemand<P extends object>(
   load: () => Promise<ComponentType<P>>,
-  fetch: <Part>(load: () => Promise<Part>) => Promise<Part | null> = fetched,
+  fetch: <Part>(load: () => Promise<Part>) => Promise<Part | null> = importOrNotify,
   Placeholder?: ComponentType,
 ): ComponentType<P> {
   const loaded = signal<{ Part: ComponentType<P> } | null>(null);

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { WhatIfAnswer, WhatIfGame, WhatIfVerdict, WhatIfWarning } from '../engine/pkg/raft_playground';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { Player } from './figure/player';
@@ -132,7 +132,7 @@ function Warnings({ warnings }: { warnings: WhatIfWarning[] }) {
 }
 
 async function openOnStage(game: WhatIfGame): Promise<void> {
-  await (await fetched(() => import('./on-stage')))?.showOnStage(game);
+  await (await importOrNotify(() => import('./on-stage')))?.showOnStage(game);
 }
 
 function Evidence({ answer: { game, run, waits, assumptions, invariants } }: { answer: WhatIfAnswer }) {

@@ -6,7 +6,7 @@ import { openAtStart } from '../panels/gallery/open-at-start';
 import { ActivityFrame } from '../site/frame';
 import { usePlaceTitle } from '../site/place-title';
 import { wasAnswered } from '../site/position';
-import { fetched } from '../state/parts';
+import { importOrNotify } from '../state/parts';
 import { bundledScenarios } from '../state/scenarios';
 import { close } from '../ui/dialog';
 import { Icon } from '../ui/icons';
@@ -218,7 +218,7 @@ export function SwitchPage({ question }: { question: WhatIfSwitch }) {
   const { id, title, argument } = question;
   const isAnswered = predictionOf(id) !== undefined;
   const watch = async (): Promise<void> => {
-    const scenario = (await fetched(bundledScenarios))?.find((one) => one.id === question.scenario);
+    const scenario = (await importOrNotify(bundledScenarios))?.find((one) => one.id === question.scenario);
     if (scenario) await openAtStart(scenario, close);
   };
 

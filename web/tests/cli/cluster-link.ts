@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { Session } from '../../src/engine/session';
+import { Simulator } from '../../src/engine/simulator';
 import { readLink } from '../../src/share/link';
 import { realCore } from '../unit/real-core';
 
@@ -11,10 +11,10 @@ export async function hashOfLink(link: string): Promise<string> {
   if ('place' in run || typeof run.scenario === 'string') throw new Error(JSON.stringify(run));
 
   // Test files share this module. A session from an earlier file would use a core that another file has replaced.
-  const session = new Session(loadCore);
+  const simulator = new Simulator(loadCore);
   const { scenario, seed, actions, moment } = run;
-  session.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
-  const reply = session.answer({ type: 'go', processed: moment.processed });
+  simulator.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
+  const reply = simulator.answer({ type: 'go', processed: moment.processed });
   if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
 
   expect(reply.frame.hash).toBe(moment.hash);

@@ -1,7 +1,7 @@
 /** The page's state and its guide over the real core, in virtual real time. */
 import { afterEach, vi } from 'vitest';
 import type { Frame } from '../../src/engine/protocol';
-import { Session } from '../../src/engine/session';
+import { Simulator } from '../../src/engine/simulator';
 import type { Step } from '../../src/stage/steps/step';
 import { loadInquiries } from './load-inquiries';
 import { realCore } from './real-core';
@@ -40,9 +40,9 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
 
   trayWindow.value = { count: 4, first: undefined };
   narration.visibleLines.value = 1;
-  const session = new Session(loadCore, () => 0);
-  await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(session.answer(body)) });
-  await loadInquiries(session);
+  const simulator = new Simulator(loadCore, () => 0);
+  await run.start(JSON.stringify(scenario), { request: (body) => Promise.resolve(simulator.answer(body)) });
+  await loadInquiries(simulator);
   run.play();
 
   const pictures: Picture[] = [];

@@ -4,7 +4,7 @@ import type { Core, Instance } from '../../src/engine/core';
 import type { CaptionMoment } from '../../src/engine/find-protocol';
 import { replicaName } from '../../src/engine/packed';
 import type { Action, Frame } from '../../src/engine/protocol';
-import { Session } from '../../src/engine/session';
+import { Simulator } from '../../src/engine/simulator';
 import type { Lesson } from '../../src/lessons/lesson/lesson';
 import { comparisonOf } from '../../src/stage/draw/tray-labels';
 import { layOutFrame } from '../../src/stage/layout/frame-layout';
@@ -18,7 +18,7 @@ import { labelsOf } from './labeled-stage';
 import { frameOf } from './replies';
 
 export class PausedRun {
-  readonly session: Session;
+  readonly simulator: Simulator;
   readonly #text: string;
   readonly core: Core;
   frame: Frame;
@@ -31,26 +31,26 @@ export class PausedRun {
       return cores.at(-1)!;
     };
     this.#text = text;
-    this.session = new Session(
+    this.simulator = new Simulator(
       () => ({ ...instance, open }),
       () => 0,
     );
-    this.frame = frameOf(this.session.answer({ type: 'open', text }));
+    this.frame = frameOf(this.simulator.answer({ type: 'open', text }));
     this.core = cores[0]!;
   }
 
   advance(to: number): void {
-    this.frame = frameOf(this.session.answer({ type: 'advance', to }));
+    this.frame = frameOf(this.simulator.answer({ type: 'advance', to }));
   }
 
   step(): void {
-    this.frame = frameOf(this.session.answer({ type: 'step' }));
+    this.frame = frameOf(this.simulator.answer({ type: 'step' }));
   }
 
   /** The session loads the code that finds a tour's moments only when it is first asked. */
   async tour(): Promise<CaptionMoment[]> {
     for (;;) {
-      const reply = this.session.answer({ type: 'ask', inquiry: { ask: 'tour' } });
+      const reply = this.simulator.answer({ type: 'ask', inquiry: { ask: 'tour' } });
       if (reply.type === 'ask' && reply.answer.ask === 'tour') return reply.answer.captions;
       await import('../../src/engine/inquiries');
       await new Promise(setImmediate);
@@ -75,7 +75,7 @@ export class PausedRun {
       yield title;
       for (const { after_ms = 0, ...action } of task.by ?? []) {
         this.advance(this.frame.now + 1000 * after_ms);
-        this.session.answer({ type: 'act', action: action as Action });
+        this.simulator.answer({ type: 'act', action: action as Action });
         this.advance(this.frame.now);
         yield title;
       }
@@ -101,7 +101,7 @@ export class PausedRun {
       hasLongCommands: /"do":\s*"(add|remove|configure)"/.test(this.#text),
     };
     const count = layOutFrame(size, this.frame, options).trays?.columns ?? 1;
-    const frame = frameOf(this.session.answer({ type: 'watch', watch: { trays: { count } } }));
+    const frame = frameOf(this.simulator.answer({ type: 'watch', watch: { trays: { count } } }));
 
     const labels = labelsOf(frame, size, options, comparisonOf(frame, { choice }), { choice });
     const scene = sceneOf(frame, replicaName);

@@ -1,6 +1,6 @@
 /** The page's state over the real core, without a browser or a worker. */
 import { vi } from 'vitest';
-import { Session } from '../../src/engine/session';
+import { Simulator } from '../../src/engine/simulator';
 import type * as onScreen from '../../src/panels/share/on-screen';
 import type * as opening from '../../src/panels/share/opening';
 import type * as moment from '../../src/state/moment';
@@ -35,15 +35,15 @@ export async function realPage(clock: () => number = () => 0, instance = load): 
     hash: () => page.run.frame.value?.hash,
     noticeText: () => page.notices.notices.value.map(({ text }) => text).join('\n'),
   };
-  const session = new Session(instance, clock);
+  const simulator = new Simulator(instance, clock);
   await page.run.start(undefined, {
     async request(body) {
       // Answer asynchronously, like a worker, so that other tasks can run in between.
       await new Promise((resolve) => setImmediate(resolve));
-      return session.answer(body);
+      return simulator.answer(body);
     },
   });
   page.run.pause();
-  await loadInquiries(session);
+  await loadInquiries(simulator);
   return page;
 }

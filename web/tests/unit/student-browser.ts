@@ -135,7 +135,7 @@ async function loadTab() {
   const bundled = await modules.bundledExercises();
 
   function task(id: string) {
-    const tasks = modules.exercisesOf(modules.course.value!, bundled, modules.tag.value);
+    const tasks = modules.exercisesOf(modules.course.value!, bundled, modules.studentName.value);
     return tasks.find((one) => one.id === id)!.known!.task;
   }
 

@@ -10,7 +10,7 @@ import { protocolOf } from '../../protocols/protocols';
 import { stageLayout } from '../../../src/stage/view/stage-view';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { loadTests, tests } from '../../../src/state/grader';
-import { fetched } from '../../../src/state/parts';
+import { importOrNotify } from '../../../src/state/parts';
 import { lingers } from '../../../src/state/playback';
 import { bundledScenarios } from '../../../src/state/scenarios';
 import { download } from '../../../src/ui/download';
@@ -72,7 +72,7 @@ function runAndWatch(): void {
 const handsIn = signal(false);
 
 export function Workbench() {
-  useEffect(() => void fetched(() => loadTests(bundledScenarios)), []);
+  useEffect(() => void importOrNotify(() => loadTests(bundledScenarios)), []);
   const program = draft.value;
   const isOverview = program === null || tab.value === 'Overview';
   const box = useFocusOn([

@@ -7,7 +7,7 @@ import { languageOf } from '../../../src/engine/program';
 import { digestOfCode } from '../../../src/lessons/answers/code';
 import { compareSavedCode, savedMessage, watchSavedFile } from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
-import { MAX_TAG_LENGTH, tag } from '../../../src/lessons/state/current';
+import { MAX_TAG_LENGTH, studentName } from '../../../src/lessons/state/current';
 import { NameQuestion } from '../../../src/lessons/assignment/name-question';
 import { Prose } from '../../../src/lessons/card/prose';
 import { course } from '../../../src/panels/course';
@@ -17,7 +17,7 @@ import { ActivityFrame } from '../../../src/site/frame';
 import { storeCodingLanguage } from '../../../src/state/coding-language';
 import { NextLink } from '../../../src/site/next';
 import { notify } from '../../../src/state/notices';
-import { fetched } from '../../../src/state/parts';
+import { importOrNotify } from '../../../src/state/parts';
 import { download, fileName } from '../../../src/ui/download';
 import { draft, focusAsked, showLine } from '../draft';
 import { openWork } from '../storage/works';
@@ -101,10 +101,10 @@ function Methods({ title, names }: { title: string; names: string[] }) {
 async function saveAssignment(assignment: Course, step: Step): Promise<void> {
   const inEditor = { step: step.id, code: draft.peek()! };
   const author = student.peek();
-  const loaded = await fetched(() => import('../../../src/lessons/assignment/course-submission'));
+  const loaded = await importOrNotify(() => import('../../../src/lessons/assignment/course-submission'));
   if (loaded === null || student.peek() !== author) return;
 
-  const saved = await fetched(() => loaded.saveSubmission(assignment, inEditor));
+  const saved = await importOrNotify(() => loaded.saveSubmission(assignment, inEditor));
   if (saved) notify(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info');
 }
 
@@ -145,7 +145,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
     takeName();
     if (pendingName.peek() !== null || student.peek() !== author) return;
 
-    const name = tag.peek().trim();
+    const name = studentName.peek().trim();
     if (name === '') notify('Enter your name or ID to save a submission.', 'bad');
     else if (assignment) void saveAssignment(assignment, step);
     else saveStep(step, name);
@@ -159,7 +159,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
         aria-label="Name or ID"
         placeholder="Name or ID"
         maxLength={MAX_TAG_LENGTH}
-        value={typed.value ?? pendingName.value ?? tag.value}
+        value={typed.value ?? pendingName.value ?? studentName.value}
         onInput={(e) => (typed.value = e.currentTarget.value)}
         onChange={takeName}
       />

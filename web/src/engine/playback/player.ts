@@ -1,5 +1,5 @@
 /**
- * The page's second engine: it answers the same requests as a `Session`, from a playback. Events of the same time
+ * The page's second engine: it answers the same requests as a `Simulator`, from a playback. Events of the same time
  * count as one moment.
  *
  * With a `Source`, the events come from programs that run only as far as the person has played, so an action reaches

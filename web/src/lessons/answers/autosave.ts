@@ -1,7 +1,7 @@
 /** Stores the open exercise's draft as the student works, and follows the changes that other tabs make to it. */
 import { batch, computed, effect, untracked } from '@preact/signals';
 import { playing } from '../../state/run';
-import { exercise, tag, type CurrentExercise } from '../state/current';
+import { exercise, studentName, type CurrentExercise } from '../state/current';
 import { currentDraft, isDraftStale, seenWork } from '../exercise/draft';
 import { actsOnRun } from '../exercise/kinds/all';
 import { reloadExercise } from '../exercise/open';
@@ -15,7 +15,8 @@ const tracked = computed(() => (isOpening.value || exercise.value?.back ? null :
 /** Changes if the name or the owner does, or any tab's work on the exercise. */
 const shared = computed(
   () =>
-    tracked.value && `${tag.value} ${ownerFor(tracked.value)} ${workIn(storedDraft(taskOf(tracked.value)))}`,
+    tracked.value &&
+    `${studentName.value} ${ownerFor(tracked.value)} ${workIn(storedDraft(taskOf(tracked.value)))}`,
 );
 
 /** The draft on screen. The time of a playing run is stored only once it stops or is left. */

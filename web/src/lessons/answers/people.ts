@@ -12,7 +12,7 @@ import {
   renameStudent,
   student,
   switchStudent,
-  tag,
+  studentName,
 } from '../../state/student';
 import { answerIn, nameIn } from './store';
 import { isSameTag } from './task';
@@ -37,7 +37,7 @@ export function studentNamed(name: string): string | undefined {
 
 /** Whether this may be someone else, who must not get the current student's work. */
 export function mayBeAnotherPerson(name: string): boolean {
-  if (tag.peek().trim() === '' || studentNamed(name) !== undefined) return false;
+  if (studentName.peek().trim() === '' || studentNamed(name) !== undefined) return false;
   return course.peek() !== null || hasRecords();
 }
 
@@ -72,7 +72,7 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
 /** Deletes the student's name, answers, drafts, programs and progress. False if some code is left. */
 export async function removeStudent(): Promise<boolean> {
   const id = student.peek();
-  const name = tag.peek();
+  const name = studentName.peek();
   if (!(await (await programs())?.removeCodeOf(id))) return false;
 
   const isLast = allStudents().every((other) => other === id);

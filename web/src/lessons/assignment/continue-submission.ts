@@ -15,9 +15,9 @@ import { isCode } from '../../share/hand-in-files';
 import { readCodeHandIn } from '../../share/shared-program';
 import { storedAssignments } from '../../site/assignment';
 import { notify } from '../../state/notices';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { objectIn, rereadWork } from '../../state/saved-work';
-import { student, tag } from '../../state/student';
+import { student, studentName } from '../../state/student';
 import { openDialog } from '../../ui/dialogs';
 import { plural } from '../../ui/format';
 import { codeTaskOf, statusOfStep, titleOfStep } from '../answers/code';
@@ -62,7 +62,7 @@ export async function continueFrom(files: readonly SubmittedFile[]): Promise<boo
     return true;
   }
 
-  const bundled = await fetched(bundledExercises);
+  const bundled = await importOrNotify(bundledExercises);
   if (bundled === null) return true;
   if (assignment !== course.peek()) openCourse(assignment);
 
@@ -80,7 +80,7 @@ async function loadForAuthor(submission: Submission): Promise<void> {
   const { name } = submission;
   const current = student.peek();
   const known = studentNamed(name);
-  if (known !== undefined || tag.peek().trim() !== '') return load(submission, known ?? randomId());
+  if (known !== undefined || studentName.peek().trim() !== '') return load(submission, known ?? randomId());
   if (!(await hasBegun(submission))) return load(submission, current);
 
   openDialog.value = 'lessons';
@@ -89,7 +89,7 @@ async function loadForAuthor(submission: Submission): Promise<void> {
     reply(isSame) {
       unnamedWorkQuestion.value = null;
       // The student may have typed a name instead of replying.
-      if (tag.peek().trim() !== '') return loadForAuthor(submission);
+      if (studentName.peek().trim() !== '') return loadForAuthor(submission);
       return load(submission, isSame ? current : randomId());
     },
   };

@@ -7,7 +7,7 @@ import { course, leaveCourse } from '../../panels/course';
 import { idsOfTasks, type Course } from '../../share/course';
 import { kindOfSet } from '../../share/generated-set';
 import { openCourseTask } from '../../state/course-task';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { onDemand } from '../../ui/on-demand';
 import { StorageWarning } from '../../ui/storage-warning';
 import { goToExercise, goToLesson } from '../state/resume';
@@ -20,7 +20,7 @@ import css from './course-list.css?inline';
 import { focusName, pressSave, Submit } from './course-submit';
 import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
 import { exercisesOf } from './course-tasks';
-import { tag } from '../state/current';
+import { studentName } from '../state/current';
 import { LESSONS } from '../lesson/lesson';
 import { doneIn } from '../state/progress';
 import { TaskStatus } from '../card/task-status';
@@ -43,7 +43,7 @@ export function CourseList() {
   const bundled = useSignal<readonly BundledExercise[] | null>(null);
   const now = course.value;
   useEffect(() => {
-    if (now !== null) void fetched(bundledExercises).then((all) => (bundled.value = all ?? []));
+    if (now !== null) void importOrNotify(bundledExercises).then((all) => (bundled.value = all ?? []));
   }, [now]);
   useEffect(() => () => void (openCourseTask.value = null), []);
   if (now === null) return <PeopleOutsideAssignment />;
@@ -106,7 +106,7 @@ interface CourseProps {
 
 function Exercises({ of, bundled }: CourseProps) {
   const migrateAll = (): void => {
-    for (const { known } of exercisesOf(of, bundled, tag.value.trim())) {
+    for (const { known } of exercisesOf(of, bundled, studentName.value.trim())) {
       if (known) void migrate(known.task);
     }
   };
@@ -114,7 +114,7 @@ function Exercises({ of, bundled }: CourseProps) {
 
   return (
     <>
-      {exercisesOf(of, bundled, tag.value.trim()).map(({ id, known }, nth) => {
+      {exercisesOf(of, bundled, studentName.value.trim()).map(({ id, known }, nth) => {
         if (known === null) return <Unknown key={id} what="exercise" id={id} />;
         const { title, task } = known;
         if (task.kind === 'puzzles') return <PuzzleSetRow key={id} {...{ id, title, task }} />;

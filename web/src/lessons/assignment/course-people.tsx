@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { leaveActivity } from '../../state/learning';
 import { notify } from '../../state/notices';
-import { allStudents, nameOfStudent, student, tag } from '../../state/student';
+import { allStudents, nameOfStudent, student, studentName } from '../../state/student';
 import { continueAs, hasRecords, removeStudent } from '../answers/people';
 import { focusName } from './course-submit';
 
@@ -25,10 +25,10 @@ function switchTo(id: string): void {
  * taken when its field loses the focus, and Save must not move away in the middle of that click.
  */
 export function WorkingAs() {
-  const hasName = tag.value !== '';
+  const hasName = studentName.value !== '';
   return (
     <p class="course-due working-as">
-      <span>{hasName ? `Working as ${tag.value}.` : 'No name yet.'}</span>
+      <span>{hasName ? `Working as ${studentName.value}.` : 'No name yet.'}</span>
       <button class="go" onClick={focusName}>
         {hasName ? 'Not you?' : 'Type yours'}
       </button>
@@ -39,11 +39,11 @@ export function WorkingAs() {
 /** A student who has left the assignment can still remove their work, and the others can return to theirs. */
 export function PeopleOutsideAssignment() {
   const isShared = allStudents().some((id) => id !== student.value);
-  if (!isShared && !(tag.value !== '' && hasRecords())) return null;
+  if (!isShared && !(studentName.value !== '' && hasRecords())) return null;
 
   return (
     <section class="course" aria-label="Your work">
-      <b>{tag.value === '' ? 'Working without a name' : `Working as ${tag.value}`}</b>
+      <b>{studentName.value === '' ? 'Working without a name' : `Working as ${studentName.value}`}</b>
       <CoursePeople />
     </section>
   );
@@ -69,8 +69,10 @@ export function CoursePeople() {
       {isAsking ? (
         <div class="name-question" role="alert">
           <p>
-            <b>{tag.value === '' ? 'Remove your work?' : `Remove the work of “${tag.value}”?`}</b> This
-            deletes your answers, drafts and code in every assignment, all your other programs, and your
+            <b>
+              {studentName.value === '' ? 'Remove your work?' : `Remove the work of “${studentName.value}”?`}
+            </b>{' '}
+            This deletes your answers, drafts and code in every assignment, all your other programs, and your
             progress in lessons. You cannot undo it, so save each submission first. Downloaded files stay on
             the computer.
           </p>

@@ -1,7 +1,7 @@
 /** Beside every name field: asks what a new name means, and says if an earlier name has answers of its own. */
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
-import { tag } from '../../state/student';
+import { studentName } from '../../state/student';
 import { otherNamesIn } from '../answers/other-names';
 import { acceptName, addStudent, mayBeAnotherPerson, pendingName } from '../answers/people';
 import { isSameTag } from '../answers/task';
@@ -21,7 +21,7 @@ const namesBeside = (name: string): string[] => (course.value ? otherNamesIn(cou
 
 export function NameQuestion({ field, correct = acceptName }: Props) {
   const name = pendingName.value;
-  const current = tag.value;
+  const current = studentName.value;
 
   function choice(label: string, act: () => unknown) {
     const press = (): void => {

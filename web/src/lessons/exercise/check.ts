@@ -7,7 +7,7 @@ import { migrate } from '../answers/migrate';
 import { judgeAnswer, scored } from '../answers/score';
 import { storeRunIfBetter } from '../answers/sheet';
 import { storeChecked } from '../answers/store';
-import { exercise, notifyAboutExercise, tag, type CurrentExercise } from '../state/current';
+import { exercise, notifyAboutExercise, studentName, type CurrentExercise } from '../state/current';
 import { examine } from './examiner';
 import { solve } from '../state/progress';
 import { timed } from './watch-progress';
@@ -89,7 +89,7 @@ export async function handInOf(at: CurrentExercise): Promise<string | null> {
     return null;
   }
 
-  const named = isPersonal(at) ? {} : { tag: tag.peek() };
+  const named = isPersonal(at) ? {} : { tag: studentName.peek() };
   const solvedAt = solvedMoment(at);
   const work = { ...kindOf(at).workOf(at), ...(solvedAt !== undefined && { until_ms: solvedAt }) };
   return examine({ ask: 'hand_in', ...at.of, ...named, ...work });

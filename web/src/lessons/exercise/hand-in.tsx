@@ -1,6 +1,6 @@
 /** The end of an exercise's card: the name, the buttons, the submitted answer and the verdict. */
 import type { Judgement } from '../../engine/exercise-protocol';
-import { ask, room } from '../../panels/view';
+import { focusRequestField, room } from '../../panels/view';
 import { isStorageRefusing } from '../../state/saved-work';
 import { ms } from '../../ui/format';
 import { EvictionNote } from '../../ui/eviction-note';
@@ -11,7 +11,7 @@ import { statusOf } from '../answers/status';
 import { answerOf } from '../answers/store';
 import { SubmittedAnswer } from '../answers/submitted-answer';
 import { answerKey } from '../answers/task';
-import { MAX_TAG_LENGTH, tag, type CurrentExercise } from '../state/current';
+import { MAX_TAG_LENGTH, studentName, type CurrentExercise } from '../state/current';
 import { check } from './check';
 import { actsOnRun, isPersonal, kindOf } from './kinds/all';
 import { openSubmitted, setName } from './open';
@@ -115,7 +115,7 @@ export function NameField({ explained }: { explained?: string }) {
         type="text"
         autoComplete="name"
         maxLength={MAX_TAG_LENGTH}
-        value={pendingName.value ?? tag.value}
+        value={pendingName.value ?? studentName.value}
         aria-describedby={explained ? 'tag-about' : undefined}
         onChange={(event) => void setName(event.currentTarget.value.trim())}
       />
@@ -159,7 +159,7 @@ function Advice({ of, exercise }: { of: { text: string; at: number }; exercise: 
       <p>
         <b>Not solved yet</b> at {ms(of.at)} ms. {of.text}
       </p>
-      {offersClient && <button onClick={() => ask({})}>Open Client</button>}
+      {offersClient && <button onClick={() => focusRequestField({})}>Open Client</button>}
     </div>
   );
 }

@@ -9,7 +9,13 @@ import { migrate } from '../answers/migrate';
 import { acceptName, mayBeAnotherPerson, pendingName, studentNamed } from '../answers/people';
 import { normalizeTag, type Answerable } from '../answers/task';
 import { resolveExercise } from '../assignment/course-exercise';
-import { exercise, notifyAboutExercise, resetView, tag, type CurrentExercise } from '../state/current';
+import {
+  exercise,
+  notifyAboutExercise,
+  resetView,
+  studentName,
+  type CurrentExercise,
+} from '../state/current';
 import { examine } from './examiner';
 import { check } from './check';
 import { hasBegun, isDraftStale, seenWork, showDraft } from './draft';
@@ -52,7 +58,7 @@ async function openExercise(
   of: CurrentExercise['of'],
   { draftOf, back, said, replaces }: Opening,
 ): Promise<void> {
-  const asked = { ...of, tag: tag.peek(), draw: randomDraw() };
+  const asked = { ...of, tag: studentName.peek(), draw: randomDraw() };
   let opened = await examine({ ask: 'open', ...asked });
   if (!opened) return;
 

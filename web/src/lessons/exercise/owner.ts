@@ -3,7 +3,7 @@ import { student } from '../../state/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
 import { hidesRule, normalizeTag, type Answerable } from '../answers/task';
 import { isInCourse } from '../assignment/course-exercise';
-import { tag, type CurrentExercise } from '../state/current';
+import { studentName, type CurrentExercise } from '../state/current';
 import { actsOnRun, isPersonal } from './kinds/all';
 
 export const taskOf = ({ of, kind }: CurrentExercise): Answerable => ({ owner: ORIGINAL_OWNER, ...of, kind });
@@ -40,7 +40,7 @@ const tagOf = (at: CurrentExercise): string => (isPersonal(at) ? normalizeTag(at
 /** Whether the exercise belongs to the open record, and its run to the name now in the field. */
 export function isForCurrentStudent(at: CurrentExercise): boolean {
   if (taskOf(at).owner !== ownerFor(at)) return false;
-  return !isPersonal(at) || tagOf(at) === normalizeTag(tag.peek());
+  return !isPersonal(at) || tagOf(at) === normalizeTag(studentName.peek());
 }
 
 export const canJudgeLocally = (at: CurrentExercise): boolean => !hidesRule(taskOf(at));

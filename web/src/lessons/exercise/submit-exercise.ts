@@ -2,7 +2,7 @@
 import { course } from '../../panels/course';
 import { download, fileName } from '../../ui/download';
 import { dismissBad } from '../../state/notices';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { markDownloaded, objectIn } from '../../state/saved-work';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, workIn } from '../answers/exercise-draft';
@@ -12,7 +12,12 @@ import { scored } from '../answers/score';
 import { answerOf, isWorse, restorePrevious, type Answer } from '../answers/store';
 import { answerKey, draftKey } from '../answers/task';
 import { UPLOAD_RULE } from '../answers/upload-rule';
-import { exercise as openExercise, tag, notifyAboutExercise, type CurrentExercise } from '../state/current';
+import {
+  exercise as openExercise,
+  studentName,
+  notifyAboutExercise,
+  type CurrentExercise,
+} from '../state/current';
 import { handInOf, judge } from './check';
 import { hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
@@ -76,7 +81,7 @@ async function storeAttempt(exercise: CurrentExercise): Promise<boolean> {
 async function saveAssignment(exercise: CurrentExercise): Promise<void> {
   const assignment = course.peek();
   if (assignment === null || !(await storeAttempt(exercise))) return;
-  const saved = await fetched(async () =>
+  const saved = await importOrNotify(async () =>
     (await import('../assignment/course-submission')).saveSubmission(assignment),
   );
   if (saved === null) return;
@@ -90,7 +95,7 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
     document.getElementById('tag')?.focus();
     return;
   }
-  if (tag.peek() === '') {
+  if (studentName.peek() === '') {
     notifyAboutExercise('Enter your name or ID to save a submission.', 'bad');
     document.getElementById('tag')?.focus();
     return;
@@ -103,10 +108,10 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
 
   const stored = hasQuestions(exercise) ? answerOf(taskOf(exercise)) : null;
   const text = stored
-    ? JSON.stringify({ ...objectIn(stored.text), tag: tag.peek() })
+    ? JSON.stringify({ ...objectIn(stored.text), tag: studentName.peek() })
     : await handInOf(exercise);
   if (text === null) return;
-  const name = `${exercise.id}-${fileName(tag.peek(), 'hand-in')}.json`;
+  const name = `${exercise.id}-${fileName(studentName.peek(), 'hand-in')}.json`;
   download(name, 'application/json', text);
   watchHandIn(exercise, text);
   dismissBad();

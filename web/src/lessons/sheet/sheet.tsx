@@ -5,7 +5,7 @@ import { useEffect } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import type { AnswerKeys, AskView, GradedItem } from '../../engine/exercise-protocol';
 import { presenting, room } from '../../panels/view';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { goTo } from '../../state/moment';
 import { slowFrame } from '../../state/paced-frame';
 import { poll } from '../../state/poll';
@@ -205,7 +205,7 @@ function Solution({ exercise }: { exercise: CurrentExercise }) {
 
 /** A task without a run has no Tools menu to do this from. */
 const present = async () =>
-  (await fetched(() => import('../../panels/presenter/presenter')))?.togglePresenter();
+  (await importOrNotify(() => import('../../panels/presenter/presenter')))?.togglePresenter();
 
 function TurnButtons({ exercise }: { exercise: CurrentExercise }) {
   const nth = presentedItem.value;

@@ -5,7 +5,7 @@ import { clearForm } from '../../panels/form';
 import { openText } from '../../panels/open-text';
 import { openDialog } from '../../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { ask, frame, pause, playing, settings, notifyAboutRun, transport } from '../../state/run';
 import { loadLesson, type Lesson } from '../lesson/lesson';
 import { startOver } from './progress';
@@ -38,7 +38,7 @@ export function resetView(): void {
 
 /** Opens a lesson at its start, with its scenario on the stage. `anew` also clears its progress. */
 export async function beginLesson(id: string, anew = false): Promise<void> {
-  const found = await fetched(() => loadLesson(id));
+  const found = await importOrNotify(() => loadLesson(id));
   if (!found) return;
   resetView();
   closeAllPanels();
@@ -61,7 +61,7 @@ export function leaveLesson(): void {
 /** The limit of the hand-in format. */
 export const MAX_TAG_LENGTH = 100;
 
-export { tag } from '../../state/student';
+export { studentName } from '../../state/student';
 
 const exerciseNotices = new ScopedNotices();
 

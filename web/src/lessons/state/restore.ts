@@ -6,7 +6,7 @@ import { alignWith } from '../../panels/share/opening';
 import type { SharedMoment } from '../../share/shared-run';
 import { storeOpenLesson } from '../../state/learning';
 import { notify } from '../../state/notices';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { actions, ask, frame, scenarioText, settings, transport, type At } from '../../state/run';
 import { currentWork, restoreExercise, type ExerciseWork } from './resume';
 import { exercise, lesson, step } from './current';
@@ -104,7 +104,7 @@ async function restoreRun(run: SavedRun): Promise<void> {
 }
 
 async function reopenLesson({ lesson: id, step: at }: SavedLesson): Promise<boolean> {
-  const found = await fetched(() => loadLesson(id));
+  const found = await importOrNotify(() => loadLesson(id));
   if (!found?.steps[at] || hasBegun()) return false;
   batch(() => {
     lesson.value = found;

@@ -4,7 +4,7 @@ import type { ForWhom } from '../../engine/exercise-protocol';
 import { openDialog } from '../../ui/dialogs';
 import { openText } from '../../panels/open-text';
 import { closeAllPanels, presenting, view, workbench } from '../../panels/view';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { actions, frame, type At } from '../../state/run';
 import '../answers/autosave';
 import { storedDraft } from '../answers/exercise-draft';
@@ -114,7 +114,7 @@ export async function goToLesson(id: string): Promise<void> {
     return;
   }
   if (!before) return continueLesson(id);
-  const found = await fetched(() => loadLesson(id));
+  const found = await importOrNotify(() => loadLesson(id));
   const last = (found?.steps.length ?? 0) - 1;
   if (!found || (!isHere && before.stepIndex === last && doneIn(id).includes(last))) return beginLesson(id);
   resetView();

@@ -2,7 +2,7 @@
 import { clientName, clientNames, replicaNames } from '../../engine/packed';
 import { isTestFile } from '../../engine/test-file';
 import type { Remedy } from '../../state/notices';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run';
 import { hasRunControls } from '../../state/run-controls';
 import { embedded } from '../../state/storage';
@@ -56,7 +56,7 @@ export async function sendLine(line: string): Promise<Request | Refusal> {
 }
 
 async function join(client: string): Promise<Refusal | undefined> {
-  const joined = await (await fetched(() => import('../add-member')))?.addClient();
+  const joined = await (await importOrNotify(() => import('../add-member')))?.addClient();
   if (joined === 'joined') return undefined;
   if (joined !== 'changes-history') return { text: `${client} was not added, so send the request again.` };
 

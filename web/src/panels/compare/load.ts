@@ -1,8 +1,8 @@
 /** Opens and closes Compare, without loading it beforehand. */
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { workbench } from '../view';
 
-export const comparePanel = () => fetched(() => import('./open'));
+export const comparePanel = () => importOrNotify(() => import('./open'));
 
 export const openCompare = async (): Promise<void> => (await comparePanel())?.compareStage();
 

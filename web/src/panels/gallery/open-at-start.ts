@@ -1,4 +1,4 @@
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import type { Bundled } from '../../state/scenario-list';
 import { embedded } from '../../state/storage';
 import { closeCompare, comparePanel } from '../compare/load';
@@ -7,7 +7,7 @@ import { closeAllPanels } from '../view';
 
 /** Opens a scenario paused at its start, with only the logs or its comparison beside it. `onLoaded` runs first, unless the file cannot be fetched. */
 export async function openAtStart({ load, title, compare }: Bundled, onLoaded?: () => void): Promise<void> {
-  const text = await fetched(load);
+  const text = await importOrNotify(load);
   if (text === null) return;
   onLoaded?.();
   closeAllPanels();

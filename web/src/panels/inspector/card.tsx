@@ -3,7 +3,7 @@ import { changedFrame } from '../../state/paced-frame';
 import { selected } from '../../state/selection';
 import { adopt } from '../../adopt';
 import { Answers } from '../answers';
-import { ask } from '../view';
+import { focusRequestField } from '../view';
 import { CardHead } from './parts';
 import { EntryCard } from './entry';
 import { MessageCard } from './message';
@@ -42,7 +42,7 @@ function ClientCard({ name }: { name: string }) {
     <>
       <CardHead what="Client">{name}</CardHead>
       <div class="actions">
-        <button onClick={() => ask({ client: name })}>Send a request…</button>
+        <button onClick={() => focusRequestField({ client: name })}>Send a request…</button>
       </div>
       <h3>Answers</h3>
       <Answers of={answers} empty={`${name} has sent no requests yet.`} />

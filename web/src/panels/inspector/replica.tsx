@@ -2,7 +2,7 @@ import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/pac
 import { REPLICA, type ReplicaView } from '../../engine/protocol';
 import { memberOf } from '../../state/roles';
 import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
-import { ask } from '../view';
+import { focusRequestField } from '../view';
 import { count, exactMs, plural } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
 import { changedFrame } from '../../state/paced-frame';
@@ -41,7 +41,7 @@ export function ReplicaCard({ name }: { name: string }) {
       </CardHead>
       <div class="actions">
         <Offers of={[...repairOffers(now, name), power, network, ...replicaQuestions(now, name)]} />
-        <button onClick={() => ask({ to: name })}>Send a request…</button>
+        <button onClick={() => focusRequestField({ to: name })}>Send a request…</button>
       </div>
 
       {up ? null : (

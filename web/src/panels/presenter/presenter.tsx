@@ -1,7 +1,7 @@
 /** Presenter mode: a minimal set of controls for showing Raft to an audience. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
-import { presenting, ask, closePanel, shown, view } from '../view';
+import { presenting, focusRequestField, closePanel, shown, view } from '../view';
 import { act, playback, speed, notifyAboutMoment, transport } from '../../state/run';
 import { jumpTo } from '../../state/moment';
 import { speedName } from '../../state/transport';
@@ -69,7 +69,7 @@ function followClicker(): () => void {
 
 function toggleClient(): void {
   if (shown.value.includes('client')) closePanel('client');
-  else ask({});
+  else focusRequestField({});
 }
 
 const faster = (direction: 1 | -1) => () =>

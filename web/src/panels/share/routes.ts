@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import { openCourseTask } from '../../state/course-task';
 import { activities, activityOnStage, leaveActivity } from '../../state/learning';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/practice-filter';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/puzzles';
 import { FREE_PLAY } from '../../state/scenarios';
@@ -25,7 +25,7 @@ const ROUTES: Record<string, Open> = {
   '#rules': openRules,
   '#rules.': openRules,
   '#play': openFreePlay,
-  '#play.': async (tool) => (await fetched(() => import('./stage-tools')))?.openStageTool(tool),
+  '#play.': async (tool) => (await importOrNotify(() => import('./stage-tools')))?.openStageTool(tool),
   '#compare': openCompare,
   '#compare.': async (_, link) => (await comparePanel())?.openCompareLink(link),
   '#challenges': () => (openDialog.value = 'practice'),
@@ -34,10 +34,10 @@ const ROUTES: Record<string, Open> = {
   '#lesson.': async (target) => (await activities())?.openLesson(target),
   '#exercise.': async (id) => (await activities())?.openExercise(id),
   '#step.': async (id) => (await activities())?.openStep(id),
-  '#course.': async (_, link) => (await fetched(() => import('../course')))?.openCourseLink(link),
+  '#course.': async (_, link) => (await importOrNotify(() => import('../course')))?.openCourseLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
-  '#scenario.': async (id) => (await fetched(() => import('./bundled-link')))?.openBundled(id),
+  '#scenario.': async (id) => (await importOrNotify(() => import('./bundled-link')))?.openBundled(id),
   '#course-tests': () => (openDialog.value = 'grader'),
   '#puzzles': (_, link) => openPuzzles(link, { show: 'drawing' }),
   '#puzzle.': (_, link) => openPuzzles(link, { show: 'link', fragment: link }),
@@ -56,7 +56,8 @@ const ROUTES: Record<string, Open> = {
   '#logs': openLogs,
   // `raft-playground open` and `raft-playground test --open` make these two.
   '#go.': async (secret) => (await programs())?.openServed(secret),
-  '#test.': async (secret) => (await fetched(() => debuggerPart('servedTest')))?.openServedTest(secret),
+  '#test.': async (secret) =>
+    (await importOrNotify(() => debuggerPart('servedTest')))?.openServedTest(secret),
 };
 
 /** The fragment that opens each place as it is now. */
@@ -113,7 +114,7 @@ async function openWrite(): Promise<void> {
 
 async function openLogs(): Promise<void> {
   await leaveTask();
-  (await fetched(() => import('../sources/open')))?.openLogsPanel();
+  (await importOrNotify(() => import('../sources/open')))?.openLogsPanel();
 }
 
 async function openDebug(choice: string): Promise<void> {

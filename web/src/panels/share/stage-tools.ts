@@ -4,7 +4,7 @@ import { notify } from '../../state/notices';
 import { editRegions } from '../../state/region-editor';
 import { can } from '../../state/run';
 import { openDialog } from '../../ui/dialogs';
-import { ask, showBottomPanel, showSettings, view } from '../view';
+import { focusRequestField, showBottomPanel, showSettings, view } from '../view';
 
 interface Opener {
   /** What the run must offer. A program's run or a playback has fewer tools. */
@@ -15,7 +15,7 @@ interface Opener {
 const OPENERS: Record<StageTool, Opener> = {
   settings: { needs: 'tune', open: showSettings },
   regions: { needs: 'tune', open: editRegions },
-  client: { needs: 'request', open: () => ask({}) },
+  client: { needs: 'request', open: () => focusRequestField({}) },
   partition: { needs: 'heal', open: () => (openDialog.value = 'groups') },
   members: { needs: 'configure', open: () => (openDialog.value = 'members') },
   events: { open: () => (view.value = 'events') },

@@ -10,7 +10,7 @@ import type { Job, Outcome, SourceCalls } from '../../sources/worker';
 import { linkedRun } from '../../state/linked-run';
 import { goTo } from '../../state/moment';
 import { notify } from '../../state/notices';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { setSpeedOfRun, showPlayback } from '../../state/playback';
 import { frame, playback, notifyAboutMoment, notifyAboutRun, transport } from '../../state/run';
 import { onDemand } from '../../ui/on-demand';
@@ -96,7 +96,8 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
 
 /** Shows a history, or a playback file. */
 export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
-  const recorded = read.header.test === undefined ? null : await fetched(() => debuggerPart('recordedTest'));
+  const recorded =
+    read.header.test === undefined ? null : await importOrNotify(() => debuggerPart('recordedTest'));
   if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
   if (notes.length > 0) notifyAboutRun(notes.join(' '));
 

@@ -15,7 +15,7 @@ import { FLIGHT, type Frame } from '../../engine/protocol';
 import { act, pause, play, playing } from '../../state/run';
 import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/region-editor';
 import { embedded } from '../../state/storage';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { crownAt, entryAt, pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
 import { hovered, samePick, selected, type Pick } from '../../state/selection';
 import type { HeldCrown } from './crown';
@@ -256,7 +256,7 @@ export class Gestures {
   }
 
   async #fetchCrown(): Promise<void> {
-    const part = this.#crown ? null : await fetched(() => import('./crown'));
+    const part = this.#crown ? null : await importOrNotify(() => import('./crown'));
     if (part) this.#crown ??= new part.HeldCrown(this.#targets.nodes);
   }
 

@@ -1,7 +1,7 @@
 /** The stage's overlays: the cards, the list of messages, and the menu of a replica or link. */
 
 import { signal, useSignalEffect } from '@preact/signals';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { Cards } from './cards';
 import { EntryCursor } from '../input/entry-cursor';
 import { EntryTip } from '../input/entry-tip';
@@ -34,7 +34,7 @@ const menu = signal<{ OpenMenu: typeof OpenMenu } | null>(null);
 function StageMenu() {
   useSignalEffect(() => {
     if (target.value && !menu.value) {
-      void fetched(() => import('../input/open-menu')).then((loaded) => (menu.value = loaded));
+      void importOrNotify(() => import('../input/open-menu')).then((loaded) => (menu.value = loaded));
     }
   });
   const at = target.value;
@@ -44,7 +44,7 @@ function StageMenu() {
 const part = signal<typeof Part | null>(null);
 
 async function begin({ currentTarget }: FocusEvent): Promise<void> {
-  part.value ??= await fetched(() => import('../input/message-lines'));
+  part.value ??= await importOrNotify(() => import('../input/message-lines'));
   if (currentTarget === document.activeElement) part.value?.begin();
 }
 

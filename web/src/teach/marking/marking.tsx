@@ -14,7 +14,7 @@ import {
   type Item,
 } from '../../grading/class/items';
 import type { Cell, Column } from '../../grading/class/sheet';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { judgedWith } from '../hand-ins';
 import { keysOf } from '../keys';
 import { textOfExercise } from '../sheet-state';
@@ -43,7 +43,7 @@ export function Marking({ cell, column, close }: MarkingProps) {
   const scaling = scalingNote(items, column.points);
 
   async function watch(goal: Item): Promise<void> {
-    const loaded = await fetched(() => import('./watch-run'));
+    const loaded = await importOrNotify(() => import('./watch-run'));
     await loaded?.watchRun(file, textFor(goal));
   }
 

@@ -4,7 +4,7 @@ import type { TimedAction } from '../../engine/exercise-protocol';
 import { describeAction } from '../../engine/describe-action';
 import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
-import { fetched } from '../../state/parts';
+import { importOrNotify } from '../../state/parts';
 import { bundledScenarios } from '../../state/scenarios';
 import { at, clusterSize, write } from './draft';
 import { Group, NumberAt, Remove } from './draft-fields';
@@ -15,7 +15,7 @@ import { isObject } from './json';
 const gallery = signal<[string, string][]>([]);
 
 async function fetchGallery(): Promise<void> {
-  const all = (await fetched(bundledScenarios)) ?? [];
+  const all = (await importOrNotify(bundledScenarios)) ?? [];
   gallery.value = all.filter(({ group }) => group !== 'Course tests').map(({ id, title }) => [id, title]);
 }
 

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { Player, type Source } from '../../../src/engine/playback/player';
 import type { Action, Reply, Request, Settings } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 
 const load = await realCore();
@@ -10,7 +10,7 @@ const load = await realCore();
 type Engine = (request: Request) => Promise<Reply>;
 
 function session(): Engine {
-  const engine = new Session(load, () => 0);
+  const engine = new Simulator(load, () => 0);
   engine.answer({ type: 'open', text: '{ "replicas": 3 }' });
   return (request) => Promise.resolve(engine.answer(request));
 }

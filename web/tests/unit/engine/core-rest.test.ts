@@ -1,5 +1,5 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { scenario } from '../../../src/state/scenario-list';
 import { FREE_PLAY } from '../../../src/state/scenarios';
 import { firstFile, secondFile } from '../real-core';
@@ -17,19 +17,19 @@ test('the core runs without its second file until it first needs it', async () =
       return secondFile();
     },
   });
-  const session = new Session(load, () => 0);
-  session.answer({ type: 'open', text: FREE_PLAY });
-  session.answer({ type: 'advance', to: 2_000_000 });
-  session.answer({ type: 'act', action: { do: 'crash', replica: 'S1' } });
+  const simulator = new Simulator(load, () => 0);
+  simulator.answer({ type: 'open', text: FREE_PLAY });
+  simulator.answer({ type: 'advance', to: 2_000_000 });
+  simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S1' } });
   expect(loaded).toBe(0);
 
   const course = await scenario('advanced-4')!.load();
-  expect(session.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
-  expect(session.answer({ type: 'export' })).toMatchObject({ type: 'export' });
+  expect(simulator.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
+  expect(simulator.answer({ type: 'export' })).toMatchObject({ type: 'export' });
   expect(loaded).toBe(1);
 
   // A new instance has an empty table, which the same module fills.
-  const another = new Session(load, () => 0);
+  const another = new Simulator(load, () => 0);
   expect(another.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
   expect(loaded).toBe(1);
 });
@@ -44,16 +44,16 @@ test('the run on screen goes on if the second file cannot be fetched', async () 
       return secondFile();
     },
   });
-  const session = new Session(load, () => 0);
-  session.answer({ type: 'open', text: FREE_PLAY, seed: 7 });
-  const before = session.answer({ type: 'advance', to: 500_000 });
+  const simulator = new Simulator(load, () => 0);
+  simulator.answer({ type: 'open', text: FREE_PLAY, seed: 7 });
+  const before = simulator.answer({ type: 'advance', to: 500_000 });
   const hash = 'frame' in before ? before.frame.hash : '';
   const course = await scenario('advanced-4')!.load();
-  const reply = session.answer({ type: 'open', text: course });
+  const reply = simulator.answer({ type: 'open', text: course });
   expect(reply).toMatchObject({ type: 'restored', frame: { hash } });
   expect(reply.type === 'restored' && reply.text).toContain('could not be fetched');
   gone = false;
-  expect(session.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
+  expect(simulator.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
 });
 
 test('two copies of the core in one program each load their own second file', async () => {

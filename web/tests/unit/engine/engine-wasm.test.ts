@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import { REPLICA, ROLE } from '../../../src/engine/protocol';
 import type { Action } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { FIRST_SCENARIO } from '../../../src/state/scenarios';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
@@ -17,10 +17,10 @@ describe('the real core', () => {
     text = FIRST_SCENARIO;
   });
 
-  function opened(seed = 7): Session {
-    const session = new Session(load, () => 0);
-    session.answer({ type: 'open', text, seed });
-    return session;
+  function opened(seed = 7): Simulator {
+    const simulator = new Simulator(load, () => 0);
+    simulator.answer({ type: 'open', text, seed });
+    return simulator;
   }
 
   test('elects one leader within a second', () => {
@@ -34,9 +34,9 @@ describe('the real core', () => {
   });
 
   test('returns the newest log entries as the logs grow', () => {
-    const session = opened();
-    session.answer({ type: 'watch', watch: { trays: { count: 3 } } });
-    const { trays, replicas } = frameOf(session.answer({ type: 'advance', to: 10_000_000 }));
+    const simulator = opened();
+    simulator.answer({ type: 'watch', watch: { trays: { count: 3 } } });
+    const { trays, replicas } = frameOf(simulator.answer({ type: 'advance', to: 10_000_000 }));
     const last = Math.max(...[0, 1, 2, 3, 4].map((i) => replicas[i * REPLICA.STRIDE + REPLICA.LAST]!));
     expect(last).toBeGreaterThan(3);
     expect(trays?.first).toBe(last - 2);
@@ -45,14 +45,14 @@ describe('the real core', () => {
 
   test('gives the same run for the same seed, in one go or event by event', () => {
     const whole = frameOf(opened().answer({ type: 'advance', to: 300_000 }));
-    const session = opened();
-    let steps = frameOf(session.answer({ type: 'step' }));
-    while (steps.next <= 300_000) steps = frameOf(session.answer({ type: 'step' }));
+    const simulator = opened();
+    let steps = frameOf(simulator.answer({ type: 'step' }));
+    while (steps.next <= 300_000) steps = frameOf(simulator.answer({ type: 'step' }));
     expect(steps.hash).toBe(whole.hash);
   });
 
   test('a saved run with user actions replays to the same hash', () => {
-    const session = opened();
+    const simulator = opened();
     const acts: Action[] = [
       { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '3' },
       { do: 'crash', replica: 'S2' },
@@ -61,26 +61,26 @@ describe('the real core', () => {
     ];
     let to = 400_123;
     for (const action of acts) {
-      session.answer({ type: 'advance', to });
-      expect(session.answer({ type: 'act', action }).type).toBe('acted');
-      expect(session.answer({ type: 'act', action: { do: 'time_out', replica: 'S4' } }).type).toBe('acted');
+      simulator.answer({ type: 'advance', to });
+      expect(simulator.answer({ type: 'act', action }).type).toBe('acted');
+      expect(simulator.answer({ type: 'act', action: { do: 'time_out', replica: 'S4' } }).type).toBe('acted');
       to += 170_001;
     }
-    const live = frameOf(session.answer({ type: 'advance', to: 2_000_000 }));
-    const saved = session.answer({ type: 'export' });
-    const replay = new Session(load, () => 0);
+    const live = frameOf(simulator.answer({ type: 'advance', to: 2_000_000 }));
+    const saved = simulator.answer({ type: 'export' });
+    const replay = new Simulator(load, () => 0);
     replay.answer({ type: 'open', text: saved.type === 'export' ? saved.text : '' });
     expect(frameOf(replay.answer({ type: 'advance', to: 2_000_000 })).hash).toBe(live.hash);
   });
 
   test('refuses bad input with its place, and stays unchanged', () => {
-    const session = opened();
-    const before = frameOf(session.answer({ type: 'advance', to: 400_000 }));
-    expect(session.answer({ type: 'open', text: '{ "replicas": ' })).toMatchObject({ type: 'refused' });
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'S99' } });
+    const simulator = opened();
+    const before = frameOf(simulator.answer({ type: 'advance', to: 400_000 }));
+    expect(simulator.answer({ type: 'open', text: '{ "replicas": ' })).toMatchObject({ type: 'refused' });
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S99' } });
     expect(reply).toMatchObject({ type: 'refused' });
     expect(reply.type === 'refused' && reply.why.place).not.toBe('');
-    expect(frameOf(session.answer({ type: 'watch', watch: {} })).hash).toBe(before.hash);
+    expect(frameOf(simulator.answer({ type: 'watch', watch: {} })).hash).toBe(before.hash);
   });
 
   test('a panic becomes an Error with its message, and the next instance works', () => {
@@ -100,7 +100,7 @@ describe('the real core', () => {
 
   test('a failure restores the run in a fresh instance', () => {
     let failing = false;
-    const session = new Session(
+    const simulator = new Simulator(
       () => {
         const instance = load();
         return {
@@ -120,10 +120,10 @@ describe('the real core', () => {
       },
       () => 0,
     );
-    session.answer({ type: 'open', text, seed: 7 });
-    const before = frameOf(session.answer({ type: 'advance', to: 500_000 }));
+    simulator.answer({ type: 'open', text, seed: 7 });
+    const before = frameOf(simulator.answer({ type: 'advance', to: 500_000 }));
     failing = true;
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'S1' } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S1' } });
     expect(reply).toMatchObject({ type: 'restored', frame: { now: before.now, hash: before.hash } });
   });
 });

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import type { InquiryAnswer } from '../../../src/engine/find-protocol';
 import type { Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { watchedCore } from '../real-core';
 import { busy } from '../small-scenarios';
 
@@ -16,11 +16,11 @@ type Finding = InquiryAnswer & { ask: 'find' };
 async function sessionWith(slow = false) {
   const instance = newInstance();
   let looks = 0;
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => (slow ? (looks += 5) : 0),
   );
-  const answered = (request: Request) => session.answer(request);
+  const answered = (request: Request) => simulator.answer(request);
   answered({ type: 'open', text: busy(21) });
   const ask = (inquiry: Extract<Request, { type: 'ask' }>['inquiry']): InquiryAnswer => {
     const reply = answered({ type: 'ask', inquiry });

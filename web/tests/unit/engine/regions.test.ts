@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { highestLatency, layoutKeys } from '../../../src/engine/layout';
 import type { Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 
 const EVERYTHING = readFileSync(
@@ -13,10 +13,10 @@ const EVERYTHING = readFileSync(
 const PLAIN = '{ "clients": 2 }';
 const SECOND = 1_000_000;
 
-const session = new Session(await realCore(), () => 0);
+const simulator = new Simulator(await realCore(), () => 0);
 
 function ask(request: Request) {
-  const reply = session.answer(request);
+  const reply = simulator.answer(request);
   if (!('frame' in reply) || reply.type === 'restored') throw new Error(JSON.stringify(reply));
   return reply;
 }
@@ -50,14 +50,14 @@ test("a reader's layout and faults give the same run from a file and from a link
 
   ask({ type: 'act', action: { do: 'tune', network: { ordered: true } } });
   ask({ type: 'act', action: { do: 'crash_region', region: 'Central' } });
-  expect(session.answer({ type: 'act', action: { do: 'crash_region', region: 'North' } }).type).toBe(
+  expect(simulator.answer({ type: 'act', action: { do: 'crash_region', region: 'North' } }).type).toBe(
     'refused',
   );
   const { actions = [] } = ask({ type: 'act', action: { do: 'random_faults', every_ms: 200 } });
 
   const to = 3 * SECOND;
   const { hash } = ask({ type: 'advance', to }).frame;
-  const { text } = session.answer({ type: 'export' }) as { text: string };
+  const { text } = simulator.answer({ type: 'export' }) as { text: string };
   expect(ask({ type: 'open', text, to }).frame.hash).toBe(hash);
   expect(ask({ type: 'open', text: PLAIN, actions, to }).frame.hash).toBe(hash);
 });
@@ -70,5 +70,7 @@ test('the page learns when a fault has ended by itself', () => {
   const { settings } = ask({ type: 'advance', to: SECOND });
   expect(settings).toBeDefined();
   expect(settings?.faults).toBeUndefined();
-  expect(session.answer({ type: 'past' })).toMatchObject({ past: { faults: [{ at: 0 }, { at: 100_000 }] } });
+  expect(simulator.answer({ type: 'past' })).toMatchObject({
+    past: { faults: [{ at: 0 }, { at: 100_000 }] },
+  });
 });

@@ -3,7 +3,7 @@ import type { Instance } from '../../../src/engine/core';
 import { DROPPED_FLIGHT } from '../../../src/engine/outcomes';
 import { FLIGHT } from '../../../src/engine/protocol';
 import type { Action, Frame, Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { randomBelow, seeds } from '../random';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
@@ -31,23 +31,23 @@ describe('a random run on the real core', () => {
   });
 
   function opened(seed: number) {
-    const session = new Session(load, () => 0);
-    const ask = (body: Request): Frame => frameOf(session.answer(body));
+    const simulator = new Simulator(load, () => 0);
+    const ask = (body: Request): Frame => frameOf(simulator.answer(body));
     ask({ type: 'open', text: BUSY, seed });
     const runTo = (to: number): Frame => {
-      session.answer({ type: 'advance', to });
+      simulator.answer({ type: 'advance', to });
       return ask({ type: 'watch', watch: {} });
     };
-    return { session, ask, runTo };
+    return { simulator, ask, runTo };
   }
 
   test.each(seeds(6))('has the same state at each moment, wherever the seek starts (seed %i)', (seed) => {
     const below = randomBelow(seed);
-    const { session, ask, runTo } = opened(seed);
+    const { simulator, ask, runTo } = opened(seed);
     const seen: Frame[] = [runTo(0)];
     for (let nth = 0; nth < 40; nth++) {
       seen.push(runTo(seen.at(-1)!.now + 1 + below(PACE)));
-      if (below(3) === 0) session.answer({ type: 'act', action: anything(below) });
+      if (below(3) === 0) simulator.answer({ type: 'act', action: anything(below) });
     }
     // An action may run at the same time as a frame, so only later frames are comparable.
     const candidates = seen.filter(({ now }, nth) => nth === 0 || now > seen[nth - 1]!.now + 1);
@@ -86,17 +86,17 @@ describe('a random run on the real core', () => {
 
   test.each(seeds(4))('has branches that each equal a fresh run with the same actions (seed %i)', (seed) => {
     const below = randomBelow(seed);
-    const { session, ask, runTo } = opened(seed);
+    const { simulator, ask, runTo } = opened(seed);
     const ends = new Map<number, { end: number; hash: string }>();
     let last = runTo(PACE * 4);
     for (let nth = 0; nth < 8; nth++) {
       ends.set(last.branch, { end: last.now, hash: last.hash });
       ask({ type: 'go', to: below(last.now) });
-      session.answer({ type: 'act', action: anything(below) });
+      simulator.answer({ type: 'act', action: anything(below) });
       last = runTo(last.end + 1 + below(PACE));
     }
     ends.set(last.branch, { end: last.now, hash: last.hash });
-    const answer = session.answer({ type: 'timeline' });
+    const answer = simulator.answer({ type: 'timeline' });
     const branches = answer.type === 'timeline' ? answer.timeline.branches : [];
     for (const { number } of branches) {
       const { end, hash } = ends.get(number)!;
@@ -105,7 +105,7 @@ describe('a random run on the real core', () => {
     // There is one core at a time, so this invalidates the earlier session.
     for (const { number, actions } of branches) {
       const { end, hash } = ends.get(number)!;
-      const alone = new Session(load, () => 0);
+      const alone = new Simulator(load, () => 0);
       alone.answer({ type: 'open', text: BUSY, seed, actions, to: end });
       expect(frameOf(alone.answer({ type: 'watch', watch: {} })).hash, `branch ${number}`).toBe(hash);
     }

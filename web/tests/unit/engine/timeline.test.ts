@@ -1,7 +1,7 @@
 import { describe, expect, it, vi } from 'vitest';
 import type { Action, Frame, Reply, Request } from '../../../src/engine/protocol';
 import { Queue } from '../../../src/engine/queue';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { BEGINNING, Branches } from '../../../src/engine/branches';
 import { startingAt, Timeline } from '../../../src/engine/timeline';
 import { realCore } from '../real-core';
@@ -16,20 +16,20 @@ const RESTART: Action = { do: 'restart', replica: 'S1' };
 
 /** A session with a run of `SCENARIO` in it. */
 function opened(text = SCENARIO) {
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
-  frameOf(session.answer({ type: 'open', text }));
-  const ask = (...[body]: Parameters<Session['answer']>): Frame => frameOf(session.answer(body));
+  frameOf(simulator.answer({ type: 'open', text }));
+  const ask = (...[body]: Parameters<Simulator['answer']>): Frame => frameOf(simulator.answer(body));
   // A full frame, even if nothing happened since the last one.
   const look = (): Frame => ask({ type: 'watch', watch: {} });
   const runTo = (to: number): Frame => {
-    do session.answer({ type: 'advance', to });
+    do simulator.answer({ type: 'advance', to });
     while (look().now < to);
     return look();
   };
-  return { ask, runTo, look, reply: (body: Request) => session.answer(body) };
+  return { ask, runTo, look, reply: (body: Request) => simulator.answer(body) };
 }
 
 describe('a recorded run', () => {

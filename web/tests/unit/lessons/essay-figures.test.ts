@@ -2,7 +2,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { blocksOf, readDocument } from '../../../build/essay/text.ts';
 import type { Instance } from '../../../src/engine/core';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { isRaft, variantsOf, type Claim } from '../../../src/essay/figures/figure';
 import { FIGURES } from '../../../src/essay/figures/figures';
 import { takeOf, verdictOf, type Take } from '../../../src/essay/figures/take';
@@ -372,8 +372,8 @@ describe.each(RUNS)('$id with the rule $variant', ({ id, figure, variant }) => {
   test('its link opens the same run in the playground', async () => {
     const link = await playgroundLink(instance, { ...figure, source }, text, variant);
     const { scenario, seed, moment } = (await readLink(link.replace('index.html', ''))) as SharedRun;
-    const session = new Session(() => instance);
-    const opened = session.answer({
+    const simulator = new Simulator(() => instance);
+    const opened = simulator.answer({
       type: 'open',
       text: (scenario as { text: string }).text,
       seed,

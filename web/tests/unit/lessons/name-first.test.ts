@@ -13,7 +13,7 @@ test('the name is asked for first, and changing it after answering needs confirm
   const exercise = await import('../exercise-modules');
   await exercise.beginExercise({ exercise: 'who-wins', key: '0'.repeat(64) });
   const { exercise: at } = await import('../../../src/lessons/state/current');
-  const { tag } = await import('../../../src/lessons/state/current');
+  const { studentName } = await import('../../../src/lessons/state/current');
   const { answers, awaitsName, setName } = exercise;
   const { pendingName } = await import('../../../src/lessons/answers/people');
   expect(awaitsName(at.value!)).toBe(true);
@@ -25,7 +25,7 @@ test('the name is asked for first, and changing it after answering needs confirm
   const hers = at.value;
   answers.value = { term: '3' };
   await setName('ada');
-  expect([at.value, tag.value, pendingName.value]).toEqual([hers, 'bob', 'ada']);
+  expect([at.value, studentName.value, pendingName.value]).toEqual([hers, 'bob', 'ada']);
   await setName('bob');
   expect([at.value, answers.value, pendingName.value]).toEqual([hers, { term: '3' }, null]);
   await setName('ada', true);

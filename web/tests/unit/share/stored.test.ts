@@ -211,12 +211,12 @@ describe('browser storage', () => {
     comesBack('student');
     const { course } = await import('../../../src/panels/course');
     const { isSolved } = await import('../../../src/lessons/state/progress');
-    const { tag } = await import('../../../src/lessons/state/current');
+    const { studentName } = await import('../../../src/lessons/state/current');
     const { key, exercises } = course.value!;
     const solved = exercises.flatMap((one) =>
       'text' in one && isSolved({ exercise: one.text, kind: 'schedule', key: key! }) ? [one.text] : [],
     );
-    expect(tag.value).toBe('José Müller');
+    expect(studentName.value).toBe('José Müller');
     expect(solved).toHaveLength(1);
     expect(solved[0]).toContain('"two-leaders"');
   });
@@ -280,8 +280,8 @@ describe('browser storage', () => {
     const before = new Map(browser);
     const { isStoredByNewerVersion, writeStorage } = await import('../../../src/state/storage');
     const { doneIn, finish } = await import('../../../src/lessons/state/progress');
-    const { tag } = await import('../../../src/lessons/state/current');
-    expect([isStoredByNewerVersion(), tag.value]).toEqual([true, '']);
+    const { studentName } = await import('../../../src/lessons/state/current');
+    expect([isStoredByNewerVersion(), studentName.value]).toEqual([true, '']);
     finish('01-one-server', 0);
     (await import('../../../src/state/student')).renameStudent('ada');
     writeStorage('raft-playground.salts', null);

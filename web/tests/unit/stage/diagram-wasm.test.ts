@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import faults from '../../../../crate/tests/scenarios/faults.json';
 import { ARROW, CELLS, SHADE, SPAN, STATE, type Stretch } from '../../../src/engine/diagram-protocol';
 import { CLIENT_BASE, FLIGHT, isClients } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { frameOf } from '../replies';
 import { realCore } from '../real-core';
 
@@ -11,7 +11,7 @@ const load = await realCore();
 
 /** A session that has run a scenario with faults up to `to`. `clock` stands in for real time. */
 async function session(to: number, clock = () => 0) {
-  const run = new Session(load, clock);
+  const run = new Simulator(load, clock);
   run.answer({ type: 'open', text: JSON.stringify(faults) });
   run.answer({ type: 'advance', to });
   const ask = (from: number, until: number, mostArrows = 100_000, parts = 300): Stretch => {

@@ -1,6 +1,6 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { InquiryAnswer, JournalFormat } from '../../../src/engine/find-protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { momentsOf, spanOf } from '../../../src/export/span';
 import { svgGroup } from '../../../src/stage/draw/svg';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';
@@ -84,21 +84,21 @@ describe('the span of a film', () => {
 });
 
 describe('the journal of the run on screen', () => {
-  let session: Session;
+  let simulator: Simulator;
   beforeAll(async () => {
     const load = await realCore();
     await import('../../../src/engine/inquiries');
-    session = new Session(load, () => 0);
-    session.answer({ type: 'open', text: FIRST_SCENARIO, seed: 7 });
-    session.answer({ type: 'advance', to: 600_000 });
-    session.answer({ type: 'act', action: { do: 'crash', replica: 'S2' } });
-    session.answer({ type: 'advance', to: 900_000 });
-    session.answer({ type: 'ask', inquiry: { ask: 'values', of: [] } });
+    simulator = new Simulator(load, () => 0);
+    simulator.answer({ type: 'open', text: FIRST_SCENARIO, seed: 7 });
+    simulator.answer({ type: 'advance', to: 600_000 });
+    simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S2' } });
+    simulator.answer({ type: 'advance', to: 900_000 });
+    simulator.answer({ type: 'ask', inquiry: { ask: 'values', of: [] } });
     await new Promise((loaded) => setImmediate(loaded));
   });
 
   function asked(format: JournalFormat, journal: number): InquiryAnswer & { ask: 'journal' } {
-    const reply = session.answer({ type: 'ask', inquiry: { ask: 'journal', format, journal } });
+    const reply = simulator.answer({ type: 'ask', inquiry: { ask: 'journal', format, journal } });
     if (reply.type !== 'ask' || reply.answer.ask !== 'journal') throw new Error(JSON.stringify(reply));
     return reply.answer;
   }
@@ -123,12 +123,12 @@ describe('the journal of the run on screen', () => {
   });
 
   test('is written in time slices, and leaves the run on screen unchanged', () => {
-    const before = session.answer({ type: 'watch', watch: {} });
+    const before = simulator.answer({ type: 'watch', watch: {} });
     const first = asked('ndjson', 0);
     expect(first.share).toBeLessThanOrEqual(1);
     const second = asked('shiviz', 0);
     expect(second.journal).not.toBe(first.journal);
-    const after = session.answer({ type: 'watch', watch: {} });
+    const after = simulator.answer({ type: 'watch', watch: {} });
     expect('frame' in after && after.frame.hash).toBe('frame' in before && before.frame.hash);
   });
 

@@ -4,7 +4,7 @@ import { rpcOf } from '../../../src/engine/playback/guessed-rpc';
 import { mechanismsAt } from '../../../src/engine/playback/mechanisms/mechanisms';
 import { Tape } from '../../../src/engine/playback/tape';
 import { Queue } from '../../../src/engine/queue';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { playbackOfRun } from '../../../src/sources/own-run';
 import { scenarios } from '../../../src/state/scenario-list';
 import { realCore } from '../real-core';
@@ -37,7 +37,7 @@ const withAllRules = all.filter(({ text }) => {
 const WITH_FEWER_NOTES = ['lossy-network', 'etcd-lone-member-fixed'];
 
 test('each bundled run has the same commit notes live and as a playback', () => {
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
@@ -46,14 +46,14 @@ test('each bundled run has the same commit notes live and as a playback', () => 
     const tape = exported(text);
     expect(tape.messages.filter(({ event }) => rpcOf(event) !== event.rpc)).toEqual([]);
 
-    session.answer({ type: 'open', text });
+    simulator.answer({ type: 'open', text });
     // The live run pauses at a violation, before the other events of that instant.
     const end = tape.violations[0]?.at ?? END;
     const times = [...new Set(tape.events.map(({ at }) => at))].filter((at) => at < end);
     const stride = Math.ceil(times.length / MOMENTS);
     for (const to of times.filter((_, nth) => nth % stride === 0)) {
       const { commits: shown = [] } = mechanismsAt(tape, to);
-      let live = frameOf(session.answer({ type: 'advance', to })).mechanisms?.commits ?? [];
+      let live = frameOf(simulator.answer({ type: 'advance', to })).mechanisms?.commits ?? [];
       if (WITH_FEWER_NOTES.includes(id) && shown.length === 0) live = [];
       expect({ id, to, notes: new Set(shown) }).toEqual({ id, to, notes: new Set(live) });
       for (const { state } of shown) states.add(state);

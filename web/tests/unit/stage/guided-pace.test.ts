@@ -3,7 +3,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { leaderRow } from '../../../src/engine/packed';
 import replacingAReplica from '../../../../crate/scenarios/replacing-a-replica.json';
 import type { Action } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { newRun } from '../../../src/state/scenarios';
 import { ORDERLY } from '../../clusters';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
@@ -88,7 +88,7 @@ describe.each(seeds(sampleSize(4, 1)))('a random visit with seed %i', (seed) => 
 
     page.run.pause();
     const { now, hash } = page.look().frame;
-    const unguided = new Session(await realCore(), () => 0);
+    const unguided = new Simulator(await realCore(), () => 0);
     const opening = { text: JSON.stringify(scenario), actions: [...page.run.actions.value], to: now };
     expect(frameOf(unguided.answer({ type: 'open', ...opening })).hash).toBe(hash);
   });

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MARK, MARKED } from '../../../src/engine/marks';
 import { REPLICA } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 
@@ -26,11 +26,11 @@ test.each(NAMES)('%s has a mark, and a note while it lasts', (name) => {
     ...(BEFORE[name] ? [{ at_ms: 480, do: BEFORE[name], replica: 'S3' }] : []),
     { at_ms: 600, do: name, replica: 'S3', ...KEYS[name] },
   ];
-  const session = new Session(load, () => 0);
-  session.answer({ type: 'open', text: JSON.stringify({ replicas: 3, actions }) });
-  const frame = frameOf(session.answer({ type: 'advance', to: 601_000 }));
+  const simulator = new Simulator(load, () => 0);
+  simulator.answer({ type: 'open', text: JSON.stringify({ replicas: 3, actions }) });
+  const frame = frameOf(simulator.answer({ type: 'advance', to: 601_000 }));
 
-  const reply = session.answer({ type: 'timeline' });
+  const reply = simulator.answer({ type: 'timeline' });
   const marks = reply.type === 'timeline' ? [...reply.timeline.branches[0]!.marks] : [];
   const hasMark = marks.some(
     (what, nth) =>

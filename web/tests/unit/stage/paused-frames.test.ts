@@ -154,7 +154,7 @@ test.each(seeds(sampleSize(8, 3)))('on the events of the random run with seed %i
   run.advance(400_000);
 
   for (let moment = 0; moment < 25; moment++) {
-    run.session.answer({ type: 'act', action: randomAction(run.frame, below) });
+    run.simulator.answer({ type: 'act', action: randomAction(run.frame, below) });
     for (let events = 1 + below(8); events > 0; events--) run.step();
 
     const size = { width: 360 + below(1100), height: 240 + below(400), hasToolbar: false };

@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Core, Instance } from '../../../src/engine/core';
 import { fieldOf, replicaName } from '../../../src/engine/packed';
 import { FLIGHT, REPLICA, type Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { factsOf } from '../../../src/stage/draw/facts';
 import { comparisonOf } from '../../../src/stage/draw/tray-labels';
 import { flightsOf, offsetsIn } from '../../../src/stage/messages/frame-flights';
@@ -32,13 +32,13 @@ beforeAll(async () => void (instance = (await realCore())()));
 function opened(text: string) {
   let core!: Core;
   const open: Instance['open'] = (scenario, seed) => (core = instance.open(scenario, seed));
-  const session = new Session(
+  const simulator = new Simulator(
     () => ({ ...instance, open }),
     () => 0,
   );
-  session.answer({ type: 'open', text });
-  session.answer({ type: 'watch', watch: { trays: { count: 4 } } });
-  return { session, core, at: (to: number) => frameOf(session.answer({ type: 'advance', to })) };
+  simulator.answer({ type: 'open', text });
+  simulator.answer({ type: 'watch', watch: { trays: { count: 4 } } });
+  return { simulator, core, at: (to: number) => frameOf(simulator.answer({ type: 'advance', to })) };
 }
 
 function checkTrays(frame: Frame, core: Core): void {
@@ -110,12 +110,12 @@ function checkFlights(frame: Frame, core: Core): void {
 test.each(scenarios.map((scenario, nth) => ({ ...scenario, seed: 104_729 * (nth + 1) })))(
   '$id with seed $seed',
   async ({ load, seed }) => {
-    const { session, core, at } = opened(await load());
+    const { simulator, core, at } = opened(await load());
     const below = randomBelow(seed);
     let frame = at(200_000);
 
     for (let moment = 0; moment < 30; moment++) {
-      if (below(3) === 0) session.answer({ type: 'act', action: randomAction(frame, below) });
+      if (below(3) === 0) simulator.answer({ type: 'act', action: randomAction(frame, below) });
       frame = at(frame.now + below(40_000));
       checkTrays(frame, core);
       checkFlights(frame, core);
@@ -367,8 +367,8 @@ test.each([
 });
 
 test('in Figure 7, a single frame is enough to show the rejected stubs and the deleted entries', async () => {
-  const { session, at } = opened(await scenarios.find(({ id }) => id === 'figure-7')!.load());
-  session.answer({ type: 'watch', watch: { trays: { first: 1, count: 12 } } });
+  const { simulator, at } = opened(await scenarios.find(({ id }) => id === 'figure-7')!.load());
+  simulator.answer({ type: 'watch', watch: { trays: { first: 1, count: 12 } } });
   const layout = layOutScene(
     { width: 1350, height: 540 },
     { view: 'table', replicas: 7, clients: 1, columns: 12 },

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import { isDeposed, replicaName } from '../../../src/engine/packed';
 import type { Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { whoLeads } from '../../../src/stage/guide/summary';
 import { cardContents, type Room } from '../../../src/stage/draw/card-contents';
 import { realCore } from '../real-core';
@@ -21,11 +21,11 @@ const CLUSTER = {
 
 /** Opens a run, and returns a function that goes to a time in ms. */
 function opened(actions: object[]): (ms: number) => Frame {
-  const session = new Session(load, () => 0);
-  frameOf(session.answer({ type: 'open', text: JSON.stringify({ ...CLUSTER, actions }) }));
+  const simulator = new Simulator(load, () => 0);
+  frameOf(simulator.answer({ type: 'open', text: JSON.stringify({ ...CLUSTER, actions }) }));
   return (ms) => {
-    session.answer({ type: 'go', to: ms * 1000 });
-    return frameOf(session.answer({ type: 'advance', to: ms * 1000 }));
+    simulator.answer({ type: 'go', to: ms * 1000 });
+    return frameOf(simulator.answer({ type: 'advance', to: ms * 1000 }));
   };
 }
 

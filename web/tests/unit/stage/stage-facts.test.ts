@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import type { Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { flightShapes } from '../../../src/stage/scene/flights';
 import { cardContents } from '../../../src/stage/draw/card-contents';
 import { drawNote } from '../../../src/stage/draw/cards';
@@ -25,16 +25,16 @@ beforeAll(async () => void (load = await realCore()));
 /** Opens a bundled scenario, and returns a function that goes to a time in ms. */
 function opened(id: string, changes: object = {}): (ms: number) => Frame {
   const file = readFileSync(new URL(`../../../../crate/scenarios/${id}.json`, import.meta.url), 'utf8');
-  const session = new Session(load, () => 0);
+  const simulator = new Simulator(load, () => 0);
   frameOf(
-    session.answer({ type: 'open', text: JSON.stringify({ ...(JSON.parse(file) as object), ...changes }) }),
+    simulator.answer({ type: 'open', text: JSON.stringify({ ...(JSON.parse(file) as object), ...changes }) }),
   );
-  session.answer({ type: 'watch', watch: { trays: { first: 1, count: 16 } } });
+  simulator.answer({ type: 'watch', watch: { trays: { first: 1, count: 16 } } });
   return (ms) => {
     const to = ms * 1000;
     // A violation stops the run once.
-    session.answer({ type: 'go', to });
-    return frameOf(session.answer({ type: 'advance', to }));
+    simulator.answer({ type: 'go', to });
+    return frameOf(simulator.answer({ type: 'advance', to }));
   };
 }
 
@@ -178,21 +178,21 @@ test('a jump of nextIndex has its reason', () => {
 });
 
 test('a configuration entry names its change', () => {
-  const session = new Session(load, () => 0);
+  const simulator = new Simulator(load, () => 0);
   const actions = [
     { at_ms: 1, do: 'time_out', replica: 'S1' },
     { at_ms: 200, do: 'add', replica: 'S4' },
     { at_ms: 700, do: 'remove', replica: 'S2' },
     { at_ms: 780, do: 'configure', voters: ['S1'] },
   ];
-  session.answer({
+  simulator.answer({
     type: 'open',
     text: JSON.stringify({ replicas: 4, voters: 3, seed: 1, actions }),
     to: 2e6,
   });
   const labels = ['add learner S4', 'promote S4', 'remove S2', 'joint −S3,S4', 'only S1'];
   for (const [nth, short] of labels.entries()) {
-    expect(session.answer({ type: 'entry', replica: 'S1', index: nth + 2 })).toMatchObject({
+    expect(simulator.answer({ type: 'entry', replica: 'S1', index: nth + 2 })).toMatchObject({
       entry: { short },
     });
   }

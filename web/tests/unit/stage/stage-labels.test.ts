@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import { clientName, replicaName } from '../../../src/engine/packed';
 import type { Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { linkCurve, type Box } from '../../../src/stage/layout/geometry';
 import { layOutLabels } from '../../../src/stage/layout/label-layout';
 import { alongLane } from '../../../src/stage/layout/lane-position';
@@ -53,21 +53,21 @@ function withRandomRegions(frame: Frame, below: (limit: number) => number): Fram
 test.each(seeds(sampleSize(10, 3)))('the labels of the random run with seed %i are clear', (seed) => {
   const below = randomBelow(seed);
   const scenario = { replicas: 3 + (seed % 5), clients: 1 + (seed % 4), seed };
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
-  let frame = frameOf(session.answer({ type: 'open', text: JSON.stringify(scenario), to: 400_000 }));
+  let frame = frameOf(simulator.answer({ type: 'open', text: JSON.stringify(scenario), to: 400_000 }));
   const onLaptop = { wanted: 0, shown: 0 };
 
   for (let moment = 0; moment < 12; moment++) {
     const client = clientName(below(frame.clients));
-    session.answer({
+    simulator.answer({
       type: 'act',
       action: { do: 'request', client, to: 'leader', op: 'put', key: 'x', value: String(below(99_999)) },
     });
-    session.answer({ type: 'act', action: randomAction(frame, below) });
-    frame = frameOf(session.answer({ type: 'advance', to: frame.now + below(120_000) }));
+    simulator.answer({ type: 'act', action: randomAction(frame, below) });
+    frame = frameOf(simulator.answer({ type: 'advance', to: frame.now + below(120_000) }));
 
     const shown = moment % 6 === 5 ? withRandomRegions(frame, below) : frame;
     for (const size of [STAGES[0]!, STAGES[1 + ((seed + moment) % 6)]!]) {
@@ -241,7 +241,7 @@ describe('regions', () => {
 });
 
 test('a card that names an entry points at no other slot', () => {
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
@@ -252,7 +252,7 @@ test('a card that names an entry points at no other slot', () => {
     { at_ms: 200, do: 'request', client: 'C2', to: 'S1', op: 'put', key: 'y', value: '2' },
   ];
   const text = JSON.stringify({ clients: 2, seed: 1, actions });
-  const frame = frameOf(session.answer({ type: 'open', text, to: 260_000 }));
+  const frame = frameOf(simulator.answer({ type: 'open', text, to: 260_000 }));
 
   const { cards } = labelsOf(frame, { width: 1350, height: 540 });
   const counts = cards.filter(({ shapes }) => /entry 2|#2/i.test(JSON.stringify(shapes)));

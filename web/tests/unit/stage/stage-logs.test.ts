@@ -3,7 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import { fieldOf } from '../../../src/engine/packed';
 import { REPLICA, type Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { namerOf } from '../../../src/stage/draw/facts';
 import { isCommitted } from '../../../src/stage/replicas/entries';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';
@@ -31,14 +31,14 @@ function opened(actions: object[], settings: object = {}): (ms: number) => Frame
     actions: [election, ...actions],
     ...settings,
   };
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
 
-  frameOf(session.answer({ type: 'open', text: JSON.stringify(scenario) }));
-  session.answer({ type: 'watch', watch: { trays: { count: 8 } } });
-  return (ms) => frameOf(session.answer({ type: 'advance', to: ms * 1000 }));
+  frameOf(simulator.answer({ type: 'open', text: JSON.stringify(scenario) }));
+  simulator.answer({ type: 'watch', watch: { trays: { count: 8 } } });
+  return (ms) => frameOf(simulator.answer({ type: 'advance', to: ms * 1000 }));
 }
 
 const TABLE = layOutScene(

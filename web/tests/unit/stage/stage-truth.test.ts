@@ -6,7 +6,7 @@ import { beforeAll, expect, test } from 'vitest';
 import type { Instance } from '../../../src/engine/core';
 import { fieldOf, replicaName } from '../../../src/engine/packed';
 import { NOTE, REPLICA, type Frame, type Settings } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { cardContents } from '../../../src/stage/draw/card-contents';
 import { logNotes } from '../../../src/stage/draw/log-notes';
 import { scenarios } from '../../../src/state/scenario-list';
@@ -61,20 +61,20 @@ test.each(scenarios.map((scenario, nth) => ({ ...scenario, nth })))(
   async ({ load, nth }) => {
     let core!: ReturnType<Instance['open']>;
     const open: Instance['open'] = (text, seed) => (core = instance.open(text, seed));
-    const session = new Session(
+    const simulator = new Simulator(
       () => ({ ...instance, open }),
       () => 0,
     );
-    let frame = frameOf(session.answer({ type: 'open', text: await load() }));
+    let frame = frameOf(simulator.answer({ type: 'open', text: await load() }));
     const settings: Settings = core.settings();
     const rulesOff = settings.rules.filter(({ on }) => !on).map(({ name }) => name);
     const below = randomBelow(7919 * (1000 * SEED + nth));
     let checked = 0;
     for (let moment = 0; moment < MOMENTS || (checked === 0 && moment < 10 * MOMENTS); moment++) {
-      if (below(3) === 0) session.answer({ type: 'act', action: randomAction(frame, below) });
+      if (below(3) === 0) simulator.answer({ type: 'act', action: randomAction(frame, below) });
       // Single events find the states in between, which last less than a millisecond.
       const to = frame.now + below(40_000);
-      frame = frameOf(session.answer(below(4) === 0 ? { type: 'step' } : { type: 'advance', to }));
+      frame = frameOf(simulator.answer(below(4) === 0 ? { type: 'step' } : { type: 'advance', to }));
       checked += checkMoment(frame, truthOf(core, frame, rulesOff), rulesOff);
     }
     expect(checked).toBeGreaterThan(0);

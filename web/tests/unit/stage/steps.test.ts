@@ -1,6 +1,6 @@
 /** Whatever a paused frame may say is true of that frame. */
 import { expect, test } from 'vitest';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { textOf } from '../../../src/stage/guide/sentence';
 import { LONG_AGO } from '../../../src/stage/steps/step';
 import { stepsAt } from '../../../src/stage/steps/steps';
@@ -28,15 +28,15 @@ test.for(seeds(12))('event by event, with seed %i', (seed) => {
     raft: { pre_vote: below(3) === 0, check_quorum: below(2) === 0 },
     network: { latency_ms: [5, 30], loss: below(2) / 10 },
   };
-  const session = new Session(load, () => 0);
-  session.answer({ type: 'open', text: JSON.stringify(scenario) });
-  let frame = frameOf(session.answer({ type: 'watch', watch: { trays: { count: 4 } } }));
+  const simulator = new Simulator(load, () => 0);
+  simulator.answer({ type: 'open', text: JSON.stringify(scenario) });
+  let frame = frameOf(simulator.answer({ type: 'watch', watch: { trays: { count: 4 } } }));
 
   const untrue = new Set<string>();
   for (let left = EVENTS; left > 0 && !frame.violation; left--) {
     const before = frame;
     const acts = below(EVENTS_PER_ACTION) === 0;
-    const reply = session.answer(
+    const reply = simulator.answer(
       acts ? { type: 'act', action: randomAction(frame, below) } : { type: 'step' },
     );
     if (reply.type === 'refused') continue;

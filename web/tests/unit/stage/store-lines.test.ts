@@ -4,7 +4,7 @@ import { allKeysSummary, recentKeysSummary } from '../../../src/app/stores-summa
 import type { Core, Instance } from '../../../src/engine/core';
 import { replicaName } from '../../../src/engine/packed';
 import type { Action, Frame } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { newRun } from '../../../src/state/scenarios';
 import { labelProblems, labelsOf } from '../labeled-stage';
@@ -29,14 +29,14 @@ beforeAll(async () => void (instance = (await realCore())()));
 function opened(scenario: object) {
   let core!: Core;
   const open: Instance['open'] = (text, seed) => (core = instance.open(text, seed));
-  const session = new Session(
+  const simulator = new Simulator(
     () => ({ ...instance, open }),
     () => 0,
   );
   const text = JSON.stringify({ ...newRun('Stores', [12, 22]), ...scenario });
-  const frame = frameOf(session.answer({ type: 'open', text, to: 600_000 }));
-  session.answer({ type: 'watch', watch: { trays: { count: 4 } } });
-  return { session, core, frame };
+  const frame = frameOf(simulator.answer({ type: 'open', text, to: 600_000 }));
+  simulator.answer({ type: 'watch', watch: { trays: { count: 4 } } });
+  return { simulator, core, frame };
 }
 
 function randomAction(count: number, below: (limit: number) => number): Action {
@@ -80,7 +80,7 @@ function runningStores(core: Core, frame: Frame) {
 test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with seed %i', (seed) => {
   const below = randomBelow(seed);
   const count = seed % 3 === 0 ? 3 : 5;
-  const { session, core, frame: first } = opened({ replicas: count, seed, actions: [FIRST_PUT] });
+  const { simulator, core, frame: first } = opened({ replicas: count, seed, actions: [FIRST_PUT] });
   let frame = first;
   const restarted: string[] = [];
   const onLaptop: { view: string; hasLines: boolean }[] = [];
@@ -88,8 +88,8 @@ test.each(seeds(RUNS))('equal stores look equal, and a cut-off one differs, with
   for (let moment = 0; moment < 30; moment++) {
     const action = randomAction(count, below);
     if (action.do === 'restart') restarted.push(action.replica);
-    session.answer({ type: 'act', action });
-    frame = frameOf(session.answer({ type: 'advance', to: frame.now + below(160_000) }));
+    simulator.answer({ type: 'act', action });
+    frame = frameOf(simulator.answer({ type: 'advance', to: frame.now + below(160_000) }));
 
     const stores = runningStores(core, frame);
     const newest = stores.toSorted((a, b) => b.lastApplied - a.lastApplied)[0];
@@ -178,15 +178,15 @@ test('the lines name the latest write that a cut-off store lacks, also after oth
 });
 
 test('the table finds the one differing key among 10,000, and lists only what is asked for', () => {
-  const { session, core } = opened({ replicas: 3, actions: [{ at_ms: 1, do: 'time_out', replica: 'S1' }] });
+  const { simulator, core } = opened({ replicas: 3, actions: [{ at_ms: 1, do: 'time_out', replica: 'S1' }] });
   const put = (key: string, value: string) =>
     ({ do: 'request', client: 'C1', to: 'S1', op: 'put', key, value }) as const;
 
   for (let nth = 0; nth < 10_000; nth++) core.enqueue(put(`k${nth}`, 'old'), 700_000 + 1000 * nth);
   core.enqueue({ do: 'isolate', replica: 'S3' }, 12_000_000);
   core.enqueue(put('k9000', 'new'), 12_001_000);
-  session.answer({ type: 'act', action: { do: 'heal' } });
-  session.answer({ type: 'advance', to: 12_200_000 });
+  simulator.answer({ type: 'act', action: { do: 'heal' } });
+  simulator.answer({ type: 'advance', to: 12_200_000 });
 
   expect(core.stores(0b111, 0, 2)).toEqual({
     rows: [

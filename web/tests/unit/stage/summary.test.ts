@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { fieldOf } from '../../../src/engine/packed';
 import { REPLICA, type Action } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { NOTES } from '../../../src/stage/replicas/role-label';
 import { textOf } from '../../../src/stage/guide/sentence';
 import { summaryOf } from '../../../src/stage/guide/summary';
@@ -38,23 +38,23 @@ const OPENINGS: Action[] = [
 /** Pairs of a summary and the answer to "Why?" at the same moment. */
 function momentsOf(seed: number, opening: Action): [summary: string, why: string][] {
   const below = randomBelow(seed);
-  const session = new Session(load, () => 0);
+  const simulator = new Simulator(load, () => 0);
   const actions = [
     { at_ms: 10, do: 'time_out', replica: 'S1' },
     { at_ms: 150, ...opening },
   ];
   const scenario = { ...newRun('Random', [12, 22]), seed, replicas: 3 + 2 * below(2), actions };
-  session.answer({ type: 'open', text: JSON.stringify(scenario) });
+  simulator.answer({ type: 'open', text: JSON.stringify(scenario) });
 
   const moments: [string, string][] = [];
   for (let ms = 200; ms < 4000; ms += 50) {
-    const frame = frameOf(session.answer({ type: 'advance', to: 1000 * ms }));
-    const reply = session.answer({ type: 'explain', question: { about: 'leader' } });
+    const frame = frameOf(simulator.answer({ type: 'advance', to: 1000 * ms }));
+    const reply = simulator.answer({ type: 'explain', question: { about: 'leader' } });
     if (frame.violation || reply.type !== 'explained') break;
 
     const { verdict, reasons } = reply.answer;
     moments.push([textOf(summaryOf(frame, {})), [verdict, ...reasons.map(({ text }) => text)].join('\n')]);
-    if (ms > 1000 && below(3) === 0) session.answer({ type: 'act', action: randomAction(frame, below) });
+    if (ms > 1000 && below(3) === 0) simulator.answer({ type: 'act', action: randomAction(frame, below) });
   }
   return moments;
 }
@@ -108,14 +108,14 @@ test.for([
     scenario: { replicas: 5, network: { latency_ms: [20, 20] }, raft: { election_timeout_ms: [150, 150] } },
   },
 ])('both know that $inSummary', ({ inSummary, inWhy, scenario }) => {
-  const session = new Session(load, () => 0);
-  session.answer({ type: 'open', text: JSON.stringify({ ...scenario, seed: 1 }) });
+  const simulator = new Simulator(load, () => 0);
+  simulator.answer({ type: 'open', text: JSON.stringify({ ...scenario, seed: 1 }) });
   const summaryAt = (ms: number) =>
-    textOf(summaryOf(frameOf(session.answer({ type: 'advance', to: 1000 * ms })), {}));
+    textOf(summaryOf(frameOf(simulator.answer({ type: 'advance', to: 1000 * ms })), {}));
 
   expect(summaryAt(250)).not.toContain(inSummary);
   expect(summaryAt(6000)).toContain(inSummary);
-  expect(JSON.stringify(session.answer({ type: 'explain', question: { about: 'leader' } }))).toMatch(inWhy);
+  expect(JSON.stringify(simulator.answer({ type: 'explain', question: { about: 'leader' } }))).toMatch(inWhy);
 });
 
 const at = (at_ms: number, fault: string, replica: string) => ({ at_ms, do: fault, replica });
@@ -130,16 +130,16 @@ test.for<[string, boolean, object[]]>([
   ],
   ['with lost votes', false, [at(100, 'crash', 'S1'), { at_ms: 100, do: 'tune', network: { loss: 0.9 } }]],
 ])('timeouts are blamed for failed elections %s: %s', ([, isBlamed, faults]) => {
-  const session = new Session(load, () => 0);
+  const simulator = new Simulator(load, () => 0);
   const scenario = {
     ...newRun('Equal timeouts', [20, 20]),
     replicas: 3,
     raft: { election_timeout_ms: [150, 150] },
     actions: [at(1, 'time_out', 'S1'), ...faults],
   };
-  session.answer({ type: 'open', text: JSON.stringify(scenario) });
+  simulator.answer({ type: 'open', text: JSON.stringify(scenario) });
 
-  const frame = frameOf(session.answer({ type: 'advance', to: 2_910_000 }));
+  const frame = frameOf(simulator.answer({ type: 'advance', to: 2_910_000 }));
   expect(frame.situation?.canElect).toBe(true);
   expect(textOf(summaryOf(frame, {})).includes('keep failing')).toBe(isBlamed);
 });
@@ -155,14 +155,14 @@ const cutBetween = (at_ms: number, one: string, other: string) => ({
 
 /** The frame at 2 s of a run that S1 leads at first. */
 function frameAfter(actions: object[], settings: object = {}) {
-  const session = new Session(load, () => 0);
+  const simulator = new Simulator(load, () => 0);
   const scenario = {
     ...newRun('Cause', [10, 10]),
     ...settings,
     actions: [at(20, 'time_out', 'S1'), ...actions],
   };
-  session.answer({ type: 'open', text: JSON.stringify(scenario) });
-  return frameOf(session.answer({ type: 'advance', to: 2_000_000 }));
+  simulator.answer({ type: 'open', text: JSON.stringify(scenario) });
+  return frameOf(simulator.answer({ type: 'advance', to: 2_000_000 }));
 }
 
 test.for<[string, object[], object?]>([

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import cards from '../../../../crate/scenarios/gallery/cards.json';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import { cutsAt, sceneAt } from '../../../src/panels/gallery/entries';
 import { ringThumbnail, tableThumbnail } from '../../../src/panels/thumbnail';
 import type { Drawing, Shape } from '../../../src/stage/draw/shapes';
@@ -32,22 +32,22 @@ function followers(count: number) {
 }
 
 test.each([1, 2, 3])('a preview shows what the run showed at that moment, with seed %i', (seed) => {
-  const session = new Session(
+  const simulator = new Simulator(
     () => instance,
     () => 0,
   );
-  session.answer({ type: 'open', text: busy(seed) });
-  const look = () => frameOf(session.answer({ type: 'watch', watch: { trays: { count: 3 } } }));
+  simulator.answer({ type: 'open', text: busy(seed) });
+  const look = () => frameOf(simulator.answer({ type: 'watch', watch: { trays: { count: 3 } } }));
 
   const moments = [1000, 20_000, 60_000].map((to) => {
-    while (look().now < to) session.answer({ type: 'advance', to });
+    while (look().now < to) simulator.answer({ type: 'advance', to });
     const frame = look();
     return { to, drawing: ringThumbnail(sceneOf(frame, String), frame.cuts) };
   });
   expect(textsIn(moments.at(-1)!.drawing.shapes).some(({ text }) => text.startsWith('#'))).toBe(true);
 
   for (const { to, drawing } of moments) {
-    const reply = session.answer({ type: 'peek', to });
+    const reply = simulator.answer({ type: 'peek', to });
     if (reply.type !== 'glance') throw new Error(`Unexpected reply: ${reply.type}`);
     expect(ringThumbnail(sceneOf(reply.glance, String), reply.glance.cuts)).toEqual(drawing);
   }

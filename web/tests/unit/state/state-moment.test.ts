@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import type * as moment from '../../../src/state/moment';
 import type * as pasts from '../../../src/state/recording';
 import type * as run from '../../../src/state/run';
@@ -27,11 +27,11 @@ async function startPage(slow = false): Promise<Page> {
     requests: [],
   };
   let looks = 0;
-  const session = new Session(newInstance, () => (slow ? (looks += 20) : 0));
+  const simulator = new Simulator(newInstance, () => (slow ? (looks += 20) : 0));
   await page.run.start(busy(21), {
     request(body) {
       page.requests.push(body.type);
-      return Promise.resolve(session.answer(body));
+      return Promise.resolve(simulator.answer(body));
     },
   });
   page.run.pause();

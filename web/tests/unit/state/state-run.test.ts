@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import type * as notices from '../../../src/state/notices';
 import type * as run from '../../../src/state/run';
 import type * as selection from '../../../src/state/selection';
@@ -33,11 +33,11 @@ async function startPage(): Promise<Page> {
     notices: await import('../../../src/state/notices'),
     requests: [],
   };
-  const session = new Session(() => newInstance(failsAtCrashOfS3));
+  const simulator = new Simulator(() => newInstance(failsAtCrashOfS3));
   await page.run.start(busy(21, { title: 'Busy' }), {
     request(body) {
       page.requests.push(body);
-      return Promise.resolve(session.answer(body));
+      return Promise.resolve(simulator.answer(body));
     },
   });
   return page;

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import violating from '../../../../crate/scenarios/rules/vote-once-per-term.json?raw';
 import { FLIGHT } from '../../../src/engine/protocol';
 import type { Action, Frame, Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import {
   failsAtCrashOfS3,
   type Sabotage,
@@ -16,7 +16,7 @@ import { frameOf } from '../replies';
 const newInstance = await watchedCore();
 
 interface Setup {
-  session: Session;
+  simulator: Simulator;
   instances: WatchedInstance[];
   frame(request: Request): Frame;
   core(): WatchedCore;
@@ -24,17 +24,17 @@ interface Setup {
 
 function setUp(text: string, clock = () => 0, sabotage: Sabotage = failsAtCrashOfS3): Setup {
   const instances: WatchedInstance[] = [];
-  const session = new Session(() => {
+  const simulator = new Simulator(() => {
     const instance = newInstance(sabotage);
     instances.push(instance);
     return instance;
   }, clock);
-  session.answer({ type: 'open', text });
+  simulator.answer({ type: 'open', text });
   return {
-    session,
+    simulator,
     instances,
     core: () => instances.at(-1)!.cores.at(-1)!,
-    frame: (request) => frameOf(session.answer(request)),
+    frame: (request) => frameOf(simulator.answer(request)),
   };
 }
 
@@ -47,16 +47,16 @@ const scriptOf = (core: WatchedCore): string[] =>
 
 describe('opening', () => {
   test('processes nothing yet', () => {
-    const { session } = setUp(later(5));
-    const reply = session.answer({ type: 'restart' });
+    const { simulator } = setUp(later(5));
+    const reply = simulator.answer({ type: 'restart' });
     expect(reply).toMatchObject({ type: 'opened', frame: { now: 0, next: 5, counters: { processed: 0 } } });
   });
 
   test('a refused file says where, and leaves the run as it was', () => {
-    const { session, frame, core } = setUp(later(5));
+    const { simulator, frame, core } = setUp(later(5));
     const before = core();
     frame({ type: 'advance', to: 3 });
-    expect(session.answer({ type: 'open', text: '{' })).toMatchObject({
+    expect(simulator.answer({ type: 'open', text: '{' })).toMatchObject({
       type: 'refused',
       why: { place: 'line 1, column 1' },
     });
@@ -65,39 +65,39 @@ describe('opening', () => {
   });
 
   test('frees the previous run', () => {
-    const { session, core } = setUp(busy());
+    const { simulator, core } = setUp(busy());
     const before = core();
-    session.answer({ type: 'open', text: busy(2) });
+    simulator.answer({ type: 'open', text: busy(2) });
     expect(before.freed).toBe(true);
     expect(core().freed).toBe(false);
   });
 
   test('a restart keeps the seed unless it is given another, and drops the actions', () => {
-    const { session, core } = setUp(busy(31));
-    session.answer({ type: 'act', action: crash });
-    expect(session.answer({ type: 'restart' })).toMatchObject({ settings: { seed: 31 } });
+    const { simulator, core } = setUp(busy(31));
+    simulator.answer({ type: 'act', action: crash });
+    expect(simulator.answer({ type: 'restart' })).toMatchObject({ settings: { seed: 31 } });
     expect(scriptOf(core())).toEqual([]);
-    expect(session.answer({ type: 'restart', seed: 32 })).toMatchObject({ settings: { seed: 32 } });
-    expect(session.answer({ type: 'restart' })).toMatchObject({ settings: { seed: 32 } });
+    expect(simulator.answer({ type: 'restart', seed: 32 })).toMatchObject({ settings: { seed: 32 } });
+    expect(simulator.answer({ type: 'restart' })).toMatchObject({ settings: { seed: 32 } });
   });
 
   test('restores a run from actions and a time', () => {
-    const { session, frame } = setUp(busy(8));
+    const { simulator, frame } = setUp(busy(8));
     frame({ type: 'advance', to: 500 });
-    const acted = session.answer({ type: 'act', action: crash });
+    const acted = simulator.answer({ type: 'act', action: crash });
     const at = acted.type === 'acted' ? acted.at : NaN;
     const there = frame({ type: 'advance', to: 900 });
     const text = busy(8);
-    const again = session.answer({ type: 'open', text, actions: [{ at, action: crash }], to: 900 });
+    const again = simulator.answer({ type: 'open', text, actions: [{ at, action: crash }], to: 900 });
     expect(frameOf(again)).toMatchObject({ now: 900, hash: there.hash });
   });
 
   test('refuses other requests until a file is open', () => {
-    const session = new Session(newInstance);
+    const simulator = new Simulator(newInstance);
     const refused = { type: 'refused', why: { place: 'scenario', message: 'none is open yet' } };
-    expect(session.answer({ type: 'step' })).toEqual(refused);
-    expect(session.answer({ type: 'watch', watch: {} })).toEqual(refused);
-    expect(session.answer({ type: 'seed' })).toEqual({ type: 'seed', seed: expect.any(Number) as number });
+    expect(simulator.answer({ type: 'step' })).toEqual(refused);
+    expect(simulator.answer({ type: 'watch', watch: {} })).toEqual(refused);
+    expect(simulator.answer({ type: 'seed' })).toEqual({ type: 'seed', seed: expect.any(Number) as number });
   });
 });
 
@@ -109,15 +109,15 @@ describe('advancing', () => {
   });
 
   test('a held run stops at its limit', () => {
-    const { session, frame } = setUp(quiet([], { seed: 3 }));
-    session.answer({ type: 'hold', hold: { seed: 3, last: 400 } });
+    const { simulator, frame } = setUp(quiet([], { seed: 3 }));
+    simulator.answer({ type: 'hold', hold: { seed: 3, last: 400 } });
     expect(frame({ type: 'restart' })).toMatchObject({ next: 1e6 });
     expect(frame({ type: 'restart', seed: 3 })).toMatchObject({ next: 400 });
   });
 
   test('an action after a local advance runs at the time that the page shows', () => {
-    const { session, core } = setUp(later(50));
-    const body = session.handle({ type: 'act', action: crash }, 30);
+    const { simulator, core } = setUp(later(50));
+    const body = simulator.handle({ type: 'act', action: crash }, 30);
     expect(body).toMatchObject({ type: 'acted', at: 30 });
     expect(core().calls).toEqual(['30 act']);
   });
@@ -156,16 +156,16 @@ describe('advancing', () => {
 
 describe('acting', () => {
   test('an action shows at once, and two of them never share a time', () => {
-    const { session, core } = setUp(quiet());
-    expect(session.answer({ type: 'act', action: crash })).toMatchObject({ type: 'acted', at: 0 });
-    expect(session.answer({ type: 'act', action: crash })).toMatchObject({ type: 'acted', at: 1 });
+    const { simulator, core } = setUp(quiet());
+    expect(simulator.answer({ type: 'act', action: crash })).toMatchObject({ type: 'acted', at: 0 });
+    expect(simulator.answer({ type: 'act', action: crash })).toMatchObject({ type: 'acted', at: 1 });
     expect(core().calls.length).toBe(2);
   });
 
   test('a message is delivered by hand while the run is paused', () => {
-    const { session, frame } = setUp(quiet([ELECTION]));
+    const { simulator, frame } = setUp(quiet([ELECTION]));
     frame({ type: 'advance', to: 10 });
-    const reply = session.answer({ type: 'act', action: { do: 'deliver', message: 2 } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'deliver', message: 2 } });
     const { flights, now } = frameOf(reply);
     // Message 3 is the answer.
     expect(flights.filter((_, nth) => nth % FLIGHT.STRIDE === FLIGHT.ID)).toEqual(Float64Array.of(1, 3));
@@ -173,17 +173,17 @@ describe('acting', () => {
   });
 
   test('a refused action is not recorded', () => {
-    const { session, core } = setUp(busy());
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'X' } });
+    const { simulator, core } = setUp(busy());
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'X' } });
     expect(reply).toMatchObject({ type: 'refused', why: { place: 'action.replica' } });
     expect(scriptOf(core())).toEqual([]);
   });
 
   test('a run that is over refuses actions, and its time stands still', () => {
-    const { session, frame } = setUp(quiet([ELECTION], FEW_PACKETS));
+    const { simulator, frame } = setUp(quiet([ELECTION], FEW_PACKETS));
     const last = frame({ type: 'advance', to: 200 });
     expect(last).toMatchObject({ now: 100, over: true, next: 100 });
-    expect(session.answer({ type: 'act', action: crash })).toMatchObject({
+    expect(simulator.answer({ type: 'act', action: crash })).toMatchObject({
       type: 'refused',
       why: { place: 'run' },
     });
@@ -191,9 +191,9 @@ describe('acting', () => {
   });
 
   test('a delivered message can no longer be acted on', () => {
-    const { session, frame } = setUp(quiet([ELECTION]));
+    const { simulator, frame } = setUp(quiet([ELECTION]));
     frame({ type: 'advance', to: 100 });
-    const reply = session.answer({ type: 'act', action: { do: 'drop', message: 1 } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'drop', message: 1 } });
     expect(reply).toEqual({
       type: 'refused',
       why: { place: 'message', message: 'it is no longer in flight' },
@@ -201,9 +201,9 @@ describe('acting', () => {
   });
 
   test('settings come with a frame in which an action of the script ran', () => {
-    const { session } = setUp(quiet([{ ...ELECTION, at: 5 }]));
-    expect(session.answer({ type: 'advance', to: 5 })).toHaveProperty('settings');
-    expect(session.answer({ type: 'advance', to: 105 })).not.toHaveProperty('settings');
+    const { simulator } = setUp(quiet([{ ...ELECTION, at: 5 }]));
+    expect(simulator.answer({ type: 'advance', to: 5 })).toHaveProperty('settings');
+    expect(simulator.answer({ type: 'advance', to: 105 })).not.toHaveProperty('settings');
   });
 });
 
@@ -261,16 +261,16 @@ describe('going to a moment', () => {
   });
 
   test('the recording keeps later actions', () => {
-    const { session, frame, core } = acted();
+    const { simulator, frame, core } = acted();
     frame({ type: 'go', to: 100 });
     expect(scriptOf(core())).toEqual(['crash', 'isolate']);
-    expect(session.answer({ type: 'export' })).toHaveProperty('text', expect.stringContaining('isolate'));
+    expect(simulator.answer({ type: 'export' })).toHaveProperty('text', expect.stringContaining('isolate'));
   });
 
   test('a new action moves later actions to another branch, and both branches share the earlier ones', () => {
-    const { session, frame, core } = acted();
+    const { simulator, frame, core } = acted();
     frame({ type: 'go', to: 400 });
-    expect(session.answer({ type: 'act', action: { do: 'restart', replica: 'S2' } })).toMatchObject({
+    expect(simulator.answer({ type: 'act', action: { do: 'restart', replica: 'S2' } })).toMatchObject({
       type: 'acted',
     });
     frame({ type: 'go', to: 0 });
@@ -278,9 +278,9 @@ describe('going to a moment', () => {
   });
 
   test('a refused action leaves the future as it was', () => {
-    const { session, frame, core } = acted();
+    const { simulator, frame, core } = acted();
     frame({ type: 'go', to: 100 });
-    expect(session.answer({ type: 'act', action: { do: 'drop', message: 999 } })).toMatchObject({
+    expect(simulator.answer({ type: 'act', action: { do: 'drop', message: 999 } })).toMatchObject({
       type: 'refused',
     });
     expect(scriptOf(core())).toEqual(['crash', 'isolate']);
@@ -297,30 +297,30 @@ describe('going to a moment', () => {
   });
 
   test('a failure after seeking restores the run with its future', () => {
-    const { session, frame, core } = setUp(busy(6));
+    const { simulator, frame, core } = setUp(busy(6));
     frame({ type: 'advance', to: 300 });
-    session.answer({ type: 'act', action: isolate });
+    simulator.answer({ type: 'act', action: isolate });
     frame({ type: 'go', to: 200 });
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
     expect(reply).toMatchObject({ type: 'restored', frame: { now: 200 } });
     expect(scriptOf(core())).toEqual(['isolate']);
   });
 });
 
 test('"Why?" is answered by the core', () => {
-  const { session, frame } = setUp(quiet([ELECTION]));
+  const { simulator, frame } = setUp(quiet([ELECTION]));
   frame({ type: 'advance', to: 200 });
-  expect(session.answer({ type: 'explain', question: { about: 'leader' } })).toMatchObject({
+  expect(simulator.answer({ type: 'explain', question: { about: 'leader' } })).toMatchObject({
     answer: { verdict: expect.stringContaining('S1') as string },
   });
 });
 
 describe('the past', () => {
   test('has the client history and the faults so far', () => {
-    const { session, frame } = setUp(quiet());
+    const { simulator, frame } = setUp(quiet());
     frame({ type: 'advance', to: 7 });
-    session.answer({ type: 'act', action: crash });
-    expect(session.answer({ type: 'past' })).toMatchObject({
+    simulator.answer({ type: 'act', action: crash });
+    expect(simulator.answer({ type: 'past' })).toMatchObject({
       type: 'past',
       past: { at: 7, faults: [{ replica: 'S2' }], report: { verdict: 'linearizable' } },
     });
@@ -329,11 +329,11 @@ describe('the past', () => {
 
 describe('a failure of the core', () => {
   test('restores the run to before the request, in a new instance', () => {
-    const { session, frame, instances } = setUp(busy(6));
+    const { simulator, frame, instances } = setUp(busy(6));
     frame({ type: 'advance', to: 400 });
-    session.answer({ type: 'act', action: crash });
+    simulator.answer({ type: 'act', action: crash });
     const before = frame({ type: 'advance', to: 800 });
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
     expect(reply).toMatchObject({ type: 'restored', frame: { now: 800, hash: before.hash } });
     expect(reply).toHaveProperty('text', expect.stringContaining('unreachable'));
     expect(instances.length).toBe(2);
@@ -341,9 +341,9 @@ describe('a failure of the core', () => {
   });
 
   test('restores the run between two simultaneous events', () => {
-    const { session, frame } = setUp(quiet([ELECTION]));
+    const { simulator, frame } = setUp(quiet([ELECTION]));
     frame({ type: 'step' });
-    const reply = session.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
+    const reply = simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S3' } });
     expect(reply).toMatchObject({
       type: 'restored',
       frame: { now: 100, next: 100, counters: { processed: 2 } },
@@ -351,27 +351,27 @@ describe('a failure of the core', () => {
   });
 
   test('the replay stops before an event that always fails', () => {
-    const { session, frame } = setUp(later(500), undefined, (method) => {
+    const { simulator, frame } = setUp(later(500), undefined, (method) => {
       if (method === 'act') throw new Error('unreachable');
     });
     const shown = frame({ type: 'advance', to: 450 });
-    const reply = session.answer({ type: 'advance', to: 600 });
+    const reply = simulator.answer({ type: 'advance', to: 600 });
     expect(reply).toMatchObject({ type: 'restored', frame: { now: shown.now, hash: shown.hash } });
   });
 
   test('caused by a watch leaves the run in place, with the previous watch', () => {
-    const { session, frame } = setUp(busy(6), undefined, (method) => {
+    const { simulator, frame } = setUp(busy(6), undefined, (method) => {
       if (method === 'replica') throw new Error('unreachable');
     });
     const { hash } = frame({ type: 'advance', to: 450 });
-    const reply = session.answer({ type: 'watch', watch: { replica: 'S1' } });
+    const reply = simulator.answer({ type: 'watch', watch: { replica: 'S1' } });
     expect(reply).toMatchObject({ type: 'restored', frame: { now: 450, hash } });
     expect(frame({ type: 'advance', to: 100 })).not.toHaveProperty('replica');
   });
 
   test('while opening a file leaves no half-open run', () => {
     let broken = true;
-    const session = new Session(() => {
+    const simulator = new Simulator(() => {
       const instance = newInstance();
       if (broken) {
         instance.open = () => {
@@ -382,7 +382,7 @@ describe('a failure of the core', () => {
     });
     broken = false;
     const text = busy();
-    expect(session.answer({ type: 'open', text })).toMatchObject({ type: 'refused' });
-    expect(session.answer({ type: 'open', text })).toMatchObject({ type: 'opened' });
+    expect(simulator.answer({ type: 'open', text })).toMatchObject({ type: 'refused' });
+    expect(simulator.answer({ type: 'open', text })).toMatchObject({ type: 'opened' });
   });
 });

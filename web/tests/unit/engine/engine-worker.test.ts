@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { Client } from '../../../src/engine/client';
+import { EngineWorker } from '../../../src/engine/engine-worker';
 import type { Frame, Request } from '../../../src/engine/protocol';
-import { Session } from '../../../src/engine/session';
+import { Simulator } from '../../../src/engine/simulator';
 import type { Answer, Call, Port } from '../../../src/workers/remote';
 import { watchedCore } from '../real-core';
 import { busy, ELECTION, LOSSY, quiet } from '../small-scenarios';
@@ -12,7 +12,7 @@ const newInstance = await watchedCore();
 class FakePort implements Port {
   terminated = false;
   readonly inbox: Call[] = [];
-  readonly #session = new Session(newInstance, () => 0);
+  readonly #simulator = new Simulator(newInstance, () => 0);
   /** Requests of this type are never answered. */
   deafTo: Request['type'] | null = null;
   readonly say: (answer: Answer) => void;
@@ -31,7 +31,7 @@ class FakePort implements Port {
       const [request, now] = call.args as [Request?, number?];
       if (request?.type === this.deafTo) return;
       this.inbox.shift();
-      this.say({ result: request && this.#session.handle(request, now) });
+      this.say({ result: request && this.#simulator.handle(request, now) });
     }
   }
   /** Dies, and lets the client start the next worker. */
@@ -49,15 +49,15 @@ beforeEach(() => {
 });
 afterEach(() => vi.useRealTimers());
 
-function connect(): Client {
-  return new Client((hear) => {
+function connect(): EngineWorker {
+  return new EngineWorker((hear) => {
     const port = new FakePort(hear);
     ports.push(port);
     return port;
   });
 }
 
-async function ask(client: Client, body: Request): Promise<Frame> {
+async function ask(client: EngineWorker, body: Request): Promise<Frame> {
   const answer = client.request(body);
   ports.at(-1)!.work();
   const got = await answer;
@@ -65,7 +65,7 @@ async function ask(client: Client, body: Request): Promise<Frame> {
   return got.frame;
 }
 
-async function opened(): Promise<Client> {
+async function opened(): Promise<EngineWorker> {
   const client = connect();
   await ask(client, { type: 'open', text: busy(12) });
   return client;

@@ -20,10 +20,10 @@ interface Recording {
 /**
  * The page's end of the worker: posts requests and resolves each with its reply. Replies come in order.
  *
- * If the worker dies or hangs, nothing is lost. The client keeps the recording, so a new worker can open the same
+ * If the worker dies or hangs, nothing is lost. This class keeps the recording, so a new worker can open the same
  * scenario, repeat the actions and run to the time of the last frame.
  */
-export class Client {
+export class EngineWorker {
   readonly #connect: Connect;
   #worker: Remote<EngineCalls>;
   /** Requests that have no reply yet. */

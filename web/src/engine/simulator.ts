@@ -52,7 +52,7 @@ interface Run {
  * failed. Then its instance is thrown away, and a new one replays scenario, seed and actions, which determine the
  * whole run, to the moment before the request.
  */
-export class Session {
+export class Simulator {
   readonly #cargo = new CargoReader();
   readonly #load: () => Instance;
   readonly #clock: () => number;
