@@ -8,6 +8,12 @@ export const LAYERS = [
   ...['lessons', 'search', 'teach', 'app', 'embed', 'essay', 'main'],
 ];
 
+/** The folders of `src/stage`, as in its README. Each may import those before it. */
+const STAGE_FOLDERS = [
+  ...['layout', 'draw', 'scene', 'figure', 'replicas', 'network', 'messages', 'labels'],
+  ...['painter', 'input', 'view', 'export', 'steps', 'guide'],
+];
+
 /** The folders of `debugger`, as in its own map, each with the highest of the playground's layers that it may import. */
 const DEBUGGER_LAYERS = {
   core: 'engine',
@@ -36,7 +42,7 @@ const ALSO_FORBIDDEN = { state: ['share'], stage: ['share'], panels: ['stage'], 
 
 /** These files of the stage only draw plain data. Panels may use them for thumbnails. */
 const DRAWING =
-  /^src\/stage\/(scene\/.*|draw\/(shapes|svg)|replicas\/frame-scene|layout\/geometry|network\/partition)$/;
+  /^src\/stage\/(scene\/.*|draw\/(shapes|svg)|replicas\/frame-scene|layout\/(geometry|layout|partition|trays))$/;
 
 /** Files whose layer is not their folder, without their extensions. */
 const LAYER_OF_FILE = { adopt: 'ui', later: 'ui', tokens: 'ui', 'forced-colors': 'ui', zoomed: 'ui' };
@@ -81,6 +87,15 @@ function checkImports(context, mistakeIn) {
   };
 }
 
+function mistakeWithinStage(file, path) {
+  const [own, imported] = [file, path].map((one) => one.split('/')[2]);
+
+  const unknown = [own, imported].find((folder) => !STAGE_FOLDERS.includes(folder));
+  if (unknown) return `Add stage/${unknown} to build/config/lint-rules.mjs and to the stage's README.`;
+
+  return above(own, STAGE_FOLDERS).includes(imported) && `stage/${own} must not import stage/${imported}.`;
+}
+
 /** Dependencies point one way. */
 const layers = {
   create(context) {
@@ -95,6 +110,8 @@ const layers = {
       if (layer === 'panels' && DRAWING.test(path)) return false;
 
       const imported = layerOf(path);
+      if (layer === 'stage' && imported === 'stage') return mistakeWithinStage(fileOf(context), path);
+
       return forbidden.includes(imported) && `${layer} must not import ${imported}.`;
     });
   },

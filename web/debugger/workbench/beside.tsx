@@ -2,7 +2,7 @@
 import { adopt } from '../../src/adopt';
 import { isTimer } from '../../src/engine/playback/variables';
 import { variablesAt } from '../../src/engine/playback/views';
-import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/draw/label-places';
+import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/labels/label-places';
 import { layOutLabels, outlinesOf, trayOutlines } from '../../src/stage/layout/label-layout';
 import { placedLabels, stageLayout } from '../../src/stage/view/stage-view';
 import { changedFrame } from '../../src/state/paced-frame';

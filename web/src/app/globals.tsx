@@ -7,7 +7,7 @@ import { openDialog, openPlace, PLACES, placeTitle } from '../ui/dialogs';
 import { DropArea } from '../panels/drop-area';
 import { onDemand } from '../ui/on-demand';
 import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
-import { ViewSwitch } from '../stage/input/view-switch';
+import { ViewSwitch } from '../stage/view/view-switch';
 import { isStoredByNewerVersion } from '../state/storage';
 import { notify } from '../state/notices';
 import { activityOnStage, learning } from '../state/learning';

@@ -11,7 +11,7 @@ import { focusRequestField, hasToolbarField, shown, togglePanel, workbench } fro
 import { arrange, boxOfMessage } from '../stage/messages/arrangement';
 import { clamp, type Box, type Layout, type Point } from '../stage/layout/geometry';
 import { centerOf, trayOutlines } from '../stage/layout/label-layout';
-import { sizesOf } from '../stage/scene/trays';
+import { sizesOf } from '../stage/layout/trays';
 import { placedLabels, stageLayout, stageMoment } from '../stage/view/stage-view';
 import { openMenu, tool } from '../stage/input/tool';
 import { embedded } from '../state/storage';

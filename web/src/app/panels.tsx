@@ -19,7 +19,7 @@ import {
   type SidePanel,
   presenting,
 } from '../panels/view';
-import { showOnly, stageChoice } from '../stage/view/layers';
+import { showOnly, stageChoice } from '../stage/labels/layers';
 import { can, narration, onceRunning } from '../state/run';
 import { canEditRegions, regionEditor } from '../state/region-editor';
 import { hasRunControls } from '../state/run-controls';

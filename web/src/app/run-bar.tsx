@@ -23,7 +23,7 @@ import { openCompare } from '../panels/compare/load';
 import { title } from '../panels/open-text';
 import { openStageLogs } from '../puzzles/open';
 import { mayHaveProgress } from '../site/position';
-import { markersItem, tableItem, ViewSwitch } from '../stage/input/view-switch';
+import { markersItem, tableItem, ViewSwitch } from '../stage/view/view-switch';
 import { redo, undo } from '../state/moment';
 import { importOrNotify } from '../state/parts';
 import { can } from '../state/run';

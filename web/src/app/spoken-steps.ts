@@ -6,7 +6,7 @@ import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
 import { announce, announcesSteps } from '../panels/announcer';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
-import { textOf, withPeriod } from '../stage/guide/sentence';
+import { textOf, withPeriod } from '../stage/steps/sentence';
 import { isSummary, type Step } from '../stage/steps/step';
 import { inquire } from '../state/find';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';

@@ -24,15 +24,15 @@ import {
 import { entryText, REPLICA, type EntryView, type Frame } from '../engine/protocol';
 import { Announcer } from '../panels/announcer';
 import { clusterStatus } from '../stage/guide/narration';
-import { comparedStores, newestOf } from '../stage/draw/store-cards';
+import { comparedStores, newestOf } from '../stage/labels/store-cards';
 import { cardSentences } from '../stage/view/cards';
-import { standing } from '../stage/input/entry-tip';
+import { standing } from '../stage/view/entry-tip';
 import { inDueOrder } from '../stage/input/message-lines';
 import { sentenceOf } from '../stage/messages/message-names';
 import { networkOf, networkSentences } from '../stage/network/network';
 import { linksText, regionOf, timerText } from '../stage/replicas/replica-words';
 import { shownNotes } from '../stage/view/shown-facts';
-import { REBUILDING } from '../stage/draw/cards';
+import { REBUILDING } from '../stage/labels/cards';
 import { entry, stepBack } from '../state/moment';
 import { changedFrame } from '../state/paced-frame';
 import { memberOf, type Member } from '../state/roles';

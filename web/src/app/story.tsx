@@ -7,7 +7,7 @@ import { isDown, replicaName, rowsOf } from '../engine/packed';
 import type { Frame } from '../engine/protocol';
 import { openDialog } from '../ui/dialogs';
 import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
-import { textOf, type Sentence } from '../stage/guide/sentence';
+import { textOf, type Sentence } from '../stage/steps/sentence';
 import { importOrNotify } from '../state/parts';
 import { act, actions, frame, play, playing, runsSeen, transport } from '../state/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';

@@ -1,5 +1,5 @@
 /** What the stage shows in a bundled tour. */
-import type { StageChoice } from '../stage/view/layers';
+import type { StageChoice } from '../stage/labels/layers';
 import { scenarios } from '../state/scenario-list';
 
 /** The paper's Figure 7 is about the logs alone, and gives its leader no letter. */

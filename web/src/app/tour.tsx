@@ -6,7 +6,7 @@ import { openAtStart } from '../panels/gallery/open-at-start';
 import { storyOf } from '../panels/gallery/real-bugs';
 import { title } from '../panels/open-text';
 import { presenting } from '../panels/view';
-import { showOnly } from '../stage/view/layers';
+import { showOnly } from '../stage/labels/layers';
 import { importOrNotify } from '../state/parts';
 import { scenarioText } from '../state/run';
 import { hasLeftStory } from '../state/story';

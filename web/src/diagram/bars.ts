@@ -1,6 +1,6 @@
 /** The bars on each replica's line: its role and term over time, and its waits for the disk. */
 import { SPAN, STATE, WAIT } from '../engine/diagram-protocol';
-import { hueOf, HUES, type Palette } from '../stage/painter/palette';
+import { hueOf, HUES, type Palette } from '../stage/draw/palette';
 import { xOf } from '../panels/history/span';
 import { LETTER, type Drawing } from './draw';
 import { spanAt, type Viewport } from './lines';

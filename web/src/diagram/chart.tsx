@@ -8,7 +8,7 @@ import { goTo } from '../state/moment';
 import { frame, playback, playing, settings, shownName } from '../state/run';
 import { pointedMessage } from '../stage/input/hit';
 import { hovered, selected, type Hover } from '../state/selection';
-import { palette, watchPalette } from '../stage/painter/palette';
+import { palette, watchPalette } from '../stage/draw/palette';
 import { regionOf } from '../stage/replicas/replica-words';
 import { Gestures } from '../panels/history/gestures';
 import { panned, timeAt, zoomed } from '../panels/history/span';

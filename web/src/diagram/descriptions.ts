@@ -2,7 +2,7 @@
 import { ARROW, OPERATION, SHADE, SPAN, STATE, WAIT, type Stretch } from '../engine/diagram-protocol';
 import { addressName } from '../engine/packed';
 import { FLIGHT, isClients, KIND } from '../engine/protocol';
-import { FAMILIES, MESSAGE_KINDS } from '../stage/messages/message-kinds';
+import { FAMILIES, MESSAGE_KINDS } from '../stage/scene/message-kinds';
 import { nameOf } from '../stage/messages/message-names';
 import { count, duration, ms, plural, withFreezes } from '../ui/format';
 import type { CellAt } from './lines';

@@ -1,7 +1,7 @@
 /** Draws a time range of the run: partitions, bars, arrows or message counts, and the current time. */
 import { ARROW, CELLS, SHADE } from '../engine/diagram-protocol';
-import { FAMILIES, isReply, lookOf } from '../stage/messages/message-kinds';
-import type { Palette } from '../stage/painter/palette';
+import { FAMILIES, isReply, lookOf } from '../stage/scene/message-kinds';
+import type { Palette } from '../stage/draw/palette';
 import { cutText } from '../panels/history/bands';
 import { ticks, xOf } from '../panels/history/span';
 import { barsSeen, drawBars, drawWords } from './bars';

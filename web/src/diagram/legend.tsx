@@ -3,7 +3,7 @@ import { ARROW } from '../engine/diagram-protocol';
 import { KIND } from '../engine/protocol';
 import { grouped, termFill, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
-import { INKS, lookOf, type Look, type Sign } from '../stage/messages/message-kinds';
+import { INKS, lookOf, type Look, type Sign } from '../stage/scene/message-kinds';
 import { layerShapes, layersOf } from '../stage/messages/signs';
 import { stretch } from '../state/diagram';
 import { scaleOf, SQUARE } from './signs';

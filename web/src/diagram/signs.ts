@@ -1,7 +1,7 @@
 /** Draws the stage's signs of messages, a little smaller. */
 import { KIND } from '../engine/protocol';
-import { lookOf, type Sign } from '../stage/messages/message-kinds';
-import type { Palette } from '../stage/painter/palette';
+import { lookOf, type Sign } from '../stage/scene/message-kinds';
+import type { Palette } from '../stage/draw/palette';
 import { layersOf } from '../stage/messages/signs';
 import type { Pen, Style } from './pen';
 

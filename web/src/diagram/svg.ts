@@ -1,6 +1,6 @@
 /** Exports the visible part of the diagram as SVG, always in the light theme. */
 import { escaped } from '../engine/xml';
-import { readPalette, type Palette } from '../stage/painter/palette';
+import { readPalette, type Palette } from '../stage/draw/palette';
 import { regionOf } from '../stage/replicas/replica-words';
 import { settings, shownName } from '../state/run';
 import { title } from '../panels/open-text';

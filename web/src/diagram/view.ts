@@ -7,7 +7,7 @@ import { CLIENT_BASE } from '../engine/protocol';
 import { opening, stretch, type Wanted } from '../state/diagram';
 import { frame, playback, runsSeen, settings } from '../state/run';
 import { hovered } from '../state/selection';
-import { palette } from '../stage/painter/palette';
+import { palette } from '../stage/draw/palette';
 import { panned, showing, whole, within, zoomed, type Span } from '../panels/history/span';
 import { clients, slowFrame, replicas } from '../state/paced-frame';
 import type { Drawing, Marks } from './draw';

@@ -3,7 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import { render } from 'preact';
 import { adopt } from '../adopt';
 import { Toolbar } from '../app/toolbar';
-import { ViewSwitch } from '../stage/input/view-switch';
+import { ViewSwitch } from '../stage/view/view-switch';
 import { openDialog } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
 import { LEAST_RING_HEIGHT, leastTableHeight } from './least-height';

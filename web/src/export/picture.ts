@@ -1,5 +1,5 @@
 /** Saves the stage as SVG, or as a PNG that the browser renders from it. */
-import { palette, type Palette } from '../stage/painter/palette';
+import { palette, type Palette } from '../stage/draw/palette';
 import { TYPEFACE } from '../stage/painter/add-typeface';
 import { StageDrawing, type StageFile } from '../stage/export/stage-file';
 import { typefaceFile } from '../stage/view/stage-view';

@@ -1,12 +1,12 @@
 /** The stage's scene at rest, for a room that is smaller than any stage. No text is scaled down; detail is left out. */
 import { grouped, type Drawing, type Shape } from '../stage/draw/shapes';
 import { between, clamp, type Layout } from '../stage/layout/geometry';
-import { isBlocked, ringOrder } from '../stage/network/partition';
-import { layoutOf, spotAt } from '../stage/scene/layout';
+import { isBlocked, ringOrder } from '../stage/layout/partition';
+import { layoutOf, spotAt } from '../stage/layout/layout';
 import { restingShapes } from '../stage/scene/resting';
 import { WORDS, type Scene } from '../stage/scene/scene';
 import { centered, LEAST_FONT, termText } from '../stage/scene/tile';
-import { rowSizes, stubSizes, trayReach, type Trays } from '../stage/scene/trays';
+import { rowSizes, stubSizes, trayReach, type Trays } from '../stage/layout/trays';
 import { linkShape, wallsAndLinks, wallShape } from '../stage/scene/walls';
 
 /** Bit `to` of `cuts[from]`, as in a frame. */

@@ -1,7 +1,7 @@
 /** Runs in a blank page: paints with the stage's own code, and reads the pixels. */
 import type { Box, Point } from '../../src/stage/layout/geometry';
-import { readPalette } from '../../src/stage/painter/palette';
-import type { StageMoment } from '../../src/stage/painter/picture';
+import { readPalette } from '../../src/stage/draw/palette';
+import type { StageMoment } from '../../src/stage/messages/picture';
 import { PixelBatch, stampOf } from '../../src/stage/painter/pixel-batch';
 import { SIGN_COUNT } from '../../src/stage/messages/signs';
 import { cellX, cellY, drawSprites } from '../../src/stage/painter/sprites';

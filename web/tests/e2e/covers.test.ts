@@ -5,7 +5,7 @@ import { afterEach, expect, vi } from 'vitest';
 import { arrange, boxOfMessage } from '../../src/stage/messages/arrangement';
 import { grown, type Box } from '../../src/stage/draw/shapes';
 import { boxOf, pointBox, touches } from '../../src/stage/layout/label-layout';
-import { tileBox } from '../../src/stage/scene/trays';
+import { tileBox } from '../../src/stage/layout/trays';
 import { signScale } from '../../src/stage/messages/signs';
 import { randomVisit, type SeenMoment } from '../unit/guided-stage';
 import { test } from './browser';

@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { grown } from '../../src/stage/draw/shapes';
 import { centerOf } from '../../src/stage/layout/label-layout';
-import { tileBox } from '../../src/stage/scene/trays';
+import { tileBox } from '../../src/stage/layout/trays';
 import { layOutStage } from '../../src/stage/layout/stage-layout';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';

@@ -35,7 +35,7 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
   const run = await import('../../src/state/run');
   const narration = await import('../../src/stage/guide/narration');
   const { fullSeats } = await import('../../src/stage/view/shown-facts');
-  const { textOf } = await import('../../src/stage/guide/sentence');
+  const { textOf } = await import('../../src/stage/steps/sentence');
   const { trayWindow } = await import('../../src/state/selection');
 
   trayWindow.value = { count: 4, first: undefined };

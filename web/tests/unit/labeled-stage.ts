@@ -1,15 +1,15 @@
 /** The labels that the stage gives a frame, and a check of their places that shares no code with their layout. */
 import { isLeader, replicaName } from '../../src/engine/packed';
 import type { Frame } from '../../src/engine/protocol';
-import type { FactOptions } from '../../src/stage/draw/facts';
-import { stageCards, stageLabels, wallBoxes } from '../../src/stage/draw/stage-labels';
+import type { FactOptions } from '../../src/stage/labels/facts';
+import { stageCards, stageLabels, wallBoxes } from '../../src/stage/labels/stage-labels';
 import { layOutFrame } from '../../src/stage/layout/frame-layout';
 import { controlBoxes, type Box, type StageSize } from '../../src/stage/layout/geometry';
 import { scrollbarBox } from '../../src/stage/layout/log-window';
 import { networkOf } from '../../src/stage/network/network';
 import { roleLabel, statesOf } from '../../src/stage/replicas/role-label';
 import type { Comparison } from '../../src/stage/scene/scene';
-import { trayBox } from '../../src/stage/scene/trays';
+import { trayBox } from '../../src/stage/layout/trays';
 import type { LayoutOptions } from '../../src/stage/layout/stage-layout';
 
 export function labelsOf(

@@ -1,6 +1,6 @@
 /** A film's messages as the scene's flights. */
 import { KIND } from '../../engine/protocol';
-import { inkOf } from '../../stage/messages/message-kinds';
+import { inkOf } from '../../stage/scene/message-kinds';
 import { stubOf } from '../../stage/figure/refusal';
 import type { Cargo, Flight, Tile } from '../../stage/scene/scene';
 import { watchedIn, type Figure } from '../figures/figure';

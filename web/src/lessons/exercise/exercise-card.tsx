@@ -7,7 +7,7 @@ import { Menu } from '../../ui/menu';
 import { statusOf } from '../answers/status';
 import { answerKey } from '../answers/task';
 import { presenting, room, view } from '../../panels/view';
-import { showOnly } from '../../stage/view/layers';
+import { showOnly } from '../../stage/labels/layers';
 import { findActivity } from '../../site/catalog';
 import { ActivityFrame } from '../../site/frame';
 import { CHAPTERS } from '../../state/essay';

@@ -5,7 +5,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { AskFirst } from '../../ui/fields';
 import { ActivityFrame } from '../../site/frame';
 import { lessonHides } from '../../state/limits';
-import { showOnly } from '../../stage/view/layers';
+import { showOnly } from '../../stage/labels/layers';
 import { presenting } from '../../panels/view';
 import { actions, frame, lessonScriptEnd, play, playing } from '../../state/run';
 import { visitCount, goToLesson } from '../state/resume';

@@ -17,7 +17,7 @@
  * Tests: `cargo test --test lessons` plays every lesson with four different delays between its steps, and checks
  * that it cannot be finished if any action is left out.
  */
-import type { Layer, StageChoice } from '../../stage/view/layers';
+import type { Layer, StageChoice } from '../../stage/labels/layers';
 
 export interface Lesson {
   id: string;

@@ -8,7 +8,7 @@ import {
   nextRepairStep,
   repairFocus,
   stepThroughRepair,
-} from '../../stage/input/repair-steps';
+} from '../../stage/view/repair-steps';
 import { goTo } from '../../state/moment';
 import { actions, changes, frame, pause, play, playing, runsSeen, notifyAboutMoment } from '../../state/run';
 import { playTo } from '../../state/tour';

@@ -4,7 +4,7 @@
  */
 
 import type { Box } from '../layout/geometry';
-import { hueOf } from '../painter/palette';
+import { hueOf } from './palette';
 
 /** A color of tokens.css, without the dashes. */
 export type Ink =

@@ -1,7 +1,7 @@
 /** Shows shapes as SVG: within the page, or as the text of a file. */
 
 import { h, type ComponentChildren } from 'preact';
-import { short, tag } from '../export/svg-text';
+import { short, tag } from './svg-text';
 import { BASELINE, type Drawing, type Placed, type Shape } from './shapes';
 import { textWidth } from './text';
 import { PAGE_THEME, type Theme } from './theme';

@@ -5,7 +5,7 @@ import { arrange } from '../messages/arrangement';
 import { signFor } from '../painter/crowd';
 import { grouped, type Box, type Shape } from '../draw/shapes';
 import type { Layout } from '../layout/geometry';
-import { trafficOf, type Picture, type StageMoment } from '../painter/picture';
+import { trafficOf, type Picture, type StageMoment } from '../messages/picture';
 import { shownShapes } from '../scene/flights';
 import type { Scene } from '../scene/scene';
 import { ANGLES, layerShapes, shapeOf, signScale } from '../messages/signs';

@@ -9,27 +9,27 @@
 import type { Frame } from '../../engine/protocol';
 import { settings } from '../../state/run';
 import { crossShapes, type Cross } from '../painter/drop-marks';
-import { isInFront, stageCards, stageLabels } from '../draw/stage-labels';
+import { isInFront, stageCards, stageLabels } from '../labels/stage-labels';
 import { svgGroup } from '../draw/svg';
 import { wrapped } from '../draw/text';
 import { currentTheme } from '../draw/theme';
-import { comparisonOf } from '../draw/tray-labels';
+import { comparisonOf } from '../labels/tray-labels';
 import { layOutFrame, layoutKey } from '../layout/frame-layout';
 import { sceneOf } from '../replicas/frame-scene';
 import type { Layout } from '../layout/geometry';
 import { Links } from '../network/links';
 import { exportedMoment, movingShapes } from './moving-shapes';
 import { networkOf } from '../network/network';
-import { networkMarks } from '../network/network-marks';
+import { networkMarks } from '../labels/network-marks';
 import { Nodes, svg } from '../replicas/nodes';
-import type { Palette } from '../painter/palette';
-import type { StageMoment } from '../painter/picture';
-import { markScene } from '../replicas/scene-marks';
+import type { Palette } from '../draw/palette';
+import type { StageMoment } from '../messages/picture';
+import { markScene } from '../labels/scene-marks';
 import { restingShapes } from '../scene/resting';
 import { centered } from '../scene/tile';
 import { logOptions } from '../view/shown-facts';
 import { circleName, layoutOptions, stageLayout } from '../view/stage-view';
-import { tag, written } from './svg-text';
+import { tag, written } from '../draw/svg-text';
 import '../view/stage.css';
 
 /** The height of the caption. */

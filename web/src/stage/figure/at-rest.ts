@@ -9,7 +9,7 @@ import { formsOf, restingPose, roomOf, shifted, trailObstacles } from '../scene/
 import { placeFlight, shownShapes, type ShownFlight } from '../scene/flights';
 import { fixedBoxes, stepToFree } from '../scene/free-places';
 import type { Words } from '../scene/scene';
-import { trayBox } from '../scene/trays';
+import { trayBox } from '../layout/trays';
 import type { FigureLayout } from './layout';
 import type { FigureScene } from './waiting';
 

@@ -4,7 +4,7 @@ import { touches } from '../layout/label-layout';
 import { drawComparison } from '../scene/notes';
 import type { Comparison, Words } from '../scene/scene';
 import { centered, stubShapes } from '../scene/tile';
-import { sizesOf } from '../scene/trays';
+import { sizesOf } from '../layout/trays';
 import type { FigureLayout } from './layout';
 
 /** At the right edge, where it covers the fewest of `taken`, and then as near its replica as it can be. */

@@ -4,7 +4,7 @@ import { wrapped } from '../draw/text';
 import { clamp } from '../layout/geometry';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
 import type { Scene, SceneReplica } from '../scene/scene';
-import { labelHeight, sizesOf, type Sizes } from '../scene/trays';
+import { labelHeight, sizesOf, type Sizes } from '../layout/trays';
 import type { FigureLayout, LabelPlace } from './layout';
 
 export function placeLabels({ replicas }: Scene, layout: FigureLayout): Placed[] {

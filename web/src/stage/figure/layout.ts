@@ -3,8 +3,8 @@
  * any entry or label, so a figure takes the height that it needs instead. With logs it is a table, and otherwise a ring.
  */
 import { clamp, lanesOf, type Box, type ClientSpot, type Layout, type Point } from '../layout/geometry';
-import { layoutOf, ringPlaces, spotAt, tableLanes } from '../scene/layout';
-import { rowSizes, sizesOf, trayBox, trayReach, type Trays } from '../scene/trays';
+import { layoutOf, ringPlaces, spotAt, tableLanes } from '../layout/layout';
+import { rowSizes, sizesOf, trayBox, trayReach, type Trays } from '../layout/trays';
 
 export interface FigureCast {
   replicas: number;

@@ -5,7 +5,7 @@ import { centerOf, touches } from '../layout/label-layout';
 import { flightShapes, placeFlight } from '../scene/flights';
 import { drawWords } from '../scene/notes';
 import type { Flight, Scene, Words } from '../scene/scene';
-import { labelHeight, sizesOf } from '../scene/trays';
+import { labelHeight, sizesOf } from '../layout/trays';
 import type { FigureLayout } from './layout';
 import type { Majorities } from './majorities';
 import type { RemovedTile } from '../scene/removed';

@@ -8,10 +8,10 @@
 
 import type { Frame } from '../../engine/protocol';
 import type { Pace } from '../../state/transport';
-import type { FullSeats } from '../draw/facts';
+import type { FullSeats } from '../labels/facts';
 import { LingeringSeats } from './lingering-seats';
 import { ReadingClock } from './reading-clock';
-import { textOf, type Sentence } from './sentence';
+import { textOf, type Sentence } from '../steps/sentence';
 import { choosePaused, choosePlaying, mustHold, mustWait, stillTrue } from './step-choice';
 import type { Choices, Reader } from './step-choice';
 import { isSummary, LONG_AGO, SUMMARY, type Step } from '../steps/step';

@@ -1,6 +1,6 @@
 /** Full seats appear at their moment, even if their step is not told, and linger after it. */
 
-import type { FullSeats } from '../draw/facts';
+import type { FullSeats } from '../labels/facts';
 import type { ReadingClock } from './reading-clock';
 import type { Choices } from './step-choice';
 import { isSummary, type Step } from '../steps/step';

@@ -1,6 +1,6 @@
 /** How long a sentence stays. All times are in ms of real time, which passes only while the run plays. */
 
-import { textOf } from './sentence';
+import { textOf } from '../steps/sentence';
 import type { Progress } from './step-choice';
 import type { Step } from '../steps/step';
 

@@ -1,7 +1,7 @@
 /** Which sentence to show beside a frame. Nothing here keeps state or knows real time. */
 
 import type { Frame } from '../../engine/protocol';
-import { textOf } from './sentence';
+import { textOf } from '../steps/sentence';
 import { isSummary, LONG_AGO, OPENING, type Step } from '../steps/step';
 
 /** All that can be said of a frame. The most urgent step comes first. */

@@ -4,10 +4,10 @@ import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '
 import type { Frame } from '../../engine/protocol';
 import { majority } from '../../state/roles';
 import { lossPercent } from '../../ui/format';
-import { namerOf, type FactOptions, type Namer } from '../draw/facts';
-import { voterSets } from '../draw/side-labels';
-import { hasRow, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from './reach';
-import { capitalized, fitted, type Sentence } from './sentence';
+import { namerOf, type FactOptions, type Namer } from '../labels/facts';
+import { voterSets } from '../labels/side-labels';
+import { hasRow, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from '../steps/reach';
+import { capitalized, fitted, type Sentence } from '../steps/sentence';
 
 /** More replicas than this are counted, and not named. */
 const MAX_NAMED = 3;

@@ -22,10 +22,10 @@ import type { HeldCrown } from './crown';
 import { zoomOf, type Layout, type Point } from '../layout/geometry';
 import type { Links } from '../network/links';
 import { scrolledStart } from '../layout/log-window';
-import type { StageMoment } from '../painter/picture';
+import type { StageMoment } from '../messages/picture';
 import { openMenu, tool } from './tool';
-import { heldAt, type Held } from './held';
-import { linksCrossed } from './stroke';
+import { heldAt, type Held } from '../messages/held';
+import { linksCrossed } from '../layout/stroke';
 import type { Scene } from '../scene/scene';
 import { scrolledTo } from '../../state/view-choice';
 

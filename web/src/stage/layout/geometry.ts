@@ -6,7 +6,7 @@
  */
 
 import type { Box, Point, Size } from './box';
-import { trayBox, type Trays, type TraySide } from '../scene/trays';
+import { trayBox, type Trays, type TraySide } from './trays';
 
 export type { Box, Point, Size };
 

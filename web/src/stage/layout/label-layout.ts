@@ -4,7 +4,7 @@
  */
 
 import { controlBoxes, type Box, type Layout, type Point } from './geometry';
-import { trayBox } from '../scene/trays';
+import { trayBox } from './trays';
 
 export interface Label<Place extends Box = Box> {
   /** A label that finds no free place takes that of less important ones. */

@@ -3,7 +3,7 @@
 import { firstInTrays } from '../../engine/followed-index';
 import type { Frame } from '../../engine/protocol';
 import { clamp, type Box, type Layout } from './geometry';
-import { tileBox } from '../scene/trays';
+import { tileBox } from './trays';
 
 /** The scrollbar's height, and the distance of its middle from the last row's tiles. */
 const SCROLLBAR = { height: 12, below: 24 };

@@ -1,8 +1,8 @@
 /** The layout of a stage without regions. */
 
 import { wantedRadius, type Layout, type StageSize } from './geometry';
-import { layOutScene, type Cast } from '../scene/layout';
-import type { View } from '../scene/trays';
+import { layOutScene, type Cast } from './layout';
+import type { View } from './trays';
 
 export interface LayoutOptions {
   view?: View | null;

@@ -9,7 +9,7 @@ import { arrivingIn, flightsOf, followedIn, isCrowded, offsetsIn, type FrameFlig
 import type { Box, Layout, Point } from '../layout/geometry';
 import { centerOf, pointBox, touches } from '../layout/label-layout';
 import { signedMilliseconds } from './message-names';
-import type { Picture, StageMoment, Traffic } from '../painter/picture';
+import type { Picture, StageMoment, Traffic } from './picture';
 import { discardedBy, replyOf } from './discarded';
 import { pointOf, positionOf, type Position } from './routes';
 import { formsOf, isQuiet, placeDiscarded, restingPose, roomOf } from '../scene/at-rest';

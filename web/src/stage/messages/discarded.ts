@@ -5,7 +5,7 @@ import { FLIGHT, KIND } from '../../engine/protocol';
 import { commandOf, stubIn } from '../replicas/entries';
 import { offsetsIn } from './frame-flights';
 import type { Layout } from '../layout/geometry';
-import type { Traffic } from '../painter/picture';
+import type { Traffic } from './picture';
 import type { RemovedTile } from '../scene/removed';
 import type { Flight, Scene } from '../scene/scene';
 

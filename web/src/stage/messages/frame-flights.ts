@@ -14,12 +14,12 @@ import { shortened } from '../draw/text';
 import { commandOf, stubIn } from '../replicas/entries';
 import type { Layout } from '../layout/geometry';
 import { fractionGone, slotOf } from '../layout/lane-position';
-import { INKS, lookOf } from './message-kinds';
+import { INKS, lookOf } from '../scene/message-kinds';
 import { nameOf } from './message-names';
-import { isBlocked } from '../network/partition';
-import type { Traffic } from '../painter/picture';
+import { isBlocked } from '../layout/partition';
+import type { Traffic } from './picture';
 import type { Cargo, Flight, Tile } from '../scene/scene';
-import { sizesOf } from '../scene/trays';
+import { sizesOf } from '../layout/trays';
 
 export type FrameFlight = Flight & { id: number; at: number };
 

@@ -2,8 +2,8 @@
 
 import { addressName } from '../../engine/packed';
 import { CLIENT_BASE, FLIGHT, KIND, type Frame } from '../../engine/protocol';
-import { kindOf, lookOf, type Colour } from './message-kinds';
-import { askedIn } from '../painter/picture';
+import { kindOf, lookOf, type Colour } from '../scene/message-kinds';
+import { askedIn } from './picture';
 
 interface Named {
   /** The name beside its sign. */

@@ -8,13 +8,13 @@ import { grown } from '../draw/shapes';
 import { clamp, laneAt, laneBetween, type Layout, type Point, type Size } from '../layout/geometry';
 import { pointBox, touches } from '../layout/label-layout';
 import { alongLane, fractionGone, slotOf } from '../layout/lane-position';
-import { isBlocked, sidesOf, wallsOf } from '../network/partition';
-import type { StageMoment } from '../painter/picture';
+import { isBlocked, sidesOf, wallsOf } from '../layout/partition';
+import type { StageMoment } from './picture';
 import { boxAround, CIRCLE_SHARE, clientBoxes } from '../scene/free-places';
 import { pathThroughSlots, slotIn, type Path } from '../scene/path';
-import { crownBox, sizesOf, trayBox } from '../scene/trays';
+import { crownBox, sizesOf, trayBox } from '../layout/trays';
 import { SIGN_SIZE } from './signs';
-import { crosses } from '../input/stroke';
+import { crosses } from '../layout/stroke';
 
 export interface Position {
   path: Path;

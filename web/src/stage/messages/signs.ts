@@ -2,8 +2,8 @@
 
 import { KIND } from '../../engine/protocol';
 import { termFill, termLine, type Ink, type Shape } from '../draw/shapes';
-import { inkOf, INKS, lookOf, LOOKS, type Look, type Sign } from './message-kinds';
-import { hueOf, HUES } from '../painter/palette';
+import { inkOf, INKS, lookOf, LOOKS, type Look, type Sign } from '../scene/message-kinds';
+import { hueOf, HUES } from '../draw/palette';
 
 /** A shape, filled and then outlined. One sign unit is a CSS pixel at full size; (0, 0) is the centre of the sign. */
 export interface Layer {

@@ -5,7 +5,7 @@ import type { StagedMessage } from '../messages/arrangement';
 import type { Context } from './drop-marks';
 import { laneAt, type Layout } from '../layout/geometry';
 import { laneAngle, slotOf } from '../layout/lane-position';
-import type { PainterState, Traffic } from './picture';
+import type { PainterState, Traffic } from '../messages/picture';
 import { PixelBatch, stampOf, type Stamp } from './pixel-batch';
 import { signOf, signScale } from '../messages/signs';
 import { cellX, cellY, drawSprites, type Sprites } from './sprites';

@@ -14,7 +14,7 @@ import { grown, type Box, type Shape } from '../draw/shapes';
 import type { Theme } from '../draw/theme';
 import { crossShapes, DropMarks, type Context } from './drop-marks';
 import { isCrowded } from '../messages/frame-flights';
-import type { PainterState, Picture } from './picture';
+import type { PainterState, Picture } from '../messages/picture';
 import { overlaps, type Cover } from '../scene/covers';
 import { messageShapes, slotShapes, titleShapes, trailShapes } from '../scene/flights';
 import { boxAround } from '../scene/free-places';

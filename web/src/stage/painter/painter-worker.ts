@@ -2,7 +2,7 @@
 
 import { addTypeface } from './add-typeface';
 import { StageCanvas } from './stage-canvas';
-import type { PainterUpdate, Picture, PostedUpdate } from './picture';
+import type { PainterUpdate, Picture, PostedUpdate } from '../messages/picture';
 
 declare const fonts: FontFaceSet;
 

@@ -4,7 +4,7 @@
  */
 
 import type { StageCanvas } from './stage-canvas';
-import type { PainterUpdate, Picture, PostedUpdate } from './picture';
+import type { PainterUpdate, Picture, PostedUpdate } from '../messages/picture';
 
 export interface Painter {
   send(update: PainterUpdate): void;

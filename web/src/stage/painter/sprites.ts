@@ -1,6 +1,6 @@
 /** The signs of messages as images, drawn once per theme, size and pixel ratio, and then only copied. */
 
-import type { Palette } from './palette';
+import type { Palette } from '../draw/palette';
 import { ANGLES, shapeOf, SIGN_COUNT } from '../messages/signs';
 
 /** The side of a sprite's cell, in sign units. One sign unit is a CSS pixel at full size. */

@@ -8,7 +8,7 @@ import { forgetWidths } from '../draw/text';
 import { FONT, type Theme } from '../draw/theme';
 import type { Context } from './drop-marks';
 import { MessageLayer } from './messages';
-import { NO_LABELS, type PainterState, type PainterUpdate } from './picture';
+import { NO_LABELS, type PainterState, type PainterUpdate } from '../messages/picture';
 import { restingShapes } from '../scene/resting';
 import { timersOf } from './timers';
 

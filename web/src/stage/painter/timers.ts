@@ -6,7 +6,7 @@ import type { Shape } from '../draw/shapes';
 import { clamp, type Layout } from '../layout/geometry';
 import { timerShapes } from '../scene/replica';
 import type { Scene } from '../scene/scene';
-import { sizesOf } from '../scene/trays';
+import { sizesOf } from '../layout/trays';
 
 /** The fraction of a timer that is left, from 1 to 0; 0 if none is running. */
 export function timerLeft(set: number, due: number, now: number): number {

@@ -21,7 +21,7 @@ import {
   type ReplicaState,
   type RoleLabel,
 } from './role-label';
-import { sizesOf, type Sizes } from '../scene/trays';
+import { sizesOf, type Sizes } from '../layout/trays';
 
 const SVG = 'http://www.w3.org/2000/svg';
 

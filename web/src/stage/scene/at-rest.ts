@@ -19,7 +19,7 @@ import {
 import { fixedBoxes, isFree, stepToFree } from './free-places';
 import type { RemovedTile } from './removed';
 import { filled, WORDS, type Flight, type Scene, type Stub, type Tile, type Words } from './scene';
-import { sizesOf, tileBox, trayBox } from './trays';
+import { sizesOf, tileBox, trayBox } from '../layout/trays';
 
 export interface Pose {
   /** In the order of `Scene.flights`. A message that finds no room even as a dot has opacity 0, and only its trail shows. */

@@ -13,10 +13,10 @@ import {
   type Shape,
 } from '../draw/shapes';
 import { textWidth } from '../draw/text';
-import { inkOf } from '../messages/message-kinds';
+import { inkOf } from './message-kinds';
 import { filled, type Cargo, type Flight, type Stub, type Tile, type Words } from './scene';
 import { centered, cornerOf, LEAST_STUB, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
-import { TWO_LINES, type Sizes } from './trays';
+import { TWO_LINES, type Sizes } from '../layout/trays';
 
 /** The origin is the middle of the message, or of its first tile. */
 export interface Body {

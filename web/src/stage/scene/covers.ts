@@ -5,7 +5,7 @@ import type { Box, Layout } from '../layout/geometry';
 import { pointBox } from '../layout/label-layout';
 import type { Scene } from './scene';
 import { cornerOf } from './tile';
-import { chipBox, sizesOf, tileBox } from './trays';
+import { chipBox, sizesOf, tileBox } from '../layout/trays';
 
 /** A box with round corners. */
 export interface Cover extends Box {

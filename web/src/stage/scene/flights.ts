@@ -4,12 +4,12 @@ import { crossMark, faded, grouped, grown, type Box, type Shape } from '../draw/
 import { textWidth } from '../draw/text';
 import { clamp, laneBetween, type Layout, type Point } from '../layout/geometry';
 import { centerOf, pointBox } from '../layout/label-layout';
-import { pathThrough } from '../network/partition';
+import { pathThrough } from '../layout/partition';
 import { bodyOf, type Body } from './cargo';
 import { eased, ON_LINK, pathOf, TO_ROW, type Path } from './path';
 import { WORDS, type Flight, type Scene, type Words } from './scene';
 import { centered, cornerOf } from './tile';
-import { sizesOf } from './trays';
+import { sizesOf } from '../layout/trays';
 
 /** For the frame around tilted tiles. */
 const FRAME_ROOM = 7;

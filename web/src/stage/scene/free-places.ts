@@ -4,7 +4,7 @@ import { grown, type Box } from '../draw/shapes';
 import { controlBoxes, type Layout, type Point, type Size } from '../layout/geometry';
 import { boxOf, outlinesOf, pointBox, touches } from '../layout/label-layout';
 import type { Scene } from './scene';
-import { chipBox, crownBox, indexLineBox, sizesOf, trayBox } from './trays';
+import { chipBox, crownBox, indexLineBox, sizesOf, trayBox } from '../layout/trays';
 
 /** The corners of the square around a circle are empty, so this share of its radius is kept free. */
 export const CIRCLE_SHARE = 0.92;

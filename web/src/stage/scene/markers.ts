@@ -8,7 +8,7 @@ import { textWidth } from '../draw/text';
 import type { Point, ReplicaSpot } from '../layout/geometry';
 import type { Marker } from './scene';
 import { centered, LEAST_FONT, smallFont } from './tile';
-import { tileBox, type Trays } from './trays';
+import { tileBox, type Trays } from '../layout/trays';
 
 /** In each pair, the earlier index is hollow, and its name leads to the left. `across` is a share of the tile's width. */
 const LOOKS: Record<Marker['name'], { isAbove: boolean; isEarlier: boolean; across: number; ink: Ink }> = {

@@ -4,7 +4,7 @@ import { checkMark, grouped, type Drawing, type Ink, type Shape } from '../draw/
 import { textWidth } from '../draw/text';
 import { WORDS, type Comparison, type Note, type Seats, type Words } from './scene';
 import { centered, LEAST_FONT, shadowOf, stubShapes } from './tile';
-import { labelHeight, type Sizes } from './trays';
+import { labelHeight, type Sizes } from '../layout/trays';
 
 export function drawWords({ text, ink = 'ink-2' }: Note, sizes: Sizes, bold = true): Drawing {
   const type = { size: sizes.font, bold };

@@ -4,7 +4,7 @@ import { clamp, laneBetween, type Box, type Layout, type Point } from '../layout
 import { centerOf } from '../layout/label-layout';
 import { alongLane } from '../layout/lane-position';
 import type { Flight, Scene } from './scene';
-import { tileBox } from './trays';
+import { tileBox } from '../layout/trays';
 
 /** Between these shares of their time, tiles are on the link. */
 export const ON_LINK = { from: 0.3, to: 0.58 };

@@ -4,7 +4,7 @@ import type { Layout } from '../layout/geometry';
 import { centerOf } from '../layout/label-layout';
 import type { Scene, Tile, Words } from './scene';
 import { cornerOf, shadowOf, tileShapes } from './tile';
-import { tileBox } from './trays';
+import { tileBox } from '../layout/trays';
 
 export interface RemovedTile {
   replica: number;

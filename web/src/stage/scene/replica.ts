@@ -15,7 +15,7 @@ import {
   textIn,
   tileShapes,
 } from './tile';
-import { crownTurn, tileBox, trayBox, type Sizes, type Trays } from './trays';
+import { crownTurn, tileBox, trayBox, type Sizes, type Trays } from '../layout/trays';
 
 /** Smaller circles have no room for the term. */
 export const NAME_ONLY = 17;

@@ -7,7 +7,7 @@ import { markerKey, markerShapes } from './markers';
 import { circleShapes, trayShapes } from './replica';
 import { WORDS, type Scene, type Words } from './scene';
 import { centered, chipShapes } from './tile';
-import { chipBox, sizesOf, tileBox } from './trays';
+import { chipBox, sizesOf, tileBox } from '../layout/trays';
 
 export function restingShapes(scene: Scene, layout: Layout, words: Words = WORDS): Shape[] {
   const { trays } = layout;

@@ -3,7 +3,7 @@
 import { crossMark, faded, grown, termFill, termLine, type Box, type Ink, type Shape } from '../draw/shapes';
 import { fitted, textWidth } from '../draw/text';
 import { filled, WORDS, type Stub, type Tile, type Words } from './scene';
-import { TWO_LINES } from './trays';
+import { TWO_LINES } from '../layout/trays';
 
 export const LEAST_FONT = 11;
 

@@ -2,7 +2,7 @@
 
 import type { Shape } from '../draw/shapes';
 import { clamp, type Lane, type Layout, type Point } from '../layout/geometry';
-import { pathThrough, sidesOf, sitTogether, visibleWalls } from '../network/partition';
+import { pathThrough, sidesOf, sitTogether, visibleWalls } from '../layout/partition';
 
 /** A wall's thickness follows the radius of the circles. Its dashes and gaps are multiples of the thickness. */
 const WALL = { perRadius: 0.1, thinnest: 2, thickest: 3, dash: 3 };

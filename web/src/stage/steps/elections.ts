@@ -13,10 +13,10 @@ import {
   voteOf,
 } from '../../engine/packed';
 import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol';
-import { factsOf, namerOf, reasonText } from '../draw/facts';
-import { hasLayer } from '../view/layers';
-import { canSucceed, hasRow, lacksMajority, tooFew } from '../guide/reach';
-import { eventSentence, type Sentence } from '../guide/sentence';
+import { factsOf, namerOf, reasonText } from '../labels/facts';
+import { hasLayer } from '../labels/layers';
+import { canSucceed, hasRow, lacksMajority, tooFew } from './reach';
+import { eventSentence, type Sentence } from './sentence';
 import { filledBy, LONG_AGO, MAJORITY_ELECTS, travelOf } from './step';
 import type { Message, Moment, Step, Story } from './step';
 

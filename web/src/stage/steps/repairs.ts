@@ -3,9 +3,9 @@
 import type { Repair } from '../../engine/mechanisms';
 import { firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/packed';
 import { KIND } from '../../engine/protocol';
-import { entriesText, factsOf, namerOf } from '../draw/facts';
-import { hasLayer } from '../view/layers';
-import { reaches, workingLeader } from '../guide/reach';
+import { entriesText, factsOf, namerOf } from '../labels/facts';
+import { hasLayer } from '../labels/layers';
+import { reaches, workingLeader } from './reach';
 import { LONG_AGO, travelOf, type Message, type Moment, type Step } from './step';
 
 export const repairSteps = (moment: Moment): Step[] =>

@@ -11,11 +11,11 @@ import {
   termOf,
 } from '../../engine/packed';
 import { KIND, type EntryKind, type Frame } from '../../engine/protocol';
-import { namerOf } from '../draw/facts';
+import { namerOf } from '../labels/facts';
 import { commandOf } from '../replicas/entries';
-import { hasLayer } from '../view/layers';
-import { canSucceed, isLasting, lacksMajority, reaches } from '../guide/reach';
-import { fitted, periodAfter, type Sentence } from '../guide/sentence';
+import { hasLayer } from '../labels/layers';
+import { canSucceed, isLasting, lacksMajority, reaches } from './reach';
+import { fitted, periodAfter, type Sentence } from './sentence';
 import { isOneOfSeveral, ONLY_ONCE, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
 import type { Moment, Step, Story } from './step';

@@ -2,19 +2,12 @@
 
 import { isDeposed, isFrozen, isLeader, isUp, lastIndexOf, leaderRow } from '../../engine/packed';
 import { KIND, type AnswerView, type Frame } from '../../engine/protocol';
-import { namerOf } from '../draw/facts';
+import { namerOf } from '../labels/facts';
 import { shortened } from '../draw/text';
 import { commandOf } from '../replicas/entries';
-import { hasLayer } from '../view/layers';
-import { lacksMajority, tooFew, workingLeader } from '../guide/reach';
-import {
-  eventSentence,
-  fitted,
-  requestName,
-  requestText,
-  withPeriod,
-  type Sentence,
-} from '../guide/sentence';
+import { hasLayer } from '../labels/layers';
+import { lacksMajority, tooFew, workingLeader } from './reach';
+import { eventSentence, fitted, requestName, requestText, withPeriod, type Sentence } from './sentence';
 import { travelOf, type Moment, type Step, type Story } from './step';
 
 export const ONLY_ONCE = 'It takes effect only once, even if a log holds it twice.';

@@ -2,9 +2,9 @@
 
 import { FLIGHT, type Frame } from '../../engine/protocol';
 import { majority } from '../../state/roles';
-import { namerOf, type FactOptions, type FullSeats } from '../draw/facts';
-import { voterSets } from '../draw/side-labels';
-import { capitalized, share, type Sentence } from '../guide/sentence';
+import { namerOf, type FactOptions, type FullSeats } from '../labels/facts';
+import { voterSets } from '../labels/side-labels';
+import { capitalized, share, type Sentence } from './sentence';
 import type { Told } from '../view/shown-facts';
 
 export interface Step extends Sentence, Partial<Told> {

@@ -2,8 +2,8 @@
 
 import { leaderRow, replicaName, upRowsOf } from '../../engine/packed';
 import { FLIGHT, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
-import { namerOf, type FactOptions } from '../draw/facts';
-import { eventSentence } from '../guide/sentence';
+import { namerOf, type FactOptions } from '../labels/facts';
+import { eventSentence } from './sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
 import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
 import { commitSteps, copySteps } from './replication';

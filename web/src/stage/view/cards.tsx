@@ -6,9 +6,9 @@ import { frame, transport } from '../../state/run';
 import { embedded } from '../../state/storage';
 import { captionAt } from '../../state/tour';
 import { openDialog } from '../../ui/dialogs';
-import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../draw/stage-labels';
+import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../labels/stage-labels';
 import { Shapes } from '../draw/svg';
-import { comparisonOf } from '../draw/tray-labels';
+import { comparisonOf } from '../labels/tray-labels';
 import type { Box } from '../layout/geometry';
 import { scrollbarBox } from '../layout/log-window';
 import type { Comparison } from '../scene/scene';
@@ -16,7 +16,7 @@ import { networkSentences } from '../network/network';
 import { factFrame, logOptions, told } from './shown-facts';
 import { factOptions, holdsCaption, placedLabels, shownStage, stageLayout, toldStep } from './stage-view';
 import { tool } from '../input/tool';
-import { hasTypeface } from '../painter/typeface';
+import { hasTypeface } from './typeface';
 
 // Compared as a string, so that the same cards in the next frame are neither placed nor rendered again.
 const written = computed(() => {

@@ -3,10 +3,10 @@
 import { signal, useSignalEffect } from '@preact/signals';
 import { importOrNotify } from '../../state/parts';
 import { Cards } from './cards';
-import { EntryCursor } from '../input/entry-cursor';
-import { EntryTip } from '../input/entry-tip';
-import { LogScrollbar } from '../input/log-scrollbar';
-import { SpokenNotes } from '../input/repair-bar';
+import { EntryCursor } from './entry-cursor';
+import { EntryTip } from './entry-tip';
+import { LogScrollbar } from './log-scrollbar';
+import { SpokenNotes } from './repair-bar';
 import { target } from '../input/tool';
 import type { OpenMenu } from '../input/open-menu';
 import type * as Part from '../input/message-lines';

@@ -6,11 +6,11 @@ import { endsAtQuestions, held, lessonHides } from '../../state/limits';
 import { changedFrame, slowFrame } from '../../state/paced-frame';
 import { rulesOff } from '../../state/rules-off';
 import { playback, playing, settings, speed } from '../../state/run';
-import { lingerAt, type FactOptions, type FullSeats } from '../draw/facts';
-import { logNotes, type LogNotes } from '../draw/log-notes';
-import { stageChoice } from './layers';
-import { repairFocus } from '../input/repair-steps';
-import { hasTypeface } from '../painter/typeface';
+import { lingerAt, type FactOptions, type FullSeats } from '../labels/facts';
+import { logNotes, type LogNotes } from '../labels/log-notes';
+import { stageChoice } from '../labels/layers';
+import { repairFocus } from './repair-steps';
+import { hasTypeface } from './typeface';
 import { comparedIndex, showsMarkers, wantedView } from '../../state/view-choice';
 
 /** The seats of the commit or the win that is being told. */

@@ -9,19 +9,19 @@ import { carries, replicaName } from '../../engine/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol';
 import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run';
 import { hovered, selected, trayWindow, type Hover } from '../../state/selection';
-import type { PlacedLabels, ShownStage } from '../draw/stage-labels';
-import type { FactOptions } from '../draw/facts';
+import type { PlacedLabels, ShownStage } from '../labels/stage-labels';
+import type { FactOptions } from '../labels/facts';
 import { sceneOf } from '../replicas/frame-scene';
-import { stageChoice } from './layers';
+import { stageChoice } from '../labels/layers';
 import { zoomOf, type Layout, type StageSize } from '../layout/geometry';
 import type { GestureTargets } from '../input/gestures';
 import { Links } from '../network/links';
-import type { Held } from '../input/held';
+import type { Held } from '../messages/held';
 import type { Network } from '../network/network';
-import type * as Marks from '../network/network-marks';
+import type * as Marks from '../labels/network-marks';
 import { Nodes, svg } from '../replicas/nodes';
 import type { Painter } from '../painter/painter';
-import { palette, watchPalette } from '../painter/palette';
+import { palette, watchPalette } from '../draw/palette';
 import {
   lastCutOf,
   NO_LABELS,
@@ -29,7 +29,7 @@ import {
   type PainterUpdate,
   type Picture,
   type StageMoment,
-} from '../painter/picture';
+} from '../messages/picture';
 import type { Scene } from '../scene/scene';
 import { layOutStage, type LayoutOptions } from '../layout/stage-layout';
 import {
@@ -150,7 +150,7 @@ export class StageView {
       this.#painter.send(state);
       if (typeface) this.#painter.send({ typeface });
     });
-    void onceRunning(() => import('../network/network-marks')).then((part) => {
+    void onceRunning(() => import('../labels/network-marks')).then((part) => {
       this.#marks = part;
       this.#root.style.opacity = '';
       this.#keys.network = '';

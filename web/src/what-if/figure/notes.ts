@@ -2,7 +2,7 @@
 import type { Count } from '../../engine/mechanisms';
 import { replicaName } from '../../engine/packed';
 import type { WhatIfState } from '../../engine/pkg/raft_playground';
-import { reasonText } from '../../stage/draw/facts';
+import { reasonText } from '../../stage/labels/facts';
 import type { Ink } from '../../stage/draw/shapes';
 import { filled } from '../../ui/filled';
 import type { Moment } from './moment';

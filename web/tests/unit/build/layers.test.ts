@@ -42,6 +42,14 @@ test('a panel may draw a scene, but not reach the running stage', () => {
   expect(lint('src/state/any.ts', '../stage/scene/resting')).toEqual(['state must not import stage.']);
 });
 
+test('a folder of the stage only reaches the folders before it', () => {
+  expect(lint('src/stage/labels/any.ts', '../draw/shapes')).toEqual([]);
+  expect(lint('src/stage/draw/any.ts', '../labels/bubble')).toEqual([
+    'stage/draw must not import stage/labels.',
+  ]);
+  expect(lint('src/stage/draw/any.ts', '../new/any')).toEqual([expect.stringMatching(/^Add stage\/new/)]);
+});
+
 test('an unknown folder is an error', () => {
   expect(lint('src/helpers/any.ts', 'preact')).toEqual([expect.stringMatching(/^helpers is not a layer/)]);
 });

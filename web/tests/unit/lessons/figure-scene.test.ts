@@ -24,7 +24,7 @@ import { besideCircles, drawScene, placeNotes, replicaBoxes } from '../../../src
 import { detourOf, placeWaiting } from '../../../src/stage/figure/waiting';
 import { placeFlight } from '../../../src/stage/scene/flights';
 import type { Comparison, Scene } from '../../../src/stage/scene/scene';
-import { tileBox } from '../../../src/stage/scene/trays';
+import { tileBox } from '../../../src/stage/layout/trays';
 import { CHINESE_WORDS } from '../../../src/what-if/figure/chinese';
 import { turnOf } from '../../../src/what-if/figure/flights';
 import { longestLog, momentAt } from '../../../src/what-if/figure/moment';

@@ -6,7 +6,7 @@ import { arrowAt, arrowsSeen, cellAt, lineOf, nearHead, spanAt, waitAt } from '.
 import { SvgPen } from '../../../src/diagram/pen';
 import { rowAt, rowOf, rowsOf } from '../../../src/diagram/rows';
 import { describeArrow, describeCell, sentence, describeSpan } from '../../../src/diagram/descriptions';
-import type { Palette } from '../../../src/stage/painter/palette';
+import type { Palette } from '../../../src/stage/draw/palette';
 import { OUTCOME } from '../../../src/engine/outcomes';
 
 interface Message {

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { carries, flightOf } from '../../../src/engine/packed';
 import { FLIGHT, KIND } from '../../../src/engine/protocol';
 import { laneBetween, linkCurve, type Layout } from '../../../src/stage/layout/geometry';
-import { heldAt } from '../../../src/stage/input/held';
+import { heldAt } from '../../../src/stage/messages/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../../src/stage/input/hit';
 import { flightsOf, MAX_BURST } from '../../../src/stage/messages/frame-flights';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';

@@ -16,7 +16,7 @@ import {
   projectOnLane,
   slotOf,
 } from '../../../src/stage/layout/lane-position';
-import { delayFor } from '../../../src/stage/input/held';
+import { delayFor } from '../../../src/stage/messages/held';
 import { pointBox } from '../../../src/stage/layout/label-layout';
 import { layOutStage } from '../../../src/stage/layout/stage-layout';
 import { distance } from '../labeled-stage';

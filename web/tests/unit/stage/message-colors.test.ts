@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { KIND } from '../../../src/engine/protocol';
 import { WORDS } from '../../../src/stage/scene/scene';
-import { sizesOf } from '../../../src/stage/scene/trays';
+import { sizesOf } from '../../../src/stage/layout/trays';
 import { flightRecords, frameOf } from '../frames';
 import { stageOf } from '../stage-of';
 
@@ -10,7 +10,7 @@ type KindName = keyof typeof KIND;
 /** Gives one kind another color in the table, and then loads the stage and draws such a message. */
 async function recolored(kind: KindName, note: number) {
   vi.resetModules();
-  const { lookOf } = await import('../../../src/stage/messages/message-kinds');
+  const { lookOf } = await import('../../../src/stage/scene/message-kinds');
   const look = lookOf(KIND[kind], note);
   look.colour = look.colour === 'append' ? 'client' : 'append';
 

@@ -4,10 +4,10 @@ import type { Shape } from '../../../src/stage/draw/shapes';
 import type { Box, Layout } from '../../../src/stage/layout/geometry';
 import { layOutRegions } from '../../../src/stage/layout/region-geometry';
 import { flightShapes } from '../../../src/stage/scene/flights';
-import { layOutScene, type Cast } from '../../../src/stage/scene/layout';
+import { layOutScene, type Cast } from '../../../src/stage/layout/layout';
 import { restingShapes } from '../../../src/stage/scene/resting';
 import type { Cargo, Scene, Tile } from '../../../src/stage/scene/scene';
-import { trayBox } from '../../../src/stage/scene/trays';
+import { trayBox } from '../../../src/stage/layout/trays';
 import { distance } from '../labeled-stage';
 import { randomBelow, seeds } from '../random';
 

@@ -1,12 +1,12 @@
 import { describe, expect, it, vi } from 'vitest';
 import { isDeposed, leaderRow } from '../../../src/engine/packed';
-import { partsOf } from '../../../src/stage/guide/sentence';
+import { partsOf } from '../../../src/stage/steps/sentence';
 import { firstInTrays } from '../../../src/engine/followed-index';
 import { REPLICA, type Frame } from '../../../src/engine/protocol';
-import { standing } from '../../../src/stage/input/entry-tip';
+import { standing } from '../../../src/stage/view/entry-tip';
 import { scrolledStart } from '../../../src/stage/layout/log-window';
-import { hueOf } from '../../../src/stage/painter/palette';
-import { askedIn } from '../../../src/stage/painter/picture';
+import { hueOf } from '../../../src/stage/draw/palette';
+import { askedIn } from '../../../src/stage/messages/picture';
 import { frameOf } from '../frames';
 
 // There is no document to style here.

@@ -5,7 +5,7 @@ import { isDeposed, replicaName } from '../../../src/engine/packed';
 import type { Frame } from '../../../src/engine/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { whoLeads } from '../../../src/stage/guide/summary';
-import { cardContents, type Room } from '../../../src/stage/draw/card-contents';
+import { cardContents, type Room } from '../../../src/stage/labels/card-contents';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 

@@ -1,10 +1,10 @@
 /** The colors of entries, and the sides of a partition. */
 import { expect, test } from 'vitest';
 import { tileShapes } from '../../../src/stage/scene/tile';
-import { trayBox } from '../../../src/stage/scene/trays';
+import { trayBox } from '../../../src/stage/layout/trays';
 import { layOutStage } from '../../../src/stage/layout/stage-layout';
-import { pointsAlong, ringOrder, sidesOf, visibleWalls, wallsOf } from '../../../src/stage/network/partition';
-import { linksCrossed } from '../../../src/stage/input/stroke';
+import { pointsAlong, ringOrder, sidesOf, visibleWalls, wallsOf } from '../../../src/stage/layout/partition';
+import { linksCrossed } from '../../../src/stage/layout/stroke';
 import { randomBelow, seeds } from '../random';
 import { stageOf } from '../stage-of';
 

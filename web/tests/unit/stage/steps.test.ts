@@ -1,7 +1,7 @@
 /** Whatever a paused frame may say is true of that frame. */
 import { expect, test } from 'vitest';
 import { Simulator } from '../../../src/engine/simulator';
-import { textOf } from '../../../src/stage/guide/sentence';
+import { textOf } from '../../../src/stage/steps/sentence';
 import { LONG_AGO } from '../../../src/stage/steps/step';
 import { stepsAt } from '../../../src/stage/steps/steps';
 import { summaryOf } from '../../../src/stage/guide/summary';

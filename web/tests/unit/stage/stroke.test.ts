@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { linkCurve, type Point } from '../../../src/stage/layout/geometry';
 import { alongLane } from '../../../src/stage/layout/lane-position';
-import { linksCrossed, segmentsMeet } from '../../../src/stage/input/stroke';
+import { linksCrossed, segmentsMeet } from '../../../src/stage/layout/stroke';
 import { stageOf } from '../stage-of';
 
 const layout = stageOf(1000, 600, 5, 1);

@@ -4,7 +4,7 @@ import { fieldOf } from '../../../src/engine/packed';
 import { REPLICA, type Action } from '../../../src/engine/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { NOTES } from '../../../src/stage/replicas/role-label';
-import { textOf } from '../../../src/stage/guide/sentence';
+import { textOf } from '../../../src/stage/steps/sentence';
 import { summaryOf } from '../../../src/stage/guide/summary';
 import { newRun } from '../../../src/state/scenarios';
 import { randomBelow, seeds } from '../random';

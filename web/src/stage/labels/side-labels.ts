@@ -3,7 +3,7 @@
 import { isFrozen, isLeader, isUp, lastIndexOf, membershipOf, rowsOf, termOf } from '../../engine/packed';
 import { MEMBERSHIP } from '../../engine/protocol';
 import { majority } from '../../state/roles';
-import { sidesOf } from '../network/partition';
+import { sidesOf } from '../layout/partition';
 import type { Tone } from './cards';
 import { namerOf, shareText, type FactFrame, type FactOptions } from './facts';
 

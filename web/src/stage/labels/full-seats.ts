@@ -1,9 +1,9 @@
 /** The seats of a majority once they are full, each with the name of the replica that filled it. */
 
 import { drawWords, inLine } from '../scene/notes';
-import { labelHeight, type Sizes } from '../scene/trays';
-import { checkMark, type Drawing } from './shapes';
-import { textWidth } from './text';
+import { labelHeight, type Sizes } from '../layout/trays';
+import { checkMark, type Drawing } from '../draw/shapes';
+import { textWidth } from '../draw/text';
 
 /** More names than this would be wider than any tray. */
 export const MAX_NAMED_SEATS = 5;

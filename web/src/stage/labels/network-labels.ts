@@ -4,13 +4,13 @@ import { laneBetween, linkCurve, type Box, type Lane, type Layout } from '../lay
 import { centerOf, touches } from '../layout/label-layout';
 import { distanceToLane } from '../layout/lane-position';
 import { linkSentence, regionSentence, singleCuts, type Network, type ShownLink } from '../network/network';
-import { isBlocked } from '../network/partition';
+import { isBlocked } from '../layout/partition';
 import { HEADING, pathBetween, regionNamed } from '../layout/region-geometry';
 import { drawNote } from './cards';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
 import { cheapestFirst, placesAlong, placesAround, placesBeside } from './label-places';
-import type { Drawing, Ink, Placed, Type } from './shapes';
-import { fitted, shortened, textWidth } from './text';
+import type { Drawing, Ink, Placed, Type } from '../draw/shapes';
+import { fitted, shortened, textWidth } from '../draw/text';
 
 const NAME = { size: 12.5, bold: true };
 const SMALL = { size: 11 };

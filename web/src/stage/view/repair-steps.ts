@@ -10,8 +10,8 @@ import { FLIGHT, type Frame } from '../../engine/protocol';
 import { goTo } from '../../state/moment';
 import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run';
 import { hovered, selected } from '../../state/selection';
-import type { RepairPart } from '../draw/facts';
-import { stageLayout } from '../view/stage-view';
+import type { RepairPart } from '../labels/facts';
+import { stageLayout } from './stage-view';
 
 interface Stop {
   now: number;

@@ -1,7 +1,7 @@
 /** Which links a stroke across the stage cuts. */
 
-import { linkCurve, type Lane, type Layout, type Point, type Segment } from '../layout/geometry';
-import { alongLane } from '../layout/lane-position';
+import { linkCurve, type Lane, type Layout, type Point, type Segment } from './geometry';
+import { alongLane } from './lane-position';
 
 /** A bent link counts as this many straight pieces. */
 const CHORDS = 7;

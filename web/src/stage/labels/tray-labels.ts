@@ -6,11 +6,11 @@ import { clamp, type Layout, type ReplicaSpot } from '../layout/geometry';
 import { SPACING } from '../layout/label-layout';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';
 import type { Comparison } from '../scene/scene';
-import { isBeside, labelBox, trayBox, type LabelKind, type Trays } from '../scene/trays';
+import { isBeside, labelBox, trayBox, type LabelKind, type Trays } from '../layout/trays';
 import { storeParts, type NoteLook, type StoreLook } from './cards';
 import { factsOf, namerOf, reasonText, type FactFrame, type FactOptions, type Namer } from './facts';
 import { drawFullSeats, MAX_NAMED_SEATS } from './full-seats';
-import { grouped, type Drawing, type Placed } from './shapes';
+import { grouped, type Drawing, type Placed } from '../draw/shapes';
 
 const STORE_GAP = 6;
 

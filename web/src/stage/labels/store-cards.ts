@@ -3,10 +3,10 @@
 import type { Mechanisms, Missed, StoreFacts } from '../../engine/mechanisms';
 import { isFrozen, membershipOf } from '../../engine/packed';
 import { plural } from '../../ui/format';
-import { isBlocked } from '../network/partition';
+import { isBlocked } from '../layout/partition';
 import { pairText, REBUILDING, STORE_LETTERS, valueText, type StoreLook } from './cards';
 import type { FactFrame, Namer } from './facts';
-import { shortened } from './text';
+import { shortened } from '../draw/text';
 
 export interface StoreCard {
   kind: 'store';

@@ -3,7 +3,7 @@
 import type { RegionEditorTarget } from '../../state/region-editor';
 import type { Box, Point } from '../layout/geometry';
 import type { Label } from '../layout/label-layout';
-import type { Drawing, Placed } from './shapes';
+import type { Drawing, Placed } from '../draw/shapes';
 
 export const IMPORTANCE = {
   region: 12,

@@ -5,8 +5,8 @@ import { clientName } from '../../engine/packed';
 import { FLIGHT, MAX_NAMED, type Frame } from '../../engine/protocol';
 import type { Box, Layout } from '../layout/geometry';
 import type { Scene } from '../scene/scene';
-import type { Held } from '../input/held';
-import type { Palette } from './palette';
+import type { Held } from './held';
+import type { Palette } from '../draw/palette';
 
 export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> & {
   [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;

@@ -2,9 +2,9 @@
 
 import address from '@fontsource-variable/source-sans-3/files/source-sans-3-latin-wght-normal.woff2?url';
 import { computed } from '@preact/signals';
-import { addTypeface } from './add-typeface';
+import { addTypeface } from '../painter/add-typeface';
 import { forgetWidths } from '../draw/text';
-import { typefaceFile } from '../view/stage-view';
+import { typefaceFile } from './stage-view';
 
 /** Drawings measure their texts again when this changes. */
 export const hasTypeface = computed(() => typefaceFile.value !== null);

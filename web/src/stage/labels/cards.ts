@@ -3,8 +3,8 @@
 import type { Count } from '../../engine/mechanisms';
 import { plural } from '../../ui/format';
 import { drawSeatRow } from '../scene/notes';
-import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from './shapes';
-import { shortened, textWidth, wrapped } from './text';
+import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from '../draw/shapes';
+import { shortened, textWidth, wrapped } from '../draw/text';
 
 export const PAD = 7;
 const LINE = 15;

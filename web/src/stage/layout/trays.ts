@@ -1,6 +1,6 @@
 /** The levels of detail, and where a replica's tray and its tiles are. */
 
-import type { Box, Point, Size } from '../layout/box';
+import type { Box, Point, Size } from './box';
 
 export type View = 'ring' | 'table';
 export type TraySide = 'left' | 'right' | 'above' | 'below';

@@ -10,8 +10,8 @@ import { hovered } from '../../state/selection';
 import { shortened } from '../draw/text';
 import { isCommitted } from '../replicas/entries';
 import { clamp } from '../layout/geometry';
-import { tileBox } from '../scene/trays';
-import { stageLayout } from '../view/stage-view';
+import { tileBox } from '../layout/trays';
+import { stageLayout } from './stage-view';
 
 /** The state of an entry in the log of one replica. */
 export function standing(now: Frame, row: number, index: number): string {

@@ -2,17 +2,17 @@
 
 import { laneBetween, linkCurve, type Lane, type Layout } from '../layout/geometry';
 import { alongLane } from '../layout/lane-position';
-import { line, type NetworkMarks } from './links';
-import { networkOn, singleCuts, walledLinks, type Network } from './network';
+import { line, type NetworkMarks } from '../network/links';
+import { networkOn, singleCuts, walledLinks, type Network } from '../network/network';
 import { svg } from '../replicas/nodes';
-import { sidesOf, sitTogether, visibleWalls } from './partition';
+import { sidesOf, sitTogether, visibleWalls } from '../layout/partition';
 import { pathBetween, regionNamed } from '../layout/region-geometry';
 import { wallShape } from '../scene/walls';
 
 // The stage loads these together with the marks.
 export { layOutFrame, layoutKey } from '../layout/frame-layout';
-export { networkOf } from './network';
-export { markScene } from '../replicas/scene-marks';
+export { networkOf } from '../network/network';
+export { markScene } from './scene-marks';
 
 export function networkMarks(layout: Layout, whole: Network): NetworkMarks {
   const network = networkOn(layout, whole);

@@ -4,7 +4,7 @@ import type { Commit, Count, Denial, Mechanisms, Repair } from '../../engine/mec
 import { isUp, lastIndexOf, replicaCount, replicaName, roleOf, termOf, voteOf } from '../../engine/packed';
 import { ROLE, type Frame } from '../../engine/protocol';
 import { NO_OP } from '../replicas/entries';
-import { hasLayer, type Layer, type StageChoice } from '../view/layers';
+import { hasLayer, type Layer, type StageChoice } from './layers';
 
 /** A follower checks, removes and appends within one event. Stepping through a repair shows these one at a time. */
 export type RepairPart = 'match' | 'removed' | 'appended';

@@ -1,7 +1,7 @@
 /** The sides of a partition: who is on them, where they sit in the ring, and the walls between them. */
 
-import { between, type Layout, type Point } from '../layout/geometry';
-import { trayBox, trayReach, type Trays } from '../scene/trays';
+import { between, type Layout, type Point } from './geometry';
+import { trayBox, trayReach, type Trays } from './trays';
 
 export const isBlocked = (cuts: ArrayLike<number>, from: number, to: number): boolean =>
   ((cuts[from]! >>> to) & 1) === 1;

@@ -6,7 +6,7 @@ import { replicaName } from '../../engine/packed';
 import { changedFrame } from '../../state/paced-frame';
 import { playing, shownName } from '../../state/run';
 import { Select } from '../../ui/select';
-import { hasLayer, stageChoice } from '../view/layers';
+import { hasLayer, stageChoice } from '../labels/layers';
 import {
   endRepairSteps,
   isRepaired,
@@ -17,7 +17,7 @@ import {
   repairStep,
   stepThroughRepair,
 } from './repair-steps';
-import { shownNotes } from '../view/shown-facts';
+import { shownNotes } from './shown-facts';
 
 export function RepairButton() {
   const isOffered = useComputed(

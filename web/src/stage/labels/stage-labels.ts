@@ -12,7 +12,7 @@ import {
   trayOutlines,
 } from '../layout/label-layout';
 import { networkOn, type Network } from '../network/network';
-import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../network/partition';
+import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../layout/partition';
 import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../replicas/role-label';
 import { drawBriefComparison, drawComparison, drawSeatRow, drawWords, inLine } from '../scene/notes';
 import { NAME_ONLY } from '../scene/replica';
@@ -26,9 +26,9 @@ import {
   labelHeight,
   sizesOf,
   trayBox,
-} from '../scene/trays';
+} from '../layout/trays';
 import { LEAST_FONT, smallFont } from '../scene/tile';
-import { crosses } from '../input/stroke';
+import { crosses } from '../layout/stroke';
 import { drawBubbles, type BubbleLook } from './bubble';
 import { cardContents, type CardContent, type Room } from './card-contents';
 import { drawNote, drawStore, STORE_LETTERS, type StoreLook } from './cards';
@@ -47,8 +47,8 @@ import {
   ROLE_HEIGHT,
 } from './label-places';
 import { cutLabels, linkLabels, regionLabels } from './network-labels';
-import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from './shapes';
-import { textWidth } from './text';
+import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from '../draw/shapes';
+import { textWidth } from '../draw/text';
 import { atTray, belowReplica, noteLines, storeLine } from './tray-labels';
 
 /** What the stage shows below its labels. */

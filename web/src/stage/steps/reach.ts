@@ -2,8 +2,8 @@
 
 import { isDeposed, isFrozen, isUp, leaderRow } from '../../engine/packed';
 import type { Frame } from '../../engine/protocol';
-import { voterSets } from '../draw/side-labels';
-import { isBlocked } from '../network/partition';
+import { voterSets } from '../labels/side-labels';
+import { isBlocked } from '../layout/partition';
 import { share } from './sentence';
 
 /** Whether a set of replicas, as bits, has this one. */

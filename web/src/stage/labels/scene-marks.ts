@@ -4,10 +4,10 @@ import type { Repair } from '../../engine/mechanisms';
 import { commitIndexOf, flightOf, lastAppliedOf, leaderRow, replicaName, rowOf } from '../../engine/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol';
 import type { Hover, Pick } from '../../state/selection';
-import type { FactOptions, RepairPart } from '../draw/facts';
-import { logNotes } from '../draw/log-notes';
-import { commandOf } from './entries';
-import type { Picture } from '../painter/picture';
+import type { FactOptions, RepairPart } from './facts';
+import { logNotes } from './log-notes';
+import { commandOf } from '../replicas/entries';
+import type { Picture } from '../messages/picture';
 import type { Marker, Scene, SceneLog, Tile } from '../scene/scene';
 
 export function markScene(

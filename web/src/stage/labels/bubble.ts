@@ -3,8 +3,8 @@
 import type { ClientFacts, RequestRow } from '../../engine/mechanisms';
 import { framed, ICONS, middleOf, PAD, pairText } from './cards';
 import type { Namer } from './facts';
-import type { Drawing, Ink, Shape, Type } from './shapes';
-import { fitted, shortened, textWidth, wrapped } from './text';
+import type { Drawing, Ink, Shape, Type } from '../draw/shapes';
+import { fitted, shortened, textWidth, wrapped } from '../draw/text';
 
 export interface BubbleRow {
   /** "to S1: ". It is left out before the request is cut. */

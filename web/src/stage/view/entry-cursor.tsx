@@ -7,7 +7,7 @@ import { frame, shownName } from '../../state/run';
 import { hovered, selected } from '../../state/selection';
 import { holdersOf, standing } from './entry-tip';
 import { clamp } from '../layout/geometry';
-import { stageLayout } from '../view/stage-view';
+import { stageLayout } from './stage-view';
 import { scrolledTo } from '../../state/view-choice';
 
 const LABEL =

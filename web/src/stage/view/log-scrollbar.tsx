@@ -3,7 +3,7 @@
 import { changedFrame } from '../../state/paced-frame';
 import { scrolledTo } from '../../state/view-choice';
 import { scrollbarBox, scrolledStart, lastStart } from '../layout/log-window';
-import { stageLayout } from '../view/stage-view';
+import { stageLayout } from './stage-view';
 
 const LEAST_THUMB = 44;
 

@@ -3,8 +3,8 @@
 import { notifyAboutMoment } from '../../state/run';
 import type { Item } from '../../ui/menu';
 import { endRepairSteps } from './repair-steps';
-import type { View } from '../scene/trays';
-import { stageLayout } from '../view/stage-view';
+import type { View } from '../layout/trays';
+import { stageLayout } from './stage-view';
 import { chosenView, showsMarkers } from '../../state/view-choice';
 
 const VIEWS = {
