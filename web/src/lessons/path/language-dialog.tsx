@@ -2,6 +2,7 @@
 import { findActivity } from '../../site/catalog';
 import { LANGUAGES } from '../../state/coding-language';
 import { Dialog } from '../../ui/dialog';
+import { ManualLink } from '../../ui/manual-link';
 import { stepToOpen } from '../state/addresses';
 import { openCodeStep } from './code-steps';
 
@@ -17,6 +18,7 @@ export function LanguageDialog() {
           </button>
         ))}
       </div>
+      <ManualLink topic="rustLab" text="Or write Raft in Rust, on your own machine" />
     </Dialog>
   );
 }
