@@ -29,7 +29,8 @@ fn drive(course: &Course, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) ->
     let mut trial = course.trial(plan).unwrap();
     let names = &trial.run.observer.names;
     let of_schedule = Course::of_schedule(false, &[]);
-    let mut processes: Vec<Ours> = names.all().iter().map(|id| Ours::new(names, id, 2, &of_schedule)).collect();
+    let mut processes: Vec<Ours> =
+        names.all().iter().map(|id| Ours::new(names, id, 2, &of_schedule)).collect();
     let mut transcript = Vec::new();
     while let Some(call) = trial.next() {
         let ProcessCall::Step { process, now, datagram, seed } = call else { continue };
