@@ -42,7 +42,7 @@ function checksOf(name: string): StepCheck[] {
   return CHECKS.filter((check) => name === 'append' || check !== 'edge-cases');
 }
 
-/** Numbers 37 to 42 are scripts, and with `edge-cases` also 43 to 47: `crate/programs/src/protocols/cs3700/step_scripts.rs`. */
+/** Numbers 37 to 42 are scripts, and with `edge-cases` also 43 to 48: `crate/programs/src/protocols/cs3700/step_scripts.rs`. */
 function schedulesOf(name: string): number {
   // Mistakes about votes need rival candidates at the right moment, which few schedules have.
   if (['vote', 'election', 'crash', 'all'].includes(name)) return 200;

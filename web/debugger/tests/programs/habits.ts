@@ -72,6 +72,8 @@ export const BUGS: Failure[] = [
     'onRequestVote(msg) {', '$& if (this.role !== "leader") this.resetTimer();'],
   ['ignores the term of a denied vote', 'all', 47, 'Wrong term',
     'msg.term > this.term', "$& && msg.type !== 'RequestVoteResponse'"],
+  ['grants a vote of an earlier term, with short timeouts', 'all', 48, 'Vote in an old term',
+    /600 \+ 400(.*?)msg.term === this.term && isFree/s, '400 + 400$1isFree'],
   ['never backs up', 'all', 37, 'Client never served',
     / else if \(this\.nextIndex\[peer\] > msg.*?-= 1;\n {4}}/s, ''],
 ];

@@ -12,7 +12,7 @@ import { BROKEN, CORRECT } from './step-solutions';
 import { edited } from './wrong-solutions';
 
 const SCRIPTED = [37, 38, 39, 40, 41, 42];
-const EDGE_CASES = [43, 44, 45, 46, 47];
+const EDGE_CASES = [43, 44, 45, 46, 47, 48];
 
 function bugIn(program: Program, step: Step, schedule: number) {
   expect(schedule).toBeLessThanOrEqual(step.schedules);

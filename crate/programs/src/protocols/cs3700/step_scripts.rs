@@ -27,8 +27,14 @@ const SCRIPTS: [fn() -> Scripted; 6] = [
 ];
 
 /// These follow the others, with [`Check::EdgeCases`].
-const EDGE_CASES: [fn() -> Scripted; 5] =
-    [rival_after_winner, stale_votes, stale_acknowledgements, stale_candidates, voters_in_later_term];
+const EDGE_CASES: [fn() -> Scripted; 6] = [
+    rival_after_winner,
+    stale_votes,
+    stale_acknowledgements,
+    stale_candidates,
+    voters_in_later_term,
+    stale_request_for_free_vote,
+];
 
 /// The seed decides the timeouts of our replicas: 1,100 to 1,400 ms, so that the program leads, or 400 to 480 ms.
 const SEED_OF_SLOW_PEERS: u64 = 3;
@@ -274,5 +280,20 @@ fn voters_in_later_term() -> Scripted {
     for ms in [3_150, 4_200] {
         peers().for_each(|peer| case.keep_down(peer, ms, ms));
     }
+    case
+}
+
+/// A RequestVote of the first term arrives in a later one. The program has not voted and its log is empty, so the term
+/// is its only reason to refuse. It has been up for less than any allowed election timeout.
+fn stale_request_for_free_vote() -> Scripted {
+    let mut case = Scripted::new(SEED_OF_QUICK_PEERS);
+    case.add(START_MS, cut_from_program());
+    case.hold_incoming(350, 550);
+    case.keep_down(FIRST, 551, 3_500);
+
+    // The second leader begins after the first one's no-op, and never hears that it must back up.
+    peers().for_each(|peer| case.keep_down(peer, 2_000, 2_000));
+    case.add(3_750, Action::Release);
+    case.add(3_800, HealAll);
     case
 }
