@@ -4,6 +4,7 @@ use playground_programs::engine::message::Names;
 use playground_programs::engine::playback::{ProgramEvent, Recorder};
 use playground_programs::engine::process::ProcessCall;
 use playground_programs::protocols::TrialJob;
+use playground_programs::report::title::Title;
 use playground_raft::raft::{Micros, NodeId};
 use serde_json::{Value, json};
 
@@ -58,6 +59,12 @@ fn record(Failure { mistake, run }: &Failure) -> (Names, Vec<ProgramEvent>) {
     while let Some(next) = trial.next() {
         let ProcessCall::Step { process, .. } = next else { continue };
         let Some((nth, call)) = calls.next() else { break };
+
+        // The checks notice a late timer just before the calls of that moment.
+        let is_late_timer = mistake.is_one_of(&[Title::NoElection, Title::NoHeartbeat]);
+        if is_late_timer && mistake.call.is_none() && call.at >= mistake.at {
+            break;
+        }
 
         for (text, line) in call.prints() {
             let place = Some(wire::place(line));

@@ -3,7 +3,7 @@
 use playground_programs::engine::process::{Output, SourceLocation, Step};
 use serde_json::{Value, json};
 
-use crate::host::{Effect, Line};
+use crate::host::{Effect, Line, Saved};
 use crate::process::{Call, Input};
 use crate::{
     AppendEntries, AppendEntriesResponse, Command, Entry, Message, ReplicaId, Request, RequestVote,
@@ -49,8 +49,9 @@ pub(crate) fn step(call: &Call, with_variables: bool) -> Step {
             Effect::Redirect(request, None) => {
                 send(&request.client, json!({ "type": "fail", "MID": request.id, "leader": NOBODY }))
             }
-            Effect::Save => Output::Synced,
-            Effect::SetTimer(_) | Effect::Print(_) => continue,
+            // Saving a new term must not count for the vote or the entries that follow in the same call.
+            Effect::Save(saved) if *saved == Saved::of(&call.after) => Output::Synced,
+            Effect::Save(_) | Effect::SetTimer(_) | Effect::Print(_) => continue,
         });
     }
 

@@ -2,7 +2,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::host::{Effect, Line};
+use crate::host::{Effect, Line, Saved};
 use crate::platform::Panic;
 use crate::process::{Call, Input, Timer};
 use crate::wire::name;
@@ -84,15 +84,15 @@ pub(crate) fn input(input: &Input, fired: Option<Timer>) -> String {
     }
 }
 
-/// `group` is one effect, or the same message to several peers.
+/// `group` is one effect, the same message to several peers, or several saves in a row.
 pub(crate) fn effect(group: &[&(Effect, Line)]) -> String {
     let receivers = group.iter().filter_map(|(effect, _)| match effect {
         Effect::Send(to, _) => Some(name(*to)),
         _ => None,
     });
 
-    let (first, place) = group[0];
-    let text = match first {
+    let (last, place) = group[group.len() - 1];
+    let text = match last {
         Effect::Send(_, sent) => {
             format!("sends to {}: {}", Vec::from_iter(receivers).join(", "), message(sent))
         }
@@ -102,7 +102,11 @@ pub(crate) fn effect(group: &[&(Effect, Line)]) -> String {
         Effect::Redirect(request, leader) => {
             format!("redirects the {:?} of client {} to {leader:?}", request.command, request.client)
         }
-        Effect::Save => "saves".into(),
+        Effect::Save(Saved { current_term, voted_for, last_index, .. }) => {
+            format!(
+                "saves current_term: {current_term}, voted_for: {voted_for:?}, and its log up to index {last_index}"
+            )
+        }
         Effect::SetTimer(ms) => format!("sets its timer to {ms} ms"),
         Effect::Print(text) => format!("prints {text}"),
     };
@@ -143,6 +147,7 @@ pub(crate) fn fields(state: &State) -> [String; 5] {
 
 pub(crate) fn log(state: &State) -> String {
     match state.log.split_first() {
+        Some((Entry { term: 0, .. }, [])) => "only the placeholder at index 0".into(),
         Some((Entry { term: 0, .. }, entries)) => indexes_and_terms(0, entries),
         _ => format!("{} entries, and no placeholder at index 0", state.log.len()),
     }
