@@ -54,14 +54,18 @@ async function warningAboutVersions(
   for (const { file, content } of versions.slice(0, -1)) {
     const comparison = await compareGrading(formOf(content, all), formOf(used.content, all), all, salts);
     const hasSameSalt = content.key === used.content.key;
-    files[hasSameSalt ? comparison : 'different'].push(file);
+    files[hasSameSalt ? comparison : 'different'].push(
+      file === used.file ? 'another file of that name' : file,
+    );
   }
 
-  const others = [...files.different, ...files.unknown];
+  const others = [...new Set([...files.different, ...files.unknown])];
   if (others.length === 0) return null;
 
   const grades = files.unknown.length > 0 ? 'may grade' : 'grades';
-  return `${used.file} is in use, and ${grades} differently from ${others.join(' and ')}.`;
+  const hasNamesake = versions.some((one) => one !== used && one.file === used.file);
+  const name = hasNamesake ? `The last ${used.file} that you dropped` : used.file;
+  return `${name} is in use, and ${grades} differently from ${others.join(' and ')}.`;
 }
 
 export async function droppedTaskWarning(): Promise<string | null> {

@@ -261,12 +261,13 @@ function noteVersions(given: CourseFiles): void {
   taskVersions.value = byTask;
 }
 
-/** A teacher who drops one of the files again has chosen it. */
+/** A teacher who drops one of the files again has chosen it. Files from two folders may share a name. */
 function joinVersions(
   earlier: readonly FileVersion[],
   added: readonly FileVersion[],
 ): readonly FileVersion[] {
-  const hasChosen = earlier.some(({ file }) => added.some((one) => one.file === file));
+  const known = new Set(earlier.map((version) => JSON.stringify(version)));
+  const hasChosen = added.some((version) => known.has(JSON.stringify(version)));
   return hasChosen ? added : [...earlier, ...added];
 }
 

@@ -261,6 +261,12 @@ describe.each([
     expect(await competingFilesWarning()).toContain(warning);
   });
 
+  test('get a warning if they have the same name', async () => {
+    await take({ 'a.json': fileOf(exercise(4)) });
+    await take({ 'a.json': fileOf(exercise(5)) });
+    expect(await competingFilesWarning()).toContain('The last a.json that you dropped is in use');
+  });
+
   test('get none if only their wording differs', async () => {
     const reworded = JSON.stringify({ ...(JSON.parse(exercise(4)) as object), title: 'Another title' });
     await take({ 'a.json': fileOf(exercise(4)), 'b.json': fileOf(reworded) });
