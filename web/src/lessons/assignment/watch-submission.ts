@@ -25,9 +25,11 @@ export function watchSubmission(owner: Owner, unchecked: readonly UncheckedStep[
       if (!isOpen()) return false;
 
       // A student who has removed their work from this computer has nothing to save.
-      const answers = [...answersOf(owner)];
-      if (answers.length === 0) return false;
-      return hasCodeChanged.value || answers.some(([key, text]) => text !== saved.get(key));
+      const answers = answersOf(owner);
+      if (answers.size === 0) return false;
+
+      const keys = [...answers.keys(), ...saved.keys()];
+      return hasCodeChanged.value || keys.some((key) => answers.get(key) !== saved.get(key));
     },
 
     async compareCode() {
