@@ -14,6 +14,7 @@ import { drawn_schedule, type FindingReport } from '../../core/pkg/raft_debugger
 import { readProgramFile } from '../../../src/share/shared-program';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
 import { STEPS } from '../../../src/grading/steps';
+import { foundIn } from '../../grading/found-schedule';
 import { planOf } from '../../grading/step-code';
 import { service, setupOf, testFile, type Flat } from './run';
 import { edited, WRONG, WRONG_IN_PYTHON } from './wrong-solutions';
@@ -121,7 +122,7 @@ for (const [language, wrong] of [
   );
 }
 
-test.each(['found-by-cli', 'found-on-page'])(
+test.each(['found-by-cli', 'found-on-page', 'found-edge-case'])(
   'the stored schedule %s ends in its stored fault',
   async (name) => {
     const read = readProgramFile(
@@ -129,7 +130,8 @@ test.each(['found-by-cli', 'found-on-page'])(
     );
     if (!('files' in read)) throw new Error(read.message);
     const { test, seed, amongOurs, actions } = read;
-    const fault = await pin(name, { program: read, test: test!.text, seed, amongOurs, checks: [] }, actions);
+    const checks = foundIn(read)!.checks!;
+    const fault = await pin(name, { program: read, test: test!.text, seed, amongOurs, checks }, actions);
     const { text: _, ...stored } = JSON.parse(test!.fault!) as FindingReport;
     expect(fault).toMatchObject(stored);
   },

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Playback } from '../../../src/engine/playback/events';
 import { findIn } from '../../../src/engine/playback/find';
@@ -119,6 +120,14 @@ test('files of version 1 are read whole, and written as version 2', () => {
   const program = readProgramFile(PROGRAM_1);
   expect('files' in program && programFile(program)).toBe(PROGRAM_1.replace(':1,', ':2,'));
   expect(readPlayback([...linesOf(RUN)].join('\r\n') + '{"at": 70, "ty')).toEqual(RUN);
+});
+
+test('a stored failure of the Rust lab names its moment and the student’s replica', () => {
+  const text = readFileSync(new URL('../../stored/programs/playback-of-lab.jsonl', import.meta.url), 'utf8');
+  const { header, events } = readPlayback(text) as Playback;
+
+  expect(header.yours).toEqual(['0000']);
+  expect(events.filter(({ type }) => type === 'violation')).toMatchObject([{ at: header.opensAt }]);
 });
 
 test.each([{ opensAt: -1 }, { yours: 'a' }, { yours: ['nobody'] }])(
