@@ -1,8 +1,8 @@
 /** What a link or a file has brought to the stage, for as long as its run stays there. */
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { Moment } from '../engine/branches';
 import type { Stamped } from '../engine/protocol';
-import { isReopening, runsSeen } from './run';
+import { actions, frame, isReopening, runsSeen } from './run';
 
 export interface LinkedRun {
   actions: Stamped[];
@@ -13,6 +13,11 @@ export interface LinkedRun {
 }
 
 export const linkedRun = signal<LinkedRun | null>(null);
+
+/** Once the reader has acted, the run is no longer the link's. */
+export const isLinkUnchanged = computed(
+  () => linkedRun.value?.actions.length === actions.value.length && frame.value?.branch === 0,
+);
 
 runsSeen.subscribe(() => {
   if (!isReopening.peek()) linkedRun.value = null;

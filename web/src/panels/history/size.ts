@@ -1,8 +1,9 @@
 /** How much room a history needs. This follows from all requests of the run, so the stage stays put while it plays. */
 import { computed } from '@preact/signals';
-import { useMemo, useRef } from 'preact/hooks';
+import { useMemo } from 'preact/hooks';
 import type { Action } from '../../engine/protocol';
 import { isTestFile } from '../../engine/test-file';
+import { isLinkUnchanged, linkedRun } from '../../state/linked-run';
 import { past } from '../../state/recording';
 import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run';
 import { embedded } from '../../state/storage';
@@ -54,21 +55,43 @@ export const isShort = computed(
 
 const clientCount = computed(() => playback.value?.header.clients?.length ?? settings.value?.clients ?? 1);
 
-/** The lines that follow the verdict's first one. */
 const noteCount = computed(() => {
-  const { stalls = [], notes = [], report } = past.value ?? {};
-  const mayWrap = report?.verdict === 'not linearizable' || room.value !== 'wide' || shown.value.length > 0;
-  return Math.min(stalls.length, 1) + notes.length + Number(mayWrap);
+  const { stalls = [], notes = [] } = past.value ?? {};
+  return Math.min(stalls.length, 1) + notes.length;
 });
 
-/** The panel's height in CSS. Undefined for a long history, which takes all the room that it may. */
-export function usePanelHeight(): string | undefined {
+const hasFailed = computed(() => past.value?.report.verdict === 'not linearizable');
+
+const isWithinLink = computed(
+  () => isLinkUnchanged.value && (past.value?.at ?? 0) <= linkedRun.value!.moment.now,
+);
+
+/** The lines that follow the verdict's first one: how many the text needs, and how many it gets. */
+function useExtraLines(): { needed: number; given: number } {
+  const isNarrow = room.value !== 'wide' || shown.value.length > 0;
+  const needed = noteCount.value + Number(isNarrow || hasFailed.value);
+  const kept = useMemo(() => ({ lines: needed, hasPlayed: false }), [runsSeen.value, isNarrow]);
+  kept.hasPlayed ||= playing.value;
+
+  // A link keeps the height that it had before it played. Other runs give a note's room back at the next pause.
+  const isFixed = kept.hasPlayed && isWithinLink.value;
+  if (!isFixed) kept.lines = Math.max(needed, playing.value ? kept.lines : 0);
+
+  return { needed, given: kept.lines };
+}
+
+interface PanelSize {
+  /** In CSS. */
+  height: string;
+  /** Whether the verdict and the notes must share one line. */
+  isCrowded: boolean;
+}
+
+/** Undefined for a long history, which takes all the room that it may. */
+export function usePanelSize(): PanelSize | undefined {
   const requests = requestCount.value;
   const firstLanes = useMemo(() => requests || MORE_LANES, [runsSeen.value, isShort.value]);
-
-  // Notes come and go while a run plays. Their room is given back at the next pause.
-  const notes = useRef(noteCount.peek());
-  notes.current = Math.max(noteCount.value, playing.value ? notes.current : 0);
+  const { needed, given } = useExtraLines();
 
   // An embed's author has chosen its size.
   if (!isShort.value || embedded) return undefined;
@@ -76,5 +99,9 @@ export function usePanelHeight(): string | undefined {
   const addedLanes = Math.ceil(Math.max(requests - firstLanes, 0) / MORE_LANES) * MORE_LANES;
   const lanes = Math.min(firstLanes + addedLanes, MAX_SHORT_HISTORY);
   const chart = AXIS.height + lanes * SHORT_LANE + Math.min(clientCount.value, lanes) * PADDING;
-  return `min(${TEXT_HEIGHT + notes.current * NOTE_HEIGHT}rem + ${chart}px, 50dvh)`;
+  return {
+    height: `min(${TEXT_HEIGHT + given * NOTE_HEIGHT}rem + ${chart}px, 50dvh)`,
+    // A phone's sheet has its own height.
+    isCrowded: needed > given && room.value !== 'phone',
+  };
 }

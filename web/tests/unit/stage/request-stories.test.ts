@@ -205,7 +205,7 @@ function expectTrueHistory(past: Past, actions: readonly Stamped[], deliveries: 
     const found = operation.expected ? `not "${operation.expected}"` : 'already set';
     const allowed = answers.map(({ fields }) => {
       const [outcome, reason] = {
-        ok: ['ok', ''],
+        ok: ['ok', request.expect && !request.value ? `: ${request.key} is no longer set` : ''],
         fail: ['failed', `: ${request.key} was ${found}`],
         redirect: ['redirected', `: not the leader, ask ${fields.get('leader')}`],
       }[fields.get('answer')!]!;
