@@ -20,9 +20,11 @@ import {
 import { shownNotes } from './shown-facts';
 
 export function RepairButton() {
-  const isOffered = useComputed(
-    () => hasLayer(stageChoice.value, 'repair') && recentRepairs(changedFrame.value).length > 0,
-  );
+  const isOffered = useComputed(() => {
+    // A leader that lacks a committed entry overwrites it, which is no repair.
+    if (changedFrame.value?.violation?.invariant === 'LeaderCompleteness') return false;
+    return hasLayer(stageChoice.value, 'repair') && recentRepairs(changedFrame.value).length > 0;
+  });
   if (!isOffered.value || repairFocus.value || playing.value) return null;
   return (
     <button type="button" class="repair-start" onClick={() => void stepThroughRepair()}>
