@@ -25,7 +25,7 @@ adopt(css);
 
 const Tour = onDemand(() => import('./tour').then((m) => m.Tour));
 const OwnRun = onDemand(() => import('./own-run').then((m) => m.OwnRun));
-const WatchFromStart = onDemand(() => import('./watch-from-start').then((m) => m.WatchFromStart));
+const LinkButtons = onDemand(() => import('./link-buttons').then((m) => m.LinkButtons));
 
 export function Commentary() {
   useEffect(syncTour, []);
@@ -42,8 +42,8 @@ export function Commentary() {
       {repairFocus.value && <RepairBar />}
       {captions.value.length > 0 ? <Tour /> : null}
       {hasLeftStory.value ? <OwnRun /> : <Caption hint={fieldHint()} />}
+      {linkedRun.value && <LinkButtons />}
       <div class="log-buttons">
-        {linkedRun.value && <WatchFromStart />}
         {scrolledTo.value !== null && (
           <button onClick={() => (scrolledTo.value = null)}>Newest entries</button>
         )}

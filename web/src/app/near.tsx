@@ -169,6 +169,7 @@ const OBSTACLES = {
   '.stage-card': 8,
   '.role': 6,
   '.log-buttons': 20,
+  '.link-buttons': 20,
   '.scene-links > g:first-child': 0.1,
 };
 

@@ -1,9 +1,11 @@
 /** What a test's link or playback opens. */
 import { expect } from 'vitest';
+import { readLink } from '../../src/share/link';
 import type { Person } from '../person';
 import { test } from './browser';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, panels: '' };
+const PHONE = { viewport: { width: 390, height: 844 }, panels: '' };
 
 /** The nine requests of the store's guide. */
 const GUIDE =
@@ -67,7 +69,49 @@ test('a playback opens at its failure, names the reader’s replicas, and plays 
 const NOT_LINEARIZABLE =
   '#1.eJylUc1OwzAMfhX0nX1otoWyXHkDOC6oCqnHwtqkJNnGVPXdUbohEDtytP392R6RLHsTXYAakfkzQ2HUyC53rKE0ng7-bqVBGpGHzlmTNJQkDds59rlUgjQSc6uh6hl3dMkFf8V5zqcQ9xpq1OhMZm_PTV94G7GgxeKFNEJsOc4COR54Ig2T9s6_XUiRc7xSllU1m6ViUBpb06WZkLKJuTm5vGtuxiB40zPUZRtMNOctcWFsLliozQiToarvVjlIG6AQ-ePAKYOuK0PhUYCQy7Bj03IEIQxQeOMC2_MZCu_hFdNEF1Up62Ut_iNtQz-YyI3xbZP-2BD4c2Bb6CAcTXcou_bO868E62q1XN0ksNGkHej7uVB4lj8kUT0sVv_LfXuSF0If-pk1wocTlBBS3suKMMRgOaXyGnG_JuxKOIVWGtvKrREPa1HLqi4PPDo-FYFtCMV-51IO8Yxp-gKWeuQR';
 
-test('a phone opens the history of a link if that is not linearizable', async ({ open }) => {
-  const page = await open({ viewport: { width: 390, height: 844 }, panels: '', at: NOT_LINEARIZABLE });
-  await expect.poll(() => page.locator('.history-verdict').innerText()).toContain('Not linearizable');
+test('a phone says that a history is not linearizable, and opens it only on request', async ({ visit }) => {
+  const she = await visit({ ...PHONE, at: NOT_LINEARIZABLE });
+  await she.stage.getByText('The history is not linearizable.').waitFor();
+  await expect.poll(() => she.history.count()).toBe(0);
+
+  await she.stage.getByRole('button', { name: 'Show it' }).click();
+  await she.history.getByText('Not linearizable').waitFor();
+});
+
+test('a verdict that comes while a link plays does not resize the stage', async ({ visit }) => {
+  const she = await visit({ ...LAPTOP, at: NOT_LINEARIZABLE });
+  await she.history.getByText('Not linearizable').waitFor();
+
+  // After a reload at the first action, the page does not know how the run ends.
+  await she.stage.getByRole('button', { name: 'List 4 actions' }).click();
+  await she.stage.getByRole('menuitem').first().click();
+  await expect.poll(() => readLink(new URL(she.page.url()).hash)).toHaveProperty('moment.now', 0);
+  await she.loadsAgain();
+  await she.history.getByText('Linearizable', { exact: true }).waitFor();
+  const { height } = (await she.history.boundingBox())!;
+
+  await she.setSpeed('1');
+  await watchButton(she).click();
+  await she.history.getByText('Not linearizable').waitFor();
+  await watchButton(she).waitFor();
+  await expect.poll(() => she.history.boundingBox()).toMatchObject({ height });
+});
+
+/** Without the rule that compares logs, S1 wins although it has missed a put. */
+const LOST_ENTRY =
+  '#1.eJytkc1u2zAQhF-lmDMP-rETa6_psaemPYWGwEjrmLBEKuTKTiDo3QPKCWA4CdBDj-TutzOzOyE27EywHjRB-EVAmDTESscapPF7dD_WGkoj8NDZxkQNKpVG01l2kl650ojMrQatlr6jjdY7DVorDcdy8uGgQZNGZ4Rd81r3iXvIC1UUW6XhQ8thGSBh5FlpmHiw7ukMBZbwjpRZtojFJBAv-qOYIPXJyr6-qiZHY8ex9rtdEtW4M661rRH-5Z_-Dn_8TyOssZ2h4EzPoHNozGqJlVLBNJJmgh4mGAFlH19pb60HIfDzyFGg3jcDwl0OBUnFjk3LAQp-AGEYU9uBX0EwUDiabkyyOeZZneeXxWpTbj6JNMHEPdTHLUC4v4aq_-Xs8cJZcSFSVflm9S_Oyito_YWz5W7fB0rYzSdMbM-1H7_gtgq975eME5w_gVZlVlQ3CkPwDceYzplWtE9uCbe3RZY1xS6vsk1ryuXmR8sn0DTPb4rp-g0';
+
+test('a phone lists a link’s actions beside the violation, and offers no repair of a lost entry', async ({
+  visit,
+}) => {
+  const she = await visit({ ...PHONE, at: LOST_ENTRY });
+  await she.stage.getByText('Leader Completeness is violated').waitFor();
+  await expect.poll(async () => (await watchButton(she).boundingBox())!.width).toBeGreaterThan(80);
+
+  await she.stage.getByRole('button', { name: 'List 6 actions' }).click();
+  const items = await she.stage.getByRole('menuitem').allInnerTexts();
+  expect(items.join()).toMatch(
+    /put a=1.*crash S1.*put b=2.*crash.*restart S1.*force an election timeout at S1/,
+  );
+  await expect.poll(() => she.stage.locator('.repair-start').count()).toBe(0);
 });

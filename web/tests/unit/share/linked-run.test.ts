@@ -1,5 +1,5 @@
 /** What the page does with the actions that a link brings. */
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Action, Stamped } from '../../../src/engine/protocol';
 import { messagesOf } from '../../../src/stage/steps/step';
 import { newRun } from '../../../src/state/scenarios';
@@ -36,7 +36,7 @@ async function openLink(keys: object, actions: Stamped[], to: number, isNew = tr
     isNew,
   );
 
-  const { canWatchFromStart, watchFromStart } = await import('../../../src/app/watch-from-start');
+  const { canWatchFromStart, watchFromStart } = await import('../../../src/app/link-buttons');
   const { switchRule } = await import('../../../src/panels/settings/switch-rule');
   const { goTo } = await import('../../../src/state/moment');
   const { notices } = await import('../../../src/state/notices');
@@ -112,4 +112,31 @@ test('a notice names an action that cannot happen with the rule', async () => {
     await page.switchRule(RULE, false);
     expect(page.notices.value).toEqual([]);
   }
+});
+
+test('after a switch and a reload, actions are still compared with the link’s own run', async () => {
+  const stored = new Map<string, string>();
+  vi.stubGlobal('sessionStorage', { getItem: stored.get.bind(stored), setItem: stored.set.bind(stored) });
+  onTestFinished(() => void vi.stubGlobal('sessionStorage', undefined));
+
+  const crash: Stamped = { at: 920_000, action: { do: 'fault', kind: 'crash', target: 'leader' } };
+  await openLink({ rules_off: [RULE] }, [...MISSED_PUT, crash], 1_000_000);
+  const reloaded = await openLink({}, [...MISSED_PUT, crash], 1_000_000, false);
+
+  await reloaded.switchRule(RULE, false);
+  expect(reloaded.notices.value).toEqual([]);
+
+  await reloaded.switchRule(RULE, true);
+  expect(reloaded.notices.value[0]?.text).toContain('at 920.0 ms cannot happen');
+});
+
+test.for<[Action, string]>([
+  [{ ...PUT, op: 'compare_and_set', expect: '0', to: 'S2' }, 'C1 sends “cas x=1 if it is 0” to S2'],
+  [{ do: 'transfer', replica: 'S2' }, 'transfer the leadership to S2'],
+  [{ do: 'replace', replica: 'S2', by: 'S6' }, 'replace S2, by S6'],
+  [{ do: 'tune', network: { loss: 0.2 } }, 'tune network {loss:0.2}'],
+])('the list of actions spells out %j', async ([action, text]) => {
+  await guidedPage(newRun('Test', [12, 22]));
+  const { actionText } = await import('../../../src/app/action-menu');
+  expect(actionText(action)).toBe(text);
 });

@@ -1,21 +1,24 @@
-/** A link opens after its actions, so the reader has seen none of them. This button plays them. */
+/** A link opens after its actions, so the reader has seen none of them. These buttons play them and list them. */
 import { computed } from '@preact/signals';
+import { adopt } from '../adopt';
 import { hasTask } from '../panels/view';
 import { hidesAnswers, isReplaying } from '../stage/guide/narration';
 import { endsAtQuestions } from '../state/limits';
-import { linkedRun } from '../state/linked-run';
+import { isLinkUnchanged, linkedRun } from '../state/linked-run';
 import { goTo } from '../state/moment';
-import { actions, ask, changes, frame, pause, play, playing, transport } from '../state/run';
+import { ask, changes, frame, pause, play, playing, transport } from '../state/run';
 import { embedded } from '../state/storage';
+import { ActionMenu } from './action-menu';
+import css from './link-buttons.css?inline';
 
-export const canWatchFromStart = computed(() => {
-  const link = linkedRun.value;
-  if (!link || embedded || hasTask.value || hidesAnswers.value || endsAtQuestions.value) return false;
+adopt(css);
 
-  // Once the reader has acted, the run is no longer the link's.
-  const isUnchanged = frame.value?.branch === 0 && actions.value.length === link.actions.length;
-  return isUnchanged && link.moment.now > 0 && !playing.value && !isReplaying.value;
+const hasButtons = computed(() => {
+  if (embedded || hasTask.value || hidesAnswers.value || endsAtQuestions.value) return false;
+  return linkedRun.value !== null && linkedRun.value.moment.now > 0 && !playing.value && !isReplaying.value;
 });
+
+export const canWatchFromStart = computed(() => hasButtons.value && isLinkUnchanged.value);
 
 /** The recording that plays to the link's moment, as counted by `changes`. */
 let watched: number | null = null;
@@ -49,7 +52,18 @@ frame.subscribe((shown) => {
   else if (shown.counters.processed > processed) void ask({ type: 'go', processed });
 });
 
-export function WatchFromStart() {
+export function LinkButtons() {
+  if (!hasButtons.value) return null;
+
+  return (
+    <div class="link-buttons">
+      <WatchFromStart />
+      <ActionMenu />
+    </div>
+  );
+}
+
+function WatchFromStart() {
   if (!canWatchFromStart.value) return null;
 
   function watch({ detail }: MouseEvent): void {
