@@ -202,6 +202,19 @@ test('a variable with the clients’ values is the store, and a read of an overw
   expect(drawn(tape, 5).stores).toBeUndefined();
 });
 
+test('a member without the store’s variable is not drawn with an empty store', () => {
+  const tape = tapeOf(
+    { at: 0, type: 'variables', member: 'b', changes: [{ name: 'data', text: 'dict', size: 0 }] },
+    { at: 0, type: 'variables', member: 'c', changes: [{ name: 'term', text: '1' }] },
+    put(0, 1, 'one'),
+    holds(10, 'a', 'data', 'one'),
+  );
+  expect(drawn(tape, 20).stores).toMatchObject([
+    { replica: 0, values: ['one'] },
+    { replica: 1, values: [''] },
+  ]);
+});
+
 test('a read is not stale if the puts overlap', () => {
   const get: PlaybackEvent[] = [
     { at: 60, type: 'request', id: 3, client: 'k', op: 'get', key: 'x' },

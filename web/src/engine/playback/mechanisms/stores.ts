@@ -16,6 +16,8 @@ interface Store {
   /** The changes of each key's value. */
   values: Map<string, { at: number; text: string }[]>;
   applied: { at: number; index: number }[];
+  /** When the member first showed each of its variables. */
+  variables: Map<string, number>;
 }
 
 /** Variables are written as in the program's language, so a string has quotes. */
@@ -28,12 +30,14 @@ export class Stores {
   readonly #put = new Map<string, Set<string>>();
   /** When a store was first seen. Before that, we do not know that the program has one. */
   #seenAt = Infinity;
+  /** The variables that have turned out to be a store. */
+  readonly #names = new Set<string>();
   /** Whether the source reports its stores itself. */
   #isReported = false;
 
   constructor(tape: Tape) {
     this.#tape = tape;
-    this.#stores = tape.standings.map(() => ({ values: new Map(), applied: [] }));
+    this.#stores = tape.standings.map(() => ({ values: new Map(), applied: [], variables: new Map() }));
   }
 
   asks({ key, value }: EventOf<'request'>): void {
@@ -58,12 +62,15 @@ export class Stores {
   changes({ at, member, changes }: EventOf<'variables'>): void {
     if (this.#isReported) return;
     const row = this.#tape.addressOf(member);
+    const { variables } = this.#stores[row]!;
     for (const { name, items = [] } of changes) {
+      if (!variables.has(name)) variables.set(name, at);
       if (WAITING.test(name)) continue;
       for (const [written, item] of items) {
         if (typeof written !== 'string' || item === null) continue;
         const [key, value] = [unquoted(written), unquoted(item)];
         if (!this.#put.get(key)?.has(value)) continue;
+        this.#names.add(name);
         this.#set(row, at, key, onStage(value));
         this.#noteApplied(row, at, value);
       }
@@ -87,6 +94,15 @@ export class Stores {
     if (nth >= 0) applied.push({ at, index: from + nth + 1 });
   }
 
+  #isObserved(row: number, now: number): boolean {
+    const { variables, applied } = this.#stores[row]!;
+    if (this.#isReported)
+      return (this.#tape.variables[row]![0]?.at ?? Infinity) <= now || lastBy(applied, now) !== undefined;
+
+    // A replica of ours among the program's shows its log, but not its store.
+    return [...this.#names].some((name) => (variables.get(name) ?? Infinity) <= now);
+  }
+
   at(now: number, all: Standing[]): { keys: string[]; stores: StoreFacts[] } | undefined {
     if (now < this.#seenAt) return undefined;
     const { operations } = this.#tape;
@@ -96,10 +112,7 @@ export class Stores {
       .map(({ request }) => request.key);
     const keys = [...new Set(recent.reverse())].slice(0, MAX_KEYS);
     const stores = this.#stores.flatMap(({ values, applied }, replica): StoreFacts[] => {
-      // A replica of ours among the program's shows no variables.
-      const isObserved =
-        (this.#tape.variables[replica]![0]?.at ?? Infinity) <= now || lastBy(applied, now) !== undefined;
-      if (!isUp(all[replica]!) || !isObserved) return [];
+      if (!isUp(all[replica]!) || !this.#isObserved(replica, now)) return [];
       const texts = keys.map((key) => lastBy(values.get(key) ?? [], now)?.text ?? '');
       return [{ replica, values: texts, applied: lastBy(applied, now)?.index ?? 0 }];
     });
