@@ -45,7 +45,7 @@ pub(crate) fn panic(call: &Call, panic: &Panic) -> String {
         }
         Some(message) => format!("{what}: {}.", message.trim_end_matches('.')),
         None => format!(
-            "{what}. The test's output has the panic's message and line. Does it say \"not yet implemented\"? {ON_TODO}"
+            "{what}. The test's output has the panic's message and line. If that is a todo!() in a later step's method, leave the method empty."
         ),
     }
 }
