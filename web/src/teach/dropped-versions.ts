@@ -1,10 +1,10 @@
 /** Files that are dropped with the submissions take the place of this browser's assignment or tasks, until the next edit. */
 import { bundledExercises } from '../lessons/exercise/bundled-exercises';
 import { identityOf } from '../share/assignment-id';
-import { idOfStep } from '../share/course';
+import { idOfStep, ownTexts } from '../share/course';
 import { browserVersionOf } from './assignments';
 import { compareGrading, droppedFileWarning, type Comparison } from './compare-grading';
-import type { FileVersion } from './course-files';
+import { versionOfTask, type FileVersion } from './course-files';
 import { course, gradedIdentity } from './graded-assignment';
 import {
   courseVersions,
@@ -12,6 +12,7 @@ import {
   replacedCourse,
   replacedTasks,
   salt,
+  tasksById,
   taskVersions,
 } from './hand-ins';
 import { knownSalts } from './salts';
@@ -33,12 +34,21 @@ export async function droppedAssignmentWarning(): Promise<string | null> {
 /** Compares the dropped files with each other. Neither their names nor their dates prove which one is newer. */
 export async function competingFilesWarning(): Promise<string | null> {
   const salts = [salt.value, ...knownSalts()];
-  const lists = [...droppedTasks.value.keys()].map((id) => taskVersions.value.get(id) ?? []);
+  const lists = [...droppedTasks.value.keys()].map(versionsOfTask);
   if (course.value?.file) lists.unshift(courseVersions.value);
 
   const warnings = await Promise.all(lists.map((versions) => warningAboutVersions(versions, salts)));
   const text = warnings.filter((warning) => warning !== null).join(' ');
   return text === '' ? null : `${text} To choose a file, drop it again by itself.`;
+}
+
+/** A task's own file also takes the place of that task in a dropped assignment. */
+function versionsOfTask(id: string): readonly FileVersion[] {
+  const files = taskVersions.value.get(id) ?? [];
+  if (!course.value?.file) return files;
+
+  const text = tasksById(ownTexts(course.value)).get(id);
+  return text === undefined ? files : [versionOfTask(course.value.file, text), ...files];
 }
 
 async function warningAboutVersions(

@@ -254,6 +254,11 @@ function noteVersions(given: CourseFiles): void {
     const identity = identityOf(given.course);
     const earlier = courseVersions.value.filter(({ content }) => identityOf(content) === identity);
     courseVersions.value = joinVersions(earlier, given.courseVersions);
+
+    if (hasChosen(earlier, given.courseVersions)) {
+      const chosen = tasksById(ownTexts(given.course));
+      own.value = new Map([...own.value].filter(([id]) => !chosen.has(id)));
+    }
   }
 
   const byTask = new Map(taskVersions.value);
@@ -262,13 +267,16 @@ function noteVersions(given: CourseFiles): void {
 }
 
 /** A teacher who drops one of the files again has chosen it. Files from two folders may share a name. */
+function hasChosen(earlier: readonly FileVersion[], added: readonly FileVersion[]): boolean {
+  const known = new Set(earlier.map((version) => JSON.stringify(version)));
+  return added.some((version) => known.has(JSON.stringify(version)));
+}
+
 function joinVersions(
   earlier: readonly FileVersion[],
   added: readonly FileVersion[],
 ): readonly FileVersion[] {
-  const known = new Set(earlier.map((version) => JSON.stringify(version)));
-  const hasChosen = added.some((version) => known.has(JSON.stringify(version)));
-  return hasChosen ? added : [...earlier, ...added];
+  return hasChosen(earlier, added) ? added : [...earlier, ...added];
 }
 
 /** Chooses the assignment that the most files name, if this browser knows it. */
@@ -377,7 +385,7 @@ export async function judge(): Promise<void> {
 /** Custom exercises, by priority: dropped files, the dropped course, the course being set up. */
 async function ownTextsNow(): Promise<string[]> {
   const ofCourse = ownTexts(course.value ?? tasksSetUp(await bundledExercises().catch(() => [])));
-  return lastOfEach([...ofCourse, ...own.value.values()]);
+  return [...tasksById([...ofCourse, ...own.value.values()]).values()];
 }
 
 /** A link from long ago must not replace the assignment's exercise, or a bundled one. */
@@ -388,8 +396,9 @@ async function linkedBesides(texts: readonly string[]): Promise<Map<string, stri
   return others;
 }
 
-function lastOfEach(texts: readonly string[]): string[] {
-  return [...new Map(texts.map((text) => [(nameOf(text) ?? nameOfStep(text))?.id ?? text, text])).values()];
+/** The last text of each task. */
+export function tasksById(texts: readonly string[]): Map<string, string> {
+  return new Map(texts.map((text) => [(nameOf(text) ?? nameOfStep(text))?.id ?? text, text]));
 }
 
 /** `spelling` is the spelling of the salt that matches the course's key, if any. */

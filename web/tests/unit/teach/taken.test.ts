@@ -274,6 +274,19 @@ describe.each([
   });
 });
 
+test('a task’s file that differs from the dropped assignment gets a warning, until that comes again', async () => {
+  await take({ 'week.json': course(exercise(5)) });
+  await take({ 'task.json': exercise(4) });
+  expect(await competingFilesWarning()).toContain(
+    'task.json is in use, and grades differently from week.json.',
+  );
+
+  await take({ 'week.json': course(exercise(5)) });
+  await take({ 'ada.json': handIn(exercise(5)) });
+  expect(await competingFilesWarning()).toBeNull();
+  expect(verdicts()).toEqual(['ada.json: solved']);
+});
+
 /** File system entries, as a drop provides them. */
 const fileEntry = (name: string) => ({
   isFile: true,
