@@ -256,6 +256,17 @@ describe('a short history', () => {
     expect(barAt(picture, 40, early!.y + 5)).toBe(early);
   });
 
+  test('names nobody as down after all have restarted, one right after the other', () => {
+    const bands = sharedBandsOf([
+      { at: 100, what: 'crash', replica: 'S1' },
+      { at: 100, what: 'crash', replica: 'S2' },
+      { at: 500, what: 'restart', replica: 'S1' },
+      { at: 501, what: 'restart', replica: 'S2' },
+    ]);
+    const drawn = marks(drawnOf(operations, rowsOf(operations, true), bands, FINE));
+    expect(drawn.bands.map(({ label }) => label)).toEqual(['S1, S2 down', '']);
+  });
+
   test('names all replicas that are down together', () => {
     expect(picture.bands.filter(({ label }) => label)).toMatchObject([
       { from: 102, to: 995, label: 'S1, S2, S3 down' },
