@@ -84,7 +84,8 @@ function withClient(code: string): unknown {
 
 test('overlapping writes across a crash of the leader are all stored, and only one takes a lock', () => {
   const result = withClient(`
-    const put = (key) => client.write({ type: 'put', key, value: key });
+    const reused = { type: 'put' };
+    const put = (key) => client.write(Object.assign(reused, { key, value: key }));
     const lock = (value) => client.write({ type: 'compare_and_set', key: 'lock', expect: '', value });
     await put('first');
 
@@ -94,7 +95,7 @@ test('overlapping writes across a crash of the leader are all stored, and only o
     const early = [put('a'), lock('ann')];
     await cluster.kill(await cluster.leader());
     await client.get('first');
-    const late = [put('b'), lock('bob')];
+    const late = [put('b'), put('c'), lock('bob')];
     await client.get('first');
     cluster.send = send;
 
@@ -102,7 +103,7 @@ test('overlapping writes across a crash of the leader are all stored, and only o
     const stored = await Promise.all(['a', 'b', 'lock'].map((key) => client.get(key)));
     return { answers: answers.map(({ type }) => type), stored: stored.map(({ value }) => value) };
   `);
-  expect(result).toEqual({ answers: ['ok', 'ok', 'ok', 'fail'], stored: ['a', 'b', 'ann'] });
+  expect(result).toEqual({ answers: ['ok', 'ok', 'ok', 'ok', 'fail'], stored: ['a', 'b', 'ann'] });
 });
 
 test('an expired session fails one write, and the next write opens a new session', () => {
