@@ -119,6 +119,13 @@ test('after an answer changes, the page says to save again, and then to submit t
   await expect.poll(() => page.getByText(/Saved as/).count()).toBe(0);
   await save();
 
+  await list.getByLabel('Name or ID').fill('Anne');
+  await page.keyboard.press('Tab');
+  await list.getByRole('button', { name: 'Correct my name' }).click();
+  await list.getByText(reminder).waitFor();
+  await list.getByRole('button', { name: 'Go back to “Ann”' }).click();
+  await expect.poll(() => page.getByText(reminder).count()).toBe(0);
+
   // The reminder follows the student to an exercise's card, and back.
   await list.getByRole('button', { name: /^Stop the cluster/ }).click();
   await page.getByRole('button', { name: 'Add to submission' }).click();

@@ -2,7 +2,7 @@
 import { computed, signal, untracked } from '@preact/signals';
 import { dismiss, notices, notify } from '../../state/notices';
 
-export const SAVE_AGAIN = 'Your answers have changed, so save your submission again.';
+export const SAVE_AGAIN = 'The saved file lacks your latest change, so save your submission again.';
 
 const SUBMIT_NEWEST =
   'Submit the newest file: if you saved before, your browser may add a number to its name.';

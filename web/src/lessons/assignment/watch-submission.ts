@@ -2,6 +2,7 @@
 import { signal } from '@preact/signals';
 import { course } from '../../site/assignment';
 import { objectIn, readWork, workKeys } from '../../state/saved-work';
+import { studentName } from '../../state/student';
 import { codeOf, digestOfCode } from '../answers/code';
 import { ownerIn, type Owner } from '../answers/owner';
 import { watchSavedFile } from '../answers/saved-files';
@@ -17,6 +18,7 @@ export interface UncheckedStep {
 
 export function watchSubmission(owner: Owner, unchecked: readonly UncheckedStep[]): void {
   const saved = answersOf(owner);
+  const savedName = studentName.peek();
   const hasCodeChanged = signal(false);
   const isOpen = (): boolean => ownerIn(course.value) === owner;
 
@@ -27,6 +29,7 @@ export function watchSubmission(owner: Owner, unchecked: readonly UncheckedStep[
       // A student who has removed their work from this computer has nothing to save.
       const answers = answersOf(owner);
       if (answers.size === 0) return false;
+      if (studentName.value !== savedName) return true;
 
       const keys = [...answers.keys(), ...saved.keys()];
       return hasCodeChanged.value || keys.some((key) => answers.get(key) !== saved.get(key));
