@@ -39,7 +39,7 @@ export async function competingFilesWarning(): Promise<string | null> {
 
   const warnings = await Promise.all(lists.map((versions) => warningAboutVersions(versions, salts)));
   const text = warnings.filter((warning) => warning !== null).join(' ');
-  return text === '' ? null : `${text} To choose a file, drop it again by itself.`;
+  return text === '' ? null : `${text} To use another of these files, drop it again by itself.`;
 }
 
 /** A task's own file also takes the place of that task in a dropped assignment. */

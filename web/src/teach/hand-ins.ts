@@ -228,10 +228,11 @@ async function takeFiles(found: Found): Promise<void> {
     ...others.map(({ name }) => name),
   ]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
-  const given = await courseFilesIn(others, others.length === files.length, salt.value);
+  const isAlone = others.length === files.length;
+  const given = await courseFilesIn(others, isAlone, salt.value);
   const saltFromFile = await fittingSalt(given.course?.key);
   batch(() => {
-    noteVersions(given);
+    noteVersions(given, isAlone);
     course.value = given.course ?? course.value;
     // Fill in the salt if this browser has stored it.
     const courseSalt = given.course ? (saltOf(given.course) ?? saltFromFile ?? typed.value?.text) : undefined;
@@ -249,34 +250,33 @@ async function takeFiles(found: Found): Promise<void> {
   if (isFirstDrop && course.value === null) chooseAssignment(names);
 }
 
-function noteVersions(given: CourseFiles): void {
+/** `isAlone` says that no submission came with the files. */
+function noteVersions(given: CourseFiles, isAlone: boolean): void {
+  // A teacher who drops one of the files again by itself has chosen it. Files from two folders may share a name.
+  function hasChosen(earlier: readonly FileVersion[], added: readonly FileVersion[]): boolean {
+    const known = new Set(earlier.map((version) => JSON.stringify(version)));
+    return isAlone && added.some((version) => known.has(JSON.stringify(version)));
+  }
+
   if (given.course) {
     const identity = identityOf(given.course);
     const earlier = courseVersions.value.filter(({ content }) => identityOf(content) === identity);
-    courseVersions.value = joinVersions(earlier, given.courseVersions);
 
     if (hasChosen(earlier, given.courseVersions)) {
       const chosen = tasksById(ownTexts(given.course));
       own.value = new Map([...own.value].filter(([id]) => !chosen.has(id)));
+      courseVersions.value = given.courseVersions;
+    } else {
+      courseVersions.value = [...earlier, ...given.courseVersions];
     }
   }
 
   const byTask = new Map(taskVersions.value);
-  for (const [id, added] of given.taskVersions) byTask.set(id, joinVersions(byTask.get(id) ?? [], added));
+  for (const [id, added] of given.taskVersions) {
+    const earlier = byTask.get(id) ?? [];
+    byTask.set(id, hasChosen(earlier, added) ? added : [...earlier, ...added]);
+  }
   taskVersions.value = byTask;
-}
-
-/** A teacher who drops one of the files again has chosen it. Files from two folders may share a name. */
-function hasChosen(earlier: readonly FileVersion[], added: readonly FileVersion[]): boolean {
-  const known = new Set(earlier.map((version) => JSON.stringify(version)));
-  return added.some((version) => known.has(JSON.stringify(version)));
-}
-
-function joinVersions(
-  earlier: readonly FileVersion[],
-  added: readonly FileVersion[],
-): readonly FileVersion[] {
-  return hasChosen(earlier, added) ? added : [...earlier, ...added];
 }
 
 /** Chooses the assignment that the most files name, if this browser knows it. */

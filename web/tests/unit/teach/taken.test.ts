@@ -274,15 +274,18 @@ describe.each([
   });
 });
 
-test('a task’s file that differs from the dropped assignment gets a warning, until that comes again', async () => {
+test('a task’s file that differs from the dropped assignment gets a warning, until that comes alone', async () => {
   await take({ 'week.json': course(exercise(5)) });
   await take({ 'task.json': exercise(4) });
   expect(await competingFilesWarning()).toContain(
     'task.json is in use, and grades differently from week.json.',
   );
 
+  handIns.typeSalt('between us');
+  await take({ 'week.json': course(exercise(5)), 'ada.json': handIn(exercise(5)) });
+  expect(await competingFilesWarning()).toContain('task.json is in use');
+
   await take({ 'week.json': course(exercise(5)) });
-  await take({ 'ada.json': handIn(exercise(5)) });
   expect(await competingFilesWarning()).toBeNull();
   expect(verdicts()).toEqual(['ada.json: solved']);
 });
