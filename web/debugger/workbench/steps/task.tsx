@@ -123,7 +123,10 @@ function saveStep(step: Step, name: string): void {
   const work = openWork.peek();
   const saved = digestOfCode({ main, files });
   watchSavedFile(`step ${step.id}`, {
-    isOutdated: () => openWork.value === work && draft.value !== null && digestOfCode(draft.value) !== saved,
+    isOutdated() {
+      if (openWork.value !== work || draft.value === null) return false;
+      return digestOfCode(draft.value) !== saved || studentName.value.trim() !== name;
+    },
   });
   notify(savedMessage(file), 'good');
 }

@@ -132,11 +132,13 @@ function watchHandIn(exercise: CurrentExercise, file: string): void {
     return stored?.text ?? workIn(storedDraft(task));
   }
   const saved = currentWork();
+  const savedName = studentName.peek();
 
   watchSavedFile(key, {
     isOutdated() {
       const isOpen = openExercise.value !== null && answerKey(taskOf(openExercise.value)) === key;
       if (!isOpen) return false;
+      if (studentName.value !== savedName) return true;
 
       // Saving may store the file as the first answer. Work that was removed leaves nothing to save.
       return ![saved, file, ''].includes(currentWork());
