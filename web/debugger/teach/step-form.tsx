@@ -190,8 +190,9 @@ export function StepForm() {
         <fieldset class="form-group">
           <legend>Check</legend>
           <p>
-            Check these parts against Figure 2. Only <i>conventions</i> goes further: it checks the starter’s
-            own rules, such as its batch size.
+            Check these parts against Figure 2 and the steps’ time limits. <i>Conventions</i> are the
+            starter’s own rules, such as its batch size. <i>Edge cases</i> adds stale messages, and heartbeats
+            that do not fit the log.
           </p>
           <Choices label="Checks" all={CHECKS} chosen={step.checks} set={(checks) => set({ checks })} />
           <p>Under these faults:</p>
