@@ -5,8 +5,8 @@ use std::rc::Rc;
 use playground_programs::engine::process::{Key, Output, VariableChange};
 use serde_json::json;
 
+use crate::figure_2::name;
 use crate::process::Call;
-use crate::wire::name;
 use crate::{Command, Entry, State};
 
 pub(crate) fn changed_by(call: &Call) -> Option<Output> {

@@ -3,6 +3,7 @@
 use playground_programs::engine::process::{Output, SourceLocation, Step};
 use serde_json::{Value, json};
 
+use crate::figure_2::name;
 use crate::host::{Effect, Line, Saved};
 use crate::process::{Call, Input};
 use crate::{
@@ -11,10 +12,6 @@ use crate::{
 };
 
 const NOBODY: &str = "FFFF";
-
-pub(crate) fn name(id: ReplicaId) -> String {
-    format!("{id:04X}")
-}
 
 pub(crate) fn place(line: Line) -> SourceLocation {
     SourceLocation { file: line.file().into(), line: line.line(), function: None, callers: Vec::new() }

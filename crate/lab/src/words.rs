@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
+use crate::figure_2::name;
 use crate::host::{Effect, Line, Saved};
 use crate::platform::Panic;
 use crate::process::{Call, Input, Timer};
-use crate::wire::name;
 use crate::{AppendEntries, Entry, Message, State};
 
 /// A longer list of entries shows only its last terms.
