@@ -95,6 +95,7 @@ const TESTED: [path: string, pattern: string, files: string[], write: (path: str
   ['services/versions', 'Stops', [...OF_SERVICE, 'rsm/rsm.go'], serviceWithFaults],
   ['rafts/probed', 'Syntax', ['syntax.go'], copyOf],
   ['rafts/daemons', 'TestStops', ['counter.go'], daemons],
+  ['rafts/early-daemons', 'TestStops', ['counter.go'], daemons],
   ['rafts/simulated', 'TestStops$', ['doc.go'], (path) => withStop(copyOf(path), 'simulated', 'DPrintf("%s", new(tally).String())')],
   ['rafts/slow-places', 'Stops', ['raft.go'], (path) => withStop(copyOf(path, 'raft1'), 'raft', 'TestHangBesideTicker(t); TestHangOnLockOrder(t); TestHangOnLockLeftBehind(t)')],
 ];
