@@ -1,6 +1,6 @@
 /** Decides where a roster has its header, its names and its IDs: by headings that we know, or else by its content. */
 import { headerByContent, idColumnsByContent } from './header-row';
-import { findNameColumns, hasNameForMostRows, type Headed } from './name-columns';
+import { findNameColumns, hasNameForMostRows, type Headed, type Rival } from './name-columns';
 import { tidy } from './names';
 import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
 import { canBeName, headingOf, isEmptyRow, textIn, TOP_ROWS, type Cells } from './roster-cells';
@@ -103,8 +103,13 @@ function nameOfColumns(head: Cells, columns: readonly number[]): string {
 const ADVICE =
   'Use the heading “Name”, or “First name” and “Last name”, for the students’ own names, and for no other column.';
 
-function doubtAbout(head: Cells, choices: readonly number[][]): string {
-  const inOrder = choices.toSorted((one, other) => one[0]! - other[0]!);
+function doubtAbout(head: Cells, chosen: number[], rival: Rival): string {
+  if (rival.isInOtherScript) {
+    const [fitting, other] = [chosen, rival.columns].map((columns) => nameOfColumns(head, columns));
+    return `The submissions fit ${fitting}, but ${other} could have the students’ own names in another script, so nobody is matched by name. ${ADVICE}`;
+  }
+
+  const inOrder = [chosen, rival.columns].toSorted((one, other) => one[0]! - other[0]!);
   const [first, second] = inOrder.map((columns) => nameOfColumns(head, columns));
   return `Both ${first} and ${second} have names from this class, so nobody is matched by name. ${ADVICE}`;
 }
@@ -137,15 +142,15 @@ export function layoutOf(rows: readonly string[][], { names, title }: Clues): La
     }
   }
 
-  const studentColumns = [...nameColumns, ...(found?.rival ?? []), ...idColumns];
+  const studentColumns = [...nameColumns, ...(found?.rival?.columns ?? []), ...idColumns];
   const layout = { platform, header, idColumns, platformColumn, studentColumns };
   const finalHead = rows[header] ?? [];
   if (found?.rival) {
-    const doubt = doubtAbout(finalHead, [nameColumns, found.rival]);
+    const doubt = doubtAbout(finalHead, nameColumns, found.rival);
     return { ...layout, nameColumns: [], doubt, guess: undefined };
   }
 
-  // The students' own names may be in another script, which no submission fits.
+  // The students' own names may be in a form that no submission fits.
   const hasOtherText = (row: Cells): boolean =>
     row.some((cell, nth) => !studentColumns.includes(nth) && canBeName(cell) && !/\d/.test(cell));
   const isGuess = found !== null && headed.all.length === 0 && [...found.rows].every(hasOtherText);

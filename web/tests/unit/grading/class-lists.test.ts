@@ -116,6 +116,16 @@ describe('a column of reviewers', () => {
     expect(graded(list).filled).toBe(0);
   });
 
+  test.each([
+    'Студент,Рецензент\nАнна Ли,Bo Ng\nБо Нг,Cy Müller\nСай Мюллер,Ann Lee',
+    'Рецензент;Фамилия;Имя\nBo Ng;Ли;Анна\nCy Müller;Нг;Бо\nAnn Lee;Мюллер;Сай',
+    '学生,评审\n李安,Bo Ng\n吴波,Cy Müller\n穆赛,Ann Lee',
+  ])('matches nobody beside names in another script: %j', (list) => {
+    const { filled, warnings } = graded(list);
+    expect(filled).toBe(0);
+    expect(warnings).toEqual([expect.stringContaining('in another script, so nobody is matched by name')]);
+  });
+
   test('is named, and following the advice helps', () => {
     expect(graded(reviewers).warnings[0]).toMatch(/^Both “Revisor” and “Aluno” .* the heading “Name”/);
     expect(graded(reviewers.replace('Aluno', 'Name')).totals).toEqual([1, 2, 3]);
@@ -163,6 +173,9 @@ test.each([
     'Eva Smit',
   ],
   ['Aluno,Email\nAnn Lee,a@x.org\nBo Ng,b@x.org', 'Ann Lee', 'b@x.org'],
+  ['Студент,Логин,Email\nАнна Ли,anna.li,a@x.org\nБо Нг,bo.ng,b@x.org', 'Анна Ли', 'Бо Нг'],
+  ['Aluno,Факультет,ID\nAnn Lee,Высшая школа,101\nBo Ng,Высшая школа,102', 'Ann Lee', 'Bo Ng'],
+  ['Студент,Name\nАнна Ли,Ann Lee\nБо Нг,Bo Ng', 'Ann Lee', 'Bo Ng'],
   ['Aluno,Email\nAnn Lee,alee@x.org\nAl Lee,alee2@x.org', 'Ann Lee', 'Al Lee'],
 ])('%j matches %s and %s', (list, first, second) => {
   expect(graded(list, [submission('a', first, 1), submission('b', second, 2)]).totals).toEqual([1, 2]);
