@@ -76,40 +76,6 @@ function columnsWith(body: readonly Cells[], names: readonly string[]): NameColu
     .sort((one, other) => other.rows.size - one.rows.size || one.columns.length - other.columns.length);
 }
 
-/** Words without digits. A period must end its word, unlike in the login "ann.lee". */
-const WORDS_ONLY = /^(?:[\p{L}\p{M} ,'’·・-]|\.(?= |$))+$/u;
-
-const isLatin = (text: string): boolean => /\p{Script=Latin}/u.test(text);
-
-/**
- * Other columns that could list the class in another script. We cannot compare them with what the students typed, so
- * they may be the students' own, and the columns `chosen` may be their reviewers.
- */
-function columnsInOtherScript(body: readonly Cells[], chosen: readonly number[]): number[] | undefined {
-  const students = body.filter((row) => canBeName(textIn(row, chosen)));
-  const isInOtherScript = (row: Cells, column: number): boolean => {
-    const text = textIn(row, [column]);
-    return canBeName(text) && WORDS_ONLY.test(text) && isLatin(text) !== isLatin(textIn(row, chosen));
-  };
-
-  const byColumn = indexBy(students, (row) =>
-    [...row.keys()].filter((column) => isInOtherScript(row, column)).map(String),
-  );
-  const columns = [...byColumn]
-    .filter(([, rows]) => rows.length >= students.length / 2)
-    .map(([column]) => Number(column))
-    .filter((column) => !chosen.includes(column));
-
-  // A faculty or a status is the same in many rows.
-  const differing = columns.filter((column) => {
-    const texts = new Set(students.map((row) => textIn(row, [column])));
-    return texts.size > Math.max(1, MIN_SHARE * students.length);
-  });
-  return hasNameForMostRows(students, differing)
-    ? differing.toSorted((one, other) => one - other)
-    : undefined;
-}
-
 /** What the headings that we know say about the names. */
 export interface Headed {
   /** Every column whose heading means a name, or a part of one. */
@@ -118,18 +84,15 @@ export interface Headed {
   preferred: readonly number[];
 }
 
-/** Other columns that could list the students as well, so that we cannot know which do. */
-export interface Rival {
-  columns: number[];
-  isInOtherScript: boolean;
-}
-
-/** The columns that have the submitters' names, or null if none do. */
+/**
+ * The columns that have the submitters' names, or null if none do. With a `rival`, we cannot know which of the two
+ * lists the students.
+ */
 export function findNameColumns(
   body: readonly Cells[],
   names: readonly string[],
   { all, preferred }: Headed,
-): (NameColumns & { rival: Rival | undefined }) | null {
+): (NameColumns & { rival: number[] | undefined }) | null {
   // Some students type an ID or an email address instead of their name.
   const submitters = names.filter((name) => canBeName(name) && !isId(name));
   const fitsHeadings = (columns: readonly number[]): boolean =>
@@ -153,9 +116,5 @@ export function findNameColumns(
     fitsHeadings(columns) && hasNameForMostRows(body, columns);
 
   const rival = findRival(body, chosen.columns, submitters, canList) ?? candidates.find(namesOthers)?.columns;
-  if (rival) return { ...chosen, rival: { columns: rival, isInOtherScript: false } };
-
-  const unread = columnsInOtherScript(body, chosen.columns);
-  if (unread && fitsHeadings(unread)) return { ...chosen, rival: { columns: unread, isInOtherScript: true } };
-  return { ...chosen, rival: undefined };
+  return { ...chosen, rival };
 }

@@ -29,3 +29,11 @@ export const numberInCell = (cell = ''): number => numberIn(cell.replace(/[\s%\p
 const MAX_NAME_LENGTH = 100;
 
 export const canBeName = (text: string): boolean => text.length <= MAX_NAME_LENGTH && /\p{L}/u.test(text);
+
+/** A cell's words, without those in parentheses and without IDs: "Ann Lee (2026100)" has the name "Ann Lee". */
+export function withoutNotes(text: string): string {
+  if (!canBeName(text)) return '';
+
+  const words = text.replace(/[(（].*?[)）]/g, ' ').split(/\s/);
+  return tidy(words.filter((word) => !isId(word)).join(' '));
+}

@@ -1,9 +1,10 @@
 /** Decides where a roster has its header, its names and its IDs: by headings that we know, or else by its content. */
 import { headerByContent, idColumnsByContent } from './header-row';
-import { findNameColumns, hasNameForMostRows, type Headed, type Rival } from './name-columns';
+import { findNameColumns, hasNameForMostRows, type Headed } from './name-columns';
 import { tidy } from './names';
+import { columnsInOtherScript } from './other-script';
 import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
-import { canBeName, headingOf, isEmptyRow, textIn, TOP_ROWS, type Cells } from './roster-cells';
+import { canBeName, headingOf, isEmptyRow, textIn, TOP_ROWS, withoutNotes, type Cells } from './roster-cells';
 
 /** What the submissions and their assignment tell about a roster. */
 export interface Clues {
@@ -103,15 +104,19 @@ function nameOfColumns(head: Cells, columns: readonly number[]): string {
 const ADVICE =
   'Use the heading “Name”, or “First name” and “Last name”, for the students’ own names, and for no other column.';
 
-function doubtAbout(head: Cells, chosen: number[], rival: Rival): string {
-  if (rival.isInOtherScript) {
-    const [fitting, other] = [chosen, rival.columns].map((columns) => nameOfColumns(head, columns));
-    return `The submissions fit ${fitting}, but ${other} could have the students’ own names in another script, so nobody is matched by name. ${ADVICE}`;
-  }
-
-  const inOrder = [chosen, rival.columns].toSorted((one, other) => one[0]! - other[0]!);
+function doubtAbout(head: Cells, choices: readonly number[][]): string {
+  const inOrder = choices.toSorted((one, other) => one[0]! - other[0]!);
   const [first, second] = inOrder.map((columns) => nameOfColumns(head, columns));
   return `Both ${first} and ${second} have names from this class, so nobody is matched by name. ${ADVICE}`;
+}
+
+function doubtAboutScript(head: Cells, chosen: readonly number[], other: readonly number[]): string {
+  const fitting = nameOfColumns(head, chosen);
+  const headings = chosen.length === 1 ? 'the heading “Name”' : 'the headings “First name” and “Last name”';
+  return (
+    `The submissions fit ${fitting}, but ${nameOfColumns(head, other)} could have the students’ own names in another script, so nobody is matched by name. ` +
+    `If ${fitting} has the students’ own names, use ${headings} for it. If not, add a column “Name” with the names as the students typed them.`
+  );
 }
 
 export function layoutOf(rows: readonly string[][], { names, title }: Clues): Layout {
@@ -142,18 +147,26 @@ export function layoutOf(rows: readonly string[][], { names, title }: Clues): La
     }
   }
 
-  const studentColumns = [...nameColumns, ...(found?.rival?.columns ?? []), ...idColumns];
+  const studentColumns = [...nameColumns, ...(found?.rival ?? []), ...idColumns];
   const layout = { platform, header, idColumns, platformColumn, studentColumns };
   const finalHead = rows[header] ?? [];
   if (found?.rival) {
-    const doubt = doubtAbout(finalHead, nameColumns, found.rival);
+    const doubt = doubtAbout(finalHead, [nameColumns, found.rival]);
     return { ...layout, nameColumns: [], doubt, guess: undefined };
+  }
+
+  const isUnheaded = found !== null && headed.all.length === 0;
+  const unread = isUnheaded ? columnsInOtherScript(body, nameColumns, idColumns) : [];
+  if (unread.length > 0) {
+    const doubt = doubtAboutScript(finalHead, nameColumns, unread);
+    const columns = { nameColumns: [], studentColumns: [...studentColumns, ...unread] };
+    return { ...layout, ...columns, doubt, guess: undefined };
   }
 
   // The students' own names may be in a form that no submission fits.
   const hasOtherText = (row: Cells): boolean =>
-    row.some((cell, nth) => !studentColumns.includes(nth) && canBeName(cell) && !/\d/.test(cell));
-  const isGuess = found !== null && headed.all.length === 0 && [...found.rows].every(hasOtherText);
+    row.some((cell, nth) => !studentColumns.includes(nth) && canBeName(withoutNotes(cell)));
+  const isGuess = isUnheaded && [...found.rows].every(hasOtherText);
   const guess = `Students are matched by the names in ${nameOfColumns(finalHead, nameColumns)}. Check that these are their own.`;
 
   return { ...layout, nameColumns, doubt: undefined, guess: isGuess ? guess : undefined };

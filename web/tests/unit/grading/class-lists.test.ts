@@ -119,11 +119,18 @@ describe('a column of reviewers', () => {
   test.each([
     'Студент,Рецензент\nАнна Ли,Bo Ng\nБо Нг,Cy Müller\nСай Мюллер,Ann Lee',
     'Рецензент;Фамилия;Имя\nBo Ng;Ли;Анна\nCy Müller;Нг;Бо\nAnn Lee;Мюллер;Сай',
+    'ФИО,Рецензент\nЛи А.И.,Bo Ng\nНг Б.А.,Cy Müller\nМюллер С.С.,Ann Lee',
+    'ФИО,Рецензент\nАнна Ли (101),Bo Ng\nБо Нг 102,Cy Müller\nСай Мюллер (103),Ann Lee',
     '学生,评审\n李安,Bo Ng\n吴波,Cy Müller\n穆赛,Ann Lee',
   ])('matches nobody beside names in another script: %j', (list) => {
     const { filled, warnings } = graded(list);
     expect(filled).toBe(0);
     expect(warnings).toEqual([expect.stringContaining('in another script, so nobody is matched by name')]);
+  });
+
+  test('matches nobody if it has katakana, and the students have kanji', () => {
+    const results = [submission('a', 'サトウ ショウ', 1), submission('b', 'スズキ アイ', 2)];
+    expect(graded('学生,査読者\n佐藤 翔,スズキ アイ\n鈴木 愛,サトウ ショウ', results).filled).toBe(0);
   });
 
   test('is named, and following the advice helps', () => {
@@ -175,6 +182,9 @@ test.each([
   ['Aluno,Email\nAnn Lee,a@x.org\nBo Ng,b@x.org', 'Ann Lee', 'b@x.org'],
   ['Студент,Логин,Email\nАнна Ли,anna.li,a@x.org\nБо Нг,bo.ng,b@x.org', 'Анна Ли', 'Бо Нг'],
   ['Aluno,Факультет,ID\nAnn Lee,Высшая школа,101\nBo Ng,Высшая школа,102', 'Ann Lee', 'Bo Ng'],
+  ['ФИО,Тема,ID\nАнна Ли,Leader election,101\nБо Нг,Log compaction,102', 'Анна Ли', 'Бо Нг'],
+  ['ФИО,Login,GitHub\nАнна Ли,ali,Anna-Li\nБо Нг,bng,Bo-Ng', 'Анна Ли', 'Бо Нг'],
+  ['姓名,Name\n李安,Ann Lee\n吴波,Bo Ng', 'Ann Lee', 'Bo Ng'],
   ['Студент,Name\nАнна Ли,Ann Lee\nБо Нг,Bo Ng', 'Ann Lee', 'Bo Ng'],
   ['Aluno,Email\nAnn Lee,alee@x.org\nAl Lee,alee2@x.org', 'Ann Lee', 'Al Lee'],
 ])('%j matches %s and %s', (list, first, second) => {
