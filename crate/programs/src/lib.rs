@@ -25,6 +25,9 @@ pub mod protocols;
 pub mod report;
 pub mod rules;
 pub mod run;
+#[cfg(test)]
+#[path = "../../tests/sample/mod.rs"]
+mod sample;
 pub mod schedules;
 pub mod search;
 pub mod service;

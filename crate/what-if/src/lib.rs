@@ -34,6 +34,9 @@ mod playback;
 mod replay;
 mod replica;
 mod rules;
+#[cfg(test)]
+#[path = "../../tests/sample/mod.rs"]
+mod sample;
 mod search;
 mod stall_check;
 #[cfg(test)]

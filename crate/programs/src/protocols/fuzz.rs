@@ -17,7 +17,7 @@ pub fn program(bytes: &[u8]) {
 
 #[cfg(test)]
 proptest::proptest! {
-    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(200))]
+    #![proptest_config(proptest::prelude::ProptestConfig::with_cases(crate::sample::sample_size(200, 50) as u32))]
 
     #[test]
     fn nothing_that_a_program_sends_makes_a_run_panic(bytes in proptest::collection::vec(0..=u8::MAX, 0..6_000)) {

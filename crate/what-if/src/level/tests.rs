@@ -3,6 +3,7 @@ use crate::replay::grounds::WhatIfGround as Ground;
 use crate::replay::level_views::WhatIfObstacleKind::{
     Answered, CommittedFirst, InEveryLog, OnMajority, OtherLoss, OtherTerm, Overwritten, ProtectedByVoters,
 };
+use crate::sample::sample_size;
 use crate::search::walk::Random;
 use crate::tests::game;
 
@@ -63,7 +64,7 @@ fn after_random_moves_the_hints_always_win() {
         let mut attempt = begin(&challenge, false);
         let level = Level::of(&attempt).unwrap();
 
-        for seed in 0..12 {
+        for seed in (0..12).rev().step_by(sample_size(1, 3) as usize) {
             // The last seed uses up all moves, unless it wins first.
             let count = if seed == 11 { MAX_MOVES - challenge.setup.len() } else { 1 + 2 * seed };
             attempt.moves = random_play(&level, seed as u64, count).0;

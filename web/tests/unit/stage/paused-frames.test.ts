@@ -148,7 +148,7 @@ test.each(predictions())('where the prediction $id stops', ({ scenario: start, s
   }
 });
 
-test.each(seeds(sampleSize(8, 3)))('on the events of the random run with seed %i', (seed) => {
+test.each(seeds(sampleSize(8, 2)))('on the events of the random run with seed %i', (seed) => {
   const below = randomBelow(seed);
   const run = new PausedRun(instance, JSON.stringify({ replicas: 3 + below(5), clients: 1, seed }));
   run.advance(400_000);

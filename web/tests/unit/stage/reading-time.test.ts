@@ -5,14 +5,14 @@ import { REPLICA, type Action } from '../../../src/engine/protocol';
 import { newRun } from '../../../src/state/scenarios';
 import { eventText, withFreezes } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
-import { randomBelow, seeds } from '../random';
+import { randomBelow, sampleSize, seeds } from '../random';
 import { randomAction } from '../random-action';
 
 // There is no document to style here, and no screen reader.
 vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
 vi.mock('../../../src/panels/announcer', () => ({ announce: vi.fn(), announcesSteps: { value: false } }));
 
-const STORIES = Number(process.env['STORIES'] ?? 3);
+const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));
 
 const PLAY = newRun('Play', [12, 22]);
 

@@ -18,13 +18,13 @@ import { newRun } from '../../../src/state/scenarios';
 import { duration, ms } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, type GuidedPage, type Picture } from '../guided-page';
 import { labelProblems, labelsOf } from '../labeled-stage';
-import { randomBelow, seeds } from '../random';
+import { randomBelow, sampleSize, seeds } from '../random';
 import { realCore } from '../real-core';
 
 // There is no document to style here.
 vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
 
-const STORIES = Number(process.env['STORIES'] ?? 3);
+const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));
 const CLIENTS = ['C1', 'C2'];
 
 /** The stage in a window of 1366 × 768. */

@@ -20,7 +20,7 @@ import { scenarios } from '../../../src/state/scenario-list';
 import { ORDERLY } from '../../clusters';
 import { frameOf as sketched } from '../frames';
 import { distance, labelProblems, labelsOf } from '../labeled-stage';
-import { randomBelow } from '../random';
+import { randomBelow, sampleSize } from '../random';
 import { randomAction } from '../random-action';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
@@ -114,7 +114,7 @@ test.each(scenarios.map((scenario, nth) => ({ ...scenario, seed: 104_729 * (nth 
     const below = randomBelow(seed);
     let frame = at(200_000);
 
-    for (let moment = 0; moment < 30; moment++) {
+    for (let moment = 0; moment < sampleSize(30, 10); moment++) {
       if (below(3) === 0) simulator.answer({ type: 'act', action: randomAction(frame, below) });
       frame = at(frame.now + below(40_000));
       checkTrays(frame, core);

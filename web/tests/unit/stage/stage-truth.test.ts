@@ -10,14 +10,15 @@ import { Simulator } from '../../../src/engine/simulator';
 import { cardContents } from '../../../src/stage/labels/card-contents';
 import { logNotes } from '../../../src/stage/labels/log-notes';
 import { scenarios } from '../../../src/state/scenario-list';
-import { randomBelow } from '../random';
+import { randomBelow, sampleSize } from '../random';
 import { randomAction } from '../random-action';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 import { falseClaims, type Truth } from '../stage-claims';
 
 const SEED = Number(process.env['STAGE_SEED'] ?? 1);
-const MOMENTS = 60;
+const MOMENTS = sampleSize(60, 20);
+const MAX_MOMENTS = 600;
 
 let instance: Instance;
 beforeAll(async () => void (instance = (await realCore())()));
@@ -70,7 +71,7 @@ test.each(scenarios.map((scenario, nth) => ({ ...scenario, nth })))(
     const rulesOff = settings.rules.filter(({ on }) => !on).map(({ name }) => name);
     const below = randomBelow(7919 * (1000 * SEED + nth));
     let checked = 0;
-    for (let moment = 0; moment < MOMENTS || (checked === 0 && moment < 10 * MOMENTS); moment++) {
+    for (let moment = 0; moment < MOMENTS || (checked === 0 && moment < MAX_MOMENTS); moment++) {
       if (below(3) === 0) simulator.answer({ type: 'act', action: randomAction(frame, below) });
       // Single events find the states in between, which last less than a millisecond.
       const to = frame.now + below(40_000);

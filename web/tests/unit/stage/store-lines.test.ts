@@ -8,11 +8,11 @@ import { Simulator } from '../../../src/engine/simulator';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { newRun } from '../../../src/state/scenarios';
 import { labelProblems, labelsOf } from '../labeled-stage';
-import { randomBelow, seeds } from '../random';
+import { randomBelow, sampleSize, seeds } from '../random';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 
-const RUNS = Number(process.env['STORE_RUNS'] ?? 4);
+const RUNS = Number(process.env['STORE_RUNS'] ?? sampleSize(4, 2));
 const KEYS = ['a', 'color', 'lock', 'size'];
 const FIRST_PUT = { at_ms: 400, do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'a', value: '7' };
 const LAPTOP = { width: 1350, height: 540, hasToolbar: false };

@@ -4,7 +4,7 @@ import { FLIGHT, type Action } from '../../../src/engine/protocol';
 import { fragmentOf, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf } from '../../../src/share/shared-run';
 import { scenario, scenarios } from '../../../src/state/scenario-list';
-import { randomBelow } from '../random';
+import { randomBelow, sampleSize } from '../random';
 import { realPage } from '../real-page';
 
 const page = await realPage();
@@ -54,7 +54,9 @@ function everyAction(replica: string, other: string, message: number): Action[] 
 const texts = await Promise.all(
   scenarios.map(async ({ id, load }, seed) => ({ id, seed, text: await load() })),
 );
-const stories = texts.filter(({ text }) => parsed(text).captions);
+const stories = texts
+  .filter(({ text }) => parsed(text).captions)
+  .filter((_, nth) => nth % sampleSize(1, 4) === 0);
 
 test.for(stories)('no caption of $id survives a change (seed $seed)', async ({ text, seed }) => {
   const below = randomBelow(seed);

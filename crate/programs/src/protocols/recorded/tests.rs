@@ -1116,7 +1116,8 @@ fn no_damaged_recording_causes_a_panic() {
     let messages =
         ["commit index=2", "one(103) failed to reach agreement", "too many RPCs", "Get(a): expected", ""];
     let mut reported = 0;
-    for seed in 0..200 {
+    let seeds = crate::sample::sample_size(200, 60);
+    for seed in 0..seeds {
         let (mut damaged, mut random) = (tape.clone(), Random::new(seed));
         for _ in 0..=random.below(8) {
             let [one, other] = [(); 2].map(|()| 1 + random.below(damaged.lines.len() as u64 - 1) as usize);
@@ -1137,5 +1138,5 @@ fn no_damaged_recording_causes_a_panic() {
         reported += explain(&bytes, Some(failure), 1 + random.below(4_000) as usize).0.reports.len().min(1);
     }
     // Otherwise the damage would only test the parser.
-    assert!(reported > 100, "{reported}");
+    assert!(reported as u64 > seeds / 2, "{reported}");
 }
