@@ -11,6 +11,7 @@ import { BUILT } from '../built-files';
 import { lesson } from '../learner';
 import { readsStaleValue, splitsTheVote, stopsTheCluster } from '../parts/solutions';
 import { Person } from '../person';
+import { sampleSize } from '../unit/random';
 import { realCore } from '../unit/real-core';
 import { test } from './page';
 
@@ -198,7 +199,12 @@ test('a line of the rules has an address, and leads to what breaks without it', 
     .waitFor();
 });
 
-const WITHOUT_CODE = ACTIVITIES.filter(({ kind }) => kind !== 'code');
+// Each experiment starts hundreds of runs. `cli/experiments.test.ts` runs them all, with either size of sample.
+const EXPERIMENTS = ACTIVITIES.filter(({ isExperiment }) => isExperiment);
+const WITHOUT_CODE = [
+  ...ACTIVITIES.filter(({ kind, isExperiment }) => kind !== 'code' && !isExperiment),
+  ...EXPERIMENTS.slice(0, sampleSize(EXPERIMENTS.length, 1)),
+];
 
 test.for(WITHOUT_CODE)('$address opens its activity in a new tab', async (activity, { open }) => {
   if (activity.kind === 'read') {

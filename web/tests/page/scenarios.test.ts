@@ -176,12 +176,10 @@ test('a scenario opened late in another run starts at time 0', async ({ visit })
 });
 
 // The unit tests open all scenarios. This one picks the last of each group from the menu; the gallery's test opens a real bug.
-// The experiment's runs take a busy machine minutes, and only a hang should fail.
-test('scenarios of every group of the menu open and run', { timeout: 480_000 }, async ({ visit }) => {
+test('scenarios of every group of the menu open and run', async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   await she.setSpeed('1');
-  // An experiment starts hundreds of runs, so the shortest one stands for its group.
-  const listed = index.filter(({ id, group }) => group !== 'Experiments' || id === 'leader-placement-etcd');
+  const listed = index.filter(({ group }) => group !== 'Experiments');
   const ends = listed.filter(({ group }, nth) => listed[nth + 1]?.group !== group && group !== 'Real bugs');
   for (const { title, group } of ends) {
     await she.chooses(title);
@@ -190,6 +188,9 @@ test('scenarios of every group of the menu open and run', { timeout: 480_000 }, 
     else await she.seesLeader();
     await expect.poll(() => she.page.locator('.notice.bad').allInnerTexts(), { message: title }).toEqual([]);
   }
+
+  // An experiment starts hundreds of runs, so it comes last. `compare.test.ts` waits for the result of one.
+  await she.chooses(index.find(({ id }) => id === 'leader-placement-etcd')!.title);
 });
 
 test('a saved run reopens with all its actions', async ({ visit }) => {

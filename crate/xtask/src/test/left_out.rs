@@ -38,6 +38,7 @@ const LEFT_OUT: &[LeftOut] = &[
     ),
     Files("debugger/tests/programs", "go-service go-show go-sim go-stage go-toolchain go-tutorial"),
     Tests("debugger/tests/programs/go-pinned", "a planted bug in a new build"),
+    Tests("debugger/tests/programs/search-cli", "ten reruns that reach the limit of work"),
 ];
 
 pub fn has_suite(name: &str) -> bool {

@@ -129,16 +129,20 @@ test.each([
   expect([stdout, status]).toEqual(['', 2]);
 });
 
-test('a schedule that reaches the limit of work is counted, and is neither a fault nor a fix', () => {
-  write(
-    'slow.js',
-    'class Replica extends Server { constructor() { super(); this.tick(); } tick() { for (let i = 0; i < 1e7; i++); this.setTimer(5); } }',
-  );
+write(
+  'slow.js',
+  'class Replica extends Server { constructor() { super(); this.tick(); } tick() { for (let i = 0; i < 1e7; i++); this.setTimer(5); } }',
+);
+
+test('a schedule that reaches the limit of work is counted, and is no fault', () => {
   const { stdout, status } = cli('search --seeds 2 --faults loss -- slow.js');
   expect(stdout).toMatch(
     /^Not tried: 2 of 2 schedules reached the work limit.* uses too much CPU time.*\n.*\n$/,
   );
   expect(status).toBe(2);
+});
+
+test('ten reruns that reach the limit of work are no fix', () => {
   writeStory({ do: 'heal' });
   expect(cli('search --again story.json -- slow.js').stdout).toMatch(/^Not tried: 10 of 10 schedules/);
 });
