@@ -176,21 +176,22 @@ test('a scenario opened late in another run starts at time 0', async ({ visit })
 });
 
 // The unit tests open all scenarios. This one picks the last of each group from the menu; the gallery's test opens a real bug.
-test('scenarios of every group of the menu open and run', async ({ visit }) => {
+// The experiment's runs take a busy machine minutes, and only a hang should fail.
+test('scenarios of every group of the menu open and run', { timeout: 480_000 }, async ({ visit }) => {
   const she = await visit(WITH_EVENTS);
   await she.setSpeed('1');
   const listed = index.filter(({ group }) => group !== 'Experiments');
   const ends = listed.filter(({ group }, nth) => listed[nth + 1]?.group !== group && group !== 'Real bugs');
-  for (const { title, group } of ends) {
+
+  // An experiment starts hundreds of runs, so the shortest one stands for its group, and comes last.
+  const experiment = index.find(({ id }) => id === 'leader-placement-etcd')!;
+  for (const { title, group } of [...ends, experiment]) {
     await she.chooses(title);
     // Where a rule is broken there may never be a leader.
     if (group === 'Broken rules') await she.untilClock(50);
     else await she.seesLeader();
     await expect.poll(() => she.page.locator('.notice.bad').allInnerTexts(), { message: title }).toEqual([]);
   }
-
-  // An experiment starts hundreds of runs, so it comes last. `compare.test.ts` waits for the result of one.
-  await she.chooses(index.find(({ id }) => id === 'leader-placement-etcd')!.title);
 });
 
 test('a saved run reopens with all its actions', async ({ visit }) => {
