@@ -20,7 +20,7 @@ function scriptOf(text: string): 'latin' | 'kana' | 'other' {
   return hasKana && !/\p{Script=Han}/u.test(text) ? 'kana' : 'other';
 }
 
-/** Scripts without capitals, such as Chinese, may write a whole name as one word. */
+/** Needs a space, since "Ann-Lee" may be a login. Only scripts without capitals, such as Chinese, need none. */
 const isWholeName = (text: string): boolean => text.includes(' ') || /^\p{Lo}/u.test(text);
 
 /** The columns with such names, or none. `known` are the columns that we know to hold something else. */
