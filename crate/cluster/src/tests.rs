@@ -1,31 +1,21 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
-use std::cell::RefCell;
 use std::panic::{self, AssertUnwindSafe};
 use std::process::Command;
-use std::sync::Once;
 
+use crate::panics::{self, Panic};
 use crate::{Builder, Cluster};
 
 /// Expects a panic with these words, which names the line of this call.
 #[track_caller]
 fn assert_fails<T>(words: &str, body: impl Fn(&Cluster) -> T) {
-    thread_local!(static LAST_PANIC: RefCell<String> = RefCell::default());
-    static HOOK: Once = Once::new();
-    HOOK.call_once(|| {
-        let usual = panic::take_hook();
-        panic::set_hook(Box::new(move |panic| {
-            LAST_PANIC.set(panic.to_string());
-            usual(panic);
-        }));
-    });
-
+    panics::watch();
     let test = || Cluster::test(|cluster| drop(body(cluster)));
     assert!(panic::catch_unwind(AssertUnwindSafe(test)).is_err(), "nothing failed");
 
-    let message = LAST_PANIC.take();
-    let line = format!("{}:{}:", file!(), panic::Location::caller().line());
-    assert!(message.contains(words) && message.contains(&line), "{message}");
+    let Panic { message, place } = panics::last().unwrap();
+    assert!(message.contains(words), "{message}");
+    assert_eq!(place, Some(format!("{}:{}", file!(), panic::Location::caller().line())), "{message}");
 }
 
 fn with(scenario: &str) -> Builder {

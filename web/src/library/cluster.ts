@@ -2,6 +2,7 @@ import { newRun } from '../engine/new-run';
 import { leaderRow } from '../engine/packed';
 import type { History } from '../engine/pkg/raft_playground.js';
 import type { Action } from '../engine/protocol';
+import type { Failure } from '../share/failure';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
 import {
@@ -13,14 +14,7 @@ import {
   isObject,
   jsonCopy,
 } from './arguments';
-import {
-  clientOf,
-  DEFAULT_TIMEOUT_MS,
-  Unavailable,
-  type Call,
-  type CallResult,
-  type ClusterClient,
-} from './client';
+import { clientOf, DEFAULT_TIMEOUT_MS, type Call, type CallResult, type ClusterClient } from './client';
 import { configure } from './configure';
 import { Driver } from './driver';
 import { Refused, refusing } from './refused';
@@ -145,8 +139,10 @@ export class Cluster {
     await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
 
     // Time may have passed since the last event, and the condition may depend on it.
-    if (isReached()) return;
-    throw new Unavailable(`the condition is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
+    if (!isReached()) {
+      throw this.#driver.giveUp(`the condition is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
+    }
+    this.#driver.lastCall.endWait();
   }
 
   /**
@@ -164,7 +160,9 @@ export class Cluster {
     };
     await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
 
-    if (leader === undefined) throw new Unavailable(`no leader after ${DEFAULT_TIMEOUT_MS} ms`, 'fail');
+    if (leader === undefined) throw this.#driver.giveUp(`no leader after ${DEFAULT_TIMEOUT_MS} ms`, 'fail');
+
+    this.#driver.lastCall.endWait();
     this.#leaderFoundAt = this.#driver.now;
     return leader;
   }
@@ -210,8 +208,9 @@ export class Cluster {
   }
 
   /**
-   * An address that opens this run, at this moment, in the playground at `site`. Rejects with a `Refused` if the run
-   * is too long for a link, which holds 2 million events and about 4,000 short requests (under 1,000 with UUIDs).
+   * An address that opens this run, at this moment, in the playground at `site`. If the last call failed, the page
+   * says why. Rejects with a `Refused` if the run is too long for a link, which holds 2 million events and about 4,000
+   * short requests (under 1,000 with UUIDs).
    */
   async link(site: string): Promise<string> {
     const page = pageAt(site);
@@ -227,6 +226,9 @@ export class Cluster {
       // An invariant usually breaks before any client notices, so the history would still say "Linearizable".
       view: violation ? {} : { foot: 'history' },
     };
+
+    const call = this.#driver.lastCall.failed;
+    if (call) shared.failure = { hash: this.hash, call } satisfies Failure;
 
     const fragment = await withTimeStopped(() => checkedFragmentOf(shared));
     return new URL(fragment, page).href;
@@ -244,7 +246,11 @@ async function serve(driver: Driver, client: string, { op, to, timeoutMs }: Call
 
   const number = driver.act({ do: 'request', client, to: to ?? 'leader', ...op });
   await driver.wait(timeoutMs, { request: number });
-  return driver.read((run) => run.answer(number)!);
+  const result = driver.read((run) => run.answer(number)!);
+
+  if (result.outcome === 'ok' || result.outcome === 'fail') driver.lastCall.succeed();
+  else driver.lastCall.fail({ kind: 'request', request: number, at: driver.now });
+  return result;
 }
 
 function names(letter: string, count: number): string[] {

@@ -20,13 +20,18 @@ export async function configure(
 
   let askedIn = 0;
   const leaderToAsk = () => driver.read((run) => run.leader_to_ask(askedIn));
+  const from = driver.now;
   const deadline = driver.after(DEFAULT_TIMEOUT_MS);
 
   for (;;) {
     await driver.waitUpTo(deadline, { isReached: () => isDone() || leaderToAsk() !== undefined });
-    if (isDone()) return;
+    if (isDone()) {
+      driver.lastCall.succeed();
+      return;
+    }
 
     if (driver.now >= deadline) {
+      driver.lastCall.fail({ kind: 'configure', voters, from, at: driver.now });
       const message = `the voters ${voters.join(', ')} are not committed after ${DEFAULT_TIMEOUT_MS} ms`;
       throw new Unavailable(message, 'unknown');
     }

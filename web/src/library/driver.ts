@@ -3,7 +3,9 @@ import { isOutOfMemory, tooLongText } from '../engine/out-of-memory';
 import type { Action, Stamped } from '../engine/protocol';
 import { Queue } from '../engine/queue';
 import { RUN_LIMITS } from '../share/shared-run';
+import { Unavailable } from './client';
 import { core } from './core';
+import { LastCall } from './last-call';
 import { Refused, refusing } from './refused';
 import { whenAllWait } from './turns';
 
@@ -31,6 +33,7 @@ interface Waiter extends Goal {
 /** The run behind a `Cluster`. It advances virtual time until the first of the program's waits is over. */
 export class Driver {
   readonly actions: Stamped[] = [];
+  readonly lastCall = new LastCall();
   readonly #run: Core;
   readonly #queue: Queue;
   readonly #clients: number;
@@ -138,6 +141,12 @@ export class Driver {
       if (goal.isReached) this.#withCondition.add(waiter);
       this.#requestTurn();
     });
+  }
+
+  /** The error of a wait such as `leader` that has timed out. A link quotes its message. */
+  giveUp(message: string, outcome: Unavailable['outcome']): Unavailable {
+    this.lastCall.fail({ kind: 'wait', text: message, at: this.now });
+    return new Unavailable(message, outcome);
   }
 
   /** Calls a program's condition. That happens in the middle of a step, so it must not start another. */

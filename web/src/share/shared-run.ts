@@ -32,6 +32,8 @@ export interface SharedRun extends FileExtras {
    * pages, which refuse a run that names one.
    */
   grader?: number;
+  /** What went wrong in the program that made the link. It stays unchecked here, and `failure.ts` reads it. */
+  failure?: unknown;
 }
 
 /** The position in the run. The hash verifies that the replay matches. */

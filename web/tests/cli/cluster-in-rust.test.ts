@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import { RUN_LIMITS } from '../../src/share/shared-run';
 import { BUILT } from '../built-files';
-import { hashOfLink } from './cluster-link';
+import { failureOfLink, hashOfLink } from './cluster-link';
 
 const { Cluster, Unavailable } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
 
@@ -51,6 +51,7 @@ test.for(PROGRAMS)('Rust’s program %$ gives the same run, and both links repla
   expect(cluster.hash).toBe(program.hash);
   expect(await hashOfLink(await cluster.link(SITE))).toBe(program.hash);
   expect(await hashOfLink(SITE + program.fragment)).toBe(program.hash);
+  expect(await failureOfLink(await cluster.link(SITE))).toEqual(await failureOfLink(SITE + program.fragment));
 });
 
 function constant(file: string, name: string): number {

@@ -1,5 +1,6 @@
 import { expect } from 'vitest';
 import { Simulator } from '../../src/engine/simulator';
+import { failureOf, type Failure } from '../../src/share/failure';
 import { readLink } from '../../src/share/link';
 import { realCore } from '../unit/real-core';
 
@@ -20,4 +21,11 @@ export async function hashOfLink(link: string): Promise<string> {
   expect(reply.frame.hash).toBe(moment.hash);
   expect(run.view).toEqual(reply.frame.violation ? {} : { foot: 'history' });
   return reply.frame.hash;
+}
+
+/** What a cluster's link says has failed. */
+export async function failureOfLink(link: string): Promise<Failure | null> {
+  const run = await readLink(new URL(link).hash);
+  if ('place' in run) throw new Error(JSON.stringify(run));
+  return failureOf(run);
 }

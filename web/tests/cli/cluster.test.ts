@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type * as Library from '../../src/library/index';
 import { BUILT } from '../built-files';
 import { racingClients } from '../cluster-program';
-import { hashOfLink } from './cluster-link';
+import { failureOfLink, hashOfLink } from './cluster-link';
 
 const library = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
 const { Cluster, Refused, Unavailable, checkLinearizable } = library;
@@ -329,4 +329,33 @@ test('a link holds 3,000 requests, and a run that is too long for one is refused
     await client.put('x', createHash('shake256', { outputLength: 5000 }).update(String(nth)).digest('hex'));
   }
   await expect(cluster.link(SITE)).rejects.toThrow(/^run: it is too long for a link/);
+});
+
+test('a link carries the last call that ended, if that call failed', async () => {
+  const { cluster, client } = start({ replicas: 3 });
+  const failedCall = async () => (await failureOfLink(await cluster.link(SITE)))?.call;
+  const now = () => Math.round(cluster.now * 1000);
+
+  await client.put('x', '1');
+  expect(await failedCall()).toBeUndefined();
+
+  for (const replica of cluster.replicas) cluster.crash(replica);
+  await expect(cluster.leader()).rejects.toThrow(Unavailable);
+  expect(await failedCall()).toEqual({ kind: 'wait', text: 'no leader after 10000 ms', at: now() });
+
+  const from = now();
+  await expect(cluster.configure(['S1'])).rejects.toThrow(Unavailable);
+  expect(await failedCall()).toEqual({ kind: 'configure', voters: ['S1'], from, at: now() });
+
+  await expect(client.put('x', '2', { timeout_ms: 250 })).rejects.toThrow(Unavailable);
+  const at = now();
+
+  // Waits that only watch the cluster do not hide the request.
+  for (const replica of cluster.replicas) cluster.restart(replica);
+  await cluster.leader();
+  await cluster.sleep(1000);
+  expect(await failedCall()).toEqual({ kind: 'request', request: 1, at });
+
+  await client.get('x');
+  expect(await failedCall()).toBeUndefined();
 });

@@ -1,0 +1,77 @@
+//! Remembers a test's panic for its link. Only a panic hook learns the line, and in wasm32 also the message.
+
+use std::any::Any;
+use std::cell::RefCell;
+use std::panic::{self, PanicHookInfo};
+use std::sync::Once;
+use std::thread;
+
+use crate::Unavailable;
+use crate::last_call::{Call, FailedCall};
+
+thread_local!(static LAST: RefCell<Option<Panic>> = const { RefCell::new(None) });
+
+#[derive(Clone, Debug)]
+pub(crate) struct Panic {
+    pub(crate) message: String,
+    /// `tests/store.rs:12`.
+    pub(crate) place: Option<String>,
+}
+
+impl Panic {
+    /// Whether the test panicked because this call failed. Otherwise it expected the failure, and went on.
+    pub(crate) fn is_caused_by(&self, failed: &FailedCall) -> bool {
+        if self.place == Some(place_of(failed.caller)) {
+            return true;
+        }
+
+        // Only a request returns its error, which `unwrap`, `expect` and `assert_eq!` print on any later line.
+        let is_printed = |error: Unavailable| {
+            self.message.ends_with(&format!(": {error:?}"))
+                || self.message.contains(&format!("Err({error:?})"))
+                || self.message.contains(&error.to_string())
+        };
+        matches!(failed.call, Call::Request(_))
+            && (is_printed(Unavailable::Unknown) || is_printed(Unavailable::Fail))
+    }
+}
+
+/// Forgets this thread's last panic, and remembers its next ones. The hook that was set before still runs.
+pub(crate) fn watch() {
+    static HOOK: Once = Once::new();
+
+    // In wasm32, a thread counts as panicking forever after any earlier test has panicked, and cannot set a hook.
+    if !thread::panicking() {
+        HOOK.call_once(|| {
+            let earlier = panic::take_hook();
+            panic::set_hook(Box::new(move |panic| {
+                remember(panic);
+                earlier(panic);
+            }));
+        });
+    }
+    LAST.set(None);
+}
+
+/// This thread's last panic since [`watch`], if the hook saw one.
+pub(crate) fn last() -> Option<Panic> {
+    LAST.with_borrow(Clone::clone)
+}
+
+/// `None` unless the panic's payload is a text.
+pub(crate) fn message_of(payload: &dyn Any) -> Option<String> {
+    let literal = payload.downcast_ref::<&str>().map(|&text| text.to_owned());
+    literal.or_else(|| payload.downcast_ref::<String>().cloned())
+}
+
+fn remember(panic: &PanicHookInfo<'_>) {
+    let message = message_of(panic.payload()).unwrap_or_default();
+    let place = panic.location().map(place_of);
+
+    // A thread that is ending may have dropped the variable already.
+    let _ = LAST.try_with(|last| last.replace(Some(Panic { message, place })));
+}
+
+fn place_of(location: &panic::Location<'_>) -> String {
+    format!("{}:{}", location.file(), location.line())
+}

@@ -1,0 +1,95 @@
+/**
+ * What went wrong in the program that made a link. It is the link's field `failure`, which changes nothing in the run,
+ * so pages that do not know it open the link too. `crate/cluster/src/link.rs` writes the same JSON.
+ */
+import { RUN_LIMITS, type SharedRun } from './shared-run';
+import { integerAt, objectAt, textAt, ValidationError } from './untrusted';
+
+/** The last call that ended, if it failed. Times are in µs, and `at` is when the program gave up. */
+export type FailedCall =
+  /** `request` is its place among all requests of the run. */
+  | { kind: 'request'; request: number; at: number }
+  | { kind: 'configure'; voters: string[]; from: number; at: number }
+  /** Any other wait, such as `leader`. The page only quotes its error. */
+  | { kind: 'wait'; text: string; at: number };
+
+/** The panic of a Rust test. */
+export interface Panic {
+  message: string;
+  /** `tests/store.rs:12`. */
+  place?: string;
+  /** Whether the failed call caused it. */
+  isOfCall: boolean;
+}
+
+export interface Failure {
+  /** The hash of the link's moment. A page that shares the run again keeps this field, even if the run has changed. */
+  hash: string;
+  call?: FailedCall;
+  panic?: Panic;
+}
+
+/** The failure of a link at its own moment. A part that is damaged, or that a later version wrote, is left out. */
+export function failureOf({ failure, moment }: SharedRun): Failure | null {
+  const read = unlessInvalid(() => objectAt(failure, 'failure'));
+  if (read?.['hash'] !== moment.hash) return null;
+
+  const call = unlessInvalid(() => callOf(read['call'], moment.now));
+  const panic = unlessInvalid(() => panicOf(read['panic']));
+  if (!call && !panic) return null;
+  return { hash: moment.hash, ...(call && { call }), ...(panic && { panic }) };
+}
+
+function callOf(value: unknown, now: number): FailedCall | undefined {
+  const call = objectAt(value, 'call');
+  const at = integerAt(call['at'], 'at', now);
+
+  switch (call['kind']) {
+    case 'request':
+      return { kind: 'request', request: integerAt(call['request'], 'request', RUN_LIMITS.processed), at };
+    case 'configure':
+      return {
+        kind: 'configure',
+        voters: votersOf(call['voters']),
+        from: integerAt(call['from'], 'from', at),
+        at,
+      };
+    case 'wait':
+      return { kind: 'wait', text: quotationOf(call['text']), at };
+    default:
+      return undefined;
+  }
+}
+
+function votersOf(value: unknown): string[] {
+  if (!Array.isArray(value) || value.length === 0) throw new ValidationError('voters', 'is not a list');
+  return value.map((voter: unknown) => textAt(voter, 'voters', 3));
+}
+
+function panicOf(value: unknown): Panic {
+  const { message, place, isOfCall } = objectAt(value, 'panic');
+  const panic: Panic = { message: quotationOf(message), isOfCall: isOfCall === true };
+  if (place !== undefined) panic.place = quotationOf(place);
+  return panic;
+}
+
+/** The most characters that the page quotes. */
+const MAX_QUOTATION = 200;
+
+/** One short line, without characters that would hide or reorder the page's own words. */
+function quotationOf(value: unknown): string {
+  const text = textAt(value, 'text', RUN_LIMITS.bytes);
+  const line = text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();
+
+  const characters = Array.from(line);
+  return characters.length > MAX_QUOTATION ? `${characters.slice(0, MAX_QUOTATION).join('')}…` : line;
+}
+
+function unlessInvalid<T>(read: () => T): T | undefined {
+  try {
+    return read();
+  } catch (thrown) {
+    if (thrown instanceof ValidationError) return undefined;
+    throw thrown;
+  }
+}
