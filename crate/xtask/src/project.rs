@@ -104,6 +104,15 @@ pub fn write(file: &Path, content: impl AsRef<[u8]>) -> Outcome {
     written.map_err(|error| format!("cannot write {}: {error}", file.display()))
 }
 
+/// Copies all files in and below a folder.
+pub fn copy_files(from: &Path, to: &Path) -> Outcome {
+    for file in files_in(from) {
+        let content = fs::read(&file).map_err(|error| format!("cannot read {}: {error}", file.display()))?;
+        write(&to.join(file.strip_prefix(from).unwrap_or(&file)), content)?;
+    }
+    Ok(())
+}
+
 /// Removes a folder if it exists.
 pub fn remove_folder(folder: &Path) -> Outcome {
     if !folder.exists() {

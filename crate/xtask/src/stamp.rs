@@ -1,4 +1,5 @@
-//! Skips a step of the build, or a linter, if none of its files has changed since it last succeeded. Tests always run.
+//! Skips a step of the build, or a linter, if none of its files has changed since it last succeeded.
+//! `test/changed.rs` does the same for tests.
 
 use std::hash::{DefaultHasher, Hash, Hasher};
 use std::path::{Path, PathBuf};
@@ -10,7 +11,7 @@ use crate::{Outcome, project};
 const GENERATED: [&str; 6] = [".git", "target", "node_modules", "dist", "test-results", "corpus"];
 
 /// The addresses that web/build/site/about.ts writes into the site.
-const VARIABLES: [&str; 2] = ["RAFT_PLAYGROUND_SITE_URL", "RAFT_PLAYGROUND_REPOSITORY_URL"];
+pub const VARIABLES: [&str; 2] = ["RAFT_PLAYGROUND_SITE_URL", "RAFT_PLAYGROUND_REPOSITORY_URL"];
 
 /// Runs `step`, unless the project and the folders that the step `writes` are as they were after its last success.
 ///
@@ -44,19 +45,32 @@ fn guarded(stamp: &Path, input: Option<u64>, writes: &[PathBuf], step: impl FnOn
 
 /// Hashes the names and contents of the files in a folder.
 fn digest(folder: &Path, unread: &[PathBuf]) -> io::Result<u64> {
+    digest_of_files(&files_in(folder, unread)?)
+}
+
+pub fn digest_of_files(files: &[PathBuf]) -> io::Result<u64> {
+    let mut hasher = DefaultHasher::new();
+    for file in files {
+        (file, fs::read(file)?).hash(&mut hasher);
+    }
+    Ok(hasher.finish())
+}
+
+/// The files in and below a folder, sorted, without what tools write.
+pub fn files_in(folder: &Path, unread: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
     let mut paths = fs::read_dir(folder)?.map(|entry| Ok(entry?.path())).collect::<io::Result<Vec<_>>>()?;
     paths.retain(|path| !unread.contains(path) && !GENERATED.iter().any(|name| path.ends_with(name)));
     paths.sort();
-    let mut hasher = DefaultHasher::new();
+
+    let mut files = Vec::new();
     for path in paths {
-        path.hash(&mut hasher);
         if path.is_dir() {
-            digest(&path, unread)?.hash(&mut hasher);
+            files.extend(files_in(&path, unread)?);
         } else {
-            fs::read(&path)?.hash(&mut hasher);
+            files.push(path);
         }
     }
-    Ok(hasher.finish())
+    Ok(files)
 }
 
 #[cfg(test)]
