@@ -40,6 +40,8 @@ cargo xtask <command>
                        target/package. --without-lab leaves out the Go tutorial's lab
   release TAG          publish those files as a release on GitHub, with its command gh
   test --quick         run the tests that need only Rust and Node, on the build that serve makes
+  test --changed [SUITE ...]
+                       run those tests of --ci whose inputs have changed since they last passed here
   test --ci [SUITE ...]
                        run the lint and the tests that every change must pass, and list the others
   test [SUITE ...]     run the lint and then all tests, or only the suites named: lint native web page

@@ -68,7 +68,7 @@ pub fn other_titles() -> String {
 }
 
 pub fn print() {
-    println!("\n── left out by --ci\nthe large samples of seeded tests");
+    println!("\n── left out by --ci\nthe large samples of seeded tests\nthe main commands on the full build");
     for entry in LEFT_OUT {
         match entry {
             Suite(name) => println!("the suite {name}"),

@@ -12,6 +12,11 @@ pub fn file() -> PathBuf {
     project::target().join("test-log.tsv")
 }
 
+/// Whether a test in this file passed only on its retry.
+pub fn has_retry(log: &str, file: &str) -> bool {
+    log.lines().any(|line| line.starts_with(&format!("retry\t{file} > ")))
+}
+
 pub fn summary(log: &str) -> String {
     let rows: Vec<(&str, &str)> = log.lines().filter_map(|line| line.split_once('\t')).collect();
     let mut times: Vec<(u64, &str)> =

@@ -20,11 +20,11 @@ import { Pool } from '../../../src/workers/pool';
 import { realCore } from '../real-core';
 import { expectConsistentBug } from './contradictions';
 
-const path = (name: string): string => fileURLToPath(new URL(`../../../${name}`, import.meta.url));
+const PYTHON = fileURLToPath(new URL(`../../../dist/${PYTHON_FOLDER}`, import.meta.url));
 
 await realCore();
 
-const loadPython = () => Python.load(loadPyodide, { indexURL: path(`dist/${PYTHON_FOLDER}`) });
+const loadPython = () => Python.load(loadPyodide, { indexURL: PYTHON });
 
 let loading: Promise<Python> | undefined;
 

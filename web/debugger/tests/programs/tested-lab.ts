@@ -44,7 +44,7 @@ export function testedLabFiles(...edits: Edit[]): Map<string, string> {
   const files = new Map([['src/raft/raft.go', raft]]);
   for (const path of readdirSync(join(RAFTS, 'tested-lab'), { recursive: true, encoding: 'utf8' }).sort()) {
     if (/\.(go|mod)$/.test(path))
-      files.set(`src/${path.replaceAll(sep, '/')}`, read(join('tested-lab', path)));
+      files.set(['src', ...path.split(sep)].join('/'), read(join('tested-lab', path)));
   }
   return files;
 }

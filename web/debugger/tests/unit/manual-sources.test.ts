@@ -3,7 +3,8 @@ import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { isSource, pageOf } from '../../../build/manual/markdown';
 
-const DOCS = new URL('../../../docs/', import.meta.url);
+const ROOT = new URL('../../../../', import.meta.url);
+const DOCS = new URL('web/docs/', ROOT);
 const sources = readdirSync(DOCS).filter((name) => name.endsWith('.md'));
 
 test('the source files that the manual names exist', () => {
@@ -14,7 +15,7 @@ test('the source files that the manual names exist', () => {
 });
 
 test("the README's links work on a repository's page, and its animation is under 1 MB", () => {
-  const readme = new URL('../../README.md', DOCS);
+  const readme = new URL('README.md', ROOT);
   const links = readFileSync(readme, 'utf8').match(/(?<=\]\()[^)]+/g) ?? [];
   expect(links).toContain('web/docs/stage.webp');
   expect(statSync(new URL('stage.webp', DOCS)).size).toBeLessThan(1_000_000);
