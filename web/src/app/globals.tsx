@@ -66,7 +66,7 @@ export function Globals() {
   return (
     <>
       {presenting.value ? <Presenter tools={<ViewSwitch />} /> : null}
-      <Announcer />
+      {workbench.value?.hidesStage?.() ? null : <Announcer />}
       <SeekProgress />
       <DropArea />
       {learning.value ? <Lessons /> : null}

@@ -1,5 +1,5 @@
 /** The ways into the editor: from the stage, from drawn logs, from Teach, and back from a preview or a reload. */
-import { batch } from '@preact/signals';
+import { batch, computed } from '@preact/signals';
 import { h } from 'preact';
 import { beginExercise } from '../../lessons/exercise/open';
 import { runOnScreen, whyNotShareable } from '../../panels/share/on-screen';
@@ -22,10 +22,12 @@ import { captureStart, openOrdinaryCluster, showRun } from '../own-task/stage';
 import { newTask, titleOf, withStart } from '../own-task/task';
 import { taskIn } from '../own-task/task-file';
 
+const hasNoRun = computed(() => task.value.noRun);
+
 const BENCH = {
   name: 'Write questions for students',
   Panel: () => h(Editor, { tryIt }),
-  hidesStage: () => task.peek().noRun,
+  hidesStage: () => hasNoRun.value,
 };
 
 // A run that the teacher opens must not stay hidden.
