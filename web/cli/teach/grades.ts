@@ -9,13 +9,17 @@ import {
 } from '../../src/grading/class/gradebook';
 import { rounded } from '../../src/grading/class/counting';
 import type { Marks } from '../../src/grading/class/marks';
+import { keyOfName } from '../../src/grading/class/names';
 import {
   decodeRoster,
   MAX_ROSTER_BYTES,
   readRoster,
+  rosterIn,
   withClues,
   type Roster,
 } from '../../src/grading/class/roster';
+import { nameOfColumns, TOP_ROWS } from '../../src/grading/class/roster-cells';
+import type { ColumnChoice } from '../../src/grading/class/roster-layout';
 import {
   hasOrderedConflict,
   hasWorseAnswerCounted,
@@ -30,15 +34,19 @@ import { BYTE_ORDER_MARK } from '../../src/grading/csv';
 import type { AssignmentSummary, Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/course';
 import { readText, writeText } from '../files';
-import { flag, input, output, value, type Values } from '../options';
+import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
-import { namesOfSubmitters, needsAcceptance } from '../../src/grading/class/students';
+import { cluesOf, needsAcceptance } from '../../src/grading/class/students';
 import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
 
 export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),
   roster: input('a gradebook or class list as CSV, which --grades writes back filled in'),
+  'student-column': list(
+    'NAME',
+    "a column of the roster with the students' own names or IDs, by its heading or number",
+  ),
   column: value('NAME', "the roster's column to fill in or add (default: the assignment's)"),
   feedback: value('FOLDER', 'also write a text file per student, with the reason for each score'),
   latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
@@ -56,7 +64,12 @@ export interface GradeOutput {
   acceptsOtherVersions: boolean;
   skipped?: Syllabus['skipped'];
   marks?: Syllabus['marks'];
-  gradebook?: { roster: Roster; column: GradeColumn; columnName: string | undefined };
+  gradebook?: {
+    roster: Roster;
+    column: GradeColumn;
+    columnName: string | undefined;
+    choice: ColumnChoice | undefined;
+  };
 }
 
 function columnIn(roster: Roster, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
@@ -66,12 +79,38 @@ function columnIn(roster: Roster, name?: string, assignment?: AssignmentSummary)
   return columnFor(roster, assignment?.title ?? '', most);
 }
 
+/** The columns that `--student-column` names. The row that has their headings is the header. */
+function choiceIn({ rows, header: known }: Roster, names: readonly string[], file: string): ColumnChoice {
+  const columnsNamed = (name: string, row: number): number[] =>
+    (rows[row] ?? []).flatMap((cell, column) => (keyOfName(cell) === keyOfName(name) ? [column] : []));
+  const isNumber = (name: string): boolean => /^\d+$/.test(name);
+
+  const headings = names.filter((name) => !isNumber(name));
+  const hasHeadings = (row: number): boolean => headings.every((name) => columnsNamed(name, row).length > 0);
+  const header =
+    headings.length === 0 ? undefined : [known, ...rows.slice(0, TOP_ROWS).keys()].find(hasHeadings);
+
+  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+  const columns = names.map((name) => {
+    const found = isNumber(name) ? [Number(name) - 1] : columnsNamed(name, header ?? known);
+    if (found.length === 1 && found[0]! >= 0 && found[0]! < width) return found[0]!;
+
+    const head = rows[header ?? known] ?? rows.find((row) => row.length === width)!;
+    const all = head.map((cell, column) => `${column + 1} "${cell}"`).join(', ');
+    const cause = found.length > 1 ? 'several columns have the heading' : 'there is no column';
+    throw new Failure(
+      plain(`${file}: ${cause} "${name}". Give --student-column a heading or a number: ${all}`),
+    );
+  });
+  return { header, columns: [...new Set(columns)].sort((one, other) => one - other) };
+}
+
 /** Reads the roster and chooses its column, so that a mistake shows before any grading. */
 export async function gradeOutputOf(
   values: Values<typeof gradeOptions>,
   assignment: AssignmentSummary | undefined,
 ): Promise<GradeOutput | undefined> {
-  const { grades: file, roster: rosterFile, column: name } = values;
+  const { grades: file, roster: rosterFile, column: name, 'student-column': studentColumns } = values;
   const choices = {
     feedback: values.feedback,
     countsLatest: values.latest === true,
@@ -88,16 +127,21 @@ export async function gradeOutputOf(
 
   if (rosterFile === undefined) {
     if (name !== undefined) throw new Failure('--column needs --roster');
+    if (studentColumns) throw new Failure('--student-column needs --roster');
     return file === undefined ? undefined : { file, ...choices };
   }
   if (file === undefined) throw new Failure('--roster needs --grades FILE, for the copy with the grades');
-  const roster = readRoster(await readText(rosterFile, MAX_ROSTER_BYTES, decodeRoster));
+
+  let roster = readRoster(await readText(rosterFile, MAX_ROSTER_BYTES, decodeRoster));
+  const choice =
+    studentColumns && 'rows' in roster ? choiceIn(roster, studentColumns, rosterFile) : undefined;
+  if (choice && 'rows' in roster) roster = rosterIn(roster, cluesOf([], ''), choice);
   if ('place' in roster) throw new Failure(`${rosterFile}: ${roster.place}: ${roster.message}`);
   const column = columnIn(roster, name, assignment);
 
   const canAdd = canAddColumn(roster);
   if (column !== null && (column.index !== null || canAdd))
-    return { file, ...choices, gradebook: { roster, column, columnName: name } };
+    return { file, ...choices, gradebook: { roster, column, columnName: name, choice } };
   const headings = gradeColumns(roster).map(({ heading }) => `"${plain(heading)}"`);
   if (canAdd) headings.push('or a new name');
   throw new Failure(`${rosterFile}: choose the column for the grades with --column: ${headings.join(', ')}`);
@@ -108,12 +152,12 @@ export function withRosterFor(results: readonly Result[], wanted: GradeOutput): 
   if (!wanted.gradebook) return wanted;
 
   const assignment = results.find((result) => result.assignment)?.assignment;
-  const clues = { names: namesOfSubmitters(rowsOf(results)), title: assignment?.title ?? '' };
-  const { column: earlier, columnName } = wanted.gradebook;
-  const roster = withClues(wanted.gradebook.roster, clues);
+  const clues = cluesOf(rowsOf(results), assignment?.title ?? '');
+  const { column: earlier, columnName, choice } = wanted.gradebook;
+  const roster = withClues(wanted.gradebook.roster, clues, choice);
   const column = columnIn(roster, columnName, assignment) ?? earlier;
 
-  return { ...wanted, gradebook: { roster, column, columnName } };
+  return { ...wanted, gradebook: { roster, column, columnName, choice } };
 }
 
 /** The assignment that `verify` was given. Shards of earlier releases do not name it. */
@@ -158,14 +202,27 @@ export function missingResults(results: readonly Result[], marks: Marks, grades?
   }));
 }
 
-/** Lists on standard error what the teacher should check, and the options that would help. */
+/** What the page would ask about the columns. */
+function columnDoubts({ gradebook }: GradeOutput): string[] {
+  if (!gradebook || gradebook.choice || gradebook.roster.doubts.length === 0) return [];
+
+  const advice = "Check the totals, or name the students' own columns with --student-column NAME";
+  return [...gradebook.roster.doubts.map((doubt) => `Warning: ${doubt}`), advice];
+}
+
+/** Lists on standard error what the teacher should check, and the options that would help. Returns the doubts about
+ * matches, which are printed last. */
 function warnOfRemarks(
   { students, strays }: Sheet,
   { gradebook, countsLatest, acceptsOtherVersions }: GradeOutput,
-): void {
+): string[] {
+  const doubts: string[] = [];
   for (const { name, entry, total, remarks, missing } of students) {
     const leftOut = gradebook && entry === null && total !== null ? ` (${total} points, not entered)` : '';
-    for (const { text } of remarks) warn(plain(`${name}${leftOut}: ${text}`));
+    for (const { kind, text } of remarks) {
+      if (gradebook && kind === 'unclear match') doubts.push(`Warning: ${name}${leftOut}: ${text}`);
+      else warn(plain(`${name}${leftOut}: ${text}`));
+    }
 
     // Unlike the sheet, a gradebook has no column for this.
     if (gradebook && total !== null && missing.length > 0)
@@ -185,12 +242,20 @@ function warnOfRemarks(
   } else if (unsettled.length > 0 && !countsLatest) {
     warn('To count the latest of conflicting answers instead, add --latest');
   }
+
+  if (doubts.length === 0) return [];
+  return [
+    ...doubts,
+    'To match by hand, choose the student on the page under Teach, press "Save marks", and pass that file with --marks',
+  ];
 }
 
+/** Adds to `doubts` what the teacher should check about who is who. */
 export async function writeGrades(
   results: readonly Result[],
   wanted: GradeOutput,
   titles: ReadonlyMap<string, string>,
+  doubts: string[],
 ): Promise<void> {
   const { feedback, gradebook, skipped, marks, countsLatest, acceptsOtherVersions } = wanted;
   const assignment = assignmentOf(results);
@@ -206,7 +271,7 @@ export async function writeGrades(
     acceptsOtherVersion: () => acceptsOtherVersions,
   };
   const sheet = sheetOf(rows, { ...syllabusOf(results, titles), ...choices });
-  warnOfRemarks(sheet, wanted);
+  doubts.push(...warnOfRemarks(sheet, wanted), ...columnDoubts(wanted));
 
   await writeSheet(sheet, wanted);
   if (feedback === undefined) return;
@@ -222,10 +287,21 @@ export async function writeGrades(
 async function writeSheet(sheet: Sheet, { file, gradebook }: GradeOutput): Promise<void> {
   if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + sheetAsCsv(sheet));
 
-  const { roster, column } = gradebook;
+  const { roster, column, choice } = gradebook;
   const { text, filled, warnings } = fillGradebook(roster, sheet, column);
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
+
+  const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
+  if (used === '') warn('No column is used to match students. Name one with --student-column NAME');
+  else if (choice || roster.isSettled) warn(plain(`Students are matched by ${used}`));
+  else
+    warn(
+      plain(
+        `Students are matched by ${used}. If these are not their own names or IDs, add --student-column NAME`,
+      ),
+    );
+
   const which = column.index === null ? 'the new column' : 'the column';
   warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${which} "${column.heading}"`));
 }

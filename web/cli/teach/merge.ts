@@ -134,7 +134,9 @@ function checkComplete(numbers: readonly ShardNumber[], isLost: boolean): void {
 
 /** Results of earlier releases don't identify their answers, so the teacher's decisions would be skipped. */
 function checkMarkable(results: readonly Result[], marks: Marks): void {
-  const tasks = new Set([...marks.values()].flatMap(({ kind, task }) => (kind === 'written' ? [] : task)));
+  const tasks = new Set(
+    [...marks.values()].flatMap(({ kind, task }) => (kind === 'written' || kind === 'match' ? [] : task)),
+  );
   const earlier = results.find(({ exercise, digest }) => digest === undefined && tasks.has(exercise));
   if (earlier) {
     throw new Failure(

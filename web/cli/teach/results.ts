@@ -15,7 +15,7 @@ import { flag, inputs, output } from '../options';
 import { checkWritable, writeText } from '../files';
 import { gradeOptions, missingResults, withRosterFor, writeGrades, type GradeOutput } from './grades';
 import { itemLines } from './marks';
-import { plain, print } from '../output';
+import { plain, print, warn } from '../output';
 import { Failure, FOUND, OK } from '../status';
 
 /** The output options that `verify` and `merge` share. */
@@ -63,10 +63,18 @@ export async function outputResults(
   // What one shard lacks may be in another. Only `merge` can tell, from the JSON.
   const isShard = results.some(({ shard }) => shard);
 
-  const failures = await written(isShard ? results : all, wanted, titles, grades);
-  if (wanted.json === true) await print(all.map((result) => `${JSON.stringify(result)}\n`).join(''));
-  else if (![wanted.csv, wanted.gradescope, wanted.grades].includes('-'))
-    await print(inWords(results, titles));
+  const doubts: string[] = [];
+  const failures = await written(isShard ? results : all, wanted, titles, grades, doubts);
+
+  let text = '';
+  if (wanted.json === true) text = all.map((result) => `${JSON.stringify(result)}\n`).join('');
+  else if (![wanted.csv, wanted.gradescope, wanted.grades].includes('-')) text = inWords(results, titles);
+
+  // The doubts come last, where the teacher sees them. They don't wait for a pipe, which may close.
+  const printing = print(text);
+  for (const doubt of doubts) warn(plain(doubt));
+  await printing;
+
   if (failures.length > 0) throw new Failure(failures.join('\n'));
   return results.every(solved) ? OK : FOUND;
 }
@@ -77,15 +85,16 @@ function titlesIn(results: readonly Result[]): ReadonlyMap<string, string> {
 
 const submitted = (results: readonly Result[]): Result[] => results.filter((result) => !isMissing(result));
 
-/** Writes the files, and returns an error for each write that failed. */
+/** Writes the files, and returns an error for each write that failed. Adds to `doubts` those about who is who. */
 async function written(
   results: readonly Result[],
   { csv, gradescope }: Wanted,
   titles: ReadonlyMap<string, string>,
-  grades?: GradeOutput,
+  grades: GradeOutput | undefined,
+  doubts: string[],
 ): Promise<string[]> {
   const writes = [
-    ...(grades ? [writeGrades(submitted(results), grades, titles)] : []),
+    ...(grades ? [writeGrades(submitted(results), grades, titles, doubts)] : []),
     ...(csv === undefined ? [] : [writeText(csv, csv === '-' ? asCsv(results) : asCsvFile(results))]),
     ...(gradescope === undefined ? [] : [writeText(gradescope, asFile(asGradescope(results, { titles })))]),
   ];

@@ -43,7 +43,7 @@ import { OtherAssignments } from './class-table/other-assignments';
 import { CheckedWarning, FilePicker, GRADING_FILES } from './assignment/parts';
 import { RosterPart } from './class-table/roster-part';
 import { SaltField } from './assignment/salt-field';
-import { canExport, exportFiles, exportSheet, gradedNames } from './submissions/sheet-state';
+import { canExport, canSaveTotals, exportFiles, exportSheet, gradedNames } from './submissions/sheet-state';
 import { SheetTable } from './class-table/sheet-table';
 import { Table } from './class-table/table';
 
@@ -145,7 +145,7 @@ export function HandIns() {
         {results.value.length > 0 ? (
           <div class="hand-ins-exports">
             <SaveMarksButton />
-            <button disabled={!canExport.value} onClick={exportSheet}>
+            <button disabled={!canSaveTotals.value} onClick={exportSheet}>
               <Icon name="save" />
               Grades as CSV
             </button>
@@ -251,7 +251,7 @@ async function saveFeedback(): Promise<void> {
 
 function FeedbackButton() {
   return (
-    <button disabled={!canExport.value || writing.value !== null} onClick={() => void saveFeedback()}>
+    <button disabled={!canSaveTotals.value || writing.value !== null} onClick={() => void saveFeedback()}>
       <Icon name="save" />
       {writing.value ?? 'Feedback per student'}
     </button>

@@ -31,7 +31,8 @@ import { addFiles, addOwn } from '../../src/teach/assignment/read-files';
 import { copyLink, saveCourse } from '../../src/teach/assignment/share-course';
 import { courseSetUp } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
-import { canExport, exportGradebook, sheet } from '../../src/teach/submissions/sheet-state';
+import { confirmColumns } from '../../src/teach/submissions/roster-state';
+import { awaitsColumns, canExport, exportGradebook, sheet } from '../../src/teach/submissions/sheet-state';
 import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { randomBelow, seeds } from '../unit/random';
@@ -567,6 +568,7 @@ test('a goal that was added later is not met by an earlier version', async () =>
 test('a column that has one assignment’s grades is not suggested for another', async () => {
   await drop('grades.csv', 'ID,Name,Grade\n101,Ana,\n');
   await upload('Ana', { when: '7' }, {});
+  confirmColumns(0, [0, 1]);
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toContain('101,Ana,1');
 
@@ -889,6 +891,8 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
     const { column } = graded.model;
     outputs.length = 0;
+    // The page asks if only single files have arrived.
+    if (awaitsColumns.value) confirmColumns(0, [0, 1]);
     exportGradebook();
     expect(outputs.map(gradesIn), `gradebook in round ${round}`).toEqual(
       column ? [expectedGrades(column)] : [],

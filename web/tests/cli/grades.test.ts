@@ -2,6 +2,7 @@
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/ask-exercise';
 import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
@@ -104,6 +105,42 @@ test.each(cases)(
     expect(partial.stderr).toContain('shard 1 has no results');
   },
 );
+
+test('--student-column chooses among columns that disagree, and a match by hand counts', async () => {
+  const uploads = zipOf({
+    'a.json': answered('Ann Lee', [true, true, true]),
+    'b.json': answered('Bob Stone', [true, false, false]),
+    'c.json': answered('Charlie', [true, true, false]),
+  });
+  const list = 'Aluno,Name\nAnn Lee,Bob Stone\nBob Stone,Carl Doe\nCarl Doe,Ann Lee\n';
+  const verify = ['verify', await write('columns/all.zip', uploads), '--exercise', course];
+  const shard = await write('columns/all.jsonl', (await call([...verify, '--json'])).stdout);
+  const grades = ['--roster', await write('columns/list.csv', list), '--grades', '-'];
+  const marks = fileURLToPath(new URL('../stored/matches-1.10.marks.json', import.meta.url));
+
+  for (const command of [verify, ['merge', shard]]) {
+    const proposed = await call([...command, ...grades]);
+    expect(proposed.stderr).toContain('Students are matched by “Name”');
+    expect(proposed.stderr).toMatch(/Warning: .*“Name”.*“Aluno”.*\n.*--student-column NAME\n$/);
+
+    for (const column of ['aluno', '1']) {
+      const { stdout, stderr } = await call([
+        ...command,
+        ...grades,
+        '--student-column',
+        column,
+        '--marks',
+        marks,
+      ]);
+      expect(stdout.match(/\d$/gm)?.slice(-3), stderr).toEqual(['3', '1', '2']);
+      expect(stderr).not.toContain('Warning');
+    }
+  }
+
+  const unknown = await call([...verify, ...grades, '--student-column', 'Nome']);
+  expect(unknown).toMatchObject({ status: 2, stdout: '' });
+  expect(unknown.stderr).toContain('there is no column "Nome"');
+});
 
 test('students who upload the assignment itself or an empty zip are listed, with no total', async () => {
   const uploads = zipOf({

@@ -105,6 +105,7 @@ test('a paused run becomes a task, and a student’s answers reach the gradebook
   await teach.getByRole('textbox', { name: 'Points' }).fill('2');
   await press(teach, 'Done');
   await expect.poll(total).toBe('7');
+  await press(teach, 'Use these columns');
   const gradebook = await saved(teacher.page, () => press(teach, 'Save gradebook'));
   const rows = await readFile(gradebook, 'utf8');
   expect(rows).toContain('Ada Lovelace,7');
@@ -184,6 +185,7 @@ test('two tasks without a run stay apart, and an edit from the assignment keeps 
   const teacher = await visit({ at: '#teach.write' });
   const teach = await dialogOf(teacher.page);
   await press(teach, /^No run/);
+  await expect.poll(() => teacher.page.locator('.announcer').count()).toBe(0);
 
   const editor = editorOf(teacher);
   await editor.getByLabel('Title').fill('Raft 选举');

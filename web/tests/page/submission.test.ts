@@ -72,8 +72,10 @@ test('a student answers her own puzzles, and one file earns their points', async
       { name: 'class.csv', buffer: Buffer.from('Name\nAnn <i>Lee\nBob\n'), mimeType: 'text/csv' },
     ]);
   await dialog.getByRole('button', { name: 'Choose the student…' }).click();
-  await dialog.getByLabel('Who is Ann?').selectOption('1');
   await dialog.getByRole('button', { name: 'Match', exact: true }).click();
+  await dialog.getByText('typed “Ann”').waitFor();
+  await expect.poll(() => dialog.getByRole('button', { name: 'Save gradebook' }).isDisabled()).toBe(true);
+  await dialog.getByRole('button', { name: 'Use these columns' }).click();
   const gradebook = await saved(teacher, () =>
     dialog.getByRole('button', { name: 'Save gradebook' }).click(),
   );

@@ -42,7 +42,7 @@ function decisionText(task: Answered, item: Item): string | null {
   }
 }
 
-type Override = Exclude<Mark, { kind: 'written' | 'accepted' }>;
+type Override = Exclude<Mark, { kind: 'written' | 'accepted' | 'match' }>;
 
 /** By the task and the student's name. */
 export type Overrides = ReadonlyMap<string, Override[]>;

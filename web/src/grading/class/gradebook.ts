@@ -148,9 +148,9 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
 }
 
 function importWarnings(roster: Roster, column: GradeColumn, most: number): string[] {
-  const { platform, entries, doubt, guess } = roster;
+  const { platform, entries } = roster;
   const format = formatOf(platform);
-  const warnings = [doubt, guess].filter((text) => text !== undefined);
+  const warnings: string[] = [];
 
   const maximum = maximumOf(roster, column);
   if (!Number.isNaN(maximum) && maximum !== most) {
@@ -163,7 +163,7 @@ function importWarnings(roster: Roster, column: GradeColumn, most: number): stri
     column.index === null ? format.newColumn?.advice?.(most) : format.warningFor?.(column.heading);
   if (advice) warnings.push(advice);
 
-  const lacksNames = doubt === undefined && entries.every(({ name }) => name === '');
+  const lacksNames = roster.doubts.length === 0 && entries.every(({ name }) => name === '');
   if (platform && PLATFORMS[platform].matchBy === 'name' && lacksNames) {
     warnings.push(
       `${platform} labels uploads by name, but this gradebook has no names. Export it with first and last names.`,

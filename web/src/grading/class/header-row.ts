@@ -1,7 +1,7 @@
 /** Finds a roster's header without knowing its words: it differs from the rows of the students who submitted. */
-import type { NameColumns } from './name-columns';
+import type { Fit } from './column-fits';
 import { wordsOf } from './names';
-import { headingOf, isEmptyRow, isId, numberInCell, textIn, TOP_ROWS, type Cells } from './roster-cells';
+import { hasRoomFor, headingOf, isId, textIn, TOP_ROWS, type Cells } from './roster-cells';
 
 type Content = 'nothing' | 'email' | 'ID' | 'number' | 'text';
 
@@ -33,7 +33,8 @@ function commonContents(students: readonly Cells[], width: number): (Content | u
 const CAPITALIZED_WORDS = /^\p{Lu}\S*( \p{Lu}\S*)+$/u;
 
 /** The index of the header row, or -1 if there is none or we are in doubt. `title` is the assignment's. */
-export function headerByContent(rows: readonly Cells[], names: NameColumns, title: string): number {
+export function headerByContent(rows: readonly Cells[], fit: Fit, title: string): number {
+  const names = { ...fit, rows: new Set([...fit.rowsByText.values()].flat().map((row) => rows[row]!)) };
   const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
   const contents = commonContents([...names.rows], width);
 
@@ -49,6 +50,7 @@ export function headerByContent(rows: readonly Cells[], names: NameColumns, titl
     const name = textIn(row, names.columns);
     let evidence = 0;
     if (names.columns.length === 1 && haveSeveralWords && wordsOf(name).length === 1) evidence += 1;
+    if (contents[names.columns[0]!] === 'ID') evidence += 1;
     if (names.columns.length === 1 && CAPITALIZED_WORDS.test(name)) evidence -= 1;
 
     for (const [column, cell] of row.entries()) {
@@ -61,26 +63,13 @@ export function headerByContent(rows: readonly Cells[], names: NameColumns, titl
     return evidence;
   }
 
-  const hasRoomFor = (head: Cells): boolean => rows.every((row) => isEmptyRow(row.slice(head.length)));
-
   let best = { header: -1, evidence: MIN_EVIDENCE - 1 };
   for (const [header, row] of rows.slice(0, TOP_ROWS).entries()) {
     if (isStudent(row)) break;
     if (names.columns.some((column) => contentOf(row[column]) !== 'text')) continue;
 
     const evidence = evidenceOf(row);
-    if (evidence > best.evidence && hasRoomFor(row)) best = { header, evidence };
+    if (evidence > best.evidence && hasRoomFor(rows, row)) best = { header, evidence };
   }
   return best.header;
-}
-
-const isGrade = (cell: string): boolean => Math.abs(numberInCell(cell)) <= 100;
-
-/** The columns with numbers, logins or email addresses, of which no two of these students have the same. */
-export function idColumnsByContent(head: Cells, students: ReadonlySet<Cells>): number[] {
-  return [...head.keys()].filter((column) => {
-    const ids = Array.from(students, (row) => row[column] ?? '').filter(isId);
-    // Grades may all differ too, but they are small numbers.
-    return new Set(ids).size === ids.length && !ids.every(isGrade);
-  });
 }

@@ -4,14 +4,22 @@ import { readFile, type FileExtras } from '../../share/format';
 import { integerAt, objectAt, textAt, ValidationError } from '../../share/untrusted';
 import { isOverride, MAX_ID_LENGTH, questionOf, WHOLE_TASK, type Mark } from './marks';
 
-export const MARKS_FILE = { name: 'raft_playground_marks', version: 2, holds: 'marks', maxBytes: 20_000_000 };
+export const MARKS_FILE = { name: 'raft_playground_marks', version: 3, holds: 'marks', maxBytes: 20_000_000 };
 
 /** Has only marks for written answers. Earlier releases read it, and must refuse a file whose overrides they would skip. */
 const FIRST_VERSION = 1;
 
+/** Has no matches. */
+const SECOND_VERSION = 2;
+
 export const MAX_COMMENT_LENGTH = 2_000;
 
 export function fieldsOfMark(mark: Mark): object {
+  if (mark.kind === 'match') {
+    const { assignment, submitter, to, share, at } = mark;
+    return { assignment, scope: 'match', submitter, ...to, share, at };
+  }
+
   return {
     assignment: mark.assignment,
     task: mark.task,
@@ -29,7 +37,9 @@ export function fieldsOfMark(mark: Mark): object {
 
 /** One mark per line. */
 export function marksFileOf(marks: readonly Mark[]): string {
-  const version = marks.some(({ kind }) => kind !== 'written') ? MARKS_FILE.version : FIRST_VERSION;
+  let version = marks.some(({ kind }) => kind !== 'written') ? SECOND_VERSION : FIRST_VERSION;
+  if (marks.some(({ kind }) => kind === 'match')) version = MARKS_FILE.version;
+
   const lines = marks.map((mark) => JSON.stringify(fieldsOfMark(mark)));
   return `{"${MARKS_FILE.name}":${version},"${MARKS_FILE.holds}":[\n${lines.join(',\n')}\n]}\n`;
 }
@@ -55,8 +65,19 @@ export function markAt(value: unknown, place: string): Mark {
   if (share !== null && !isShare(share)) {
     throw new ValidationError(`${place}.share`, 'is not a number from 0 to 1');
   }
+
+  const at = integerAt(fields['at'], `${place}.at`, Number.MAX_SAFE_INTEGER);
+  if (scope === 'match') {
+    if (!Array.isArray(fields['ids'])) throw new ValidationError(`${place}.ids`, 'is missing or not a list');
+
+    const ids = fields['ids'].map((id, nth) => textAt(id, `${place}.ids[${nth}]`, MAX_ID_LENGTH));
+    const to = { name: text('name'), ids, place: text('place') };
+    const id = { assignment: text('assignment'), task: '', submitter: text('submitter') };
+    return { kind: 'match', ...id, to, share, comment: '', at };
+  }
+
   if (scope !== undefined && scope !== 'student' && scope !== 'class') {
-    throw new ValidationError(`${place}.scope`, 'is not "student" or "class"');
+    throw new ValidationError(`${place}.scope`, 'is not "student", "class" or "match"');
   }
   if (scope === 'class' && share !== null && share !== 1) {
     throw new ValidationError(`${place}.share`, 'is not 1 or null: an accepted answer earns all points');
@@ -66,7 +87,6 @@ export function markAt(value: unknown, place: string): Mark {
   const [question, name, digest] = [text('question'), text('name'), text('digest')];
   const [uploader, kept] = [optionalText('uploader'), optionalText('kept')];
   const comment = text('comment', MAX_COMMENT_LENGTH);
-  const at = integerAt(fields['at'], `${place}.at`, Number.MAX_SAFE_INTEGER);
 
   const mark = { ...ofTask, share, comment, at };
   if (scope === undefined) return { kind: 'written', ...mark, name, question, digest };

@@ -1,6 +1,6 @@
 /**
- * A teacher's marks: points for written answers, overrides for one student, and answers that she accepts from
- * everybody. The page, `verify` and `merge` all apply them here.
+ * A teacher's marks: points for written answers, overrides for one student, answers that she accepts from
+ * everybody, and matches that she makes by hand. The page, `verify` and `merge` all apply them here.
  */
 import { isDerived } from '../../share/assignment-id';
 import type { Placed, Result } from '../results';
@@ -49,15 +49,37 @@ interface ItemId extends OfStudent {
 /** One student's whole task, or a task that the student did not submit. */
 type TaskId = OfStudent & ({ kind: 'task'; digest: string } | { kind: 'missing' });
 
+/** Everything that one submitter sent for an assignment. Its task is empty. */
+export interface MatchId extends OfTask {
+  kind: 'match';
+  submitter: string;
+}
+
+/** The roster's row that gets a submitter's work. */
+export interface MatchedRow {
+  name: string;
+  ids: string[];
+  /** The roster's digest and the row's index. */
+  place: string;
+}
+
 /** Identifies one answer. It has no file name and no task version, so a mark survives a new upload and an edit. */
 export type AnswerId = WrittenId | AcceptedId | ItemId | TaskId;
+
+export type MarkId = AnswerId | MatchId;
 
 interface Kept {
   /** Lets an answer from before an edit count, so that the key decides. It holds while the item has this `changed_to`. */
   kept?: string | undefined;
 }
 
-export type Decision = (WrittenId | AcceptedId | (ItemId & Kept) | TaskId) & {
+export type Decision = (
+  | WrittenId
+  | AcceptedId
+  | (ItemId & Kept)
+  | TaskId
+  | (MatchId & { to: MatchedRow })
+) & {
   /** Of the question's points, which an edit may change. Null if the teacher gave none, or removed them. */
   share: number | null;
   comment: string;
@@ -74,14 +96,14 @@ export type Marks = ReadonlyMap<string, Mark>;
 export type Markable = Result & Partial<Pick<Placed, 'uploaders'>>;
 
 /** Whether a mark on this answer overrules the grader for one student. */
-export function isOverride<Id extends AnswerId>(id: Id): id is Extract<Id, ItemId | TaskId> {
+export function isOverride<Id extends MarkId>(id: Id): id is Extract<Id, ItemId | TaskId> {
   return id.kind === 'item' || id.kind === 'task' || id.kind === 'missing';
 }
 
 /** Stands for the question where a mark is for a whole task. */
 export const WHOLE_TASK = '';
 
-export const questionOf = (id: AnswerId): string => ('question' in id ? id.question : WHOLE_TASK);
+export const questionOf = (id: MarkId): string => ('question' in id ? id.question : WHOLE_TASK);
 
 /** A derived identity changes with the title. */
 export const assignmentOf = ({ made_for }: Result): string =>
@@ -110,7 +132,9 @@ export function classAnswerId(result: Result, { id, answer_digest = '' }: Item):
   return { kind: 'accepted', ...ofTask(result), question: id, digest: answer_digest };
 }
 
-export function keyOfAnswer(id: AnswerId): string {
+export function keyOfAnswer(id: MarkId): string {
+  if (id.kind === 'match') return JSON.stringify([id.kind, id.assignment, id.submitter]);
+
   const name = id.kind === 'accepted' ? '' : keyOfName(id.name);
   const digest = id.kind === 'missing' ? '' : id.digest;
   const uploader = isOverride(id) ? id.uploader : undefined;
@@ -179,5 +203,5 @@ export function countUnusedMarks(results: readonly Result[], marks: readonly Mar
     mark.kind === 'missing'
       ? assignments.has(mark.assignment)
       : questions.has(JSON.stringify([mark.assignment, mark.task, questionOf(mark)]));
-  return marks.filter((mark) => mark.share !== null && !isUsed(mark)).length;
+  return marks.filter((mark) => mark.share !== null && mark.kind !== 'match' && !isUsed(mark)).length;
 }

@@ -32,6 +32,29 @@ export function isSameName(one: string, other: string): boolean {
   return formsOf(other).some((form) => forms.includes(form));
 }
 
+const isInitial = (word: string): boolean => /^[\p{Ll}\p{N}]$/u.test(word);
+
+/** A name's first and last words, apart from initials. Empty unless it has two. */
+export function endsOf(name: string): string[] {
+  const words = wordsOf(name).filter((word) => !isInitial(word));
+  return words.length > 1 ? [words[0]!, words.at(-1)!] : [];
+}
+
+/** "Ann Lee" is similar to "Lee, Ann M.", but "Ann B. Lee" is not. */
+export function isSimilarName(typed: string, name: string): boolean {
+  const ends = endsOf(typed);
+  const [typedRest, rest] = [wordsOf(typed), wordsOf(name)];
+  for (const end of ends) {
+    if (!rest.includes(end)) return false;
+    rest.splice(rest.indexOf(end), 1);
+    typedRest.splice(typedRest.indexOf(end), 1);
+  }
+
+  const areAmong = (some: readonly string[], all: readonly string[]): boolean =>
+    some.every((word) => all.some((other) => other === word || other === word[0] || other[0] === word));
+  return ends.length > 0 && (areAmong(typedRest, rest) || areAmong(rest, typedRest));
+}
+
 const ID = /[\d@]/;
 
 const piecesOf = (typed: string): string[] => keyOfName(typed).split(/[\s,;:()<>#/]+/);
@@ -43,6 +66,22 @@ export const withoutIds = (typed: string): string =>
   piecesOf(typed)
     .filter((piece) => !ID.test(piece))
     .join(' ');
+
+const MAX_JOINED_LENGTH = 100;
+
+/** Each way to read a text such as "2041180张伟" or "Ann Lee_s123" as an ID that is joined to a name. */
+export function splitsOf(typed: string): { id: string; name: string }[] {
+  const text = keyOfName(typed);
+  if (!/\d/.test(text) || text.length > MAX_JOINED_LENGTH) return [];
+
+  const splits: { id: string; name: string }[] = [];
+  for (let cut = 1; cut < text.length; cut++) {
+    const left = text.slice(0, cut).replace(/[-_+\s]+$/, '');
+    const right = text.slice(cut).replace(/^[-_+\s]+/, '');
+    splits.push({ id: left, name: right }, { id: right, name: left });
+  }
+  return splits.filter(({ id, name }) => /^\S{3,}$/.test(id) && !ID.test(name) && lettersOf(name).length > 1);
+}
 
 /** Canvas writes "stonebob", and Chinese has no spaces. Of such a name, only the two ends are known. */
 function fitsJoinedName(typedWords: readonly string[], joined: string): boolean {

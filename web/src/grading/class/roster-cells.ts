@@ -1,6 +1,6 @@
 /** Reads single headings, cells and rows of a roster. */
 import { numberIn } from '../../share/typed-number';
-import { lettersOf, tidy } from './names';
+import { keyOfName, lettersOf, tidy } from './names';
 
 export type Cells = readonly string[];
 
@@ -30,10 +30,17 @@ const MAX_NAME_LENGTH = 100;
 
 export const canBeName = (text: string): boolean => text.length <= MAX_NAME_LENGTH && /\p{L}/u.test(text);
 
-/** A cell's words, without those in parentheses and without IDs: "Ann Lee (2026100)" has the name "Ann Lee". */
-export function withoutNotes(text: string): string {
-  if (!canBeName(text)) return '';
+/** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. */
+export const idIn = (cell = ''): string => keyOfName(cell).replace(/^#/, '');
 
-  const words = text.replace(/[(（].*?[)）]/g, ' ').split(/\s/);
-  return tidy(words.filter((word) => !isId(word)).join(' '));
+export const countFilled = (row: Cells): number => row.filter((cell) => cell !== '').length;
+
+/** Whether no row has more cells than this one, as a header needs. */
+export const hasRoomFor = (rows: readonly Cells[], head: Cells): boolean =>
+  rows.every((row) => isEmptyRow(row.slice(head.length)));
+
+export function nameOfColumns(head: Cells, columns: readonly number[], joiner = ' with '): string {
+  const nameOf = (nth: number): string =>
+    textIn(head, [nth]) === '' ? `column ${nth + 1}` : `“${textIn(head, [nth])}”`;
+  return columns.map(nameOf).join(joiner);
 }

@@ -1,30 +1,43 @@
-/** Decides where a roster has its header, its names and its IDs: by headings that we know, or else by its content. */
-import { headerByContent, idColumnsByContent } from './header-row';
-import { findNameColumns, hasNameForMostRows, type Headed } from './name-columns';
-import { tidy } from './names';
-import { columnsInOtherScript } from './other-script';
+/** Where a roster has its header, its names and its IDs: as the teacher chose, or else as we propose. */
+import { fitsIn, hasPartsOfNames, isWithin, mostAre, type Fit } from './column-fits';
+import { headerByContent } from './header-row';
 import { formatOf, PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
-import { canBeName, headingOf, isEmptyRow, textIn, TOP_ROWS, withoutNotes, type Cells } from './roster-cells';
+import { proposalFor, type Headed } from './proposal';
+import { countFilled, headingOf, isEmptyRow, TOP_ROWS, type Cells } from './roster-cells';
+import { isText } from './row-index';
 
 /** What the submissions and their assignment tell about a roster. */
 export interface Clues {
-  /** The names by which the submissions would be matched. */
-  names: readonly string[];
+  /** For each submitter, the names and IDs to look for. */
+  submitters: string[][];
+  /** The platforms whose exports the submissions came in. */
+  platforms: PlatformName[];
   title: string;
+}
+
+export interface ColumnChoice {
+  /** The index of the header row, or -1 without one. Undefined leaves that to the proposal. */
+  header: number | undefined;
+  /** The columns with the students' own names and IDs. */
+  columns: number[];
 }
 
 export interface Layout {
   platform: PlatformName | null;
   /** The index of the header row, or -1 without one. */
   header: number;
-  nameColumns: number[];
-  idColumns: number[];
+  /** The columns by which students are matched. They take no grade. */
+  studentColumns: number[];
+  /** The columns, or groups of columns, that each spell a whole name. The first one is shown. */
+  nameColumns: number[][];
+  headed: Headed;
   /** The column with the platform's IDs, or -1. */
   platformColumn: number;
-  /** The columns that describe people, and so take no grade. */
-  studentColumns: number[];
-  doubt: string | undefined;
-  guess: string | undefined;
+  /** Whether this is the gradebook of the platform that exported the submissions, which needs no choice. */
+  isSettled: boolean;
+  fits: Fit[];
+  /** Why the proposed columns may be the wrong ones. */
+  doubts: string[];
 }
 
 const HEADINGS = {
@@ -39,8 +52,6 @@ export const columnsLike = (heading: RegExp, row: readonly string[]): number[] =
 
 const knownColumns = (row: Cells): number[] =>
   Object.values(HEADINGS).flatMap((heading) => columnsLike(heading, row));
-
-const countFilled = (row: Cells): number => row.filter((cell) => cell !== '').length;
 
 /** The row with the most known headings, since a title above it may look like one too. */
 export function headerIn(rows: readonly Cells[]): { header: number; headings: number } {
@@ -78,96 +89,71 @@ function nameColumnsIn(head: readonly string[]): number[] {
   return [...new Set(halves)].filter((column) => column !== undefined);
 }
 
-const FULL_NAME = /^[\p{L}\p{M}'’.-]+(,? [\p{L}\p{M}'’.-]+)+$/u;
-
-/** Until a submission fits a column: the only one in which most rows have a full name of their own. */
-function onlyColumnWithNames(head: Cells, body: readonly Cells[]): number[] {
-  const columns = [...head.keys()].filter((nth) => {
-    const names = body.map((row) => tidy(row[nth] ?? '')).filter((cell) => FULL_NAME.test(cell));
-    return new Set(names).size > body.length / 2;
-  });
-  return columns.length === 1 ? columns : [];
-}
-
-/** Whether the headings leave no choice: there is one for each half of the name, or one over whole names. */
-function settlesNames({ all, preferred }: Headed, body: readonly Cells[]): boolean {
-  if (all.length === 0 || all.length > preferred.length) return false;
-  return preferred.length === 2 || hasNameForMostRows(body, preferred);
-}
-
-function nameOfColumns(head: Cells, columns: readonly number[]): string {
-  const nameOf = (nth: number): string =>
-    textIn(head, [nth]) === '' ? `column ${nth + 1}` : `“${textIn(head, [nth])}”`;
-  return columns.map(nameOf).join(' with ');
-}
-
-const ADVICE =
-  'Use the heading “Name”, or “First name” and “Last name”, for the students’ own names, and for no other column.';
-
-function doubtAbout(head: Cells, choices: readonly number[][]): string {
-  const inOrder = choices.toSorted((one, other) => one[0]! - other[0]!);
-  const [first, second] = inOrder.map((columns) => nameOfColumns(head, columns));
-  return `Both ${first} and ${second} have names from this class, so nobody is matched by name. ${ADVICE}`;
-}
-
-function doubtAboutScript(head: Cells, chosen: readonly number[], other: readonly number[]): string {
-  const fitting = nameOfColumns(head, chosen);
-  const headings = chosen.length === 1 ? 'the heading “Name”' : 'the headings “First name” and “Last name”';
-  return (
-    `The submissions fit ${fitting}, but ${nameOfColumns(head, other)} could have the students’ own names in another script, so nobody is matched by name. ` +
-    `If ${fitting} has the students’ own names, use ${headings} for it. If not, add a column “Name” with the names as the students typed them.`
+function headedIn(head: Cells, body: readonly Cells[], platformColumn: number): Headed {
+  const ids = [...new Set([platformColumn, ...columnsLike(HEADINGS.id, head)])].filter(
+    (column) => column >= 0,
   );
+  if (head.length > 0) {
+    const names = [HEADINGS.first, HEADINGS.last, HEADINGS.full].flatMap((heading) =>
+      columnsLike(heading, head),
+    );
+    return { ids, names, preferred: nameColumnsIn(head) };
+  }
+
+  // A list with only one column of text leaves no choice.
+  const withText = new Set(body.flatMap((row) => [...row.keys()].filter((column) => isText(row[column]))));
+  return { ids, names: [], preferred: withText.size === 1 ? [...withText] : [] };
 }
 
-export function layoutOf(rows: readonly string[][], { names, title }: Clues): Layout {
-  let { header } = headerIn(rows);
-  if (header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] !== null) header = 0;
-  const head = rows[header] ?? [];
-  const body = rows.slice(header + 1).filter((row) => !isEmptyRow(row));
+/** The ways to read a whole name in the chosen columns. Those under known headings come first. */
+function nameColumnsAmong(
+  chosen: number[],
+  body: readonly Cells[],
+  fits: readonly Fit[],
+  headed: Headed,
+): number[][] {
+  const hasText = (column: number): boolean =>
+    !headed.ids.includes(column) && mostAre(body, [column], isText);
+  const fitting = fits.map(({ columns }) => columns).filter((columns) => columns.some(hasText));
+  const isSameAsPreferred = (columns: number[]): boolean => isWithin(columns, headed.preferred);
 
-  const [platform, platformColumn] = platformOf(head, body);
-  let idColumns = [...new Set([...(platform ? [platformColumn] : []), ...columnsLike(HEADINGS.id, head)])];
-  let nameColumns = nameColumnsIn(head);
+  const all = [
+    ...fitting.filter((columns) => isWithin(columns, headed.names) && !isSameAsPreferred(columns)),
+    headed.preferred,
+    ...fitting,
+  ].filter((columns) => columns.length > 0 && isWithin(columns, chosen));
+
+  // "Ann" is not enough where another column has the rest of her name.
+  const isHalf = (columns: number[]): boolean =>
+    hasPartsOfNames(body, columns) &&
+    all.some((other) => other.length > columns.length && isWithin(columns, other));
+  const whole = all.filter((columns) => !isHalf(columns));
+  return whole.length > 0 ? whole : [chosen.filter(hasText)];
+}
+
+export function layoutOf(rows: readonly string[][], clues: Clues, choice?: ColumnChoice): Layout {
+  const bodyBelow = (header: number) => rows.slice(header + 1).filter((row) => !isEmptyRow(row));
+
+  let header = choice?.header ?? headerIn(rows).header;
+  const isOpen = choice?.header === undefined;
+  if (isOpen && header < 0 && platformOf(rows[0] ?? [], rows.slice(1))[0] !== null) header = 0;
+
+  const [platform, platformColumn] = header < 0 ? [null, -1] : platformOf(rows[header]!, bodyBelow(header));
+  let headed = headedIn(rows[header] ?? [], bodyBelow(header), platformColumn);
+
+  const isOwnExport = platform !== null && clues.platforms.includes(platform);
+  const isSettled = isOwnExport && (PLATFORMS[platform].matchBy !== 'name' || headed.preferred.length > 0);
+  const fits = isSettled && !choice ? [] : fitsIn(rows, header, clues.submitters);
 
   // One word above a wider table may be its title, such as "Students", and then says nothing about the first column.
-  const mayBeTitle = countFilled(head) === 1 && body.some((row) => countFilled(row) > 1);
-  const all = [HEADINGS.first, HEADINGS.last, HEADINGS.full].flatMap((heading) => columnsLike(heading, head));
-  const headed = { all: mayBeTitle ? [] : all, preferred: nameColumns };
+  const mayBeTitle =
+    countFilled(rows[header] ?? []) === 1 && bodyBelow(header).some((row) => countFilled(row) > 1);
+  if (mayBeTitle && fits[0]) headed = { ...headed, names: [], preferred: [] };
+  if (isOpen && fits[0] && (header < 0 || mayBeTitle))
+    header = Math.max(header, headerByContent(rows, fits[0], clues.title));
 
-  const needsNames = platform === null || PLATFORMS[platform].matchBy === 'name';
-  const found = needsNames && !settlesNames(headed, body) ? findNameColumns(body, names, headed) : null;
-  if (found) nameColumns = found.columns;
-  else if (nameColumns.length === 0 && platform === null) nameColumns = onlyColumnWithNames(head, body);
-
-  if (found && (header < 0 || mayBeTitle)) {
-    const byContent = headerByContent(rows, found, title);
-    if (byContent > header) {
-      header = byContent;
-      idColumns = idColumnsByContent(rows[header]!, found.rows);
-    }
-  }
-
-  const studentColumns = [...nameColumns, ...(found?.rival ?? []), ...idColumns];
-  const layout = { platform, header, idColumns, platformColumn, studentColumns };
-  const finalHead = rows[header] ?? [];
-  if (found?.rival) {
-    const doubt = doubtAbout(finalHead, [nameColumns, found.rival]);
-    return { ...layout, nameColumns: [], doubt, guess: undefined };
-  }
-
-  const isUnheaded = found !== null && headed.all.length === 0;
-  const unread = isUnheaded ? columnsInOtherScript(body, nameColumns, idColumns) : [];
-  if (unread.length > 0) {
-    const doubt = doubtAboutScript(finalHead, nameColumns, unread);
-    const columns = { nameColumns: [], studentColumns: [...studentColumns, ...unread] };
-    return { ...layout, ...columns, doubt, guess: undefined };
-  }
-
-  // The students' own names may be in a form that no submission fits.
-  const hasOtherText = (row: Cells): boolean =>
-    row.some((cell, nth) => !studentColumns.includes(nth) && canBeName(withoutNotes(cell)));
-  const isGuess = isUnheaded && [...found.rows].every(hasOtherText);
-  const guess = `Students are matched by the names in ${nameOfColumns(finalHead, nameColumns)}. Check that these are their own.`;
-
-  return { ...layout, nameColumns, doubt: undefined, guess: isGuess ? guess : undefined };
+  const { columns, doubts } = proposalFor(rows, header, fits, headed);
+  const studentColumns = choice?.columns ?? columns;
+  const nameColumns = nameColumnsAmong(studentColumns, bodyBelow(header), fits, headed);
+  return { platform, header, studentColumns, nameColumns, headed, platformColumn, isSettled, fits, doubts };
 }

@@ -3,19 +3,18 @@ import Papa from 'papaparse';
 import { decoded, encodingOf, NoText } from '../../engine/decoded';
 import type { BadInput } from '../../engine/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
-import { fitsName, keyOfName, shareAWord, tidy, withoutIds, wordsOf, type Person } from './names';
+import { shareAWord, tidy, wordsOf, type Person } from './names';
 import { formatOf, PLATFORMS, type PlatformName, type Table } from './platforms';
-import { isEmptyRow, isId, isPointsRow, textIn, TOP_ROWS, type Cells } from './roster-cells';
-import { columnsLike, headerIn, layoutOf, type Clues, type Layout } from './roster-layout';
+import { idIn, isEmptyRow, isPointsRow, textIn, TOP_ROWS, type Cells } from './roster-cells';
+import { columnsLike, headerIn, layoutOf, type Clues, type ColumnChoice, type Layout } from './roster-layout';
+import { idsInCell, nameIn, type NamedRow } from './row-index';
 
 export const MAX_ROSTER_BYTES = 10_000_000;
 
-export interface RosterEntry extends Person {
-  /** Its index in the roster's `rows`. */
-  row: number;
+export interface RosterEntry extends Person, NamedRow {
   /** The number or username by which the roster's platform names this student's uploads. */
   platformId: string;
-  /** The row's text, if we know neither its name nor an ID. */
+  /** The row's text, if no column with names is chosen. */
   label?: string;
   /** The student's team, if the roster has a column for it. */
   team?: string;
@@ -31,17 +30,8 @@ interface RosterFile {
   hasByteOrderMark: boolean;
 }
 
-export interface Roster extends RosterFile {
-  platform: PlatformName | null;
-  /** The index of the header row, or -1 without one. */
-  header: number;
-  /** The columns with names and IDs. */
-  studentColumns: number[];
+export interface Roster extends RosterFile, Layout {
   entries: RosterEntry[];
-  /** Why nobody is matched by name, if two columns could be the students'. */
-  doubt: string | undefined;
-  /** Says which columns we took for the names, if no heading says so and others have text too. */
-  guess: string | undefined;
 }
 
 /** Keeps the byte order mark, which Excel needs to read the file again. Throws a `NoText`. */
@@ -66,28 +56,17 @@ function delimiterOf(text: string): string {
   return best.delimiter;
 }
 
-/** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. */
-const idIn = (cell: string): string => keyOfName(cell).replace(/^#/, '');
-
 /** A platform gives every student an ID, so a row without one is a sum or a note. Null for such a row. */
-function platformIdOf(platform: PlatformName | null, { name, ids }: Person, cell = ''): string | null {
-  if (platform === null) return wordsOf([name, ...ids].join(' ')).length > 0 ? '' : null;
+function platformIdOf(cells: Cells, { platform, platformColumn, headed }: Layout): string | null {
+  if (platform === null) return '';
 
+  const cell = cells[platformColumn] ?? '';
   const { matchBy } = PLATFORMS[platform];
   if (matchBy === 'username') return idIn(cell) || null;
 
-  const hasNumberOrEmail = ids.some((id) => /[\d@]/.test(id));
+  const hasNumberOrEmail = /[\d@]/.test(textIn(cells, headed.ids));
   if (matchBy === 'name') return hasNumberOrEmail || idIn(cell) !== '' ? '' : null;
   return hasNumberOrEmail ? (/\d+/.exec(cell)?.[0] ?? '') : null;
-}
-
-/** Without a header, the name is in the first cell or two that hold no ID. */
-function personWithoutHeader(row: readonly string[]): Person {
-  const cells = row.filter((cell) => cell.trim() !== '');
-  const [first = '', second] = cells.filter((cell) => !isId(cell));
-  const ids = cells.filter(isId).map(keyOfName);
-  if (second?.startsWith(' ')) return { name: tidy(`${first},${second}`), ids };
-  return { name: tidy(first.trim().includes(' ') ? first : `${first} ${second ?? ''}`), ids };
 }
 
 /** Moodle's worksheet has a status such as "Submitted for grading - 3 mins late", and Gradescope's scores a duration. */
@@ -126,25 +105,34 @@ export function readRoster(file: string): Roster | BadInput {
   // In a single column, a comma is part of a name.
   if (rows[headerIn(rows).header]?.length === 1) rows = rows.map((row) => [row.join(delimiter)]);
 
-  return rosterIn({ rows, delimiter, lineEnd, hasByteOrderMark }, { names: [], title: '' });
+  return rosterIn(
+    { rows, delimiter, lineEnd, hasByteOrderMark },
+    { submitters: [], platforms: [], title: '' },
+  );
 }
 
-/** Reads a roster again once the submissions are known, whose names show what unknown headings mean. */
-export function withClues(roster: Roster, clues: Clues): Roster {
-  const reread = rosterIn(roster, clues);
+/** Reads a roster again once the submissions are known, and with the teacher's choice if she has made one. */
+export function withClues(roster: Roster, clues: Clues, choice?: ColumnChoice): Roster {
+  const reread = rosterIn(roster, clues, choice);
   return 'place' in reread ? roster : reread;
 }
 
-function personIn(cells: Cells, { header, nameColumns, idColumns, doubt }: Layout): Person {
-  const name = textIn(cells, nameColumns);
-  if (header >= 0) return { name, ids: idColumns.map((nth) => idIn(cells[nth] ?? '')).filter(Boolean) };
+function personIn(
+  cells: Cells,
+  { studentColumns, nameColumns, headed }: Layout,
+): Person & { names: string[] } {
+  // Under a heading that we know, even "R2D2" is a name, and "alee" is an ID.
+  const nameOf = (columns: number[]): string =>
+    columns.every((column) => headed.names.includes(column))
+      ? textIn(cells, columns)
+      : nameIn(cells, columns);
+  const names = [...new Set(nameColumns.map(nameOf))].filter((name) => wordsOf(name).length > 0);
 
-  const person = personWithoutHeader(cells);
-  if (doubt !== undefined) return { ...person, name: '' };
-
-  // In a typed list, each line may have its name in another place.
-  const isInColumns = withoutIds(name).trim() !== '' && !fitsName(name, person.name);
-  return isInColumns ? { ...person, name } : person;
+  const ids = [
+    ...headed.ids.filter((column) => studentColumns.includes(column)).map((column) => idIn(cells[column])),
+    ...studentColumns.flatMap((column) => idsInCell(cells[column])),
+  ];
+  return { name: names[0] ?? '', names, ids: [...new Set(ids)].filter((id) => wordsOf(id).length > 0) };
 }
 
 /** A single such row may be a student who has only one name. */
@@ -158,28 +146,29 @@ const MAX_DESCRIPTIONS = 3;
 function countDescriptions(
   entries: readonly RosterEntry[],
   rows: readonly Cells[],
-  { header, nameColumns }: Layout,
-  { names }: Clues,
+  { header, nameColumns: [nameColumns = []] }: Layout,
+  { submitters }: Clues,
 ): number {
-  const isComplete = ({ name, ids }: Person): boolean => ids.length > 0 && wordsOf(name).length > 1;
+  const hasId = ({ row, ids }: RosterEntry): boolean => ids.length > 0 || rows[row]!.join().includes('@');
+  const isComplete = (entry: RosterEntry): boolean => hasId(entry) && wordsOf(entry.name).length > 1;
   if (header < 0 || entries.filter(isComplete).length < (entries.length - MAX_DESCRIPTIONS) / 2) return 0;
 
-  const isDescription = ({ row, name, ids }: RosterEntry): boolean => {
-    const cells = rows[row]!;
+  const isDescription = (entry: RosterEntry): boolean => {
+    const [{ name }, cells] = [entry, rows[entry.row]!];
     const hasHalfName = wordsOf(name).length === 1 || nameColumns.some((nth) => textIn(cells, [nth]) === '');
     const hasValues = cells.some((cell, column) => !nameColumns.includes(column) && /\d/.test(cell));
-    return ids.length === 0 && hasHalfName && hasValues && !names.some((one) => shareAWord(one, name));
+    return (
+      !hasId(entry) && hasHalfName && hasValues && !submitters.flat().some((one) => shareAWord(one, name))
+    );
   };
   const count = entries.findIndex((entry) => !isDescription(entry));
   return count >= MIN_DESCRIPTIONS && count <= MAX_DESCRIPTIONS && isComplete(entries[count]!) ? count : 0;
 }
 
-function rosterIn(
-  { rows, delimiter, lineEnd, hasByteOrderMark }: RosterFile,
-  clues: Clues,
-): Roster | BadInput {
-  const layout = layoutOf(rows, clues);
-  const { header, platform, platformColumn, studentColumns, doubt, guess } = layout;
+export function rosterIn(file: RosterFile, clues: Clues, choice?: ColumnChoice): Roster | BadInput {
+  const { rows, delimiter } = file;
+  const layout = layoutOf(rows, clues, choice);
+  const { header, platform } = layout;
   const head = rows[header] ?? [];
   const body = rows.slice(header + 1).filter((row) => !isEmptyRow(row));
 
@@ -187,8 +176,7 @@ function rosterIn(
   const teamColumn = teamColumnIn(platform, { head, body });
   const people = new Map(body.map((cells) => [cells, personIn(cells, layout)]));
   // The teacher can still choose a row by its text, and the submissions may yet show where the names are.
-  const hasOnlyText = [...people.values()].every(({ name, ids }) => name === '' && ids.length === 0);
-  const needsLabels = platform === null && (doubt !== undefined || hasOnlyText);
+  const needsLabels = platform === null && [...people.values()].every(({ name }) => name === '');
 
   const all: RosterEntry[] = [];
   for (const [row, cells] of rows.entries()) {
@@ -199,9 +187,10 @@ function rosterIn(
       return { place: `row ${row + 1}`, message };
     }
 
-    const label = needsLabels && person.ids.length === 0 ? labelOf(cells) : '';
-    const platformId = label ? '' : platformIdOf(platform, person, cells[platformColumn]);
-    if (platformId === null) continue;
+    const label = needsLabels ? labelOf(cells, layout) : '';
+    const platformId = platformIdOf(cells, layout);
+    const isNobody = platform === null && person.name === '' && person.ids.length === 0 && label === '';
+    if (platformId === null || isNobody) continue;
 
     const team = textIn(cells, [teamColumn]);
     all.push({
@@ -222,26 +211,18 @@ function rosterIn(
         'it lists no students. Expected a column such as “Name”, “Email” or “ID”, and a row for each student',
     };
   }
-  return {
-    platform,
-    rows,
-    header,
-    studentColumns,
-    entries,
-    doubt,
-    guess,
-    delimiter,
-    lineEnd,
-    hasByteOrderMark,
-  };
+  return { ...file, ...layout, entries };
 }
 
-function labelOf(cells: Cells): string {
-  const texts = cells.filter((cell) => /\p{L}/u.test(cell));
+function labelOf(cells: Cells, { studentColumns }: Layout): string {
+  const texts = cells.filter(
+    (cell, column) => /\p{L}/u.test(cell) || (studentColumns.includes(column) && /\d/.test(cell)),
+  );
   return texts.slice(0, 4).map(tidy).join(' / ');
 }
 
-export const nameOfEntry = ({ name, ids, label }: RosterEntry): string => name || (label ?? ids[0]!);
+export const nameOfEntry = ({ row, name, ids, label }: RosterEntry): string =>
+  name || (label ?? ids[0] ?? `row ${row + 1}`);
 
 /** Tells two students of the same name apart. */
 export const labelOfEntry = (entry: RosterEntry): string => `${nameOfEntry(entry)} (row ${entry.row + 1})`;

@@ -18,7 +18,6 @@ import { indexBy } from './index-by';
 import { countUnmarked, decisionOn, hasKey, hasText, isAnswered, pointsOfItems, type Item } from './items';
 import { marksForClass } from './mark-owners';
 import { assignmentOf, keyOfAnswer, taskId, withMarks, type Marks } from './marks';
-import type { ChosenRows } from './matching';
 import {
   changedQuestionsReason,
   conflictReasons,
@@ -31,9 +30,8 @@ import {
   unseenTasks,
   type Answered,
 } from './reasons';
-import type { Roster } from './roster';
 import { withExportsJoined, withOthersSetAside } from './set-aside';
-import { identify, submitterKeysOf, type Identified, type Remark } from './students';
+import { identify, submitterKeysOf, type Identified, type Matching, type Remark } from './students';
 import { isReceipt } from './upload-names';
 import { isForOtherAssignment, type AssignmentName } from '../../share/assignment-id';
 
@@ -90,7 +88,7 @@ export interface Sheet {
   strays: Row[];
 }
 
-export interface Syllabus {
+export interface Syllabus extends Matching {
   /** The ids of the course's tasks; null without a course, and then all that were handed in count. */
   set: readonly string[] | null;
   /** Titles by id, in the order for tasks that no course orders. */
@@ -98,15 +96,13 @@ export interface Syllabus {
   /** The assignments that are being graded, as submissions name them. */
   assignments?: readonly AssignmentName[] | undefined;
   points?: Points | undefined;
-  roster?: Roster | null | undefined;
-  chosenRows?: ChosenRows;
   /** The files that are no hand-ins, such as a PDF or the assignment itself. */
   skipped?: readonly Result[] | undefined;
   /** Whether the latest of conflicting answers counts, instead of the worst. */
   countsLatest?: boolean | undefined;
   /** The tasks in which the assignment itself says so, for the teacher's choices and numbers. */
   latestIn?: readonly string[] | undefined;
-  /** The rows already have these applied. The sheet needs them for overrides that fit no file. */
+  /** The rows already have these applied. The sheet needs them for matches, and for overrides that fit no file. */
   marks?: Marks | undefined;
   /** Whether the teacher accepts these files, although some are for another version of the assignment. */
   acceptsOtherVersion?(files: readonly Row[]): boolean;
@@ -162,11 +158,7 @@ function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Ro
 
 export function sheetOf(rows: readonly Row[], syllabus: Syllabus): Sheet {
   const all = withExportsJoined(rows, syllabus.assignments);
-  const withAllFiles = identify(
-    [...all, ...otherUploads(rows, syllabus.skipped)],
-    syllabus.roster,
-    syllabus.chosenRows,
-  );
+  const withAllFiles = identify([...all, ...otherUploads(rows, syllabus.skipped)], syllabus);
   const identified = withAllFiles.map((student) => withOthersSetAside(student, syllabus.assignments));
   const columns = columnsOf(
     identified.flatMap(({ files }) => files),

@@ -1,7 +1,9 @@
 /** Sorts files by student, and notes every doubt about who is who. */
 import type { Placed } from '../results';
+import { handMatchesIn } from './hand-matches';
 import { indexBy, lookUp } from './index-by';
-import { matchesOf, type ChosenRows, type Submitter } from './matching';
+import type { Marks } from './marks';
+import { matchesOf, RosterIndex, textsOf, type Match, type Submitter } from './matching';
 import {
   fitsName,
   fitsPerson,
@@ -16,6 +18,7 @@ import {
 } from './names';
 import { PLATFORMS } from './platforms';
 import { labelOfEntry, nameOfEntry, type Roster, type RosterEntry } from './roster';
+import type { Clues } from './roster-layout';
 import { standsForTeam } from './teams';
 
 /** Something that the teacher should look at before publishing a grade. */
@@ -53,6 +56,10 @@ export interface Identified<File> {
   entry: RosterEntry | null;
   /** Empty for a student on the roster who submitted nothing. */
   submitters: Submitter[];
+  /** The keys of the submitters that the teacher matched to this row. */
+  matchedByHand: string[];
+  /** Without an entry, the likeliest rows. */
+  candidates: RosterEntry[];
   files: File[];
   remarks: Remark[];
 }
@@ -62,13 +69,10 @@ export function submitterKeysOf({ uploaders, tag, exercise }: Placed): string[] 
   return exercise === '' || tidy(tag) === '' ? [] : [`typed ${keyOfName(tag)}`];
 }
 
-/** The names by which these files would be matched to a roster's rows. */
-export function namesOfSubmitters(files: readonly Placed[]): string[] {
-  const names = files.flatMap(({ uploaders, tag }) => {
-    const known = uploaders.map(({ name }) => name).filter((name) => name !== '');
-    return known.length > 0 ? known : [tidy(tag), tidy(withoutIds(tag))];
-  });
-  return [...new Set(names)].filter((name) => name !== '');
+export function cluesOf(files: readonly Placed[], title: string): Clues {
+  const submitters = Array.from(indexBy(files, submitterKeysOf), ([key, own]) => submitterOf(key, own));
+  const platforms = new Set(submitters.flatMap(({ uploader }) => uploader?.platform ?? []));
+  return { submitters: submitters.map(textsOf), platforms: [...platforms], title };
 }
 
 /** A damaged file has no name in it. It belongs to the student who made everything else in its zip. */
@@ -82,6 +86,35 @@ function filesBySubmitter<File extends Placed>(all: readonly File[]): Map<string
     byKey.get(owner)!.push(...files.filter(({ exercise }) => exercise === ''));
   }
   return byKey;
+}
+
+/**
+ * After sharing a computer, one student's folder may have a file with another's name. Such files become a submitter of
+ * their own. Returns that folder for each new key.
+ */
+function splitByFolder<File extends Placed>(
+  filesByKey: Map<string, File[]>,
+  index: RosterIndex,
+): Map<string, string> {
+  // The folders around the whole class are the teacher's.
+  const paths = [...filesByKey.values()].flat().map(({ file }) => file);
+  let shared = filesByKey.size > 1 ? paths[0]! : '';
+  while (!paths.every((path) => path.startsWith(shared))) shared = shared.slice(0, -1);
+  const start = shared.replace(/[^/\\]*$/, '').length;
+
+  const folders = new Map<string, string>();
+  for (const [key, files] of [...filesByKey]) {
+    const { uploaders, tag } = files[0]!;
+    if (uploaders.length > 0) continue;
+
+    filesByKey.delete(key);
+    for (const [folder, own] of indexBy(files, ({ file }) => [index.folderOf(file.slice(start), tag)])) {
+      const ownKey = folder === undefined ? key : `${key} in ${folder}`;
+      filesByKey.set(ownKey, own);
+      if (folder !== undefined) folders.set(ownKey, folder);
+    }
+  }
+  return folders;
 }
 
 function submitterOf(key: string, files: readonly Placed[]): Submitter {
@@ -103,21 +136,47 @@ export function nameOfSubmitter({ uploader, typed }: Submitter): string {
 const CANVAS_TEAMS =
   'Canvas names only one member of each team. On import it gives the others the same grade, unless you grade them individually. To fill in every row here, add a “Group” column.';
 
+export interface Matching {
+  roster?: Roster | null | undefined;
+  /** With the teacher's own matches. */
+  marks?: Marks | undefined;
+  /** Whether a doubtful match waits for the teacher. Otherwise it counts, with a remark. */
+  canAsk?: boolean | undefined;
+}
+
 export function identify<File extends Placed>(
   all: readonly File[],
-  roster?: Roster | null,
-  chosen?: ChosenRows,
+  { roster, marks = new Map(), canAsk }: Matching,
 ): Identified<File>[] {
   const filesByKey = filesBySubmitter(all);
-  const submitters = [...filesByKey.keys()].sort().map((key) => submitterOf(key, filesByKey.get(key)!));
-  const matches = roster && matchesOf(submitters, roster, chosen);
+  const index = roster && new RosterIndex(roster);
+  const folders = index && splitByFolder(filesByKey, index);
+  const submitters = [...filesByKey.keys()]
+    .sort()
+    .map((key): Submitter => ({ ...submitterOf(key, filesByKey.get(key)!), folder: folders?.get(key) }));
+
+  const chosen = roster ? handMatchesIn(marks, filesByKey, roster) : new Map<string, RosterEntry>();
+  const matches = roster && index && matchesOf(submitters, roster, index, chosen);
+  for (const [key, { entries, rivals }] of canAsk && matches ? matches : []) {
+    if (rivals.length > 0) matches!.set(key, { entries: [], candidates: [...entries, ...rivals], rivals });
+  }
+
   const byEntry = indexBy(submitters, ({ key }) => matches?.get(key)?.entries ?? []);
   const unmatched = submitters.filter(({ key }) => !matches?.get(key)?.entries.length);
-  const byCandidate = indexBy(unmatched, ({ key }) => matches?.get(key)?.candidates ?? []);
+  const byCandidate = indexBy(submitters, ({ key }) => {
+    const { candidates = [], rivals = [] } = matches?.get(key) ?? {};
+    return [...candidates, ...rivals];
+  });
 
   const hasUnlistedTeams = [...byEntry].some(
     ([entry, own]) => !entry.team && own.some(({ uploader }) => standsForTeam(entry, uploader)),
   );
+
+  const owned = new Set([...filesByKey.values()].flat());
+  const hasWorkLeft = unmatched.length > 0 || all.some((file) => !owned.has(file));
+  const noWork = hasWorkLeft
+    ? 'No submission was matched, but some work has no row yet.'
+    : 'No submission was found.';
 
   const students: Identified<File>[] = [];
   for (const entry of roster?.entries ?? []) {
@@ -126,12 +185,10 @@ export function identify<File extends Placed>(
       filesByKey,
       own.map(({ key }) => key),
     );
-    const remarks: Remark[] = [];
+    const remarks = own.flatMap((submitter) => doubtAbout(submitter, matches!.get(submitter.key)!));
     if (own.length === 0) {
       const [likely] = byCandidate.get(entry) ?? [];
-      const text = likely
-        ? `No submission was matched, but see “${nameOfSubmitter(likely)}”.`
-        : 'No submission was found.';
+      const text = likely ? `No submission was matched, but see “${nameOfSubmitter(likely)}”.` : noWork;
       remarks.push({ kind: 'no submission', text: hasUnlistedTeams ? `${text} ${CANVAS_TEAMS}` : text });
     }
     // A team's upload has the team's name.
@@ -143,20 +200,25 @@ export function identify<File extends Placed>(
       id,
       entry,
       submitters: own,
+      matchedByHand: own.map(({ key }) => key).filter((key) => chosen.has(key)),
+      candidates: [],
       files,
       remarks,
     });
   }
   for (const submitter of unmatched) {
     const { key, uploader } = submitter;
+    const candidates = matches?.get(key)?.candidates ?? [];
     students.push({
       key,
       name: nameOfSubmitter(submitter),
       id: uploader?.id ?? '',
       entry: null,
       submitters: [submitter],
+      matchedByHand: [],
+      candidates,
       files: filesByKey.get(key)!,
-      remarks: matches ? [notOnRoster(matches.get(key)!.candidates)] : [],
+      remarks: matches ? [notOnRoster(submitter, candidates)] : [],
     });
   }
   if (!roster) noteSimilarNames(students);
@@ -172,9 +234,20 @@ function nameOfRow(entry: RosterEntry, submitters: readonly Submitter[]): string
   return named ? nameOfSubmitter(named) : nameOfEntry(entry);
 }
 
-function notOnRoster(candidates: readonly RosterEntry[]): Remark {
+const placeOf = ({ folder }: Submitter): string =>
+  folder === undefined ? '' : ` The work is in “${folder}”.`;
+
+function notOnRoster(submitter: Submitter, candidates: readonly RosterEntry[]): Remark {
   const hint = candidates.length > 0 ? ` This may be ${candidates.map(labelOfEntry).join(' or ')}.` : '';
-  return { kind: 'unclear match', text: `No clear match on the roster.${hint}` };
+  return { kind: 'unclear match', text: `No clear match on the roster.${placeOf(submitter)}${hint}` };
+}
+
+function doubtAbout(submitter: Submitter, { entries, rivals }: Match): Remark[] {
+  if (rivals.length === 0) return [];
+
+  const [own, others] = [entries, rivals].map((some) => some.map(labelOfEntry).join(' or '));
+  const text = `The work of “${nameOfSubmitter(submitter)}” went to ${own}, but may be from ${others}.`;
+  return [{ kind: 'unclear match', text: text + placeOf(submitter) }];
 }
 
 const typedBy = ({ submitters }: Identified<Placed>): string[] => submitters.flatMap(({ typed }) => typed);

@@ -5,14 +5,12 @@
 import { computed, signal } from '@preact/signals';
 import type { Visibility } from '../../grading/autograder';
 import type { GradeColumn } from '../../grading/class/gradebook';
-import type { ChosenRows } from '../../grading/class/matching';
 import type { Result } from '../../grading/results';
 import { droppedCourse, gradedIdentity, isReadyHomework, setUpCourse } from './graded-assignment';
 
 interface Choices {
   /** The gradebook's column, once the teacher has chosen it or saved grades in it. */
   column: GradeColumn | null;
-  rows: ChosenRows;
   countsLatest: boolean;
   /** Whether feedback has the right answers, with reasons and solutions. The teacher may want to use her tasks again. */
   showsAnswers: boolean;
@@ -24,7 +22,6 @@ interface Choices {
 
 const DEFAULTS: Choices = {
   column: null,
-  rows: new Map(),
   countsLatest: false,
   showsAnswers: false,
   accepted: new Set(),
@@ -67,14 +64,6 @@ export function forgetTableChoices(): void {
 /** Whether some assignment's grades go into this existing column. */
 export const isColumnTaken = ({ index }: GradeColumn): boolean =>
   index !== null && [...byAssignment.value.values()].some(({ column }) => column?.index === index);
-
-/** Null takes the decision back. */
-export function chooseRow(submitter: string, row: number | null): void {
-  const rows = new Map(choices.value.rows);
-  if (row === null) rows.delete(submitter);
-  else rows.set(submitter, row);
-  choose({ rows });
-}
 
 const acceptedPaths = computed(() => choices.value.accepted);
 

@@ -1,16 +1,19 @@
 /** What the teacher should check before publishing the grades, by kind. */
 import { useSignal } from '@preact/signals';
-import { labelOfEntry } from '../../grading/class/roster';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { handMatch } from '../../grading/class/hand-matches';
+import { labelOfEntry, type RosterEntry } from '../../grading/class/roster';
 import { hasOrderedConflict, hasWorseAnswerCounted, type Student } from '../../grading/class/sheet';
 import { nameOfSubmitter, needsAcceptance, type Remark } from '../../grading/class/students';
 import { Switch } from '../../ui/fields';
 import { count } from '../../ui/format';
-import { choices, choose, chooseRow, isAccepted, setAccepted } from '../assignment/grading-choices';
+import { choices, choose, isAccepted, setAccepted } from '../assignment/grading-choices';
 import { KeepAllButton } from '../marking/class-answers';
 import { OfferedMarks, offeredMarks } from '../marking/offered-marks';
 import { classQuestions } from '../marking/overrule';
 import { hasMarking, MarkingRemarks } from '../marking/status';
 import { isComplete, roster, sheet } from '../submissions/sheet-state';
+import { setMarks } from '../submissions/stored-marks';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
@@ -34,10 +37,7 @@ const HEADINGS: [Remark['kind'], string][] = [
 export function Remarks() {
   const { students } = sheet.value;
   const hasAny =
-    hasMarking() ||
-    offeredMarks.value.length > 0 ||
-    choices.value.rows.size > 0 ||
-    students.some(({ remarks }) => remarks.length > 0);
+    hasMarking() || offeredMarks.value.length > 0 || students.some(({ remarks }) => remarks.length > 0);
   if (!isComplete.value || !hasAny) return null;
   return (
     <section class="grades-remarks" aria-label="Check before you publish" tabIndex={0}>
@@ -140,32 +140,49 @@ function ConflictChoice({ students }: { students: readonly Student[] }) {
   );
 }
 
+/** Null takes the match back. */
+function chooseRow(submitter: string, { files }: Student, entry: RosterEntry | null): void {
+  setMarks(handMatch(submitter, files, roster.value!, entry));
+}
+
 /** Lists the roster only on request: a list for every unclear match could be millions of options. */
 function RowChoice({ student }: { student: Student }) {
   const isOpen = useSignal(false);
   const row = useSignal('');
+  const select = useRef<HTMLSelectElement>(null);
+  useLayoutEffect(() => select.current?.focus(), [isOpen.value]);
   if (roster.value === null) return null;
+
+  const open = (): void => {
+    row.value = student.candidates.length === 1 ? String(student.candidates[0]!.row) : '';
+    isOpen.value = true;
+  };
   if (!isOpen.value)
     return (
-      <button class="go" onClick={() => (isOpen.value = true)}>
+      <button class="go" onClick={open}>
         Choose the student…
       </button>
     );
+
+  const { entries } = roster.value;
+  const chosen = entries.find((entry) => String(entry.row) === row.value);
+  const likeliestFirst = [...new Set([...student.candidates, ...entries])];
   return (
     <>
       <select
+        ref={select}
         aria-label={`Who is ${student.name}?`}
         value={row.value}
         onChange={(e) => (row.value = e.currentTarget.value)}
       >
         <option value="">Choose…</option>
-        {roster.value.entries.map((entry) => (
+        {likeliestFirst.map((entry) => (
           <option key={entry.row} value={entry.row}>
             {labelOfEntry(entry)}
           </option>
         ))}
       </select>{' '}
-      <button disabled={row.value === ''} onClick={() => chooseRow(student.key, Number(row.value))}>
+      <button disabled={!chosen} onClick={() => chooseRow(student.key, student, chosen!)}>
         Match
       </button>
     </>
@@ -173,18 +190,20 @@ function RowChoice({ student }: { student: Student }) {
 }
 
 function ChosenMatches() {
-  const matches = sheet.value.students.flatMap(({ name, submitters }) =>
-    submitters.filter(({ key }) => choices.value.rows.has(key)).map((submitter) => ({ name, submitter })),
+  const matches = sheet.value.students.flatMap((student) =>
+    student.submitters
+      .filter(({ key }) => student.matchedByHand.includes(key))
+      .map((submitter) => ({ student, submitter })),
   );
   if (matches.length === 0) return null;
   return (
     <>
       <h3>Matched by you ({count(matches.length)})</h3>
       <ul>
-        {matches.map(({ name, submitter }) => (
+        {matches.map(({ student, submitter }) => (
           <li key={submitter.key}>
-            <b>{name}:</b> gets the work of “{nameOfSubmitter(submitter)}”.{' '}
-            <button class="go" onClick={() => chooseRow(submitter.key, null)}>
+            <b>{student.name}:</b> gets the work of “{nameOfSubmitter(submitter)}”.{' '}
+            <button class="go" onClick={() => chooseRow(submitter.key, student, null)}>
               Undo
             </button>
           </li>

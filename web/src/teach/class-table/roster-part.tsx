@@ -13,12 +13,13 @@ import { FilePicker } from '../assignment/parts';
 import { rosterError, rosterSource, setRoster, takeRoster } from '../submissions/roster-state';
 import {
   assignmentTitle,
-  canExport,
+  canSaveTotals,
   exportGradebook,
   gradebook,
   gradeColumn,
   roster,
 } from '../submissions/sheet-state';
+import { StudentColumns } from './student-columns';
 
 export function RosterPart() {
   const canAdd = rosterSource.value.file === null && results.value.length > 0;
@@ -80,13 +81,14 @@ function Gradebook({ of }: { of: Roster }) {
         </span>
       </p>
       <ColumnChoice of={of} />
-      <button class="primary" disabled={!canExport.value || !filled} onClick={exportGradebook}>
+      <button class="primary" disabled={!canSaveTotals.value || !filled} onClick={exportGradebook}>
         <Icon name="save" />
         Save gradebook
       </button>
       <button class="quiet" onClick={() => setRoster('')}>
         Remove
       </button>
+      {of.isSettled || results.value.length === 0 ? null : <StudentColumns of={of} />}
       {filled && filled.warnings.length > 0 ? (
         <ul aria-label="Before you import" tabIndex={0}>
           {filled.warnings.map((warning, nth) => (

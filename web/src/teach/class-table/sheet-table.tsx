@@ -102,7 +102,8 @@ interface StudentRowProps {
 }
 
 function StudentRow({ student, columns, stop }: StudentRowProps) {
-  const { name, id, cells, total, missing, remarks } = student;
+  const { name, id, cells, total, missing, remarks, entry, submitters } = student;
+  const typed = entry ? [...new Set(submitters.flatMap((one) => one.typed))] : [];
   const complete = isComplete.value;
   // The cell itself says that it is not marked. Beside a total, “set aside” would seem to be about the student.
   const kinds = new Set(
@@ -112,6 +113,7 @@ function StudentRow({ student, columns, stop }: StudentRowProps) {
     <tr class={cells.some((cell) => cell && isOpen(cell.files)) ? 'grades-current' : undefined}>
       <th scope="row" title={id}>
         {name}
+        {typed.length > 0 ? <small class="grades-typed">typed “{typed.join('”, “')}”</small> : null}
         {complete
           ? [...kinds].map((kind) => (
               <small key={kind} class={kind === 'your decision' ? 'your-decision' : undefined}>

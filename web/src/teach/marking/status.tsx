@@ -1,5 +1,6 @@
 /** Above the class table: how far the marking is, and whether a file has the marks. */
 import { computed } from '@preact/signals';
+import { scopeOfMatch } from '../../grading/class/hand-matches';
 import { assignmentOf } from '../../grading/class/marks';
 import { marksFileOf } from '../../grading/class/marks-file';
 import { isStorageRefusing } from '../../state/saved-work';
@@ -17,8 +18,9 @@ import { deleteMarksForQuestions, storeFromFile } from '../submissions/stored-ma
 const classMarks = computed(() => {
   const assignments = new Set(rows.value.map(assignmentOf));
   const tasks = new Set(sheet.value.columns.map(({ id }) => id));
-  return [...currentMarks.value.values()].filter(
-    ({ assignment, task }) => assignments.has(assignment) && tasks.has(task),
+  const scopes = new Set(rows.value.map(scopeOfMatch));
+  return [...currentMarks.value.values()].filter(({ kind, assignment, task }) =>
+    kind === 'match' ? scopes.has(assignment) : assignments.has(assignment) && tasks.has(task),
   );
 });
 

@@ -1,9 +1,13 @@
-/** The roster on the page. It is not stored. */
+/** The roster on the page. Only the teacher's choice of columns is stored. */
 import { batch, computed, signal } from '@preact/signals';
 import { tooLarge } from '../../engine/decoded';
 import { decodeRoster, MAX_ROSTER_BYTES, readRoster } from '../../grading/class/roster';
+import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
+import type { ColumnChoice } from '../../grading/class/roster-layout';
 import { uploadersOf } from '../../grading/class/uploaders';
 import type { Dropped } from '../../panels/dropped';
+import { digest } from '../../share/digest';
+import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { forgetChoices } from '../assignment/grading-choices';
 
 /** The file's name is null for a pasted list. */
@@ -20,7 +24,50 @@ export const rosterError = computed(() => (read.value && 'place' in read.value ?
 export function setRoster(text: string, file: string | null = null): void {
   batch(() => {
     rosterSource.value = { file, text };
-    forgetChoices('rows', 'column');
+    draftColumns.value = null;
+    hasJustConfirmed.value = false;
+    forgetChoices('column');
+  });
+}
+
+/** The columns while the teacher changes them. */
+export const draftColumns = signal<ColumnChoice | null>(null);
+
+/** False if the columns are remembered from another list, whose submissions may have raised no doubt. */
+export const hasJustConfirmed = signal(false);
+
+/** A record is named after the header, or else after the first row. */
+const recordKeys = computed(() =>
+  (rosterAlone.value?.rows ?? [])
+    .slice(0, TOP_ROWS)
+    .map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}`),
+);
+
+export const confirmedColumns = computed((): ColumnChoice | undefined => {
+  for (const [row, key] of recordKeys.value.entries()) {
+    const { columns, hasHeadings } = objectIn(readWork(key));
+    if (Array.isArray(columns) && columns.every(Number.isInteger))
+      return { header: hasHeadings === true ? row : -1, columns: columns as number[] };
+  }
+  return undefined;
+});
+
+export function confirmColumns(header: number, columns: readonly number[]): void {
+  const [rows, keys] = [rosterAlone.value?.rows ?? [], recordKeys.value];
+  const own =
+    header < 0
+      ? Math.max(
+          0,
+          rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row)),
+        )
+      : header;
+  const record = JSON.stringify({ columns, hasHeadings: header >= 0 });
+
+  batch(() => {
+    for (const key of keys.filter((one) => readWork(one) !== null)) writeWork(key, null);
+    writeWork(keys[own]!, record, { asksBeforeClosing: false });
+    draftColumns.value = null;
+    hasJustConfirmed.value = true;
   });
 }
 

@@ -2,8 +2,9 @@
 import { computed } from '@preact/signals';
 import { columnFor, fillGradebook } from '../../grading/class/gradebook';
 import { withClues } from '../../grading/class/roster';
+import type { Clues } from '../../grading/class/roster-layout';
 import { missingWithPoints, sheetAsCsv, sheetOf } from '../../grading/class/sheet';
-import { namesOfSubmitters } from '../../grading/class/students';
+import { cluesOf } from '../../grading/class/students';
 import { asCsvFile } from '../../grading/results';
 import { STEPS } from '../../grading/steps';
 import { generatedSetOf } from '../../share/generated-set';
@@ -24,7 +25,7 @@ import {
   gradingSalt,
   skippedFiles,
 } from './hand-ins';
-import { rosterAlone, rosterSource } from './roster-state';
+import { confirmedColumns, draftColumns, rosterAlone, rosterSource } from './roster-state';
 import { bundled, tasksSetUp } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
@@ -67,7 +68,6 @@ const titles = computed(() => {
 });
 
 // Other choices must not rebuild a large table.
-const chosenRows = computed(() => choices.value.rows);
 const countsLatest = computed(() => choices.value.countsLatest);
 
 /** The graded assignment as submissions name it, if there is one. */
@@ -79,15 +79,28 @@ export const gradedNames = computed(() => {
 
 export const assignmentTitle = computed(() => (droppedCourse.value ?? setUpCourse.value)?.title ?? '');
 
-// As text, the names stay equal after a mark, so a large roster is not searched again.
-const submitterNames = computed(() => namesOfSubmitters(rows.value).join('\n'));
+// As text, the clues stay equal after a mark, so a large roster is not searched again.
+const cluesAsText = computed(() => JSON.stringify(cluesOf(rows.value, assignmentTitle.value)));
+
+export const clues = computed(() => JSON.parse(cluesAsText.value) as Clues);
+
+const proposedRoster = computed(() => rosterAlone.value && withClues(rosterAlone.value, clues.value));
 
 export const roster = computed(() => {
-  if (rosterAlone.value === null) return null;
-
-  const names = submitterNames.value.split('\n').filter(Boolean);
-  return withClues(rosterAlone.value, { names, title: assignmentTitle.value });
+  const proposed = proposedRoster.value;
+  const choice = draftColumns.value ?? confirmedColumns.value;
+  return proposed && choice && !proposed.isSettled ? withClues(proposed, clues.value, choice) : proposed;
 });
+
+/** Whether the teacher has yet to say which columns name the student. Until then, no total is saved. */
+export const awaitsColumns = computed(() => {
+  if (roster.value === null || roster.value.isSettled) return false;
+
+  // The proposal also stays if the remembered choice does not fit this file.
+  return draftColumns.value !== null || roster.value === proposedRoster.value;
+});
+
+export const canSaveTotals = computed(() => canExport.value && !awaitsColumns.value);
 
 export const sheet = computed(() => {
   const tasks = droppedCourse.value ?? setUpCourse.value;
@@ -99,7 +112,7 @@ export const sheet = computed(() => {
     points: tasks?.points,
     roster: roster.value,
     skipped: isComplete.value ? skippedFiles.value : [],
-    chosenRows: chosenRows.value,
+    canAsk: true,
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
     marks: currentMarks.value,
@@ -130,7 +143,7 @@ export const gradebook = computed(() => {
 });
 
 export function exportGradebook(): void {
-  if (!gradebook.value) return;
+  if (!gradebook.value || !canSaveTotals.value) return;
 
   const stem = rosterSource.value.file?.replace(/\.\w+$/, '') ?? 'roster';
   download(`${stem}-graded.csv`, 'text/csv', gradebook.value.text);

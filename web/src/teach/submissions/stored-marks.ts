@@ -9,6 +9,7 @@ import {
   type AnswerId,
   type Decision,
   type Mark,
+  type MarkId,
 } from '../../grading/class/marks';
 import { fieldsOfMark, markAt } from '../../grading/class/marks-file';
 import { markDownloaded, objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
@@ -17,7 +18,7 @@ const PREFIX = 'raft-playground.marks ';
 
 export type StoredMark = Mark & { isInFile: boolean };
 
-const recordKey = (id: AnswerId): string => `${PREFIX}${id.assignment} ${id.task} ${questionOf(id)}`;
+const recordKey = (id: MarkId): string => `${PREFIX}${id.assignment} ${id.task} ${questionOf(id)}`;
 
 const parsed = new Map<string, { text: string | null; marks: Map<string, StoredMark> }>();
 
@@ -76,7 +77,7 @@ export function setMarks(given: readonly Decision[]): void {
   });
 }
 
-const keyFromAnySource = (id: AnswerId): string =>
+const keyFromAnySource = (id: MarkId): string =>
   keyOfAnswer(isOverride(id) ? { ...id, uploader: undefined } : id);
 
 /** The keys of the marks that the teacher has given or dropped for the present table. Their age does not matter. */
@@ -94,7 +95,7 @@ export function storeFromFile(inFile: readonly Mark[]): void {
   markDownloaded(keys.filter((key) => [...readRecord(key).values()].every(({ isInFile }) => isInFile)));
 }
 
-export function deleteMarksForQuestions(answers: readonly AnswerId[]): void {
+export function deleteMarksForQuestions(answers: readonly MarkId[]): void {
   batch(() => {
     for (const key of new Set(answers.map(recordKey))) writeWork(key, null);
   });

@@ -2,8 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { columnFor, fillGradebook } from '../../../src/grading/class/gradebook';
 import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
+import type { ColumnChoice } from '../../../src/grading/class/roster-layout';
 import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
-import { namesOfSubmitters } from '../../../src/grading/class/students';
+import { cluesOf } from '../../../src/grading/class/students';
 import { unjudged, type Result } from '../../../src/grading/results';
 
 const submission = (file: string, tag: string, points: number): Result => ({
@@ -16,9 +17,9 @@ const submission = (file: string, tag: string, points: number): Result => ({
 
 const CLASS = [submission('a', 'Ann Lee', 1), submission('b', 'Bo Ng', 2), submission('c', 'Cy Müller', 3)];
 
-function graded(list: string, results = CLASS) {
+function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
-  const roster = withClues(readRoster(list) as Roster, { names: namesOfSubmitters(rows), title: 'Week 3' });
+  const roster = withClues(readRoster(list) as Roster, cluesOf(rows, 'Week 3'), choice);
   const syllabus = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
   const sheet = sheetOf(rows, { ...syllabus, roster });
 
@@ -70,12 +71,10 @@ test.each([
   'Etunimi Sukunimi Tutor Email',
 ])('the names and the header are found under “%s”', (headings) => {
   for (const list of listsWith(headings)) {
-    const { totals, text, warnings } = graded(list);
+    const { totals, text, roster } = graded(list);
     expect(totals, list).toEqual([1, 2, 3]);
     expect(text.split('\n')[0], list).toMatch(/Week 3$/);
-    expect(warnings.join(), list).toMatch(
-      headings.includes('Tutor') ? /^Students are matched by/ : /^(?!Both)/,
-    );
+    expect(roster.doubts, list).toEqual([]);
   }
 });
 
@@ -89,9 +88,9 @@ describe('a column of reviewers', () => {
   ])('makes “%s” match nobody, however few have submitted', (headings) => {
     for (const list of listsWith(headings)) {
       for (const results of [CLASS, CLASS.slice(0, 1)]) {
-        const { filled, warnings } = graded(list, results);
+        const { filled, roster } = graded(list, results);
         expect(filled, list).toBe(0);
-        expect(warnings, list).toEqual([expect.stringContaining('nobody is matched by name')]);
+        expect(roster.doubts[0], list).toContain('The columns disagree');
       }
     }
   });
@@ -106,36 +105,27 @@ describe('a column of reviewers', () => {
       'if the students have two surnames',
       listWith(['Etunimi', 'Sukunimi', 'Revisor']).replace(/\n(\w+),/g, '\n$1,Souza '),
     ],
-    ['if the students have only initials', reviewers.replace(/,(\w)\w+ /g, ',$1. ')],
-    [
-      'beside nothing but addresses',
-      'Email,Revisor\nalee@x.org,Bo Ng\nbng@x.org,Cy Müller\ncmuller@x.org,Ann Lee',
-    ],
     ['if both headings mean a name', reviewers.replace('Revisor,Aluno', 'Student,Name')],
   ])('is noticed %s', (_, list) => {
     expect(graded(list).filled).toBe(0);
   });
 
-  test.each([
-    'Студент,Рецензент\nАнна Ли,Bo Ng\nБо Нг,Cy Müller\nСай Мюллер,Ann Lee',
-    'Рецензент;Фамилия;Имя\nBo Ng;Ли;Анна\nCy Müller;Нг;Бо\nAnn Lee;Мюллер;Сай',
-    'ФИО,Рецензент\nЛи А.И.,Bo Ng\nНг Б.А.,Cy Müller\nМюллер С.С.,Ann Lee',
-    'ФИО,Рецензент\nАнна Ли (101),Bo Ng\nБо Нг 102,Cy Müller\nСай Мюллер (103),Ann Lee',
-    '学生,评审\n李安,Bo Ng\n吴波,Cy Müller\n穆赛,Ann Lee',
-  ])('matches nobody beside names in another script: %j', (list) => {
-    const { filled, warnings } = graded(list);
-    expect(filled).toBe(0);
-    expect(warnings).toEqual([expect.stringContaining('in another script, so nobody is matched by name')]);
+  test('is named, and the teacher’s choice settles it', () => {
+    expect(graded(reviewers).roster.doubts).toEqual([
+      'The columns disagree: “Ann Lee” is row 4 by “Revisor”, but row 2 by “Aluno”.',
+    ]);
+    expect(graded(reviewers, CLASS, { header: 0, columns: [1] }).totals).toEqual([1, 2, 3]);
   });
 
-  test('matches nobody if it has katakana, and the students have kanji', () => {
-    const results = [submission('a', 'サトウ ショウ', 1), submission('b', 'スズキ アイ', 2)];
-    expect(graded('学生,査読者\n佐藤 翔,スズキ アイ\n鈴木 愛,サトウ ショウ', results).filled).toBe(0);
+  test('loses against a heading that we know, with a doubt', () => {
+    const { totals, roster } = graded(reviewers.replace('Aluno', 'Name'));
+    expect([totals, roster.doubts.length]).toEqual([[1, 2, 3], 1]);
   });
 
-  test('is named, and following the advice helps', () => {
-    expect(graded(reviewers).warnings[0]).toMatch(/^Both “Revisor” and “Aluno” .* the heading “Name”/);
-    expect(graded(reviewers.replace('Aluno', 'Name')).totals).toEqual([1, 2, 3]);
+  test('is doubted if nobody fits the names under a heading that we know', () => {
+    expect(graded('Name,Revisor\nАнна Ли,Bo Ng\nБо Нг,Ann Lee').roster.doubts).toEqual([
+      'Some submissions fit “Revisor”, but not “Name”.',
+    ]);
   });
 
   test('still lets an email address match', () => {
@@ -195,6 +185,36 @@ test('a second surname does not take the grade of a student who has it as her fi
   const list =
     'Nombre,Primer apellido,Segundo apellido,Email\nAna,García,López,a@x.org\nAna Belén,López,Ruiz,b@x.org';
   expect(graded(list, [submission('a', 'Ana López', 1)]).filled).toBe(0);
+});
+
+test.each([
+  ['mtknr;nachname;vorname\n7001;Lee;Ann\n7002;Ng;Bo\nend;;', '7001', '7002'],
+  ['Student Name,ID\n"Lee, Ann M.",B7001\n"Ng, Bo",B7002', 'Ann Lee', 'Bo K. Ng'],
+  ['序号,学号,姓名\n1,7001,张伟\n2,7002,王芳', '7001张伟', '王芳_7002'],
+  ['Nr,Navn\ns7001,Ann Lee\ns7002,Bo Ng', 'Ann Lee-s7001', 's7002+Bo Ng'],
+  [
+    '学籍番号,学生氏名,カナ,学年\n7001,佐藤　翔,サトウ ショウ,3\n7002,鈴木　愛,スズキ アイ,3',
+    '佐藤翔',
+    '鈴木愛',
+  ],
+  ['Etunimi,Sukunimi,Tutor,Email\nAnn,Lee,Tim Roe,a@x.org\nAnn,Ng,Sue Lee,b@x.org', 'Ann Lee', 'Ann Ng'],
+  ['Ann Lee\nNg, Bo', 'Ann Lee', 'Bo Ng'],
+])('%j matches %s and %s without a doubt', (list, first, second) => {
+  const { totals, roster } = graded(list, [submission('a', first, 1), submission('b', second, 2)]);
+  expect([totals, roster.doubts]).toEqual([[1, 2], []]);
+});
+
+test('the teacher says whether the first row is headings', () => {
+  const list = 'FAMILY,GIVEN\nLee,Ann\n';
+  expect(graded(list, CLASS, { header: -1, columns: [0, 1] }).totals).toEqual([null, 1]);
+  expect(graded(list, CLASS, { header: 0, columns: [0, 1] }).text).toBe('FAMILY,GIVEN,Week 3\nLee,Ann,1\n');
+});
+
+test('a row says that no submission was found only if all work has a row', () => {
+  const remarkOnDee = (list: string) =>
+    graded(list).sheet.students.find(({ name }) => name === 'Dee Fox')!.remarks[0]!.text;
+  expect(remarkOnDee('Ann Lee\nBo Ng\nCy Müller\nDee Fox')).toBe('No submission was found.');
+  expect(remarkOnDee('Ann Lee\nBo Ng\nDee Fox')).toContain('some work has no row yet');
 });
 
 test('a name without spaces is not taken for a heading', () => {

@@ -5,8 +5,9 @@ import { migratedResult } from '../../../cli/teach/earlier-results';
 import { counted } from '../../../src/grading/class/counting';
 import { columnFor, fillGradebook, newColumn } from '../../../src/grading/class/gradebook';
 import { readMetadata } from '../../../src/grading/class/gradescope-metadata';
-import { readRoster, type Roster } from '../../../src/grading/class/roster';
+import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
 import { rowsOf, sheetOf, skippedFile, type Syllabus } from '../../../src/grading/class/sheet';
+import { cluesOf } from '../../../src/grading/class/students';
 import { unjudged, type Result } from '../../../src/grading/results';
 import { isLocalAddress } from '../../../src/share/local-address';
 import { randomBelow, seeds } from '../random';
@@ -38,7 +39,7 @@ const summary = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
 const rosterOf = (text: string) => readRoster(text) as Roster;
 
 function filledIn(text: string, results: Result[]) {
-  const roster = rosterOf(text);
+  const roster = withClues(rosterOf(text), cluesOf(rowsOf(results), 'Week 5'));
   return fillGradebook(roster, sheet(results, { roster }), columnFor(roster, 'Week 5', 5)!);
 }
 
@@ -84,7 +85,7 @@ describe('students', () => {
     expect(summary(results)).toEqual(['Ann Lee (leeann) | 5', 'doecarl | 0 | other name']);
   });
 
-  test('are never matched on part of a name or a shared name, unless the teacher says so', () => {
+  test('are never matched on part of a name or a shared name', () => {
     const roster = rosterOf('Name,ID\nBob Stone,s1\nWei Li,s2\nWei Li,s3');
     const results = [puzzles('a', 'Bob', 1), puzzles('b', 'Li Wei', 1), puzzles('c', 'Wei Li (S3)', 0.5)];
     expect(summary(results, { roster })).toEqual([
@@ -94,7 +95,6 @@ describe('students', () => {
       'Wei Li | blank | no submission',
       'Wei Li | 2.5',
     ]);
-    expect(summary(results, { roster, chosenRows: new Map([['typed bob', 1]]) })[0]).toBe('Bob Stone | 5');
   });
 
   test('with an unreadable upload get a blank, not a 0', () => {

@@ -1,7 +1,13 @@
 /** Marks for written answers, from the real grader's results to the sheet. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../../src/engine/ask-exercise';
-import { answerId, latestMarks, withMarks, type Mark } from '../../../../src/grading/class/marks';
+import {
+  answerId,
+  latestMarks,
+  withMarks,
+  type AnswerId,
+  type Mark,
+} from '../../../../src/grading/class/marks';
 import { marksFileOf, readMarksFile } from '../../../../src/grading/class/marks-file';
 import { rowsOf, sheetAsCsv, sheetOf } from '../../../../src/grading/class/sheet';
 import { asCsv, type Result } from '../../../../src/grading/results';
@@ -19,7 +25,7 @@ const graded = (hand_in = submission(ANSWERS), exercise = sealed()): Result => (
   ...askExercise({ ask: 'judge', hand_in, salt: SALT, own: [exercise] }),
 });
 
-const markFor = (result: Result, share: number | null, at = 1): Mark => ({
+const markFor = (result: Result, share: number | null, at = 1): Mark & AnswerId => ({
   ...answerId(result, result.items!.at(-1)!),
   share,
   comment: '',
@@ -96,7 +102,11 @@ test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (see
   );
   expect(marksFileOf(marks)).toContain('"raft_playground_marks":2');
 
+  const to = { name: 'Ana Lima', ids: ['s1001'], place: '0a 1' };
+  marks.push({ ...given, task: '', kind: 'match', submitter: 'typed ana', to });
+
   const text = marksFileOf(marks);
+  expect(text).toContain('"raft_playground_marks":3');
   expect(readMarksFile(text)).toEqual(marks);
 
   for (let round = 0; round < 500; round++) {

@@ -1,0 +1,64 @@
+/** Reads the names and IDs in a roster's row, and finds the rows that a name or an ID fits. */
+import { indexBy, lookUp } from './index-by';
+import { endsOf, formsOf, idsIn, isSimilarName, keyOfName, wordsOf } from './names';
+import { canBeName, idIn, isId, textIn, type Cells } from './roster-cells';
+
+export interface NamedRow {
+  /** Its index in the roster's `rows`. */
+  row: number;
+  /** Each way in which the row spells its student's whole name, or a login without digits. */
+  names: string[];
+  ids: readonly string[];
+}
+
+/** A cell may also have an ID beside a name, as in "Ann Lee (2026100)". */
+export function idsInCell(cell = ''): string[] {
+  if (isId(cell) || !/\p{L}/u.test(cell)) return /\d|@/.test(cell) ? [idIn(cell)] : [];
+  return idsIn(cell).filter((id) => /\d{3}|@/.test(id));
+}
+
+export const isText = (cell = ''): boolean => canBeName(cell) && !isId(cell);
+
+/** The text in these columns, without the cells that hold an ID. */
+export function nameIn(cells: Cells, columns: readonly number[]): string {
+  const withText = columns.filter((column) => isText(cells[column]));
+  return textIn(cells, withText);
+}
+
+export class RowIndex<Row extends NamedRow> {
+  readonly #byId: Map<string, Row[]>;
+  readonly #byName: Map<string, Row[]>;
+  readonly #byWord: Map<string, Row[]>;
+
+  constructor(rows: readonly Row[]) {
+    this.#byId = indexBy(rows, ({ ids }) => ids);
+    this.#byName = indexBy(rows, ({ names }) => names.flatMap(formsOf));
+    this.#byWord = indexBy(rows, ({ names }) => names.flatMap(wordsOf));
+  }
+
+  withId(ids: readonly string[]): Row[] {
+    return lookUp(this.#byId, ids);
+  }
+
+  named(name: string): Row[] {
+    return this.#byName.size === 0 ? [] : lookUp(this.#byName, formsOf(name));
+  }
+
+  /** The rows in which the whole text is a name or an ID. */
+  exactly(text: string): Row[] {
+    return [...new Set([...this.named(text), ...this.withId([keyOfName(text)])])];
+  }
+
+  /** The rows that have this name's first and last words. */
+  similarTo(name: string): Row[] {
+    if (this.#byWord.size === 0) return [];
+    return this.withRarestOf(endsOf(name)).filter(({ names }) =>
+      names.some((own) => isSimilarName(name, own)),
+    );
+  }
+
+  withRarestOf(words: readonly string[]): Row[] {
+    const lists = words.map((word) => this.#byWord.get(word)).filter((rows) => rows !== undefined);
+    return lists.sort((one, other) => one.length - other.length)[0] ?? [];
+  }
+}
