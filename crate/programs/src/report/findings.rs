@@ -9,6 +9,7 @@ use crate::rules::description::Cluster;
 use crate::rules::finding::{Explanation, Finding, Goroutine, Kind};
 use crate::rules::key_value::Layer;
 use crate::rules::list::MonitorRule;
+use crate::rules::sentences::stalls::MARKED_LINE;
 use crate::rules::stalls::{LineOf, Pattern, Stage, StallCause};
 
 use super::title::Title;
@@ -189,8 +190,13 @@ const fn has_new_line(cause: &StallCause) -> bool {
 
 impl Finding {
     pub fn report(&self, names: &Names) -> FindingReport {
+        self.report_with_line(names, MARKED_LINE)
+    }
+
+    /// For a reader who sees no source with a marked line. `line` is like "line at src/lib.rs:7".
+    pub fn report_with_line(&self, names: &Names, line: &str) -> FindingReport {
         let who = self.process.map(|process| names.of(process));
-        let cluster = Cluster { names, voters: self.among.unwrap_or(names.replicas.len()) };
+        let cluster = Cluster { names, voters: self.among.unwrap_or(names.replicas.len()), line };
         let description = self.kind.describe();
         let (name, text) = (description.text)(who.unwrap_or_default(), &cluster);
 

@@ -41,6 +41,8 @@ pub struct Cluster<'a> {
     pub names: &'a Names,
     /// The number of replicas that a count is out of.
     pub voters: usize,
+    /// What a stall's text calls the finding's line, after "The".
+    pub line: &'a str,
 }
 
 impl Cluster<'_> {

@@ -358,13 +358,13 @@ impl Kind {
                     .says(Title::Storm, move |_, _| format!("The replicas have sent {STORM} messages. {busiest}{}", about_storm(busiest))),
             Self::NeverServed { title, faults_end, ref why } =>
                 Is::stall()
-                    .says(title, move |who, cluster| format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(faults_end), why_stalled(why.as_ref(), cluster.names, Delivery::Answer))),
+                    .says(title, move |who, cluster| format!("A majority has been up and connected since {}, but a client asks twice and is never served. It last tried {who}.{}", seconds(faults_end), why_stalled(why.as_ref(), cluster.names, Delivery::Answer, cluster.line))),
             Self::NoProgress { faults_end, ref terms, ref leaders, ref applied, ref why } =>
                 Is::stall()
-                    .says(Title::NoProgress, move |_, cluster| format!("All peers have been up and connected since {}, but {}{}", seconds(faults_end), after_recovery(terms, leaders, applied.as_deref(), cluster.names), why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh))),
+                    .says(Title::NoProgress, move |_, cluster| format!("All peers have been up and connected since {}, but {}{}", seconds(faults_end), after_recovery(terms, leaders, applied.as_deref(), cluster.names), why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh, cluster.line))),
             Self::NotCommitted { ref why } =>
                 Is::stall()
-                    .says(Title::NoProgress, move |_, cluster| format!("A leader keeps hearing from a majority, but commits nothing.{}", why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh))),
+                    .says(Title::NoProgress, move |_, cluster| format!("A leader keeps hearing from a majority, but commits nothing.{}", why_stalled(why.as_ref(), cluster.names, Delivery::ApplyCh, cluster.line))),
             Self::NeedlessElections =>
                 Is::stall()
                     .says(Title::NeedlessElections, |who, _| needless_elections(who)),

@@ -256,6 +256,11 @@ impl Trial {
         self.run.sent = (!targeted.is_done).then(Vec::new);
     }
 
+    /// The findings that the outcome's bugs may put into words.
+    pub fn findings(&self) -> impl Iterator<Item = Finding> {
+        self.run.observer.findings().cloned().chain(self.ending.late_findings(&self.run))
+    }
+
     pub fn outcome(&self) -> TrialOutcome {
         let (run, mut own) = (&self.run, self.ending.outcome(&self.run));
         if self.plan.explains {

@@ -36,7 +36,8 @@ impl ProgramSearch {
             usize::from(self.scope.baseline_fails)
                 + reruns(stored) * (1 + usize::from(stored.schedule.case.is_some()))
         };
-        self.stored.as_ref().map_or(self.plan.seeds as usize, again) - self.schedules.len()
+        self.stored.as_ref().map_or(self.plan.seeds as usize + self.further.len(), again)
+            - self.schedules.len()
     }
 
     /// Whether the program elects no leader even without faults.
@@ -68,6 +69,12 @@ impl ProgramSearch {
             && let Some(schedule) = self.smallest_stall()
         {
             return Candidate { protocol, schedule };
+        }
+
+        if let Some(further) = nth.checked_sub(self.plan.seeds as usize)
+            && let Some(schedule) = self.further.get(further)
+        {
+            return Candidate { protocol, schedule: schedule.clone() };
         }
 
         let nth = nth + self.plan.skip as usize;

@@ -26,6 +26,7 @@ use crate::protocols::TrialJob;
 use crate::report::findings::Severity;
 use crate::schedules::like::Like;
 use crate::schedules::protocol::Scope;
+use crate::schedules::schedule::Schedule;
 use crate::schedules::trial::{Purpose, TrialOutcome};
 
 use candidate::Candidate;
@@ -70,6 +71,8 @@ pub struct ProgramSearch {
     limits: Option<Limits>,
     /// The schedule to run again.
     stored: Option<Candidate>,
+    /// The caller's own schedules, which follow those of the plan.
+    further: Vec<Schedule>,
     baseline_schedule: Option<Candidate>,
     baseline: Option<TrialOutcome>,
     scope: Scope,
@@ -101,6 +104,7 @@ impl ProgramSearch {
             like,
             limits: None,
             stored,
+            further: Vec::new(),
             baseline_schedule,
             baseline,
             scope,
@@ -114,6 +118,11 @@ impl ProgramSearch {
             search.advance();
         }
         search
+    }
+
+    /// Also tries these schedules, after those of the plan.
+    pub fn followed_by(self, further: Vec<Schedule>) -> Self {
+        Self { further, ..self }
     }
 
     pub const fn state(&self) -> &SearchState {

@@ -25,13 +25,20 @@ const BRIEF_PROBES_MS: u64 = 500;
 pub const BRIEF_REST_MS: u64 = 700;
 
 pub fn drawn(seed: u64, among_ours: bool, faults: &[FaultKind]) -> Schedule {
+    drawn_for(REPLICAS, seed, among_ours, faults)
+}
+
+/// At any size, only a minority stays down after the faults.
+pub fn drawn_for(size: u8, seed: u64, among_ours: bool, faults: &[FaultKind]) -> Schedule {
     let random = Random::new(seed);
-    let mut draw = Draw { random, among_ours, dead: NodeSet::default(), script: Script::default() };
+    let mut draw = Draw { random, size, among_ours, dead: NodeSet::default(), script: Script::default() };
     draw.faults(faults);
-    if among_ours && seed % 12 == 9 && faults.contains(&FaultKind::Cuts) {
+
+    let has_scripts = among_ours && size == REPLICAS;
+    if has_scripts && seed % 12 == 9 && faults.contains(&FaultKind::Cuts) {
         draw.script = long_old_log();
     }
-    if among_ours && seed % 12 == 6 && faults.contains(&FaultKind::Restarts) {
+    if has_scripts && seed % 12 == 6 && faults.contains(&FaultKind::Restarts) {
         draw.script = follower_takes_over();
     }
     draw.requests();
@@ -42,7 +49,7 @@ pub fn drawn(seed: u64, among_ours: bool, faults: &[FaultKind]) -> Schedule {
             draw.fault(FaultKind::Pauses, ms);
         }
     }
-    Schedule::new(seed, REPLICAS, draw.script.in_order())
+    Schedule::new(seed, size, draw.script.in_order())
 }
 
 /// Gives values that the monitor can tell from other numbers in an entry. Like the course, it asks for no key
@@ -171,19 +178,24 @@ impl Script {
 
 struct Draw {
     random: Random,
+    size: u8,
     among_ours: bool,
     dead: NodeSet,
     script: Script,
 }
 
 impl Draw {
+    fn replicas(&self) -> impl Iterator<Item = NodeId> + use<> {
+        (0..self.size).map(NodeId)
+    }
+
     fn one_of(&mut self, replicas: impl Iterator<Item = NodeId>) -> NodeId {
         self.random.pick(&Vec::from_iter(replicas))
     }
 
     /// Among our replicas, faults are only of interest where the program feels them.
     fn someone(&mut self) -> NodeId {
-        if self.among_ours && self.random.share() < 0.4 { FIRST } else { self.one_of(replicas()) }
+        if self.among_ours && self.random.share() < 0.4 { FIRST } else { self.one_of(self.replicas()) }
     }
 
     /// Leaves some kinds out: faults hide each other, as a crash hides a leader that is cut off.
@@ -220,9 +232,9 @@ impl Draw {
     }
 
     fn crash(&mut self, ms: u64) {
-        let replica = self.one_of(replicas().skip(self.among_ours.into()));
+        let replica = self.one_of(self.replicas().skip(self.among_ours.into()));
         self.dead.insert(replica);
-        if self.dead.len() <= 2 {
+        if 2 * self.dead.len() < self.size.into() {
             self.script.add(ms, Action::Crash(replica));
         }
     }
@@ -230,7 +242,7 @@ impl Draw {
     fn restart(&mut self, ms: u64, crash: fn(NodeId) -> Action) {
         let back = FAULTS_END_MS.min(ms + self.random.pick(&[10, 10, 200, 1_200]));
         let crashed = if self.random.share() < 0.15 {
-            NodeSet::first(REPLICAS - 1)
+            NodeSet::first(self.size - 1)
         } else {
             NodeSet::only(self.someone())
         };
@@ -254,8 +266,8 @@ impl Draw {
 
     fn cut(&mut self, ms: u64) {
         let one = self.someone();
-        let other = self.one_of(replicas().filter(|&id| id != one));
-        let (pair, rest) = replicas().partition(|&id| id == one || id == other);
+        let other = self.one_of(self.replicas().filter(|&id| id != one));
+        let (pair, rest) = self.replicas().partition(|&id| id == one || id == other);
         let link = self.random.pick(&[(one, other), (other, one)]);
         let cut = self.random.pick(&[
             Action::Isolate(one),
@@ -285,7 +297,7 @@ impl Draw {
             }
         }
         for ms in PROBES_MS {
-            for id in replicas() {
+            for id in self.replicas() {
                 self.script.get(ms, Target::Replica(id), "x");
             }
             self.script.get(ms, Target::Leader, "y");

@@ -71,6 +71,12 @@ impl Course {
         Self { among_ours, checks: Some(checks.to_vec()), ..Self::default() }
     }
 
+    /// A random schedule for a cluster of this size. Only the Rust lab tries other sizes than five.
+    pub fn draw_for(&self, size: u8, seed: u64, faults: &[FaultKind]) -> Schedule {
+        let drawn = schedules::drawn_for(size, seed, self.among_ours, faults);
+        if self.variables.is_some() { schedules::for_monitor(drawn, self.unput_keys) } else { drawn }
+    }
+
     fn is_step(&self) -> bool {
         self.checks.as_ref().is_some_and(|checks| !checks.is_empty())
     }

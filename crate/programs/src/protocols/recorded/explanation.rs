@@ -12,7 +12,7 @@ use crate::raft::Micros;
 use crate::report::actions::ActionLine;
 use crate::report::findings::FindingReport;
 use crate::report::full::{FullReport, NextQuestion, StoredBug};
-use crate::report::stalls::{Delivery, about_line};
+use crate::report::stalls::{Delivery, MARKED_LINE, about_line};
 use crate::report::words::{list, seconds};
 use crate::rules::finding::Kind;
 use crate::rules::key_value::Layer;
@@ -216,7 +216,7 @@ fn report(
     }
     let line_of = culprit.finding.kind.stall_cause().and_then(|stall| stall.line_of);
     if let Some(first) = report.excerpts.first_mut().filter(|_| line_of.is_some()) {
-        first.intro.get_or_insert_with(|| about_line(line_of, Delivery::ApplyCh).trim().into());
+        first.intro.get_or_insert_with(|| about_line(line_of, Delivery::ApplyCh, MARKED_LINE).trim().into());
     }
 
     let plan = if is_lead { None } else { plan_of(culprit, &report, replay, failure) };

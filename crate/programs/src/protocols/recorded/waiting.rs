@@ -7,7 +7,7 @@ use crate::engine::rpc::{Command, Rpc, RpcKind};
 use crate::observe::sight::Need;
 use crate::protocols::lab::SlownessEvidence;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::report::stalls::{Delivery, why_stalled};
+use crate::report::stalls::{Delivery, MARKED_LINE, why_stalled};
 use crate::report::words::{list, seconds};
 use crate::rules::finding::{Finding, Kind};
 use crate::rules::stalls::stuck::LateCommands;
@@ -353,7 +353,7 @@ const fn no_progress(Period { quiet_from: faults_end, to, .. }: Period) -> Findi
 fn stalled(period: Period, found: Diagnosis, names: &Names) -> Stalled {
     // Facts from a replay may take the place of the line, so its sentence goes into its own excerpt.
     let without_line = StallCause { line_of: None, ..found.cause.clone() };
-    let text = why_stalled(Some(&without_line), names, Delivery::ApplyCh).trim().into();
+    let text = why_stalled(Some(&without_line), names, Delivery::ApplyCh, MARKED_LINE).trim().into();
     let peer = match found.cause.pattern {
         Pattern::Repeats { follower: peer, .. } | Pattern::Stuck { peer, .. } => Some(peer),
         _ => None,

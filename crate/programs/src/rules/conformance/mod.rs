@@ -74,13 +74,13 @@ impl Check {
     ];
 }
 
-/// Bounds on the replica's timers. The texts of the steps state them.
-const SOONEST_ELECTION: u64 = 300_000;
+/// Bounds on the replica's timers, in µs. The texts of the steps and the Rust lab's starter state them.
+pub const SOONEST_ELECTION: u64 = 300_000;
 const LATEST_ELECTION: u64 = 2_000_000;
-const LATEST_HEARTBEAT: u64 = 300_000;
+pub const LATEST_HEARTBEAT: u64 = 300_000;
 
 /// A clock of whole milliseconds can make a deadline come almost this much too early.
-const CLOCK_ROUNDING: u64 = 1_000;
+pub const CLOCK_ROUNDING: u64 = 1_000;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Role {

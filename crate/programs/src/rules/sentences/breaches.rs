@@ -15,7 +15,7 @@ impl Breach {
     #[rustfmt::skip]
     pub fn describe(&self, names: &Names) -> (Title, String) {
         let end = |Position { term, index }: &Position| format!("index {index} in term {term}");
-        let logs = |theirs, own| format!("whose log ends at {}, while its own should end at {}", end(theirs), end(own));
+        let logs = |theirs, own| format!("whose log ends at {}, while the entries that it has accepted or appended end at {}", end(theirs), end(own));
         let append = |Position { term, index }: &Position| format!("AppendEntries after index {index} of term {term}");
         let who = |id: &Option<NodeId>| id.map_or("nobody", |id| names.of(id));
         match self {

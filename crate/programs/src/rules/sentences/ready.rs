@@ -3,7 +3,7 @@
 use crate::engine::message::Names;
 use crate::rules::ready_bug::{ReadyBug, Stall, Standing};
 
-use super::stalls::{Delivery, why_stalled};
+use super::stalls::{Delivery, MARKED_LINE, why_stalled};
 use super::title::Title;
 use super::words::{list, seconds, short};
 
@@ -52,6 +52,6 @@ fn of_stall(
         list(members.iter().map(standing)),
         refusal.unwrap_or_default(),
         transfer.unwrap_or_default(),
-        why_stalled(why.as_ref(), names, Delivery::Ready),
+        why_stalled(why.as_ref(), names, Delivery::Ready, MARKED_LINE),
     )
 }

@@ -14,6 +14,9 @@ use crate::rules::stalls::{
 
 use super::words::{list, seconds, short};
 
+/// What a text calls the finding's line, if the reader sees the source beside it.
+pub const MARKED_LINE: &str = "marked line";
+
 /// A program may put any number of fields of any length into a message.
 const MAX_FIELDS: usize = 6;
 const LONGEST_NAME: usize = 40;
@@ -32,9 +35,9 @@ pub enum Delivery {
 }
 
 /// Follows the sentence of the stall, so it begins with a space. Empty without a cause.
-pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery) -> String {
+pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery, line: &str) -> String {
     let Some(cause) = cause else { return String::new() };
-    let about_line = about_line(cause.line_of, delivery);
+    let about_line = about_line(cause.line_of, delivery, line);
     // The first sentence becomes the headline.
     if let (Pattern::Stuck { peer, .. }, Some(Rejection::BacksUpByOne(steps))) =
         (&cause.pattern, cause.rejection)
@@ -269,12 +272,12 @@ fn why_rejected(rejection: Rejection) -> String {
 }
 
 /// A stall is something that does not happen, so no line is certain to be its mistake. The sentence says so.
-pub fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
-    let Some(line) = line else { return String::new() };
-    let what = match line {
-        LineOf::Unsent => return " The marked line sent a message that lost this value.".into(),
+pub fn about_line(line_of: Option<LineOf>, delivery: Delivery, line: &str) -> String {
+    let Some(line_of) = line_of else { return String::new() };
+    let what = match line_of {
+        LineOf::Unsent => return format!(" The {line} sent a message that lost this value."),
         LineOf::WrongRequest => {
-            return " The marked line sends that request, so check where its arguments are filled in.".into();
+            return format!(" The {line} sends that request, so check where its arguments are filled in.");
         }
         LineOf::Elected => "made the last winner the leader",
         LineOf::VoteRequest => "last asked for votes",
@@ -301,7 +304,7 @@ pub fn about_line(line: Option<LineOf>, delivery: Delivery) -> String {
         LineOf::Apply if delivery == Delivery::Ready => "last moved the applied index",
         LineOf::Apply => "last sent a command on applyCh",
     };
-    format!(" The marked line {what}. That line itself may be correct.")
+    format!(" The {line} {what}. That line itself may be correct.")
 }
 
 /// Follows the sentence of a storm, so it begins with a space. Empty if the storm has no line.
@@ -330,7 +333,7 @@ pub fn late_apply(late: &LateApply, names: &Names) -> String {
         late.index,
         seconds(late.committed_at),
         seconds(late.next_command_at),
-        about_line(late.line_of, Delivery::ApplyCh),
+        about_line(late.line_of, Delivery::ApplyCh, MARKED_LINE),
     )
 }
 
