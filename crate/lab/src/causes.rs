@@ -1,13 +1,17 @@
-//! Looks back through a run that has ended in a storm, a stall, a missed deadline or a panic, for the call that led there.
+//! Looks back through a run that has ended in a storm, a stall, a missed commit or deadline, or a panic, for the call
+//! that led there.
 //!
 //! A correct Raft may do these things now and then. So they only explain a failure, and never cause one.
 
 use std::collections::BTreeMap;
 
+use playground_programs::rules::conformance::LATEST_HEARTBEAT;
+
 use crate::figure_2::name;
-use crate::past::SHORTEST_ELECTION_MS;
+use crate::past::{Past, SHORTEST_ELECTION_MS};
 use crate::platform::Panic;
 use crate::process::{Call, Input};
+use crate::words::seconds;
 use crate::{AppendEntries, AppendEntriesResponse, Message, ReplicaId, Role};
 
 /// Late and repeated messages can make a correct leader repeat itself, but not this often in a row.
@@ -15,9 +19,6 @@ const OFTEN: usize = 6;
 
 /// This many needless requests are a real part of a storm.
 const VERY_OFTEN: usize = 1_000;
-
-/// The starter asks for an AppendEntries at least this often.
-const LONGEST_HEARTBEAT_MS: u64 = 300;
 
 pub(crate) struct Cause {
     /// Which of the run's calls shows it.
@@ -180,6 +181,55 @@ pub(crate) fn of_storm_or_stall(calls: &[Call]) -> Option<Cause> {
     causes.max_by_key(|(count, _)| *count).map(|(_, cause)| cause)
 }
 
+/// For a leader that does not commit in the last call, although a majority has acknowledged the entry. Finds the calls
+/// that may have made it forget one of those acknowledgements.
+pub(crate) fn of_missed_commit(calls: &[Call], past: &Past) -> Vec<Cause> {
+    let Some(last) = calls.last() else { return Vec::new() };
+    let (index, term) = (past.index_of_majority(), last.after.current_term);
+
+    // Going backward, these are the peers whose last acknowledgement of the entry is still to come.
+    let mut holders = past.acknowledged.clone();
+    holders.retain(|_, acknowledged| *acknowledged >= index);
+    let (mut rejection, mut late_success) = (None, None);
+
+    for (nth, call) in calls.iter().enumerate().rev().filter(|(_, call)| call.replica == last.replica) {
+        let Some(&holder) = holders.keys().next() else { break };
+        let Input::Message(from, message) = &call.input else { continue };
+        let (peer, at) = (name(*from), seconds(call.at));
+
+        match message {
+            // Few leaders send anything for a vote, so this says more than the responses do.
+            Message::RequestVoteResponse(_) if call.sent_entries().next().is_some() => {
+                let text = format!(
+                    "becomes the leader a second time at {at}, and forgets that {} has the entry. It already leads, but sends AppendEntries when a late vote from {peer} arrives. Only a candidate counts votes (§5.2).",
+                    name(holder)
+                );
+                return vec![Cause { call: nth, text }];
+            }
+            Message::AppendEntriesResponse(response)
+                if response.term == term && holders.contains_key(from) =>
+            {
+                if !response.success {
+                    let text = format!(
+                        "lowers the match_index of {peer} for a rejection at {at}. A rejection can be late, so it may lower only the next index (Figure 2)."
+                    );
+                    rejection.get_or_insert(Cause { call: nth, text });
+                } else if response.match_index < index {
+                    let text = format!(
+                        "lowers the match_index of {peer} to {} for a late response at {at}. A match_index only ever rises within a term (Figure 2).",
+                        response.match_index
+                    );
+                    late_success.get_or_insert(Cause { call: nth, text });
+                } else {
+                    holders.remove(from);
+                }
+            }
+            _ => {}
+        }
+    }
+    rejection.into_iter().chain(late_success).collect()
+}
+
 /// For a replica that has the votes of a majority, but is no longer a candidate.
 pub(crate) fn of_silent_winner(calls: &[Call]) -> Option<Cause> {
     let nth = calls.iter().rposition(|call| call.before.role == Role::Candidate)?;
@@ -192,7 +242,7 @@ pub(crate) fn of_silent_winner(calls: &[Call]) -> Option<Cause> {
 /// For a leader whose heartbeat is late.
 pub(crate) fn of_late_heartbeat(calls: &[Call]) -> Option<Cause> {
     let nth = calls.iter().rposition(|call| call.timer_set().is_some())?;
-    let ms = calls[nth].timer_set().filter(|&ms| ms > LONGEST_HEARTBEAT_MS)?;
+    let ms = calls[nth].timer_set().filter(|&ms| ms > LATEST_HEARTBEAT / 1000)?;
 
     if calls[nth].after.role == Role::Leader {
         let text = format!(

@@ -2,27 +2,32 @@
 
 use std::any::TypeId;
 
+use crate::evidence::Evidence;
 use crate::order::{self, NotPassed};
-use crate::search::OtherPanic;
-use crate::{Replica, Step, platform, playback, process, report, search};
+use crate::process::Start;
+use crate::recording::Recording;
+use crate::search::{Failure, OtherPanic, Sample};
+use crate::{Replica, Step, example, platform, playback, report, search};
 
 /// Tries the step's schedules. At the first mistake, prints a report, saves a run that shows the mistake in the
-/// current folder, and fails the test.
+/// current folder, and fails the test. Without a mistake, saves a short run that shows the step at work.
 ///
 /// If an earlier step of the same replica has failed in this test run, the test fails without a report of its own.
 pub fn check<R: Replica>(step: Step) {
     let start = |host, state| -> Box<dyn Replica> { Box::new(R::start(host, state)) };
 
-    // The file of an earlier failure would show code that has changed since.
-    let file = format!("failed-step-{}.jsonl", step.number());
-    platform::remove(&file);
+    // The file of an earlier test run would show code that has changed since.
+    let failed = format!("failed-step-{}.jsonl", step.number());
+    let passed = format!("passed-step-{}.jsonl", step.number());
+    platform::remove(&failed);
+    platform::remove(&passed);
 
-    match order::in_turn(TypeId::of::<R>(), step, &|| try_step(step, &start, &file)) {
-        Ok(()) => {}
+    match order::in_turn(TypeId::of::<R>(), step, &|| try_step(step, &start, &failed)) {
+        Ok(()) => save_example(step, &start, &passed),
         Err(NotPassed::Report(report)) => platform::fail(report),
         Err(NotPassed::After(earlier)) => {
             // This step may have run beside the earlier one, whose report takes the place of its own.
-            platform::remove(&file);
+            platform::remove(&failed);
             platform::fail(format!(
                 "Not checked, because step {} failed. Fix that step first.",
                 earlier.number()
@@ -31,8 +36,14 @@ pub fn check<R: Replica>(step: Step) {
     }
 }
 
-pub(crate) fn try_step(step: Step, start: process::Start<'_>, file: &str) -> Result<(), String> {
-    let search::Outcome { verdict, unrepeated, other_panic } = search::run(step, start);
+fn save_example(step: Step, start: Start<'_>, file: &str) {
+    let Some(run) = example::of(step, start) else { return };
+    let text = playback::of_example(step, &Recording::of(&run, None));
+    platform::warn(&report::of_pass(step, platform::write(file, &text)));
+}
+
+pub(crate) fn try_step(step: Step, start: Start<'_>, file: &str) -> Result<(), String> {
+    let search::Outcome { verdict, unrepeated, other_panic } = search::run(step, Sample::WHOLE, start);
     let mut warning = unrepeated.as_ref().map(report::of_unrepeated).unwrap_or_default();
     warning += match other_panic {
         Some(OtherPanic::Later) => {
@@ -53,9 +64,20 @@ pub(crate) fn try_step(step: Step, start: process::Start<'_>, file: &str) -> Res
             Err(format!("Step {} could not be checked in full. {reason}\n{warning}", step.number()))
         }
         search::Verdict::Failed(failure) => {
-            let playback = playback::of(step, &failure);
-            let saved = platform::write(file, &playback.text);
-            Err(report::of_failure(step, &failure, &playback, saved) + &warning)
+            Err(explain(step, &failure, |text| platform::write(file, text)) + &warning)
         }
     }
+}
+
+/// Returns the report. `save` takes the text of the failure's file, and returns its path or why it was not written.
+pub(crate) fn explain(
+    step: Step,
+    failure: &Failure,
+    save: impl FnOnce(&str) -> Result<String, String>,
+) -> String {
+    let recording = Recording::of(&failure.run, Some(&failure.mistake));
+    let evidence = Evidence::of(step, failure, &recording);
+
+    let saved = save(&playback::of_failure(step, failure, &recording, &evidence));
+    report::of_failure(step, failure, &evidence, saved)
 }

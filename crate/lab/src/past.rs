@@ -4,12 +4,14 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
+use playground_programs::rules::conformance::SOONEST_ELECTION;
+
 use crate::host::{Effect, Saved};
 use crate::process::{Call, Input, Timer};
 use crate::{Command, Entry, Message, ReplicaId, Request, Role};
 
 /// The starter asks for an election timeout of at least this.
-pub(crate) const SHORTEST_ELECTION_MS: u64 = 300;
+pub(crate) const SHORTEST_ELECTION_MS: u64 = SOONEST_ELECTION / 1000;
 
 /// A replica that sets its timer for each of this many AppendEntries keeps no deadline of its own.
 const TELLING_RESETS: usize = 8;
@@ -52,15 +54,18 @@ pub(crate) struct Past {
     pub voters: BTreeSet<ReplicaId>,
     /// The highest index that each peer has acknowledged to it as the leader of its current term.
     pub acknowledged: BTreeMap<ReplicaId, usize>,
-    /// These only explain a wrong count: how many grants it has got in this term, each peer's last acknowledgement in
-    /// this term, and the votes and acknowledgements of earlier terms.
+    /// These only explain a wrong count: how many grants it has got in this term, and the votes and
+    /// acknowledgements of earlier terms.
     pub grants: usize,
-    pub last_acknowledged: BTreeMap<ReplicaId, usize>,
     pub earlier_voters: BTreeSet<ReplicaId>,
     pub earlier_acknowledged: BTreeMap<ReplicaId, usize>,
 
     /// The requests that it has appended since its start and since they last arrived, with their entries' indexes.
     pub appended: Vec<(Request, usize)>,
+    /// The requests that it has got since its start, with what it had committed when each first arrived.
+    pub arrived: Vec<(Request, usize)>,
+    /// The requests that it has answered or redirected since its start, even in this call.
+    pub answered: Vec<Request>,
     /// Its highest commit index since its start.
     pub committed: usize,
     /// The last entry whose effect is in its store. None if no committed part of its log gives that store.
@@ -110,7 +115,6 @@ impl Past {
         if call.is_start() || new.current_term != old.current_term {
             self.earlier_voters.append(&mut self.voters);
             self.earlier_acknowledged.append(&mut self.acknowledged);
-            self.last_acknowledged.clear();
             self.grants = 0;
         }
 
@@ -119,6 +123,8 @@ impl Past {
                 self.earlier_voters.clear();
                 self.earlier_acknowledged.clear();
                 self.appended.clear();
+                self.arrived.clear();
+                self.answered.clear();
                 (self.committed, self.applied, self.unapplied) = (0, Some(0), None);
                 (self.timer, self.missed_reset) = (None, None);
             }
@@ -130,7 +136,6 @@ impl Past {
             Input::Message(from, Message::AppendEntriesResponse(response)) if response.success => {
                 let known = self.acknowledged.entry(*from).or_default();
                 *known = response.match_index.max(*known);
-                self.last_acknowledged.insert(*from, response.match_index);
             }
             Input::Request(request) if new.log.len() > old.log.len() => {
                 self.appended.push((request.clone(), new.log.len() - 1));
@@ -140,7 +145,21 @@ impl Past {
             }
             _ => {}
         }
+        self.follow_requests(call);
         self.follow_store(Moment { nth, at: call.at }, call);
+    }
+
+    fn follow_requests(&mut self, call: &Call) {
+        if let Input::Request(request) = &call.input
+            && self.arrived.iter().all(|(known, _)| known != request)
+        {
+            self.arrived.push((request.clone(), self.committed));
+        }
+        for (effect, _) in &call.effects {
+            if let Effect::Answer(request, _) | Effect::Redirect(request, _) = effect {
+                self.answered.push(request.clone());
+            }
+        }
     }
 
     fn follow_store(&mut self, now: Moment, call: &Call) {

@@ -6,7 +6,7 @@ use playground_programs::protocols::{AnyProtocol, TrialJob};
 use playground_programs::report::findings::FindingReport;
 use playground_programs::report::title::Title;
 use playground_programs::rules::finding::Finding;
-use playground_programs::schedules::trial::{Purpose, TrialOutcome};
+use playground_programs::schedules::trial::{Purpose, Trial, TrialOutcome};
 use playground_raft::raft::{Micros, NodeId};
 
 use crate::causes::{self, Cause};
@@ -14,7 +14,7 @@ use crate::figure_2::name;
 use crate::past::Past;
 use crate::process::{Call, Input, Process, Start};
 use crate::scope::Scope;
-use crate::{wire, words};
+use crate::{Role, advice, wire, words};
 
 #[derive(Clone)]
 pub(crate) struct Mistake {
@@ -53,8 +53,13 @@ pub(crate) struct Run {
 }
 
 impl Run {
-    /// Ends at the first mistake, or after `max_calls`.
-    pub(crate) fn play(mut job: TrialJob, start: Start<'_>, scope: &Scope, max_calls: usize) -> Self {
+    /// Ends at the first mistake, or once `is_over` says so of the calls until then.
+    pub(crate) fn play(
+        mut job: TrialJob,
+        start: Start<'_>,
+        scope: &Scope,
+        is_over: &dyn Fn(&[Call]) -> bool,
+    ) -> Self {
         // A report shows only the first broken rule, and takes its evidence from the calls.
         job.plan.wants_consequence = false;
         job.plan.explains = false;
@@ -72,7 +77,7 @@ impl Run {
         let mut run =
             Self { job, replicas, calls: Vec::new(), outcome, failed_call: None, broken_rule: None };
 
-        while run.calls.len() < max_calls
+        while !is_over(&run.calls)
             && let Some(next) = trial.next()
         {
             let ProcessCall::Step { process, now, datagram, seed } = next else { continue };
@@ -107,6 +112,9 @@ impl Run {
 
         run.outcome = trial.outcome();
         run.outcome.bugs.retain(|bug| !scope.step.excuses(bug.finding.name));
+        if let Some(bug) = run.outcome.bugs.first_mut() {
+            name_line(&mut bug.finding, &trial);
+        }
         if trial.plan.purpose == Purpose::Baseline {
             // For other languages the search guesses where the state is. Here the types say it.
             run.outcome.baseline = Some(baseline_of_figure_2());
@@ -122,7 +130,20 @@ impl Run {
 
         let broken = broken?;
         let text = format!("{} {}", name(call.replica), broken.text);
-        Some(self.in_call(broken.earlier.map_or(nth, |earlier| earlier.nth), broken.title, text))
+        let mut mistake = self.in_call(broken.earlier.map_or(nth, |earlier| earlier.nth), broken.title, text);
+        mistake.needs_background = true;
+
+        if mistake.is_one_of(&[Title::CommitMissed]) && call.after.role == Role::Leader {
+            let causes = causes::of_missed_commit(&self.calls[..=nth], past);
+            let advice = match &causes[..] {
+                [] => advice::ON_MISSED_COMMIT.into(),
+                [cause] => self.explanation(cause),
+                _ => advice::on_several_causes(&causes),
+            };
+            mistake.text = format!("{} {advice}", mistake.text);
+            mistake.cause = causes.first().filter(|_| causes.len() == 1).map(|cause| cause.call);
+        }
+        Some(mistake)
     }
 
     /// How long the run takes, counted in the time for one sent entry. A clock would make reports differ between machines.
@@ -185,7 +206,7 @@ impl Run {
             _ => None,
         };
 
-        let mut text = words::finding(finding);
+        let mut text = words::with_rust_names(&finding.text);
         if let Some(cause) = &cause {
             text = format!("{text} {}", self.explanation(cause));
         }
@@ -207,5 +228,16 @@ impl Run {
     fn in_call(&self, nth: usize, title: &'static str, text: String) -> Mistake {
         let (at, replica) = (self.calls[nth].at, Some(name(self.calls[nth].replica)));
         Mistake { title, text, at, replica, call: Some(nth), cause: None, needs_background: false }
+    }
+}
+
+/// The page marks a finding's line in its editor. A report has to name it.
+fn name_line(report: &mut FindingReport, trial: &Trial) {
+    let Some(place) = &report.place else { return };
+    let line = format!("line at {}:{}", place.file, place.line);
+
+    let names = &trial.run.observer.names;
+    if let Some(finding) = trial.findings().find(|finding| finding.report(names) == *report) {
+        *report = finding.report_with_line(names, &line);
     }
 }

@@ -2,8 +2,6 @@
 
 use std::collections::BTreeMap;
 
-use playground_programs::report::findings::FindingReport;
-
 use crate::figure_2::name;
 use crate::host::{Effect, Line, Saved};
 use crate::past::Past;
@@ -15,7 +13,9 @@ use crate::{AppendEntries, Command, Entry, Message, State};
 const MAX_TERMS: usize = 6;
 
 /// The checks' sentences serve every language, and use the names on the left.
-const RUST_NAMES: [(&str, &str); 13] = [
+const RUST_NAMES: [(&str, &str); 14] = [
+    // A datagram has an empty value for a missing key. No client puts an empty value.
+    ("\"\"", "None"),
     ("commitIndex", "commit_index"),
     ("currentTerm", "current_term"),
     ("lastLogIndex", "last_log_index"),
@@ -33,15 +33,6 @@ const RUST_NAMES: [(&str, &str); 13] = [
 
 pub(crate) fn with_rust_names(sentence: &str) -> String {
     RUST_NAMES.iter().fold(sentence.into(), |text, (shared, rust)| text.replace(shared, rust))
-}
-
-/// The page marks a finding's line in its editor. A report has to name it.
-pub(crate) fn finding(finding: &FindingReport) -> String {
-    let text = with_rust_names(&finding.text);
-    match &finding.place {
-        Some(place) => text.replace("marked line", &format!("line at {}:{}", place.file, place.line)),
-        None => text,
-    }
 }
 
 pub(crate) fn votes(past: &Past) -> String {

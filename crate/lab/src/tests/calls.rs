@@ -1,6 +1,7 @@
 //! Mistakes that only the state shows, each in the call that makes it.
 
 use super::{Change, assert_fails, assert_passes, deliver, failure, run};
+use crate::host::{EFFECTS, Effect};
 use crate::process::Input;
 use crate::search::OtherPanic;
 use crate::{AppendEntries, AppendEntriesResponse, Command, Entry, Message, RequestVoteResponse, Role, Step};
@@ -158,4 +159,89 @@ fn a_run_that_breaks_a_rule_is_shortened() {
     assert!(report.contains("Vote not recorded"), "{report}");
     let header: serde_json::Value = serde_json::from_str(playback.lines().next().unwrap()).unwrap();
     assert_eq!(header["members"].as_array().unwrap().len(), 3);
+}
+
+#[test]
+fn a_leader_wins_again_when_a_late_vote_arrives() {
+    let expected =
+        ["Commit missed", "likely cause", "late vote", "This earlier call", ": RequestVoteResponse {"];
+    assert_fails(Step::Cluster, &expected, |raft, input| {
+        if let Input::Message(_, Message::RequestVoteResponse(response)) = &input
+            && (response.term, Role::Leader) == (raft.state.current_term, raft.state.role)
+        {
+            raft.state.role = Role::Candidate;
+        }
+        Some(input)
+    });
+}
+
+#[test]
+fn a_rejection_clears_the_match_index() {
+    assert_fails(Step::Cluster, &["Commit missed", "for a rejection at"], |raft, input| {
+        if let Input::Message(from, Message::AppendEntriesResponse(response)) = &input
+            && response.term == raft.state.current_term
+            && !response.success
+        {
+            raft.match_index.insert(*from, 0);
+        }
+        Some(input)
+    });
+}
+
+#[test]
+fn a_late_response_lowers_the_match_index() {
+    assert_fails(
+        Step::Commit,
+        &["Commit missed", "likely cause", "for a late response at"],
+        |raft, input| {
+            if let Input::Message(from, Message::AppendEntriesResponse(response)) = &input
+                && response.term == raft.state.current_term
+                && response.success
+            {
+                raft.match_index.insert(*from, 0);
+            }
+            Some(input)
+        },
+    );
+}
+
+#[test]
+fn a_leader_that_does_not_commit_at_once_is_told_the_demand() {
+    let expected = ["Commit missed", "The task asks", "not at its next timeout"];
+    assert_fails(Step::Commit, &expected, |raft, input| match input {
+        Input::Message(from, Message::AppendEntriesResponse(response))
+            if response.success && response.term == raft.state.current_term =>
+        {
+            raft.match_index.insert(from, response.match_index);
+            None
+        }
+        other => Some(other),
+    });
+}
+
+#[test]
+fn a_broken_rule_names_the_restart_before_it() {
+    let expected = ["Applied out of order", "0000 restarts.", "its store is empty"];
+    assert_fails(Step::Crash, &expected, |raft, input| {
+        let is_new = raft.state.leader.is_none() && raft.state.commit_index == 0;
+        if is_new && raft.state.role == Role::Follower && raft.state.current_term > 0 {
+            raft.last_applied = raft.state.log.len() - 1;
+        }
+        Some(input)
+    });
+}
+
+#[test]
+fn entries_are_sent_with_the_current_term() {
+    assert_fails(Step::Election, &["Wrong entries", "but that entry has term"], |raft, input| {
+        deliver(raft, input);
+        EFFECTS.with_borrow_mut(|effects| {
+            for (effect, _) in effects.as_mut().unwrap() {
+                if let Effect::Send(_, Message::AppendEntries(request)) = effect {
+                    request.entries.iter_mut().for_each(|entry| entry.term = request.term);
+                }
+            }
+        });
+        None
+    });
 }

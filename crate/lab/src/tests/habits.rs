@@ -1,38 +1,51 @@
 //! Correct habits that come close to breaking a rule. None of them may be accused.
 
-use std::cell::Cell;
+use std::cell::RefCell;
 
-use super::{assert_passes, deliver};
+use super::{Change, assert_passes, assert_passes_with, change_answers, deliver, only_smaller};
 use crate::host::{EFFECTS, Effect};
 use crate::process::Input;
-use crate::{Entry, Message, Replica, Role, Step};
+use crate::sample::sample_size;
+use crate::{Command, Entry, Message, Replica, RequestVoteResponse, Role, Step};
 
 thread_local! {
-    /// When the solution's timer is due, in ms. Among ours, only one replica runs the solution.
-    static DEADLINE: Cell<u64> = const { Cell::new(0) };
+    /// When each replica's timer is due, in ms.
+    static DEADLINES: RefCell<[u64; 5]> = const { RefCell::new([0; 5]) };
 }
 
-/// Moves the timer that the solution sets in this call into [`DEADLINE`], and returns the time until then.
+/// The habit passes `step` at every size. It also gets more schedules of the last two steps with smaller clusters.
+#[track_caller]
+fn assert_allowed(step: Step, change: Change) {
+    assert_passes(step, change);
+    for later in [Step::Crash, Step::Cluster] {
+        assert_passes_with(later, only_smaller(later, sample_size(8, 1)), change);
+    }
+}
+
+/// Moves the timer that the solution sets in this call into [`DEADLINES`], and returns the time until then.
 fn deliver_with_deadline(raft: &mut super::Raft, input: Input) -> u64 {
     let now = raft.host.now_ms();
+    let id = raft.host.id();
+    let deadline = || DEADLINES.with_borrow(|deadlines| deadlines[id]);
+
     let is_first_call = raft.state.current_term == 0;
-    if is_first_call || !matches!(input, Input::Timeout) || now >= DEADLINE.get() {
+    if is_first_call || !matches!(input, Input::Timeout) || now >= deadline() {
         deliver(raft, input);
     }
 
     EFFECTS.with_borrow_mut(|effects| {
         effects.as_mut().unwrap().retain(|(effect, _)| {
             let Effect::SetTimer(ms) = effect else { return true };
-            DEADLINE.set(now + ms);
+            DEADLINES.with_borrow_mut(|deadlines| deadlines[id] = now + ms);
             false
         });
     });
-    DEADLINE.get().saturating_sub(now)
+    deadline().saturating_sub(now)
 }
 
 #[test]
 fn the_timer_may_be_a_tick() {
-    assert_passes(Step::Election, |raft, input| {
+    assert_allowed(Step::Election, |raft, input| {
         let rest = deliver_with_deadline(raft, input);
         raft.host.set_timer_ms(rest.min(100));
         None
@@ -41,7 +54,7 @@ fn the_timer_may_be_a_tick() {
 
 #[test]
 fn the_timer_may_be_set_to_the_rest_of_a_deadline() {
-    assert_passes(Step::Election, |raft, input| {
+    assert_allowed(Step::Election, |raft, input| {
         let rest = deliver_with_deadline(raft, input);
         raft.host.set_timer_ms(rest);
         None
@@ -50,7 +63,7 @@ fn the_timer_may_be_set_to_the_rest_of_a_deadline() {
 
 #[test]
 fn a_new_term_may_reset_the_election_timer() {
-    assert_passes(Step::Election, |raft, input| {
+    assert_allowed(Step::Election, |raft, input| {
         if matches!(&input, Input::Message(_, message) if message.term() > raft.state.current_term) {
             raft.host.set_timer_ms(raft.host.random(600..1000));
         }
@@ -60,7 +73,7 @@ fn a_new_term_may_reset_the_election_timer() {
 
 #[test]
 fn a_follower_may_remove_the_conflicting_entry_when_it_rejects() {
-    assert_passes(Step::Crash, |raft, input| {
+    assert_allowed(Step::Crash, |raft, input| {
         if let Input::Message(_, Message::AppendEntries(request)) = &input
             && request.term >= raft.state.current_term
             && raft.state.log.get(request.prev_log_index).is_some_and(|own| own.term != request.prev_log_term)
@@ -74,15 +87,19 @@ fn a_follower_may_remove_the_conflicting_entry_when_it_rejects() {
 
 #[test]
 fn a_follower_may_follow_rule_5_to_the_letter_and_note_its_leader_as_its_vote() {
-    assert_passes(Step::Commit, |raft, input| {
+    assert_allowed(Step::Commit, |raft, input| {
         let Input::Message(from, Message::AppendEntries(request)) = input else { return Some(input) };
         let committed = raft.state.commit_index;
-        raft.on_message(from, request.clone().into());
         if request.term < raft.state.current_term {
-            return None;
+            return Some(Input::Message(from, request.into()));
         }
 
+        // The denial makes the solution adopt the term, so that the vote is saved before the response.
+        raft.on_message(from, RequestVoteResponse { term: request.term, vote_granted: false }.into());
         raft.state.voted_for.get_or_insert(from);
+        raft.host.save(&raft.state);
+        raft.on_message(from, request.clone().into());
+
         let previous = raft.state.log.get(request.prev_log_index);
         if request.leader_commit > committed && previous.is_some_and(|own| own.term == request.prev_log_term)
         {
@@ -95,7 +112,7 @@ fn a_follower_may_follow_rule_5_to_the_letter_and_note_its_leader_as_its_vote() 
 
 #[test]
 fn a_leader_may_send_new_entries_only_with_its_next_heartbeat() {
-    assert_passes(Step::Crash, |raft, input| match input {
+    assert_allowed(Step::Crash, |raft, input| match input {
         Input::Request(request) if raft.state.role == Role::Leader => {
             if !raft.waiting.values().any(|waiting| *waiting == request) {
                 raft.state.log.push(Entry::new(raft.state.current_term, request.command.clone()));
@@ -105,5 +122,24 @@ fn a_leader_may_send_new_entries_only_with_its_next_heartbeat() {
             None
         }
         other => Some(other),
+    });
+}
+
+#[test]
+fn a_leader_may_begin_with_a_no_op_and_read_after_it_has_applied_all_committed_entries() {
+    assert_allowed(Step::Commit, |raft, input| {
+        let was_leader = raft.state.role == Role::Leader;
+        deliver(raft, input);
+
+        if raft.state.role == Role::Leader && !was_leader {
+            raft.state.log.push(Entry::new(raft.state.current_term, Command::NoOp));
+            raft.host.save(&raft.state);
+        }
+        change_answers(|request, value| {
+            if let Command::Get { key } = &request.command {
+                *value = raft.state.store.get(key).cloned();
+            }
+        });
+        None
     });
 }

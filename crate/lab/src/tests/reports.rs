@@ -7,6 +7,7 @@ use serde_json::Value;
 use super::{Changed, failure};
 use crate::check::try_step;
 use crate::order::NotPassed;
+use crate::words::seconds;
 use crate::{Host, Replica, State, Step, order};
 
 const SCREEN_LINES: usize = 24;
@@ -21,12 +22,43 @@ pub fn assert_well_formed(step: Step, report: &str, playback: &str) {
     let lines: Vec<Value> = playback.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
     let (header, events) = lines.split_first().unwrap();
     assert!(events.is_sorted_by_key(|event| event["at"].as_u64()));
-    assert_eq!(header["yours"].as_array().unwrap().len(), if step == Step::Cluster { 5 } else { 1 });
+    let members = header["members"].as_array().unwrap();
+    assert_eq!(
+        header["yours"].as_array().unwrap()[..],
+        members[..if step == Step::Cluster { members.len() } else { 1 }]
+    );
 
     let violations = Vec::from_iter(events.iter().filter(|event| event["type"] == "violation"));
     assert_eq!(violations.len(), 1);
-    assert_eq!(violations[0]["at"], header["opensAt"]);
+    assert_eq!(violations[0]["at"], header["rustLab"]["failsAt"]);
     assert!(report.contains(violations[0]["text"].as_str().unwrap()));
+    assert!(!report.contains("marked line"));
+
+    assert_opens_at_call(report, header, events);
+}
+
+fn assert_opens_at_call(report: &str, header: &Value, events: &[Value]) {
+    let call = &header["rustLab"]["call"];
+    let text = |value: &Value| value.as_str().unwrap().to_owned();
+    let (heading, got) = (text(&call["heading"]), text(&call["got"]));
+    assert!(heading.starts_with(&format!("At {}, ", seconds(header["opensAt"].as_u64().unwrap()))));
+
+    let items = |key: &str| call[key].as_array().unwrap().iter().map(text);
+    let lines = Vec::from_iter(items("had").chain([got.clone()]).chain(items("did")));
+    assert!(report.contains(&format!("{heading}\n  {}\n", lines.join("\n  "))));
+
+    // A storm can fill the recorder.
+    let is_full = events.iter().any(|event| event["kind"] == "fault" && event["type"] == "note");
+    if !got.starts_with("gets from") || is_full {
+        return assert!(is_full || call["message"].is_null());
+    }
+    let of_type = |kind| events.iter().find(|event| event["type"] == kind && event["id"] == call["message"]);
+    let sent = of_type("send").unwrap();
+    assert_eq!(of_type("receive").unwrap()["at"], header["opensAt"]);
+    assert!(heading.ends_with(&text(&sent["to"])));
+
+    let message = format!("{}: {} {{", text(&sent["from"]), text(&sent["name"]));
+    assert!(got.to_lowercase().contains(&message.to_lowercase()), "{sent}");
 }
 
 fn silent(host: Host, state: State) -> Box<dyn Replica> {

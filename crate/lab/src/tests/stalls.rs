@@ -2,7 +2,7 @@
 
 use super::{assert_fails, deliver};
 use crate::process::Input;
-use crate::{AppendEntriesResponse, Message, Step};
+use crate::{AppendEntriesResponse, Message, RequestVoteResponse, Step};
 
 #[test]
 fn a_leader_does_not_back_up() {
@@ -28,6 +28,20 @@ fn a_leader_does_not_move_on() {
         let next_index = raft.next_index.clone();
         deliver(raft, input);
         raft.next_index = next_index;
+        None
+    });
+}
+
+#[test]
+fn a_stall_names_its_line() {
+    assert_fails(Step::Cluster, &["Client never served", "The line at "], |raft, input| {
+        let Input::Message(from, Message::RequestVote(request)) = input else { return Some(input) };
+        let denial =
+            RequestVoteResponse { term: request.term.max(raft.state.current_term), vote_granted: false };
+
+        // The denial makes the solution adopt the term.
+        deliver(raft, Input::Message(from, denial.into()));
+        raft.host.send(from, denial);
         None
     });
 }
