@@ -1,6 +1,6 @@
 /** The Rust lab's starter works in a teacher's own repository, under `cargo test` and under `wasm-pack test`. */
-import { cpSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { cpSync, existsSync, mkdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
 import { beforeAll, beforeEach, expect, test } from 'vitest';
 import { folder, ROOT, run, TARGET } from '../../../tests/install/installed';
 import { commitWorkingTree } from '../../../tests/install/repository';
@@ -44,20 +44,25 @@ test.skipIf(HAS_BEGUN)('the new starter compiles without a warning, and shows on
   expect(output).toContain('0 passed; 6 failed');
 });
 
-test('both runners write the same playback for a bug, and remove it after the fix', async () => {
+test('both runners write the same playback for a bug, and replace it after the fix', async () => {
   const file = join(folder, 'failed-step-2.jsonl');
+  const example = join(folder, 'passed-step-2.jsonl');
   const playbacks = new Set<string>();
+  const examples = new Set<string>();
 
   for (const runner of [cargo, wasmPack]) {
     write(SOLUTION.replace('.is_none_or(|own| own.term != request.prev_log_term)', '.is_none()'));
     await expect(runner('step_2')).rejects.toThrow(/Conflict accepted: .*failed-step-2\.jsonl/s);
     playbacks.add(readFileSync(file, 'utf8'));
+    expect(existsSync(example)).toBe(false);
 
     write(SOLUTION);
     expect(await runner('step_2')).toContain('1 passed');
+    examples.add(readFileSync(example, 'utf8'));
     expect(existsSync(file)).toBe(false);
   }
   expect(playbacks.size).toBe(1);
+  expect(examples.size).toBe(1);
 });
 
 test('a panic in WebAssembly gets its report and its playback', async () => {
@@ -67,4 +72,53 @@ test('a panic in WebAssembly gets its report and its playback', async () => {
   expect(output).toContain('my own words');
   expect(output).toContain('Panic: 0000 panics in on_message');
   expect(existsSync(join(folder, 'failed-step-1.jsonl'))).toBe(true);
+});
+
+test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our tests', async () => {
+  const inAdoptTerm = (code: string) => SOLUTION.replace('self.state.voted_for = None;', code);
+  const files = {
+    '=ann/src/lib.rs': 'mod raft;\npub use raft::Raft;',
+    '=ann/src/raft.rs': SOLUTION,
+    'bo/src/lib.rs': STARTER,
+    'bo/tests/steps.rs': '#[test]\nfn step_1_vote() {}',
+    'cy.rs': 'pub struct Raft(Missing);',
+    'di.rs': inAdoptTerm('std::process::exit(0);'),
+    'ed.zip': '',
+  };
+  const grade = async (name: string, sources: Record<string, string>, seconds: string) => {
+    for (const [file, text] of Object.entries(sources)) {
+      const path = join(folder, name, file);
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, text);
+      // Cargo takes an old file for one that it has compiled already.
+      utimesSync(path, 1_000, 1_000);
+    }
+
+    const command = [
+      'run',
+      '--manifest-path',
+      join(ROOT, 'Cargo.toml'),
+      '-p',
+      'playground-lab',
+      '--bin',
+      'grade',
+    ];
+    await run('cargo', [...command, '--', name, 'grades.csv', '--time-limit', seconds], {
+      CARGO_TARGET_DIR: TARGET,
+    });
+    return readFileSync(join(folder, 'grades.csv'), 'utf8').trim().split('\r\n').slice(1);
+  };
+
+  expect(await grade('class', files, '600')).toEqual([
+    expect.stringContaining(`"'=ann",${'passed,'.repeat(6)}"",""`),
+    expect.stringContaining(`"bo",${'failed,'.repeat(6)}"No response"`),
+    expect.stringContaining(`"cy",${'not run,'.repeat(6)}"Does not compile","src/lib.rs:1: `),
+    expect.stringContaining(`"di",${'failed,'.repeat(6)}"No report"`),
+    expect.stringContaining(`"ed.zip",${'not run,'.repeat(6)}"No source"`),
+  ]);
+
+  expect(await grade('endless', { 'flo.rs': inAdoptTerm('loop {}'), 'gus.rs': '' }, '1')).toEqual([
+    expect.stringContaining(`"flo",timed out,${'not run,'.repeat(5)}"Time limit"`),
+    expect.stringContaining(`"gus",${'not run,'.repeat(6)}"Does not compile"`),
+  ]);
 });
