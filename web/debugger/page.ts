@@ -6,6 +6,7 @@ export const parts: DebuggerParts = {
   workbench: () => import('./workbench/frame/workbench'),
   recordedTest: () => import('./panels/recorded-test/open'),
   servedTest: () => import('./panels/recorded-test/served'),
+  labReport: () => import('./panels/rust-lab/open'),
   stepForm: () => import('./teach/step-form'),
   codeDetails: () => import('./teach/code-details'),
   codeJudge: () => import('./teach/code-judge'),

@@ -33,6 +33,7 @@ interface Parts {
   workbench: object;
   recordedTest: { openRecordedTest(file: Playback): Promise<boolean> };
   servedTest: { openServedTest(secret: string): Promise<void> };
+  labReport: { openLabReport(file: Playback): Promise<void> };
   stepForm: { StepForm: ComponentType; openStepFile(text: string): boolean };
   codeDetails: { CodeDetails: ComponentType<{ row: Row; program: Program }> };
   codeJudge: {

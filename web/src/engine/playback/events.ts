@@ -35,6 +35,8 @@ export interface Header {
   initial?: InitialValues;
   /** The explanation of a recorded `go test`. `debugger/formats/recorded-test.ts` checks and reads it. */
   test?: unknown;
+  /** The report of a failed step of the Rust lab. `debugger/formats/lab-report.ts` checks and reads it. */
+  rustLab?: unknown;
 }
 
 /** "14:03:07.250": the wall clock at a time of the playback, if it has one. */

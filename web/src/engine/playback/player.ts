@@ -23,7 +23,7 @@ import type {
 } from '../protocol';
 import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEvent } from './events';
 import { findIn, valueAt } from './find';
-import { countBy, lastBy, Tape } from './tape';
+import { countBy, lastBy, Tape, type Message } from './tape';
 import { MEANINGS, type Meanings } from './variables';
 import {
   clerkOperationsOf,
@@ -86,6 +86,8 @@ export interface Options {
   /** The one replica, such as "S1", that runs the person's program among ours. */
   yours?: string;
   presentation?: Presentation;
+  /** The ID of a message that is still drawn, and marked, at the moment of its arrival. */
+  keptMessage?: number;
   /** Where to go when the page asks to advance from `now` to `to`, if not there. */
   pace?(player: Player, to: number): { to: number; untilEvent: boolean };
 }
@@ -171,6 +173,15 @@ export class Player {
   isYours(key: string): boolean {
     const { members, yours = [] } = this.header;
     return key === this.#options.yours || yours.includes(members[rowOf(key)]!);
+  }
+
+  /** The kept message, if it arrives at this moment. */
+  keptAt(now: number): Message | undefined {
+    const { keptMessage } = this.#options;
+    if (keptMessage === undefined) return undefined;
+    return this.tape
+      .messagesIn(now - 1, now)
+      .find(({ event, ends }) => event.id === keptMessage && ends === now);
   }
 
   /** Whether the stage hides a client. The course starts eight, and a short run of a program uses few of them. */
@@ -279,7 +290,7 @@ export class Player {
   #frame(since = this.now): Frame {
     const { now } = this;
     const { tape, end, number, over } = this.#branch;
-    const seen = frameAt(tape, now, since, this.#watch);
+    const seen = frameAt(tape, now, since, this.#watch, this.keptAt(now));
     return (this.#last = { ...seen, end, branch: number, next: now, over: over && now >= end });
   }
 

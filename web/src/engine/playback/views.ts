@@ -93,14 +93,17 @@ const recordOf = (
   firstEntry = 0,
 ): number[] => [...[event.id, second, from, to, kind, note, term], ...[at, ends, arrives, firstEntry]];
 
-/** The frame at `now`, with the messages dropped after `since`. */
+/** The frame at `now`, with the messages dropped after `since`. `kept` has just arrived, but is still drawn. */
 export function frameAt(
   tape: Tape,
   now: number,
   since: number,
   watch: Watch,
+  kept?: Message,
 ): Omit<Frame, 'end' | 'branch' | 'next' | 'over'> {
   const flying = tape.messagesIn(now, now);
+  if (kept) flying.unshift(kept);
+
   const dropped = tape
     .messagesIn(since, now)
     .filter(({ ends, outcome }) => ends <= now && outcome !== OUTCOME.DELIVERED);

@@ -96,9 +96,7 @@ export async function openElsewhere(files: readonly File[]): Promise<void> {
 
 /** Shows a history, or a playback file. */
 export async function showOther(read: Playback, notes: string[] = []): Promise<void> {
-  const recorded =
-    read.header.test === undefined ? null : await importOrNotify(() => debuggerPart('recordedTest'));
-  if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
+  await showWithReport(read);
   if (notes.length > 0) notifyAboutRun(notes.join(' '));
 
   const { members, opensAt } = read.header;
@@ -110,6 +108,17 @@ export async function showOther(read: Playback, notes: string[] = []): Promise<v
     linkedRun.value = { actions: [], moment: { now, processed: Infinity } };
     await goTo(now);
   }
+}
+
+/** The debugger shows the reports that a file may have. Without the debugger, the run still opens. */
+async function showWithReport(read: Playback): Promise<void> {
+  const { test, rustLab } = read.header;
+
+  const lab = rustLab === undefined ? null : await importOrNotify(() => debuggerPart('labReport'));
+  if (lab) return lab.openLabReport(read);
+
+  const recorded = test === undefined ? null : await importOrNotify(() => debuggerPart('recordedTest'));
+  if (!(await recorded?.openRecordedTest(read))) await showPlayback(read);
 }
 
 /** The loss that nobody asked for and that kept the cluster waiting longest. */

@@ -93,9 +93,13 @@ export function wholeIn(
   picture: Traffic & Pick<Picture, 'focus' | 'told' | 'pose'>,
   isCrowd: boolean,
 ): number[] {
-  const { flights, focus, told, pose } = picture;
+  const { flights, focus, told, pose, kept } = picture;
   const idOf = (at: number) => flights[at + FLIGHT.ID]!;
 
+  if (kept !== undefined) {
+    const isOfThisMoment = (at: number) => idOf(at) === kept || flights[at + FLIGHT.SENT] === picture.now;
+    return offsetsIn(flights).filter(isOfThisMoment).map(idOf).slice(0, MAX_NAMED);
+  }
   if (focus !== undefined) {
     const isOwn = (at: number) => flights[at + FLIGHT.FROM] === focus || flights[at + FLIGHT.TO] === focus;
     return offsetsIn(flights).filter(isOwn).map(idOf).slice(-MAX_NAMED);

@@ -63,7 +63,10 @@ function roomForEntries(layout: Layout): number {
   return Math.max(2 * (layout.replicas.length - 1), Math.min(fitting, MAX_NAMED));
 }
 
-function isOnCutLink({ flights, cuts }: Traffic, at: number): boolean {
+function isOnCutLink({ flights, cuts, kept }: Traffic, at: number): boolean {
+  // A message that was held back can arrive although its link is cut by now.
+  if (flights[at + FLIGHT.ID] === kept) return false;
+
   const to = flights[at + FLIGHT.TO]!;
   return cuts !== undefined && to < cuts.length && isBlocked(cuts, flights[at + FLIGHT.FROM]!, to);
 }

@@ -12,6 +12,8 @@ export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> &
   [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
 } & {
   repairs?: Repair[] | undefined;
+  /** The ID of a message that has just arrived, but is still drawn, because a report is about it. */
+  kept?: number | undefined;
 };
 
 export function trafficOf({

@@ -47,6 +47,9 @@ const HALFWAY = 0.5;
 const routesByLayout = new WeakMap<Layout, Map<number, Route>>();
 const wallsByPath = new WeakMap<Path, { cuts: ArrayLike<number>; share: number }>();
 
+/** A kept message stays near enough to its receiver to show its direction, and leaves room for what that one sends. */
+const KEPT_SHARE = 0.6;
+
 /** Of the message whose record begins at `at`. A dropped message has its own `records` and time. */
 export function positionOf(
   moment: StageMoment,
@@ -61,6 +64,10 @@ export function positionOf(
   const sent = records[at + FLIGHT.SENT]!;
   const due = records[at + FLIGHT.DUE]!;
   const arrives = records[at + FLIGHT.ARRIVES]!;
+
+  if (records[at + FLIGHT.ID] === picture.kept) {
+    return { path: routeOn(layout, from, to, 'word').path, share: KEPT_SHARE };
+  }
 
   // A message that was sent on a cut link ends at the wall, even if the link has healed since.
   const cutsThen = isCut(cuts, from, to) || !lastCut || sent > lastCut.at ? cuts : lastCut.before;

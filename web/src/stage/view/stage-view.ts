@@ -300,12 +300,14 @@ export class StageView {
     }
 
     const pick = selected.peek();
-    const chosen = pick?.kind === 'message' ? pick.id : null;
+    const kept = playback.peek()?.keptAt(now.now)?.event.id;
+    const chosen = pick?.kind === 'message' ? pick.id : kept;
     const picture: Picture = {
       ...trafficOf(now),
+      kept,
       dropped: joined(this.#dropped),
       marked: [
-        ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === null ? [] : [chosen])]),
+        ...new Set([...messagesOf(hovered.peek(), now.flights), ...(chosen === undefined ? [] : [chosen])]),
       ],
       focus: factOptions.peek().focus?.follower,
       held: this.#held,
