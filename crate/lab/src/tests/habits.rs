@@ -22,14 +22,22 @@ fn assert_allowed(step: Step, change: Change) {
     }
 }
 
+/// A [`Change`] does not see a replica start, and would keep the deadline of an earlier run or instance.
+pub fn note_first_timer(raft: &super::Raft) {
+    EFFECTS.with_borrow(|effects| {
+        if let Some((Effect::SetTimer(ms), _)) = effects.iter().flatten().last() {
+            DEADLINES.with_borrow_mut(|deadlines| deadlines[raft.host.id()] = raft.host.now_ms() + ms);
+        }
+    });
+}
+
 /// Moves the timer that the solution sets in this call into [`DEADLINES`], and returns the time until then.
 fn deliver_with_deadline(raft: &mut super::Raft, input: Input) -> u64 {
     let now = raft.host.now_ms();
     let id = raft.host.id();
     let deadline = || DEADLINES.with_borrow(|deadlines| deadlines[id]);
 
-    let is_first_call = raft.state.current_term == 0;
-    if is_first_call || !matches!(input, Input::Timeout) || now >= deadline() {
+    if !matches!(input, Input::Timeout) || now >= deadline() {
         deliver(raft, input);
     }
 
