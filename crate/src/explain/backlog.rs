@@ -45,7 +45,7 @@ pub(super) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
 
     // The model has no limit on bandwidth, so a leader can also keep up by sending each entry many times.
     let resends_everything = rejections as f64 > arriving.max(MIN_BACKLOG) * timing.replicas.len() as f64;
-    if arriving == 0.0 || !(has_backlog || resends_everything) {
+    if !(has_backlog || resends_everything && arriving > 0.0) {
         return None;
     }
 
@@ -63,13 +63,24 @@ pub(super) fn cause(case: Case<'_>, leader: &Node) -> Option<String> {
     let retries = count_recent(case, |what| matches!(what, What::OutOfPatience { .. }));
     let retried = (retries as f64 * share_through_log(case)).round();
 
+    let entries =
+        if per_trip == 1 { "One entry".to_owned() } else { format!("A limit of {per_trip} entries") };
+
+    // Without a load, the entries came in a burst. They wait only if one round trip cannot carry them all.
+    if arriving == 0.0 {
+        let batch = uncommitted(leader).div_ceil(settings.window as u64).min(10_000);
+        return (batch > settings.max_batch as u64).then(|| format!(
+            "{backlog} {entries} per {} round trip allows {} a second. To end this, allow {batch} entries per AppendEntries (max_batch), or send fewer requests at once.",
+            ms(trip.mean()),
+            capacity as u64
+        ));
+    }
+
     if capacity < arriving + retried {
         let plus_retries = match retried as u64 {
             0 | 1 => String::new(),
             count => format!(", plus up to {count} retries"),
         };
-        let entries =
-            if per_trip == 1 { "One entry".to_owned() } else { format!("A limit of {per_trip} entries") };
         let batch = (2.0 * (arriving + retried) / capacity * settings.max_batch as f64).ceil() as u64;
         return Some(format!(
             "{backlog} {entries} per {} round trip allows {} a second, and {} arrive{plus_retries}. To end this, allow {} entries per AppendEntries (max_batch), or lower the load.",

@@ -168,7 +168,7 @@ pub(super) fn never_promoted(case: Case<'_>, id: NodeId) -> Option<Reason> {
 }
 
 /// Faults hit each new leader before clients get an answer from it.
-fn repeating_faults(case: Case<'_>) -> Option<String> {
+pub(super) fn repeating_faults(case: Case<'_>) -> Option<String> {
     let outage = current_outage(case.cluster).filter(|_| !case.cluster.running_faults().is_empty())?;
     let during = case.trace.rare(case.since(0)).rev().take_while(|(_, record)| record.at >= outage.from);
     let leaders =

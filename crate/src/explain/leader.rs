@@ -184,21 +184,22 @@ fn steps_down(case: Case<'_>, leader: &Node, at: Micros) -> String {
 }
 
 /// The last crash, pause or cut that still keeps a voter from this replica.
-fn last_fault(case: Case<'_>, node: &Node) -> Option<Moment> {
+fn last_fault(case: Case<'_>, node: &Node) -> Vec<Moment> {
     let mut faults = Vec::new();
     for voter in node.configuration().all_voters().iter().filter(|&voter| voter != node.id()) {
         faults.extend(if case.is_up(voter) { case.paused(voter) } else { Some(case.down(voter)) });
     }
     let moments = faults.into_iter().flat_map(|fault| fault.moments);
-    moments.chain(last_cut(case, node)).max_by_key(|moment| moment.event)
+    let last = moments.map(|moment| moment.event).chain(last_cut(case, node)).max();
+    last.map(|last| case.whole_cut(last)).unwrap_or_default()
 }
 
 /// The last cut that still lies between this replica and a voter.
-fn last_cut(case: Case<'_>, node: &Node) -> Option<Moment> {
+fn last_cut(case: Case<'_>, node: &Node) -> Option<usize> {
     let links =
         node.configuration().all_voters().iter().flat_map(|voter| [(node.id(), voter), (voter, node.id())]);
     let cut_links = links.filter(|&(from, to)| case.is_cut(from, to));
-    case.moment(cut_links.filter_map(|(from, to)| case.cut_before(case.trace.len(), from, to)).max()?)
+    cut_links.filter_map(|(from, to)| case.cut_before(case.trace.len(), from, to)).max()
 }
 
 fn hands_over(case: Case<'_>, leader: &Node) -> Option<Reason> {

@@ -300,8 +300,13 @@ impl<'a> Links<'a> {
         let groups = self.groups();
 
         if let [first, second] = groups[..] {
+            // Replicas that are down count too. Otherwise this could name the other side than the action did.
+            let network = &self.case.cluster.post().network;
+            let size = |group: NodeSet| {
+                (Reverse(group.iter().next().map_or(0, |id| network.cuts_from(id).len())), group.len())
+            };
             let (larger, smaller) =
-                if first.len() > second.len() { (first, second) } else { (second, first) };
+                if size(first) > size(second) { (first, second) } else { (second, first) };
             (CutShape::Partition, larger, smaller)
         } else if groups.len() > 2 {
             (CutShape::Groups, from, to)

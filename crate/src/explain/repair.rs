@@ -41,6 +41,12 @@ impl Repair {
         })
     }
 
+    /// The repair with the first of its choices.
+    pub(super) fn fix(&self) -> Fix {
+        let chosen = self.choices.iter().take(self.count).collect();
+        Fix { started: self.required.started.with(chosen), ..self.required }
+    }
+
     /// "To end this, restart S1 or S3."
     #[inline(never)]
     pub(super) fn words(&self) -> String {
@@ -95,6 +101,25 @@ impl Repair {
         };
         format!("{} any {count} of {}", verb_for(self.choices), names(self.choices))
     }
+}
+
+/// Advice where no repair is certain, for example while removed replicas can still force elections: the fewest restarts
+/// that give some replica a majority.
+#[inline(never)]
+pub(super) fn uncertain(diagnosis: &Diagnosis<'_>) -> Option<String> {
+    let forecast = Forecast::new(diagnosis);
+    let started = forecast.startable.within(forecast.down).within(diagnosis.links.configuration.all_voters());
+    let mut fix = Fix { started, heals: false, ends_loss: false };
+    if forecast.outcome(fix) == Outcome::Fails {
+        return None;
+    }
+
+    for spare in started.iter().collect::<Vec<_>>().into_iter().rev() {
+        if forecast.outcome(fix.without(spare)) != Outcome::Fails {
+            fix = fix.without(spare);
+        }
+    }
+    (fix.len() > 0).then(|| format!("It may be enough to restart {}.", names(fix.started)))
 }
 
 /// For each replica that might lead, starts all voters that it would reach, and then leaves out those that it can spare.

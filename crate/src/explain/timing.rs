@@ -182,6 +182,14 @@ impl ElectionTiming {
             .then_some(Self::SplitVotes { timeouts: Span { least, most }, one_way })
     }
 
+    /// The shortest election timeout that ends this trouble.
+    pub(super) fn least_timeout(self) -> Micros {
+        usable_timeout(match self {
+            Self::Hopeless { trip, .. } | Self::SlowVotes { trip, .. } => Micros(3 * trip.most.0),
+            Self::SplitVotes { timeouts, one_way } => timeouts.least.max(Micros(6 * one_way.0)),
+        })
+    }
+
     pub(super) fn warning(self, cluster: &Cluster) -> String {
         let blueprint = cluster.blueprint();
         let has_disks = blueprint.roster.replicas.iter().any(|id| blueprint.sync_at(id) > Micros::ZERO);
@@ -192,19 +200,19 @@ impl ElectionTiming {
                 "Nobody can win an election: a round trip to a majority{writes} takes at least {}, and a candidate gives up after at most {}. {}",
                 ms(trip.least),
                 ms(timeout.most),
-                set_timeout(Micros(3 * trip.most.0))
+                set_timeout(self.least_timeout())
             ),
             Self::SlowVotes { trip, timeout } => format!(
                 "Elections can fail again and again: a round trip to a majority{writes} takes about {}, and a candidate may give up after {}. {}",
                 ms(trip.mean()),
                 ms(timeout.least),
-                set_timeout(Micros(3 * trip.most.0))
+                set_timeout(self.least_timeout())
             ),
             Self::SplitVotes { timeouts, one_way } => format!(
                 "Votes can split again and again: election timeouts differ by at most {}, and a request for a vote takes about {} one way (§5.2). {}",
                 ms(Micros(timeouts.most.0 - timeouts.least.0)),
                 ms(one_way),
-                set_timeout(timeouts.least.max(Micros(6 * one_way.0)))
+                set_timeout(self.least_timeout())
             ),
         }
     }
@@ -218,8 +226,13 @@ pub(crate) fn has_slow_disk(cluster: &Cluster, id: NodeId) -> bool {
         || write >= blueprint.settings.heartbeat && write > blueprint.sync
 }
 
+/// A round timeout whose double the settings still accept.
+fn usable_timeout(at_least: Micros) -> Micros {
+    round_up(at_least).min(Micros(MAX_TIMEOUT.0 / 2))
+}
+
 fn set_timeout(at_least: Micros) -> String {
-    let least = round_up(at_least).min(Micros(MAX_TIMEOUT.0 / 2));
+    let least = usable_timeout(at_least);
     format!("Set the election timeout to {}–{}.", number(least), ms(least.after(least)))
 }
 

@@ -10,7 +10,7 @@ use super::backlog;
 use super::case::{group_names, names};
 use super::cause::CauseKind::*;
 use super::cause::{Cause, CauseRank, CutShape, Faults, Wait, WaitKind};
-use super::repair::Repair;
+use super::repair::{self, Repair};
 use super::timing::{Timing, ms, round_up};
 use super::trouble::Diagnosis;
 use super::waiting::is_lost;
@@ -149,7 +149,9 @@ impl<'a> Diagnosis<'a> {
         let timing = Timing { cluster: self.case.cluster, replicas: self.links.running };
         match kind {
             _ if !self.cause.is_lasting() => None,
-            _ if self.cause.lacks_majority() => Repair::find(self).map(|repair| repair.words()),
+            _ if self.cause.lacks_majority() => {
+                Repair::find(self).map(|repair| repair.words()).or_else(|| repair::uncertain(self))
+            }
             BlockingLeader => Some(
                 "To end this, heal the links, or turn on CheckQuorum and let clients retry (dissertation §6.2).".into(),
             ),
@@ -236,7 +238,7 @@ impl<'a> Diagnosis<'a> {
     }
 
     /// "S3 is down, and the link from S1 to S2 is cut".
-    fn fault_words(&self) -> String {
+    pub(super) fn fault_words(&self) -> String {
         let faults = &self.cause.faults;
         let of = |replicas: NodeSet, one: &str, several: &str| {
             (!replicas.is_empty())

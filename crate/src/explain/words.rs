@@ -67,7 +67,7 @@ pub(crate) fn outcome_text(exchange: &Exchange, cluster: &Cluster) -> String {
 }
 
 /// The leader that a final redirect named. Another replica may lead by now.
-fn named_leader(exchange: &Exchange, cluster: &Cluster) -> Option<NodeId> {
+pub(super) fn named_leader(exchange: &Exchange, cluster: &Cluster) -> Option<NodeId> {
     let Some((at, _, Reply::Redirect)) = exchange.answer else { return None };
     let (request, _) = exchange.last_request()?;
     cluster.past_messages().between(at, at).find(|message| message.answers == Some(request))?.leader

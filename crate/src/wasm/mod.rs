@@ -20,6 +20,7 @@ pub mod exam;
 pub mod exercises;
 mod explanation;
 mod explore;
+mod failed_call;
 mod faults;
 mod grade_report;
 pub mod grading;

@@ -1,4 +1,4 @@
-//! Recognizes an entry that repeats an earlier one, because its client sent the write again.
+//! Recognizes an entry that repeats an earlier one, because its client sent the request again.
 
 use serde::Serialize;
 use tsify::Tsify;
@@ -29,13 +29,23 @@ impl RetryKind {
     #[inline(never)]
     pub(super) fn at(log: &Log, index: LogIndex, cluster: &Cluster) -> Option<Self> {
         let command = command_at(log, index.0).filter(|command| command.op.is_write())?;
+        Self::of(&command, log, index, cluster)
+    }
+
+    /// Like [`Self::at`], but a get that was sent again counts too.
+    pub(super) fn is_at(log: &Log, index: LogIndex, cluster: &Cluster) -> bool {
+        command_at(log, index.0).is_some_and(|command| Self::of(&command, log, index, cluster).is_some())
+    }
+
+    #[inline(never)]
+    fn of(command: &Command, log: &Log, index: LogIndex, cluster: &Cluster) -> Option<Self> {
         let requests = || latest_requests(cluster).filter(|exchange| *exchange.op == command.op);
         let first_retried = requests().position(Exchange::has_timed_out)?;
 
         let id_of = |command: &Command| command.mark.map(|mark| (mark.session, mark.sequence));
         let earlier_copies = (index.0.saturating_sub(MAX_SEARCHED as u64)..index.0)
             .filter_map(|earlier| command_at(log, earlier))
-            .filter(|earlier| earlier.op == command.op && id_of(earlier) == id_of(&command))
+            .filter(|earlier| earlier.op == command.op && id_of(earlier) == id_of(command))
             .count();
 
         if command.mark.is_some() {

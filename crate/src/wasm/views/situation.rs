@@ -96,6 +96,8 @@ pub struct WaitView {
     opens_session: bool,
     kind: WaitKind,
     replica: f64,
+    /// When its client sends it again.
+    retry_at: Option<f64>,
 }
 
 /// A replica that has restarted, and has not yet learned what is committed.
@@ -248,7 +250,9 @@ impl WaitView {
         newest.into_iter().chain(diagnosis.oldest_requests().filter(is_old)).find_map(|(number, exchange)| {
             let (kind, replica) = diagnosis.wait(exchange)?;
             let opens_session = matches!(*exchange.op, Op::OpenSession { .. });
-            Some(Self { number, opens_session, kind, replica: replica.0.into() })
+            let retry = exchange.last_request().and_then(|(id, _)| cluster.clients().asks_again_at(id));
+            let retry_at = retry.map(|at| at.0 as f64);
+            Some(Self { number, opens_session, kind, replica: replica.0.into(), retry_at })
         })
     }
 }

@@ -1,5 +1,7 @@
 //! The entries that the stage draws as tiles, in logs and in messages.
 
+use std::ops::Range;
+
 use serde::Serialize;
 use tsify::Tsify;
 
@@ -8,6 +10,7 @@ use crate::raft::{Entry, Log, LogIndex, Message, Payload, Term};
 use crate::sim::{Body, Cluster, Envelope};
 
 use super::changes;
+use super::retries::{RetryKind, has_retries};
 
 /// The stage draws a longer batch as a stack, of which only the first entry shows.
 const ENTRIES_PER_MESSAGE: usize = 3;
@@ -22,11 +25,21 @@ pub struct TilesView {
     commit: f64,
     /// Each entry's term and command. The term is 0 where a log has no entry.
     entries: Vec<(f64, String)>,
+    /// The indexes of a log's entries that repeat an earlier one, because a client sent it again.
+    #[tsify(optional)]
+    #[serde(skip_serializing_if = "Option::is_none")]
+    retries: Option<Vec<f64>>,
 }
 
 impl TilesView {
     const fn new(index: LogIndex, term: Term, commit: LogIndex) -> Self {
-        Self { index: index.0 as f64, term: term.0 as f64, commit: commit.0 as f64, entries: Vec::new() }
+        Self {
+            index: index.0 as f64,
+            term: term.0 as f64,
+            commit: commit.0 as f64,
+            entries: Vec::new(),
+            retries: None,
+        }
     }
 
     pub(in crate::wasm) fn of_log(log: &Log, first: u64, count: u32, cluster: &Cluster) -> Self {
@@ -35,6 +48,10 @@ impl TilesView {
         for index in (first..first + u64::from(count)).map(LogIndex) {
             let shown = log.entry(index).map(|entry| tile(entry, index, log, cluster));
             view.entries.push(shown.unwrap_or_default());
+        }
+
+        if has_retries(cluster) {
+            view.retries = Some(retries_in(log, first..first + u64::from(count), cluster));
         }
         view
     }
@@ -61,6 +78,12 @@ impl TilesView {
             _ => None,
         }
     }
+}
+
+#[inline(never)]
+fn retries_in(log: &Log, indexes: Range<u64>, cluster: &Cluster) -> Vec<f64> {
+    let is_retry = |&index: &u64| RetryKind::is_at(log, LogIndex(index), cluster);
+    indexes.filter(is_retry).map(|index| index as f64).collect()
 }
 
 /// A configuration is named by the change that it makes, which only a log that holds it can tell.
