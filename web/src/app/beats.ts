@@ -81,13 +81,13 @@ function put(now: Frame, up: number[], leader: number): Beat {
     return { chapter: 2, lead: `${name} handles your put.`, rest, speed };
   }
   if (!isEverywhere) {
-    const rest = 'A tile stays dashed until its replica learns that.';
+    const rest = 'A tile is dashed until its replica knows that the entry is committed.';
     return { chapter: 2, lead: 'A majority has committed your put.', rest, speed };
   }
   return {
     chapter: 3,
     lead: 'Every log has color=red.',
-    rest: `A tile is dashed until its replica knows that the entry is committed. Now crash the leader, ${name}.`,
+    rest: `Now crash the leader, ${name}.`,
     speed,
     next: leader,
   };

@@ -9,7 +9,7 @@ import { onDemand } from '../ui/on-demand';
 import css from './commentary.css?inline';
 import { useComputed } from '@preact/signals';
 import { Named } from '../panels/inspector/parts';
-import { bottomPanels, closeAllPanels, hasToolbarField, room, runNote, shown } from '../panels/view';
+import { bottomPanels, closeAllPanels, hasTask, hasToolbarField, room, runNote, shown } from '../panels/view';
 import { Caption } from '../stage/guide/caption';
 import { RepairBar, RepairButton } from '../stage/view/repair-bar';
 import { repairFocus } from '../stage/view/repair-steps';
@@ -17,8 +17,9 @@ import { stageChoice } from '../stage/labels/layers';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/view-choice';
-import { linkedRun } from '../state/linked-run';
-import { frame, playback } from '../state/run';
+import { linkedRun, linkFailure } from '../state/linked-run';
+import { frame, lastMove, notifyAboutMoment, playback } from '../state/run';
+import { embedded } from '../state/storage';
 import { hasRunControls } from '../state/run-controls';
 
 adopt(css);
@@ -26,10 +27,13 @@ adopt(css);
 const Tour = onDemand(() => import('./tour').then((m) => m.Tour));
 const OwnRun = onDemand(() => import('./own-run').then((m) => m.OwnRun));
 const LinkButtons = onDemand(() => import('./link-buttons').then((m) => m.LinkButtons));
+const FailureLine = onDemand(() => import('./failure-line').then((m) => m.FailureLine));
 
 export function Commentary() {
   useEffect(syncTour, []);
+  useEffect(reportNewBranches, []);
   const Note = runNote.value;
+  const sentence = hasLeftStory.value ? <OwnRun /> : <Caption hint={fieldHint()} />;
   return (
     <>
       <ViolationBanner />
@@ -41,7 +45,7 @@ export function Commentary() {
       ) : null}
       {repairFocus.value && <RepairBar />}
       {captions.value.length > 0 ? <Tour /> : null}
-      {hasLeftStory.value ? <OwnRun /> : <Caption hint={fieldHint()} />}
+      {linkFailure.value ? <FailureLine>{sentence}</FailureLine> : sentence}
       {linkedRun.value && <LinkButtons />}
       <div class="log-buttons">
         {scrolledTo.value !== null && (
@@ -52,6 +56,16 @@ export function Commentary() {
       </div>
     </>
   );
+}
+
+/** An action in the past takes the later run off the timeline. Embeds and tasks have no list of branches. */
+function reportNewBranches(): () => void {
+  const earlier = lastMove.peek();
+  return lastMove.subscribe((move) => {
+    if (move === earlier || move?.by !== 'act' || move.after.branch === move.before.branch) return;
+    if (!embedded && !hasTask.peek())
+      notifyAboutMoment('The later run is kept under View → Branches of this run.');
+  });
 }
 
 /** A panel can leave a large cluster no room even for its last entries. */

@@ -1,5 +1,6 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
-import { cutCount, replicaName } from '../engine/packed';
+import { replicaName } from '../engine/packed';
+import { hasCutLinks } from '../state/broken';
 import { redo, stepBack, undo, jumpTo } from '../state/moment';
 import { importOrNotify } from '../state/parts';
 import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run';
@@ -68,7 +69,7 @@ function withReplica(which: ReplicaOffer): () => void {
 /** Avoids recording a no-op action when nothing is cut. */
 function healAll(): void {
   const now = frame.peek();
-  if (now && cutCount(now) > 0) void act({ do: 'heal' });
+  if (now && hasCutLinks(now)) void act({ do: 'heal' });
 }
 
 function choose(key: string): void {

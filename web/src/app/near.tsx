@@ -14,6 +14,7 @@ import { centerOf, trayOutlines } from '../stage/layout/label-layout';
 import { sizesOf } from '../stage/layout/trays';
 import { placedLabels, stageLayout, stageMoment } from '../stage/view/stage-view';
 import { openMenu, tool } from '../stage/input/tool';
+import { notices } from '../state/notices';
 import { embedded } from '../state/storage';
 import { messageOffers, replicaOffers } from '../state/offers';
 import { changedFrame } from '../state/paced-frame';
@@ -153,7 +154,7 @@ export function Near({ name, at, reach, size, children }: NearProps) {
   useLayoutEffect(() => {
     if (box.current && at && layout)
       place(box.current, at, reach ?? sizesOf(layout).leaderRadius + 10, layout);
-  }, [at?.x, at?.y, reach, layout, labeledLayout.value, size]);
+  }, [at?.x, at?.y, reach, layout, labeledLayout.value, size, notices.value]);
   return at ? (
     <div ref={box} class="near" role="group" aria-label={`Actions for ${name}`}>
       {children}
@@ -165,11 +166,8 @@ export function Near({ name, at, reach, size, children }: NearProps) {
 const OBSTACLES = {
   '.body, .toolbar > :is(button, form)': 40,
   '.name, .notice, .story, [role="alert"]': 60,
-  '.say': 0.2,
   '.stage-card': 8,
   '.role': 6,
-  '.log-buttons': 20,
-  '.link-buttons': 20,
   '.scene-links > g:first-child': 0.1,
 };
 
@@ -183,8 +181,13 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
   // The scene may be zoomed.
   const zoom = room.width / layout.width;
   const [x, y, gap] = [room.left + at.x * zoom, room.top + at.y * zoom, reach * zoom];
-  // Below a small ring, the caption's place is the only free one.
-  const floor = bar.closest('.stage')!.getBoundingClientRect().bottom;
+  // The bar stays above the sentence and its notes. On a phone, a long note grows upward from its line.
+  const line = bar.closest('.stage')!.querySelectorAll('.say, .say :is(.notice, .hint)');
+  const boxes = [...line].map((one) => one.getBoundingClientRect()).filter((box) => box.height > 0);
+  const floor = Math.min(
+    bar.closest('.stage')!.getBoundingClientRect().bottom,
+    ...boxes.map(({ top }) => top),
+  );
   const obstacles = Object.entries(OBSTACLES).flatMap(([selector, weight]) =>
     [...bar.closest('.stage')!.querySelectorAll(selector)].map((one) => ({
       box: one.getBoundingClientRect(),

@@ -9,6 +9,7 @@ import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/gu
 import { textOf, withPeriod } from '../stage/steps/sentence';
 import { isSummary, type Step } from '../stage/steps/step';
 import { inquire } from '../state/find';
+import { hasJustArrived, linkFailure } from '../state/linked-run';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';
 import { eventText, ms } from '../ui/format';
 
@@ -24,6 +25,7 @@ export function speakSteps(): () => void {
     }),
     effect(() => void (announcesSteps.value = playing.value && isGuiding.value)),
     line.subscribe(speakLine),
+    hasJustArrived.subscribe(() => setTimeout(speakArrival)),
   ];
   return () => ends.forEach((end) => end());
 }
@@ -40,6 +42,12 @@ function speakLine(step: Step | undefined): void {
   const said = `${step.id} ${textOf({ ...step, generalReason: undefined })}`;
   if (said !== lastSaid[kind]) announce(textOf(step));
   lastSaid[kind] = said;
+}
+
+/** Runs once the sentence has followed the arrival. A link whose program has failed speaks for itself. */
+function speakArrival(): void {
+  const step = line.peek();
+  if (step && hasJustArrived.peek() && !linkFailure.peek()) announce(textOf(step));
 }
 
 async function speak(move: Move): Promise<void> {

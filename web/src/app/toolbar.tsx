@@ -1,7 +1,7 @@
 /** The top of the stage: requests, load, network and faults on the left, the state of the cluster on the right. */
 import { computed, useComputed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { cutCount } from '../engine/packed';
+import { hasCutLinks } from '../state/broken';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Loading } from '../ui/loading';
@@ -62,7 +62,7 @@ const hasRoomForField = computed(() => {
 export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boolean }) {
   const hasControls = hasRunControls.value;
   const status = useComputed(networkStatus).value;
-  const whole = useComputed(() => !changedFrame.value || cutCount(changedFrame.value) === 0).value;
+  const whole = useComputed(() => !changedFrame.value || !hasCutLinks(changedFrame.value)).value;
   const limits = forbids.value;
   const noPut = limits?.kinds('request');
   const { startsCommands, takesOrders } = playback.value?.presentation ?? {};

@@ -1,5 +1,7 @@
 import type { Stretch, StretchInquiry } from './diagram-protocol';
 import type {
+  FailedCallInput,
+  FailedCallView,
   Measurement,
   ModeledRaft,
   RequestDot,
@@ -22,6 +24,7 @@ export type Inquiry =
   | StoresInquiry
   | ReplayInquiry
   | EffectsInquiry
+  | FailedCallInquiry
   | MeasureInquiry;
 
 export type MeasureInquiry =
@@ -53,6 +56,9 @@ export type ReplayInquiry = { ask: 'replay'; text: string };
 
 /** Asks what each action of this branch would do in a scenario. Ask again until `done`. */
 export type EffectsInquiry = { ask: 'effects'; text: string };
+
+/** Asks why a link's call failed, as seen at the time `now`. */
+export type FailedCallInquiry = { ask: 'failed call'; call: FailedCallInput; now: number };
 
 /** Null if an action does nothing. Otherwise it describes the message that the action hits, or is empty. */
 export type ActionEffect = string | null;
@@ -133,6 +139,7 @@ export type InquiryAnswer =
   | { ask: 'measurement'; measurement: Measurement }
   | { ask: 'chart'; measurement: Measurement; dots: RequestDot[] }
   | { ask: 'parts'; found: RequestParts | null }
+  | { ask: 'failed call'; story: FailedCallView | undefined }
   | { ask: 'timing'; warnings: string[] }
   | { ask: 'raft'; raft: ModeledRaft }
   | { ask: 'values'; values: Valued[] }

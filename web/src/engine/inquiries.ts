@@ -124,6 +124,8 @@ export class Inquiries {
         }));
       case 'parts':
         return { ask: 'parts', found: readAt(on, () => on.core.request_parts(inquiry.request) ?? null) };
+      case 'failed call':
+        return { ask: 'failed call', story: on.core.failed_call(inquiry.call, inquiry.now) };
       case 'timing':
         return { ask: 'timing', warnings: on.core.timing_warnings() };
       case 'raft':

@@ -8,6 +8,7 @@ import { useState } from 'preact/hooks';
 import type { AnswerView, EventKind, Frame } from '../engine/protocol';
 import { duration, eventText, withoutMicroseconds } from '../ui/format';
 import { inquire } from '../state/find';
+import { hasJustArrived } from '../state/linked-run';
 import { slowFrame } from '../state/paced-frame';
 import { actions, frame, lastMove, playback, playing, runsSeen } from '../state/run';
 
@@ -66,6 +67,9 @@ function announceInTurn(text: string, of: Frame): void {
   clearTimeout(later);
   const wait = Math.max(0, lastSpoken + MIN_INTERVAL_MS - performance.now());
   later = setTimeout(() => {
+    // A link's latest event may be long past, so its sentence is announced instead.
+    if (hasJustArrived.peek()) return;
+
     // A move by hand has its own, fuller announcement.
     if (playing.peek() || lastMove.peek()?.after !== of) announce(text);
   }, wait);

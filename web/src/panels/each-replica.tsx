@@ -1,5 +1,5 @@
 /** A column with one choice per replica. */
-import { leaderRow, replicaNames } from '../engine/packed';
+import { isDown, leaderRow, replicaNames } from '../engine/packed';
 import { changedFrame, replicas } from '../state/paced-frame';
 import { shownName } from '../state/run';
 import { Segments } from '../ui/fields';
@@ -13,13 +13,19 @@ interface Props<T extends string> {
 }
 
 export function EachReplica<T extends string>({ label, options, of, set }: Props<T>) {
-  const leader = changedFrame.value ? leaderRow(changedFrame.value) : -1;
+  const now = changedFrame.value;
+
+  function stateOf(row: number): string | undefined {
+    if (now && isDown(now, row)) return 'down';
+    return now && row === leaderRow(now) ? 'leader' : undefined;
+  }
+
   return (
     <div class="each-replica">
       {replicaNames(replicas.value).map((name, i) => (
         <div key={name}>
           <span>
-            <b>{shownName(name)}</b> {i === leader && <span class="quiet-text">leader</span>}
+            <b>{shownName(name)}</b> <span class="quiet-text">{stateOf(i)}</span>
           </span>
           <Segments label={`${label} of ${name}`} value={of(i)} options={options} set={(v) => set(i, v)} />
         </div>

@@ -35,9 +35,17 @@ const lastWrittenKey = computed(() => {
   return requests.findLast(({ op }) => op !== 'get')?.key ?? DEFAULTS.key;
 });
 
-/** The smallest number that no earlier action has put, so that each put is visible in the stores. */
+/** The introduction puts color=red, and the buttons go on with that key. */
+const goesOnWithColor = computed(() => lastWrittenKey.value === 'color');
+
+const COLORS = ['blue', 'pink', 'gray', 'green'];
+
+/** A color, or the smallest number, that no earlier action has put, so that each put is visible in the stores. */
 const unusedValue = computed(() => {
   const used = new Set(earlierActions().map((action) => ('value' in action ? action.value : null)));
+
+  const color = COLORS.find((one) => !used.has(one));
+  if (goesOnWithColor.value && color) return color;
 
   let value = 1;
   while (used.has(String(value))) value += 1;
@@ -49,6 +57,7 @@ export const nextPut = computed(
     requestsOfTask.value.find((request) => request.op === 'put') ?? {
       ...DEFAULTS,
       op: 'put' as const,
+      key: goesOnWithColor.value ? 'color' : DEFAULTS.key,
       value: unusedValue.value,
     },
 );

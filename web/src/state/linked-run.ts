@@ -1,6 +1,7 @@
 /** What a link or a file has brought to the stage, for as long as its run stays there. */
 import { computed, signal } from '@preact/signals';
 import type { Moment } from '../engine/branches';
+import type { FailedCallView } from '../engine/pkg/raft_playground';
 import type { Stamped } from '../engine/protocol';
 import { actions, changes, frame, isReopening, runsSeen } from './run';
 
@@ -19,7 +20,25 @@ export const isLinkUnchanged = computed(
   () => linkedRun.value?.actions.length === actions.value.length && frame.value?.branch === 0,
 );
 
+/** What went wrong in the program that made the link. */
+export interface LinkFailure {
+  /** The link's moment. */
+  now: number;
+  hash: string;
+  panic: { message: string; place?: string } | undefined;
+  /** False if the test has panicked for another reason than a failed call. */
+  isAboutCall: boolean;
+  /** Whether the core is still working on the story. */
+  isLoading?: boolean;
+  story?: FailedCallView | undefined;
+  /** The error of a wait such as `leader`, which has no story. */
+  waitError?: string | undefined;
+}
+
+export const linkFailure = signal<LinkFailure | null>(null);
+
 runsSeen.subscribe(() => {
+  linkFailure.value = null;
   if (!isReopening.peek()) linkedRun.value = null;
 });
 

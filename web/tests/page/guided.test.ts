@@ -114,7 +114,7 @@ test('after the introduction, the sentence explains the restarts', async ({ visi
 
   for (const words of [
     'You are the client, C1',
-    'A tile is dashed until',
+    'Now crash the leader',
     'begins a new term',
     'Crash one more',
   ]) {

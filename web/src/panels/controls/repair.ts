@@ -1,5 +1,6 @@
 /** Ends every fault that the Faults menu and the editor of regions can cause. */
-import { cutCount, isDown, isFrozen, replicaCount, replicaName } from '../../engine/packed';
+import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/packed';
+import { hasCutLinks } from '../../state/broken';
 import { tune } from '../../state/offers';
 import { act, frame, settings } from '../../state/run';
 
@@ -7,10 +8,13 @@ export async function repairEverything(): Promise<void> {
   if (settings.peek()?.faults?.length) await act({ do: 'stop_faults' });
 
   const now = frame.peek()!;
-  const { layout, own_disks } = settings.peek()!;
-  if (cutCount(now) > 0 || layout?.regions.some(({ isolated }) => isolated)) await act({ do: 'heal' });
+  const { disk, own_disks, raft } = settings.peek()!;
+  if (hasCutLinks(now)) await act({ do: 'heal' });
 
-  if (own_disks.length > 0) {
+  // A write that is shorter than a heartbeat interval is a setting, and no fault. The common time resets every disk.
+  if (disk.sync_ms >= raft.heartbeat_ms) {
+    await tune({ disk: { sync_ms: 0 } });
+  } else if (own_disks.length > 0) {
     await tune({ disk: { sync_ms_of: Object.fromEntries(own_disks.map(([name]) => [name, null])) } });
   }
 

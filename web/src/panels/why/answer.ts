@@ -32,6 +32,11 @@ export function askHere(): void {
 
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
+  if (question.about === 'call') {
+    answer.value = question;
+    return () => undefined;
+  }
+
   let answeredHash = '';
   let answeredChanges = -1;
   answer.value = null;

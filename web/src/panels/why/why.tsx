@@ -41,12 +41,19 @@ export function Why({ of }: { of: Question }) {
         </div>
         <h2>{wordsOf(of)}</h2>
       </header>
-      {now ? <Answer key={JSON.stringify(of)} {...now} /> : null}
+      {now ? <Answer key={JSON.stringify(of)} {...now} isFixed={of.about === 'call'} /> : null}
     </div>
   );
 }
 
-function Answer({ at, explanation }: { at: number; explanation: Explanation }) {
+interface AnswerProps {
+  at: number;
+  explanation: Explanation;
+  /** Whether the question belongs to one moment, and cannot be asked at another. */
+  isFixed: boolean;
+}
+
+function Answer({ at, explanation, isFixed }: AnswerProps) {
   const isWhole = useSignal(false);
   const { verdict, reasons } = explanation;
   const shown = isWhole.value ? reasons : reasons.slice(0, FIRST_REASONS);
@@ -57,7 +64,7 @@ function Answer({ at, explanation }: { at: number; explanation: Explanation }) {
       <p class="why-verdict" role="status">
         {withFreezes(times.shorten(verdict))}
       </p>
-      <Asked at={at} times={times} />
+      {isFixed ? <WayBack at={at} /> : <Asked at={at} times={times} />}
       <ul class="why-reasons" aria-label="Reasons">
         {shown.map((reason) => (
           <Because key={reason.text} reason={reason} times={times} />
@@ -95,6 +102,18 @@ function closeWithAnotherBranch({ about }: Question): () => void {
   return effect(() => {
     if (about === 'event' && frame.value?.branch !== asked) close();
   });
+}
+
+function WayBack({ at }: { at: number }) {
+  if (frame.value?.now === at) return null;
+
+  return (
+    <p class="why-asked">
+      <button class="go" onClick={() => follow(at)}>
+        Go back to the link’s moment
+      </button>
+    </p>
+  );
 }
 
 function Asked({ at, times }: { at: number; times: Times }) {
@@ -167,6 +186,8 @@ function wordsOf(of: Question): string {
       return `What is ${of.replica} waiting for?`;
     case 'message':
       return `What happened to message ${count(of.message)}?`;
+    case 'call':
+      return 'Why did the call fail?';
     case 'event':
       return 'Why did this happen?';
   }

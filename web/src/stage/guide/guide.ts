@@ -26,6 +26,9 @@ const FRESH = { playing: 2e6, paused: 8e6 };
 /** How much faster time runs while only a client's retry is awaited. */
 const RETRY_SPEEDUP = 4;
 
+/** Time runs at least so fast that it would reach the retry in this many µs of real time. */
+const RETRY_APPROACH = 600_000;
+
 /** What there is to say, and the state of the page. */
 export interface Narrator {
   steps(frame: Frame, before: Frame | undefined): Step[];
@@ -237,7 +240,12 @@ export class Guide {
 
     const onlyWaits = isSummary(this.current) || (step?.isDecisive && step.goesOn);
     const hurries = onlyWaits && this.isRead && this.#narrator.awaitsRetry(newest.frame);
-    return this.#narrator.speed() * (hurries ? RETRY_SPEEDUP : 1);
+    if (!hurries) return this.#narrator.speed();
+
+    // A client doubles its wait with each retry, so after a long outage the next one is seconds away.
+    const { now, situation } = newest.frame;
+    const left = situation?.wait?.kind === 'retry' ? situation.wait.retryAt! - now : 0;
+    return Math.max(this.#narrator.speed() * RETRY_SPEEDUP, left / RETRY_APPROACH);
   }
 
   /** A step's messages travel for as long as its sentence is read, so that the picture does not stop. */

@@ -4,7 +4,7 @@ import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '
 import type { Frame } from '../../engine/protocol';
 import { listed } from '../../engine/words';
 import { majority } from '../../state/roles';
-import { lossPercent } from '../../ui/format';
+import { count, lossPercent } from '../../ui/format';
 import { namerOf, type FactOptions, type Namer } from '../labels/facts';
 import { voterSets } from '../labels/side-labels';
 import { hasRow, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from '../steps/reach';
@@ -25,11 +25,11 @@ export function summaryOf(frame: Frame, options: FactOptions): Sentence {
   return wait ? { what, claim: wait, question: waitQuestion(frame) } : { what, ...reasons };
 }
 
-/** If the cluster works, who leads does not explain why a request waits. */
+/** The request's answer begins with the cluster's cause, which the answer to who leads may leave out. */
 function waitQuestion({ situation, answers }: Frame): Sentence['question'] {
   const { wait } = situation!;
   const request = answers.find(({ number }) => number === wait?.number);
-  if (!request || wait?.kind === 'cluster') return undefined;
+  if (!request) return undefined;
 
   return { about: 'request', client: request.client, number: request.number };
 }
@@ -95,7 +95,7 @@ function waitText(
     case 'cut-off':
       return `${waits}, because ${client} is cut off from ${replica}.`;
     case 'retry':
-      return `${isUnanswered}, so ${client} will try again.`;
+      return `${isUnanswered}, so ${client} will try again at ${count(Math.round(wait.retryAt! / 1000))} ms.`;
     case 'no-retry':
       return `${waits}, because it went to a replica that cannot reach ${replica}, and ${client} does not try again.`;
     case 'former-leader':

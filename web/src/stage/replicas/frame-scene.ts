@@ -34,7 +34,11 @@ function logOf(frame: Moment, row: number): SceneLog | undefined {
     if (index > log.index) return null;
     if (index < firstIndexOf(frame, row)) return { state: 'snapshot' };
 
-    const entry = { term: Math.max(0, term), command: commandOf(text) || undefined };
+    const entry = {
+      term: Math.max(0, term),
+      command: commandOf(text) || undefined,
+      ...(log.retries?.includes(index) && { isRetry: true }),
+    };
     if (isCommitted(frame, row, index)) return { ...entry, state: 'committed' };
     return { ...entry, state: index <= durableIndexOf(frame, row) ? 'pending' : 'unsynced' };
   };

@@ -24,6 +24,8 @@ export interface Scene {
 export interface Tile {
   term?: number | undefined;
   command?: string | undefined;
+  /** Whether it repeats an earlier entry, because a client sent its request again. */
+  isRetry?: boolean;
   /** `pending`: its holder does not know that it is committed. `snapshot`: a snapshot has replaced it. */
   state: 'committed' | 'pending' | 'unsynced' | 'snapshot' | 'removed';
 }

@@ -128,8 +128,11 @@ export function tileShapes(tile: Tile, box: Box, words: Words = WORDS): Shape[] 
 /** A narrower tile shows only the number of its term, as in the paper's figures. */
 const NARROWEST_WITH_WORDS = 40;
 
+/** Takes the place of the term, which the tile's color still shows. No translated figure has a retry. */
+const RETRY = 'retry';
+
 /** The command and the term. */
-function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[] {
+function faceOf({ term, command, state, isRetry }: Tile, box: Box, words: Words): Shape[] {
   const isCommitted = state === 'committed';
   const ink = isCommitted && term ? 'term-ink' : 'ink';
   const small = smallFont(box);
@@ -139,7 +142,7 @@ function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[]
   const isNarrow = box.width < NARROWEST_WITH_WORDS;
   if (box.height < TWO_LINES || command === undefined || isNarrow) {
     let text = termText(term, small, box.width - 9, words);
-    if (command) text = isNarrow ? String(term) : `${filled(words.term, term)}: ${command}`;
+    if (command) text = isNarrow ? String(term) : `${isRetry ? RETRY : filled(words.term, term)}: ${command}`;
 
     const tint: Shape = { kind: 'rect', ...box, radius: cornerOf(box), fill: termFill(term), opacity: 0.3 };
     return [
@@ -150,7 +153,8 @@ function faceOf({ term, command, state }: Tile, box: Box, words: Words): Shape[]
 
   const isQuiet = command === 'no-op';
   const upper = { ...box, y: box.y + 1, height: box.height - bandHeight(box) };
-  const below = state === 'unsynced' ? words.saving : termText(term, small, box.width - 4, words);
+  const kind = isRetry ? RETRY : termText(term, small, box.width - 4, words);
+  const below = state === 'unsynced' ? words.saving : kind;
   return [
     ...(isCommitted ? bandShapes(box, below, 'shine', 0.36) : bandShapes(box, below, termFill(term))),
     ...(isQuiet
