@@ -52,14 +52,24 @@ pub(crate) fn step(call: &Call, with_variables: bool) -> Step {
                     leader.map_or(("fail", NOBODY.into()), |leader| ("redirect", name(leader)));
                 send(&request.client, &leader, format!(r#""type":"{kind}","MID":{}"#, quoted(&request.id)))
             }
-            // Saving a new term must not count for the vote or the entries that follow in the same call.
-            Effect::Save(saved) if *saved == Saved::of(&call.after) => Output::Synced,
+            Effect::Save(saved) if is_complete(saved, call) => Output::Synced,
             Effect::Save(_) | Effect::SetTimer(_) | Effect::Print(_) => continue,
         });
     }
 
     let wake = call.timer.map(|timer| timer.set_at as f64 + timer.ms as f64 * 1000.0);
     Step { wake, output, work: None }
+}
+
+/// Saving a new term must not count for the vote or the entries that follow in the same call.
+fn is_complete(saved: &Saved, call: &Call) -> bool {
+    let mut needed = Saved::of(&call.after);
+
+    // No message promises such a vote, so a crash may lose it.
+    if call.notes_leader_as_vote() && saved.voted_for.is_none() {
+        needed.voted_for = None;
+    }
+    *saved == needed
 }
 
 fn datagram(call: &Call, to: &str, leader: &str, fields: &str) -> String {

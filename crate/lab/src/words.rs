@@ -55,8 +55,9 @@ pub(crate) fn acknowledgements(past: &Past) -> String {
     )
 }
 
-/// A key whose value is not the one that the log gives up to this index.
-pub(crate) fn wrong_key(state: &State, index: usize) -> String {
+/// A key whose value after the call is not the one that the log gives up to this index.
+pub(crate) fn wrong_key(call: &Call, index: usize) -> String {
+    let state = &call.after;
     let mut right = BTreeMap::new();
     for entry in state.log.iter().take(index.saturating_add(1)) {
         if let Command::Put { key, value } = &entry.command {
@@ -65,14 +66,14 @@ pub(crate) fn wrong_key(state: &State, index: usize) -> String {
     }
 
     let differs = |key: &&String| right.get(*key) != state.store.get(*key);
-    match right.keys().chain(state.store.keys()).find(differs) {
-        Some(key) => format!(
-            "{key:?} is {:?}, but its log up to index {index} gives {:?}",
-            state.store.get(key),
-            right.get(key)
-        ),
-        None => "it has changed without a new entry to apply".into(),
-    }
+    let Some(key) = right.keys().chain(state.store.keys()).find(differs) else {
+        return "it has changed without a new entry to apply".into();
+    };
+
+    // Without the old value, a key that the call removes looks like a put that it has not applied.
+    let (old, new) = (call.before.store.get(key), state.store.get(key));
+    let what = if old == new { format!("is {new:?}") } else { format!("changes from {old:?} to {new:?}") };
+    format!("{key:?} {what}, but its log up to index {index} gives {:?}", right.get(key))
 }
 
 pub(crate) fn panic(call: &Call, panic: &Panic) -> String {

@@ -66,3 +66,19 @@ fn a_request_waits_under_the_next_index() {
         None
     });
 }
+
+#[test]
+fn a_get_removes_its_key() {
+    let expected = ["wrong store", "changes from Some(", "to None, but its log"];
+    assert_fails(Step::Commit, &expected, |raft, input| {
+        let applied = raft.last_applied;
+        deliver(raft, input);
+
+        for entry in &raft.state.log[applied + 1..=raft.last_applied] {
+            if let Command::Get { key } = &entry.command {
+                raft.state.store.remove(key);
+            }
+        }
+        None
+    });
+}

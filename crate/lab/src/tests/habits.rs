@@ -94,6 +94,19 @@ fn a_follower_may_remove_the_conflicting_entry_when_it_rejects() {
 }
 
 #[test]
+fn a_follower_may_note_its_leader_as_its_vote_without_saving() {
+    assert_allowed(Step::Crash, |raft, input| {
+        let has_entries = matches!(input, Input::Message(_, Message::AppendEntries(_)));
+        deliver(raft, input);
+
+        if has_entries && raft.state.voted_for.is_none() {
+            raft.state.voted_for = raft.state.leader;
+        }
+        None
+    });
+}
+
+#[test]
 fn a_follower_may_follow_rule_5_to_the_letter_and_note_its_leader_as_its_vote() {
     assert_allowed(Step::Commit, |raft, input| {
         let Input::Message(from, Message::AppendEntries(request)) = input else { return Some(input) };
