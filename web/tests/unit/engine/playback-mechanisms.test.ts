@@ -215,6 +215,26 @@ test('a member without the store’s variable is not drawn with an empty store',
   ]);
 });
 
+test('a key leaves the store when the last map that holds it loses it', () => {
+  const valuesAfter = (...changes: EventOf<'variables'>['changes']) => {
+    const tape = tapeOf(put(0, 1, 'one'), holds(10, 'a', 'batch', 'one'), holds(11, 'a', 'data', 'one'), {
+      at: 20,
+      type: 'variables',
+      member: 'a',
+      changes,
+    });
+    expect(drawn(tape, 15).stores?.[0]?.values).toEqual(['one']);
+    return drawn(tape, 20).stores?.[0]?.values;
+  };
+  const emptyBatch = { name: 'batch', text: 'dict', size: 0, whole: true };
+  const data = { name: 'data', text: 'dict', size: 0 };
+
+  expect(valuesAfter(emptyBatch)).toEqual(['one']);
+  expect(valuesAfter(emptyBatch, { ...data, whole: true })).toEqual(['']);
+  expect(valuesAfter(emptyBatch, { ...data, items: [["'x'", null]] })).toEqual(['']);
+  expect(valuesAfter(emptyBatch, { ...data, size: 900, whole: true })).toEqual(['one']);
+});
+
 test('a read is not stale if the puts overlap', () => {
   const get: PlaybackEvent[] = [
     { at: 60, type: 'request', id: 3, client: 'k', op: 'get', key: 'x' },

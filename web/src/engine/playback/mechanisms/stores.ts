@@ -1,6 +1,6 @@
 /** Each member's store: as a `store` event tells it, or as a variable shows the values that clients have put. */
 import type { StoreFacts } from '../../mechanisms';
-import type { EventOf } from '../events';
+import type { EventOf, VariableChange } from '../events';
 import { countBy, lastBy, type Standing, type Tape } from '../tape';
 import { onStage } from '../words';
 import { isUp } from './standings';
@@ -18,6 +18,8 @@ interface Store {
   applied: { at: number; index: number }[];
   /** When the member first showed each of its variables. */
   variables: Map<string, number>;
+  /** The variables that hold each key now. A program may also keep a put in some other map for a while. */
+  holders: Map<string, Set<string>>;
 }
 
 /** Variables are written as in the program's language, so a string has quotes. */
@@ -37,7 +39,12 @@ export class Stores {
 
   constructor(tape: Tape) {
     this.#tape = tape;
-    this.#stores = tape.standings.map(() => ({ values: new Map(), applied: [], variables: new Map() }));
+    this.#stores = tape.standings.map(() => ({
+      values: new Map(),
+      applied: [],
+      variables: new Map(),
+      holders: new Map(),
+    }));
   }
 
   asks({ key, value }: EventOf<'request'>): void {
@@ -47,6 +54,7 @@ export class Stores {
   restarts({ at, member }: EventOf<'crash' | 'restart'>): void {
     const store = this.#stores[this.#tape.addressOf(member)]!;
     store.applied.push({ at, index: 0 });
+    store.holders.clear();
     for (const changes of store.values.values()) changes.push({ at, text: '' });
   }
 
@@ -62,8 +70,9 @@ export class Stores {
   changes({ at, member, changes }: EventOf<'variables'>): void {
     if (this.#isReported) return;
     const row = this.#tape.addressOf(member);
-    const { variables } = this.#stores[row]!;
-    for (const { name, items = [] } of changes) {
+    const { variables, holders } = this.#stores[row]!;
+    for (const change of changes) {
+      const { name, items = [] } = change;
       if (!variables.has(name)) variables.set(name, at);
       if (WAITING.test(name)) continue;
       for (const [written, item] of items) {
@@ -71,9 +80,25 @@ export class Stores {
         const [key, value] = [unquoted(written), unquoted(item)];
         if (!this.#put.get(key)?.has(value)) continue;
         this.#names.add(name);
+        holders.set(key, (holders.get(key) ?? new Set<string>()).add(name));
         this.#set(row, at, key, onStage(value));
         this.#noteApplied(row, at, value);
       }
+      if (this.#names.has(name)) this.#unsetRemoved(row, at, change);
+    }
+  }
+
+  #unsetRemoved(row: number, at: number, { name, size, items = [], whole }: VariableChange): void {
+    const { holders } = this.#stores[row]!;
+    const changed = new Map(items.map(([written, item]) => [unquoted(String(written)), item]));
+
+    // A source may list only the first items of a large map.
+    const listsAll = whole === true && items.length === size;
+    for (const key of listsAll ? holders.keys() : changed.keys()) {
+      if (typeof changed.get(key) === 'string') continue;
+
+      const names = holders.get(key);
+      if (names?.delete(name) && names.size === 0) this.#set(row, at, key, '');
     }
   }
 
