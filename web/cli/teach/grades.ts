@@ -18,7 +18,7 @@ import {
   withClues,
   type Roster,
 } from '../../src/grading/class/roster';
-import { nameOfColumns, TOP_ROWS } from '../../src/grading/class/roster-cells';
+import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/roster-cells';
 import type { ColumnChoice } from '../../src/grading/class/roster-layout';
 import {
   hasOrderedConflict,
@@ -90,7 +90,7 @@ function choiceIn({ rows, header: known }: Roster, names: readonly string[], fil
   const header =
     headings.length === 0 ? undefined : [known, ...rows.slice(0, TOP_ROWS).keys()].find(hasHeadings);
 
-  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+  const width = widthOf(rows);
   const columns = names.map((name) => {
     const found = isNumber(name) ? [Number(name) - 1] : columnsNamed(name, header ?? known);
     if (found.length === 1 && found[0]! >= 0 && found[0]! < width) return found[0]!;
@@ -210,8 +210,10 @@ function columnDoubts({ gradebook }: GradeOutput): string[] {
   return [...gradebook.roster.doubts.map((doubt) => `Warning: ${doubt}`), advice];
 }
 
-/** Lists on standard error what the teacher should check, and the options that would help. Returns the doubts about
- * matches, which are printed last. */
+/**
+ * Lists on standard error what the teacher should check, and the options that would help. Returns the doubts about
+ * matches, which are printed last.
+ */
 function warnOfRemarks(
   { students, strays }: Sheet,
   { gradebook, countsLatest, acceptsOtherVersions }: GradeOutput,
@@ -284,6 +286,25 @@ export async function writeGrades(
   await writeFeedback(feedback, titled, assignment?.title ?? '', wanted.graded);
 }
 
+/** Says how the roster was read, and how to change that. */
+function notesOnColumns(roster: Roster, { students }: Sheet, choice: ColumnChoice | undefined): string[] {
+  const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
+  if (used === '') return ['No column is used to match students. Name one with --student-column NAME'];
+
+  const isCertain = choice !== undefined || roster.isSettled;
+  const advice = isCertain ? '' : '. If these are not their own names or IDs, add --student-column NAME';
+  const notes = [`Students are matched by ${used}${advice}`];
+
+  // Headings that we don't know look like a student who submitted nothing.
+  const first = students.find(({ entry }) => entry === roster.entries[0]);
+  if (roster.header < 0 && first?.submitters.length === 0) {
+    notes.push(
+      `“${first.name}” counts as a student, because no row of headings was recognized. If the list has one, give --student-column the headings of the students' columns`,
+    );
+  }
+  return notes;
+}
+
 async function writeSheet(sheet: Sheet, { file, gradebook }: GradeOutput): Promise<void> {
   if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + sheetAsCsv(sheet));
 
@@ -292,15 +313,7 @@ async function writeSheet(sheet: Sheet, { file, gradebook }: GradeOutput): Promi
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
 
-  const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
-  if (used === '') warn('No column is used to match students. Name one with --student-column NAME');
-  else if (choice || roster.isSettled) warn(plain(`Students are matched by ${used}`));
-  else
-    warn(
-      plain(
-        `Students are matched by ${used}. If these are not their own names or IDs, add --student-column NAME`,
-      ),
-    );
+  for (const note of notesOnColumns(roster, sheet, choice)) warn(plain(note));
 
   const which = column.index === null ? 'the new column' : 'the column';
   warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${which} "${column.heading}"`));

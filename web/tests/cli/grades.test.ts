@@ -106,6 +106,25 @@ test.each(cases)(
   },
 );
 
+test('a row of unknown headings is pointed out, and --student-column settles it', async () => {
+  const upload = await write('headings/a.json', answered('Ann Lee', [true, true, true]));
+  const list = await write('headings/list.csv', 'FAMILY,GIVEN\nLee,Ann\n');
+  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+
+  expect((await call(verify)).stderr).toContain('“FAMILY GIVEN” counts as a student');
+
+  const { stdout, stderr } = await call([
+    ...verify,
+    '--student-column',
+    'FAMILY',
+    '--student-column',
+    'GIVEN',
+  ]);
+  expect(stdout).toMatch(/^FAMILY,GIVEN,.+\nLee,Ann,3\n$/);
+  expect(stderr).toContain('1 of 1 students');
+  expect(stderr).not.toContain('counts as a student');
+});
+
 test('--student-column chooses among columns that disagree, and a match by hand counts', async () => {
   const uploads = zipOf({
     'a.json': answered('Ann Lee', [true, true, true]),

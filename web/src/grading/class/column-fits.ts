@@ -1,6 +1,6 @@
 /** Looks up each submission's name or ID in every column of a roster, and in the columns that may share a name. */
 import { formsOf, lettersOf, wordsOf } from './names';
-import { textIn, type Cells } from './roster-cells';
+import { textIn, widthOf, type Cells } from './roster-cells';
 import { idsInCell, isText, nameIn, RowIndex } from './row-index';
 
 /** One column, or two or three with the parts of a name, and what the submissions find there. */
@@ -75,8 +75,7 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
     return fit;
   }
 
-  const width = body.reduce((widest, cells) => Math.max(widest, cells.length), 0);
-  const all = Array.from({ length: texts.length > 0 ? width : 0 }, (_, column) => column);
+  const all = Array.from({ length: texts.length > 0 ? widthOf(body) : 0 }, (_, column) => column);
   const singles = all.map((column) => fitOf([column]));
 
   const named = columnsWithWords(body, all, texts);

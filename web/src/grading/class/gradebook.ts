@@ -3,7 +3,7 @@ import { BYTE_ORDER_MARK, inQuotes, quoted, withoutFormulas } from '../csv';
 import { keyOfName, wordsOf } from './names';
 import { formatOf, PLATFORMS, type Table } from './platforms';
 import type { Roster } from './roster';
-import { headingOf, isEmptyRow, isPointsRow, numberInCell } from './roster-cells';
+import { headingOf, isEmptyRow, isPointsRow, numberInCell, widthOf } from './roster-cells';
 import type { Sheet } from './sheet';
 
 export interface GradeColumn {
@@ -107,7 +107,7 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
   const rows = roster.rows.map((row) =>
     row.map((cell, index) => guarded(cell, header < 0 || studentColumns.includes(index))),
   );
-  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+  const width = widthOf(rows);
   const index = column.index ?? width;
   // Importers need the same number of cells in every row.
   for (const row of rows.slice(Math.max(header, 0))) {

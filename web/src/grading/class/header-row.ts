@@ -1,7 +1,7 @@
 /** Finds a roster's header without knowing its words: it differs from the rows of the students who submitted. */
 import type { Fit } from './column-fits';
 import { wordsOf } from './names';
-import { hasRoomFor, headingOf, isId, textIn, TOP_ROWS, type Cells } from './roster-cells';
+import { hasRoomFor, headingOf, isId, textIn, TOP_ROWS, widthOf, type Cells } from './roster-cells';
 
 type Content = 'nothing' | 'email' | 'ID' | 'number' | 'text';
 
@@ -33,25 +33,24 @@ function commonContents(students: readonly Cells[], width: number): (Content | u
 const CAPITALIZED_WORDS = /^\p{Lu}\S*( \p{Lu}\S*)+$/u;
 
 /** The index of the header row, or -1 if there is none or we are in doubt. `title` is the assignment's. */
-export function headerByContent(rows: readonly Cells[], fit: Fit, title: string): number {
-  const names = { ...fit, rows: new Set([...fit.rowsByText.values()].flat().map((row) => rows[row]!)) };
-  const width = rows.reduce((widest, row) => Math.max(widest, row.length), 0);
-  const contents = commonContents([...names.rows], width);
+export function headerByContent(rows: readonly Cells[], { columns, rowsByText }: Fit, title: string): number {
+  const students = new Set([...rowsByText.values()].flat().map((row) => rows[row]!));
+  const contents = commonContents([...students], widthOf(rows));
 
   const isStudent = (row: Cells): boolean =>
-    names.rows.has(row) ||
+    students.has(row) ||
     row.some(
       (cell, column) => ['email', 'ID'].includes(contentOf(cell)) && contentOf(cell) === contents[column],
     );
 
-  const haveSeveralWords = [...names.rows].every((row) => wordsOf(textIn(row, names.columns)).length > 1);
+  const haveSeveralWords = [...students].every((row) => wordsOf(textIn(row, columns)).length > 1);
 
   function evidenceOf(row: Cells): number {
-    const name = textIn(row, names.columns);
+    const name = textIn(row, columns);
     let evidence = 0;
-    if (names.columns.length === 1 && haveSeveralWords && wordsOf(name).length === 1) evidence += 1;
-    if (contents[names.columns[0]!] === 'ID') evidence += 1;
-    if (names.columns.length === 1 && CAPITALIZED_WORDS.test(name)) evidence -= 1;
+    if (columns.length === 1 && haveSeveralWords && wordsOf(name).length === 1) evidence += 1;
+    if (contents[columns[0]!] === 'ID') evidence += 1;
+    if (columns.length === 1 && CAPITALIZED_WORDS.test(name)) evidence -= 1;
 
     for (const [column, cell] of row.entries()) {
       // Headings are written alike, so "pending" beside "Dee" is a note about a student.
@@ -66,7 +65,7 @@ export function headerByContent(rows: readonly Cells[], fit: Fit, title: string)
   let best = { header: -1, evidence: MIN_EVIDENCE - 1 };
   for (const [header, row] of rows.slice(0, TOP_ROWS).entries()) {
     if (isStudent(row)) break;
-    if (names.columns.some((column) => contentOf(row[column]) !== 'text')) continue;
+    if (columns.some((column) => contentOf(row[column]) !== 'text')) continue;
 
     const evidence = evidenceOf(row);
     if (evidence > best.evidence && hasRoomFor(rows, row)) best = { header, evidence };

@@ -22,7 +22,8 @@ const MAX_WORDS = 12;
  * "leeann" all have the form "leeann".
  */
 export function formsOf(name: string): string[] {
-  const words = wordsOf(name);
+  // In Turkish, the lower case of "YILMAZ" is "yılmaz".
+  const words = wordsOf(name.replaceAll('ı', 'i'));
   if (words.length > MAX_WORDS) return [words.join('')];
   return words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(''));
 }

@@ -33,6 +33,9 @@ export const canBeName = (text: string): boolean => text.length <= MAX_NAME_LENG
 /** Brightspace puts "#" before an ID, so that spreadsheets keep its leading zeros. */
 export const idIn = (cell = ''): string => keyOfName(cell).replace(/^#/, '');
 
+export const widthOf = (rows: readonly Cells[]): number =>
+  rows.reduce((widest, row) => Math.max(widest, row.length), 0);
+
 export const countFilled = (row: Cells): number => row.filter((cell) => cell !== '').length;
 
 /** Whether no row has more cells than this one, as a header needs. */

@@ -1,7 +1,14 @@
 /** Asks the teacher which columns of her roster name the student. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Roster } from '../../grading/class/roster';
-import { hasRoomFor, isEmptyRow, nameOfColumns, textIn, TOP_ROWS } from '../../grading/class/roster-cells';
+import {
+  hasRoomFor,
+  isEmptyRow,
+  nameOfColumns,
+  textIn,
+  TOP_ROWS,
+  widthOf,
+} from '../../grading/class/roster-cells';
 import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
@@ -73,7 +80,7 @@ export function StudentColumns({ of }: { of: Roster }) {
 }
 
 function FirstRows({ of: { rows, header, entries, studentColumns, fits } }: { of: Roster }) {
-  const width = rows.slice(Math.max(header, 0)).reduce((widest, row) => Math.max(widest, row.length), 0);
+  const width = widthOf(rows.slice(Math.max(header, 0)));
   const columns = Array.from({ length: width }, (_, column) => column);
 
   const toggle = (toggled: number): void =>

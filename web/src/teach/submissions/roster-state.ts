@@ -54,13 +54,8 @@ export const confirmedColumns = computed((): ColumnChoice | undefined => {
 
 export function confirmColumns(header: number, columns: readonly number[]): void {
   const [rows, keys] = [rosterAlone.value?.rows ?? [], recordKeys.value];
-  const own =
-    header < 0
-      ? Math.max(
-          0,
-          rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row)),
-        )
-      : header;
+  const firstFilled = rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row));
+  const own = Math.max(header, firstFilled, 0);
   const record = JSON.stringify({ columns, hasHeadings: header >= 0 });
 
   batch(() => {

@@ -128,6 +128,13 @@ describe('a column of reviewers', () => {
     ]);
   });
 
+  test('is doubted if it only decides between two namesakes', () => {
+    const list = 'Revisor,Aluno,ID\nBo Ng,Ann Lee,701\nAnn Lee,Ann Lee,702\nDee Fox,Bo Ng,703';
+    expect(graded(list, CLASS.slice(0, 1)).roster.doubts).toEqual([
+      'The columns disagree: “Ann Lee” is row 3 by “Revisor”, but row 2 by “Aluno”.',
+    ]);
+  });
+
   test('still lets an email address match', () => {
     const results = [...CLASS.slice(1), submission('a', 's0@example.edu', 1)];
     expect(graded(reviewers, results).totals).toEqual([1, null, null]);
@@ -199,9 +206,27 @@ test.each([
   ],
   ['Etunimi,Sukunimi,Tutor,Email\nAnn,Lee,Tim Roe,a@x.org\nAnn,Ng,Sue Lee,b@x.org', 'Ann Lee', 'Ann Ng'],
   ['Ann Lee\nNg, Bo', 'Ann Lee', 'Bo Ng'],
+  ['ID;Adı;Soyadı\n7001;IŞIL;YILMAZ\n7002;ALİ;ÇELİK', 'Işıl Yılmaz', 'Ali Çelik'],
 ])('%j matches %s and %s without a doubt', (list, first, second) => {
   const { totals, roster } = graded(list, [submission('a', first, 1), submission('b', second, 2)]);
   expect([totals, roster.doubts]).toEqual([[1, 2], []]);
+});
+
+test.each([
+  ['a tutor from the class', 'Student,Tutor\nAnn Lee,Ann Lee\nBo Ng,Bo Ng\nCy Roy,Ann Lee\nDee Fox,Bo Ng'],
+  ['a tutor, without headings', 'Ann Lee,Ann Lee\nAnn Lee,Bo Ng\nAnn Lee,Cy Roy\nAnn Lee,Dee Fox'],
+  [
+    'partners in the last rows',
+    'Aluno,Partner,ID\nAnn Lee,,701\nBo Ng,,702\nCy Roy,Dee Fox,703\nDee Fox,Cy Roy,704\nEd Kim,,705',
+  ],
+  [
+    'fathers who share a name with a student',
+    'Aluno,Father,ID\nAnn Lee,Al Lee,701\nBo Ng,Bo Ng,702\nCy Roy,Sam Roy,703\nDee Fox,Cy Roy,704',
+  ],
+])('the proposal loses no total to %s', (_, list) => {
+  const names = ['Ann Lee', 'Bo Ng', 'Cy Roy', 'Dee Fox'];
+  const results = names.map((name, nth) => submission(`file-${nth}`, name, nth + 1));
+  expect(graded(list, results).totals.slice(0, 4)).toEqual([1, 2, 3, 4]);
 });
 
 test('the teacher says whether the first row is headings', () => {

@@ -181,7 +181,7 @@ describe('a hand-in', () => {
   });
 });
 
-type Owner = 'student' | 'teacher' | 'learner-1.6';
+type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10';
 
 /** That person's localStorage. */
 const storedBy = (whose: Owner): [string, string][] =>
@@ -248,6 +248,19 @@ describe('browser storage', () => {
     expect(choicesToShow('copies.1', ['a', 'b', 'c'])).toEqual(['c', 'a', 'b']);
     expect(puzzlesLeftIn('figure-8')).toBe(4);
     expect(neededFor('stale-leader-at-follower')).toBe(2);
+  });
+
+  test('restores the columns that a teacher chose for a list with these headings', async () => {
+    comesBack('teacher-columns-1.10');
+    const { confirmedColumns, setRoster } = await import('../../../src/teach/submissions/roster-state');
+
+    setRoster(
+      "Another class\nS.No,Roll No,Name of the Student,Father's Name,Batch\n1,7001,Ann Lee,Al Lee,A1",
+    );
+    expect(confirmedColumns.value).toEqual({ header: 1, columns: [1, 2] });
+
+    setRoster('S.No,Name of the Student,Roll No\n1,Ann Lee,7001');
+    expect(confirmedColumns.value).toBeUndefined();
   });
 
   test('restores test files', async () => {
