@@ -7,12 +7,19 @@
 //! A session is opened by a command and named by the index of that entry, so its name is unique. Sessions are
 //! part of the state machine: every replica opens, serves and expires them from the log alone. If too many
 //! are open, the least recently used one expires.
+//!
+//! After a restore from a backup, or a fresh start, the log gives the same names again, so a client from before can
+//! share a session with a new one. Real clients therefore start their numbers at a random place above 2³². Their
+//! commands are then never taken for each other's, and the client with the lower numbers learns that its session has expired.
 
 use crate::raft::LogIndex;
 
 use super::command::{Mark, Sequence};
 use super::op::{BadCommand, Reader, write_text};
 use super::store::Answer;
+
+/// Real clients choose their first number from here on. Simulated clients count from 1, and never get this far.
+const LEAST_RANDOM_SEQUENCE: Sequence = Sequence(1 << 32);
 
 /// One client's session.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +49,7 @@ pub enum Lookup {
     New,
     /// It was executed before, with this answer.
     Duplicate(Answer),
-    /// Its session is no longer open, so nobody knows whether it was executed.
+    /// Its session is no longer open, or may be another client's, so nobody knows whether it was executed.
     Expired,
 }
 
@@ -85,9 +92,11 @@ impl Sessions {
 
         match session.find_answer(mark.sequence) {
             Ok(position) => Lookup::Duplicate(session.answers[position].1.clone()),
+            Err(_) if mark.sequence >= session.unanswered => Lookup::New,
+            // The command may be from another client that shares the session, and would believe an "ok".
+            Err(_) if session.unanswered >= LEAST_RANDOM_SEQUENCE => Lookup::Expired,
             // A late copy of a command whose answer we have dropped. The client will ignore whatever we answer.
-            Err(_) if mark.sequence < session.unanswered => Lookup::Duplicate(Answer::Ok(None)),
-            Err(_) => Lookup::New,
+            Err(_) => Lookup::Duplicate(Answer::Ok(None)),
         }
     }
 
@@ -242,6 +251,17 @@ mod tests {
             matches!(sessions.look_up(LogIndex(5), mark(1, 1, 1)), Lookup::Duplicate(_)),
             "it was applied"
         );
+    }
+
+    #[test]
+    fn a_client_with_lower_numbers_learns_that_another_has_its_session() {
+        let (low, high) = (LEAST_RANDOM_SEQUENCE.0, 1 << 40);
+        let mut sessions = open(1, 4);
+        assert_eq!(sessions.look_up(LogIndex(2), mark(1, high, high)), Lookup::New);
+        sessions.save_answer(mark(1, high, high), Answer::Fail);
+
+        assert_eq!(sessions.look_up(LogIndex(3), mark(1, low, low)), Lookup::Expired);
+        assert_eq!(sessions.look_up(LogIndex(4), mark(1, high, high)), Lookup::Duplicate(Answer::Fail));
     }
 
     #[test]

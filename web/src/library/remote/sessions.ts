@@ -2,12 +2,21 @@
 import type { Mark } from '../../engine/wire';
 import type { Ending, Requests } from './requests';
 
-/** Each attempt that reaches a leader opens a session. After more than these, the first may have expired already. */
+/** An attempt that reaches a new leader opens another session. After more than these, the first may have expired already. */
 const MAX_HARMLESS_ATTEMPTS = 4;
+
+/**
+ * A random number from 2³² to about 2⁵². After a restore from a backup, the store can give two clients the same session.
+ * It tells their writes apart by such numbers: see `crate/raft/src/kv/sessions.rs`.
+ */
+function randomSequence(): number {
+  const [high = 0, low = 0] = crypto.getRandomValues(new Uint32Array(2));
+  return (1 + (high % 2 ** 20)) * 2 ** 32 + low;
+}
 
 export class Session {
   readonly #id: number;
-  #last = 0;
+  #last = randomSequence();
   /** The writes that may still be sent. A set keeps its order, so the first is the lowest. */
   readonly #unanswered = new Set<number>();
 
