@@ -30,7 +30,7 @@ export interface ReplicaOptions {
      * other, and go on while a machine sleeps. Otherwise a get may miss what another leader has committed.
      */
     raft?: Partial<RaftSettings>;
-    /** How many client sessions are kept open; 64 by default. */
+    /** How many client sessions are kept open; by default as many as `durable` or `join` says, or else 64. */
     sessions_kept?: number;
     /** The source of its timeouts; a fresh one by default. */
     seed?: number;
@@ -47,6 +47,8 @@ export interface ReplicaOptions {
 export interface Invitation {
     term: number;
     index: number;
+    /** The cluster's `sessions_kept`. It is missing if that is 64, and in the invitations of release 1.9 and earlier. */
+    sessions_kept?: number;
 }
 
 /** The replicas that take part in a cluster. */
@@ -145,7 +147,8 @@ impl Replica {
         request.round = (Term(term as u64), Round(round as u64));
 
         let (output, invitation) = self.0.request_invitation(&mut request, now);
-        Ok((output, invitation, request.round).serialize(&Serializer::json_compatible())?)
+        let join = invitation.map(|invitation| self.0.join_option(invitation));
+        Ok((output, join, request.round).serialize(&Serializer::json_compatible())?)
     }
 
     /// An invitation for a replica that is not a member, if this replica leads and is ready for a membership change.
@@ -153,7 +156,8 @@ impl Replica {
     pub fn invite(&self, id: &str) -> Result<JsValue, JsValue> {
         #[expect(deprecated, reason = "the module keeps its released call")]
         let invitation = self.0.invite(id).map_err(refusal)?;
-        Ok(invitation.serialize(&Serializer::json_compatible())?)
+        let join = invitation.map(|invitation| self.0.join_option(invitation));
+        Ok(join.serialize(&Serializer::json_compatible())?)
     }
 
     /// The committed voters, if this replica leads and is ready for a membership change.

@@ -182,6 +182,8 @@ export interface Write {
   write: number;
   /** This write replaces all earlier ones. */
   whole?: true;
+  /** The replica's option. Its first write has this key, and so does every `whole` one. */
+  sessions_kept?: number;
   term?: number;
   votedFor?: Address | null;
   /** The log from this index on is now `entries`. */

@@ -140,3 +140,39 @@ test('a request must be an InvitationRequest for a known replica', () => {
 test.each([null, true])('join: %s is refused, so that it cannot create a cluster by mistake', (join) => {
   expect(() => new Replica({ id: FOUNDER, peers: OTHERS, join: join as never }, 0)).toThrow('an invitation');
 });
+
+/** Removes the founder from a cluster with these options, and returns its invitation. */
+function inviteFounder(options: Partial<Library.ReplicaOptions>) {
+  const cluster = new Cluster();
+  for (const id of IDS) cluster.start(id, options);
+  cluster.call(FOUNDER, (replica, now) => replica.tick(now));
+  cluster.call(FOUNDER, (replica, now) => replica.configure({ voters: OTHERS }, now));
+
+  const [leaderId] = [...cluster.replicas].find(([, replica]) => replica.status().role === 'leader')!;
+  const request = new InvitationRequest(FOUNDER);
+  const join = cluster.requestInvitation(leaderId, request) ?? cluster.requestInvitation(leaderId, request)!;
+
+  function sessionsKept(options: Partial<Library.ReplicaOptions>) {
+    cluster.start(FOUNDER, options);
+    return cluster.replicas.get(FOUNDER)!.durable().sessions_kept;
+  }
+  return { join, sessionsKept };
+}
+
+test('a replica that joins keeps as many sessions as its cluster, and refuses another number', () => {
+  const { join, sessionsKept } = inviteFounder({ sessions_kept: 200 });
+  expect([sessionsKept({ join }), sessionsKept({ join, sessions_kept: 200 })]).toEqual([200, 200]);
+
+  expect(() => sessionsKept({ join, sessions_kept: 64 })).toThrow('expected 200, as the invitation says');
+  expect(() => sessionsKept({ join, durable: [{ write: 1, sessions_kept: 64 }] })).toThrow('expected 64');
+
+  // Release 1.9 wrote only these two keys.
+  const older = { term: join.term, index: join.index };
+  expect(sessionsKept({ join: older, sessions_kept: 200 })).toBe(200);
+});
+
+test('with the default number of sessions, an invitation has only the keys that release 1.9 accepts', () => {
+  const { join, sessionsKept } = inviteFounder({});
+  expect(Object.keys(join)).toEqual(['term', 'index']);
+  expect(sessionsKept({ join })).toBe(64);
+});

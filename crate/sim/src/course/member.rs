@@ -8,7 +8,7 @@
 
 use serde::Serialize;
 
-use crate::kv::DecodeCache;
+use crate::kv::{DecodeCache, Op};
 use crate::raft::{
     self, Invitation, InvitationRequest, LogIndex, Micros, Node, Payload, Role, Roster, Rules, Term,
 };
@@ -50,11 +50,29 @@ pub struct Member {
     /// Whether one of the writes so far has `sessions_kept`.
     has_stored_sessions_kept: bool,
     /// The clients waiting for an answer, oldest first.
-    askers: Vec<(RequestId, Asker)>,
+    askers: Vec<Waiting>,
     last_request: RequestId,
     unanswered: Unanswered,
     writes: Vec<Written>,
     records: Vec<Record>,
+}
+
+#[derive(Debug)]
+struct Waiting {
+    request: RequestId,
+    asker: Asker,
+    /// The term in which this replica led when it got a request for a session.
+    opens_session_in: Option<Term>,
+}
+
+/// The option `join` for another replica.
+#[derive(Debug, Serialize)]
+pub struct Join {
+    term: Term,
+    index: LogIndex,
+    /// Left out if it is the default, because release 1.9 refuses this key.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    sessions_kept: Option<usize>,
 }
 
 /// What the host of a replica has to do.
@@ -99,8 +117,9 @@ struct Options {
     book: AddressBook,
     blueprint: Blueprint,
     durable: Durable,
-    /// The option `sessions_kept`, and its value in the writes.
+    /// The option `sessions_kept`, and its values in the invitation and in the writes.
     given_sessions_kept: Option<usize>,
+    invited_sessions_kept: Option<usize>,
     stored_sessions_kept: Option<usize>,
     invitation: Option<Invitation>,
 }
@@ -110,10 +129,11 @@ impl Member {
     /// scenario), `sessions_kept`, `seed`, `join` and `durable` (all writes persisted so far). The `seed` argument is
     /// the default for that option; it should differ on every restart.
     ///
-    /// The writes record `sessions_kept`. A restart takes it from there, and refuses another value.
+    /// The writes record `sessions_kept`. A restart takes it from there, and a replica that joins takes it from `join`.
+    /// Both refuse another value.
     ///
     /// Without `durable` and `join`, the member creates a cluster. That is unsafe for a replica that has been a member
-    /// before. Such a replica needs `join`: the `term` and `index` from [`Member::request_invitation`], on every start.
+    /// before. Such a replica needs `join` from [`Member::join_option`], on every start.
     ///
     /// # Errors
     /// What is wrong with the options, and where.
@@ -136,6 +156,7 @@ impl Member {
             mut blueprint,
             mut durable,
             given_sessions_kept,
+            invited_sessions_kept,
             mut stored_sessions_kept,
             invitation,
         } = Options::read(Item::root(&json, "options"), seed)?;
@@ -146,7 +167,8 @@ impl Member {
             })?;
             stored_sessions_kept = in_write.or(stored_sessions_kept);
         }
-        blueprint.sessions_kept = choose_sessions_kept(given_sessions_kept, stored_sessions_kept)?;
+        blueprint.sessions_kept =
+            choose_sessions_kept(given_sessions_kept, invited_sessions_kept, stored_sessions_kept)?;
 
         let last_write = durable.last_write;
         let disk = Disk::holding(durable.hard_state, durable.log);
@@ -213,11 +235,20 @@ impl Member {
     }
 
     fn ask(&mut self, Request { asker, leader, op, mark, way }: Request) {
+        // A retry waits for the first attempt's answer, because each further session could make another client's expire.
+        // An attempt from an earlier term does not count, since its entry may never be committed.
+        let leader_term = self.replica.node().filter(|node| node.role() == Role::Leader).map(Node::term);
+        let opens_session_in = leader_term.filter(|_| matches!(op, Op::OpenSession { .. }));
+        let is_same = |other: &Waiting| other.opens_session_in == opens_session_in && other.asker == asker;
+        if opens_session_in.is_some() && self.askers.iter().any(is_same) {
+            return;
+        }
+
         let id = RequestId(self.last_request.0 + 1);
         self.last_request = id;
         // The replica only needs to tell clients apart, and the course's clients differ in these digits.
         let client = ClientId((asker.client.0 % 128) as u8);
-        self.askers.push((id, asker));
+        self.askers.push(Waiting { request: id, asker, opens_session_in });
         let asked = (op.into(), mark, way);
         self.work(|replica, around| replica.receive_request(client, leader, id, asked, around));
     }
@@ -318,6 +349,14 @@ impl Member {
         (self.output(taken), invitation)
     }
 
+    /// Adds to an invitation what else the new replica must know about this cluster.
+    #[must_use]
+    pub fn join_option(&self, invitation: Invitation) -> Join {
+        let sessions_kept =
+            Some(self.blueprint.sessions_kept).filter(|&kept| kept != default_sessions_kept());
+        Join { term: invitation.term, index: invitation.index, sessions_kept }
+    }
+
     /// An invitation without the confirmation that this replica still leads: see [`Node::invite`].
     ///
     /// # Errors
@@ -415,8 +454,8 @@ impl Member {
                 Some(wire::raft_message(&self.book, to, leader, &message))
             }
             (Body::Answer { id, reply, .. }, _) => {
-                let index = self.askers.binary_search_by_key(&id, |&(id, _)| id).ok()?;
-                let (_, asker) = self.askers.remove(index);
+                let index = self.askers.binary_search_by_key(&id, |waiting| waiting.request).ok()?;
+                let Waiting { asker, .. } = self.askers.remove(index);
                 Some(wire::answer(&self.book, &asker, leader, &reply))
             }
             _ => None,
@@ -427,7 +466,7 @@ impl Member {
     fn forget_unheard(&mut self) {
         if self.askers.len() > self.replica.unanswered().count() {
             let waiting: std::collections::BTreeSet<_> = self.replica.unanswered().collect();
-            self.askers.retain(|(id, _)| waiting.contains(id));
+            self.askers.retain(|asker| waiting.contains(&asker.request));
         }
     }
 }
@@ -452,34 +491,57 @@ impl Options {
             }
         }
 
-        let invitation = object.get("join").map(read_invitation).transpose()?;
+        let join = object.get("join").map(read_join).transpose()?;
+        let invitation = join.as_ref().map(|join| Invitation::new(join.term, join.index));
+        let invited_sessions_kept = join.and_then(|join| join.sessions_kept);
+
         object.finish()?;
-        Ok(Self { book, blueprint, durable, given_sessions_kept, stored_sessions_kept, invitation })
+        Ok(Self {
+            book,
+            blueprint,
+            durable,
+            given_sessions_kept,
+            invited_sessions_kept,
+            stored_sessions_kept,
+            invitation,
+        })
     }
+}
+
+fn default_sessions_kept() -> usize {
+    Scenario::default().asking.sessions_kept
 }
 
 /// The limit decides which writes of clients fail. Applying the log under another one would change their results.
-fn choose_sessions_kept(given: Option<usize>, stored: Option<usize>) -> Result<usize, BadInput> {
-    if let (Some(given), Some(stored)) = (given, stored)
-        && given != stored
-    {
-        let message = format!(
-            "{given} is not allowed: expected {stored}, with which this replica's log was written. \
-             Another value could change acknowledged writes"
-        );
-        return Err(BadInput::new("options.sessions_kept".into(), message));
+fn choose_sessions_kept(
+    given: Option<usize>,
+    invited: Option<usize>,
+    stored: Option<usize>,
+) -> Result<usize, BadInput> {
+    let chosen = stored.or(invited).or(given).unwrap_or_else(default_sessions_kept);
+    let source =
+        if stored.is_some() { "with which this replica's log was written" } else { "as the invitation says" };
+
+    for (place, value) in [("options.join.sessions_kept", invited), ("options.sessions_kept", given)] {
+        if let Some(value) = value.filter(|&value| value != chosen) {
+            let message = format!(
+                "{value} is not allowed: expected {chosen}, {source}. Another value could change acknowledged writes"
+            );
+            return Err(BadInput::new(place.into(), message));
+        }
     }
-    Ok(stored.or(given).unwrap_or(Scenario::default().asking.sessions_kept))
+    Ok(chosen)
 }
 
-fn read_invitation(item: Item<'_>) -> Result<Invitation, BadInput> {
+fn read_join(item: Item<'_>) -> Result<Join, BadInput> {
     let mut object =
         item.object().map_err(|_| item.refused("an invitation from the leader's requestInvitation()"))?;
     let term = Term(object.need("term")?.whole(1, GREATEST_INTEGER)?);
     let index = LogIndex(object.need("index")?.whole(1, GREATEST_INTEGER)?);
+    let sessions_kept = object.read("sessions_kept", scenario::sessions_kept)?;
 
     object.finish()?;
-    Ok(Invitation::new(term, index))
+    Ok(Join { term, index, sessions_kept })
 }
 
 fn founders(list: Item<'_>, book: &AddressBook) -> Result<raft::NodeSet, BadInput> {
