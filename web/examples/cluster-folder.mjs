@@ -37,8 +37,11 @@ const MAX_CLAIM_DELAY_MS = 100;
 /** The locks and claims that this process has written. A restarted container gives it the ID of its predecessor. */
 const ownFiles = new Set();
 
-/** Creates the cluster's files, or migrates those of earlier releases. Continues if that was interrupted. Returns the cluster's ID. */
-export function prepareFiles(folder) {
+/**
+ * Creates the cluster's files, or migrates those of earlier releases. Continues if that was interrupted. Returns the
+ * cluster's ID. Only a new cluster gets `sessions_kept`.
+ */
+export function prepareFiles(folder, sessions_kept) {
   const files = REPLICAS.map((replica) => inspect(folder, replica));
   const isCreated = fs.existsSync(join(folder, CREATED));
   const isNew = !isCreated && files.every(({ isUnused }) => isUnused);
@@ -62,7 +65,7 @@ export function prepareFiles(folder) {
     return cluster;
   }
 
-  if (isNew) for (const { file, replica } of files) createState(file, { cluster, replica });
+  if (isNew) for (const { file, replica } of files) createState(file, { cluster, replica, sessions_kept });
   for (const { file, replica } of oldFiles) migrateState(file, { cluster, replica });
 
   // As long as one file has no header, someone may still put back its intact version of release 1.1.0.
@@ -72,6 +75,13 @@ export function prepareFiles(folder) {
     syncFolder(dirname(folder));
   }
   return cluster;
+}
+
+/** How many sessions the cluster keeps. Files of release 1.9 and earlier do not say, and have the library's default. */
+export function sessionsKeptIn(folder) {
+  const headers = REPLICAS.map((replica) => inspect(folder, replica).header);
+  const numbers = headers.map((header) => header?.sessions_kept ?? header?.join?.sessions_kept);
+  return numbers.find((number) => number !== undefined) ?? 64;
 }
 
 /** If all files agree with each other, the folder's ID may be what is wrong. Only the user can know which to trust. */
@@ -174,13 +184,14 @@ export function replaceFile(folder, owner) {
 }
 
 /**
- * Two clusters that wrote to the same files would destroy each other's logs.
+ * Two clusters that wrote to the same files would destroy each other's logs. Returns the function that unlocks the folder.
  *
  * A killed cluster leaves its lock behind, and checking and replacing that lock are two steps. So each start first writes
  * a claim with a name of its own, and goes on only if it sees no other. Of two starts, at least one sees the other's.
  */
 export function lockFolder(folder) {
-  const lock = join(folder, LOCK);
+  // This process must recognize its own lock under any name of the folder.
+  const lock = join(fs.realpathSync(folder), LOCK);
   const claim = `${lock}.${process.pid}-${randomBytes(8).toString('hex')}`;
   const inUse = (file) => new Error(`Another cluster is using it. If that is not so, delete ${file}.`);
 
@@ -190,14 +201,12 @@ export function lockFolder(folder) {
       fs.writeFileSync(claim, String(process.pid));
 
       // A claim turns into the lock, so we must look at the claims first.
-      const rival = liveClaims(folder).find((other) => other !== claim);
+      const rival = liveClaims(dirname(lock)).find((other) => other !== claim);
       if (isHeld(lock, Number(readIfPresent(lock)))) throw inUse(lock);
 
       if (rival === undefined) {
         fs.renameSync(claim, lock);
-        ownFiles.add(lock);
-        process.on('exit', () => fs.rmSync(lock, { force: true }));
-        return;
+        return holdUntilExit(lock);
       }
       if (attempt === CLAIM_ATTEMPTS) throw inUse(rival);
     } finally {
@@ -207,6 +216,18 @@ export function lockFolder(folder) {
     // Both starts may have withdrawn. As in an election, a random delay lets one of them win next time.
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, randomInt(MAX_CLAIM_DELAY_MS));
   }
+}
+
+function holdUntilExit(lock) {
+  function unlock() {
+    process.off('exit', unlock);
+    ownFiles.delete(lock);
+    fs.rmSync(lock, { force: true });
+  }
+
+  ownFiles.add(lock);
+  process.on('exit', unlock);
+  return unlock;
 }
 
 /** The claims of running processes. Removes the others, which is safe because their names are never used again. */

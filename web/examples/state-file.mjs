@@ -41,8 +41,9 @@ export class DamagedFile extends Error {}
 const hashOf = (data) => createHash('sha256').update(data);
 const checksumOf = (hash) => hash.copy().digest('hex').slice(0, 16);
 
-function encodeHeader({ cluster, replica, join }, length, checksum) {
-  const fields = { format: FORMAT, cluster, replica, join, length, checksum };
+/** A replica stores `sessions_kept` only with its first write, so until then it needs the header's. */
+function encodeHeader({ cluster, replica, sessions_kept, join }, length, checksum) {
+  const fields = { format: FORMAT, cluster, replica, sessions_kept, join, length, checksum };
   const headerChecksum = checksumOf(hashOf(JSON.stringify(fields)));
 
   const text = JSON.stringify({ ...fields, headerChecksum });
@@ -128,8 +129,8 @@ export function openState(file, owner) {
 }
 
 /**
- * Opens the file of `owner`, which has the IDs `replica` and `cluster`. Returns the options `kept`, `keep`, `size` and
- * `join` for `host`. Throws a `DamagedFile`, and changes nothing, if the replica must not start from this file.
+ * Opens the file of `owner`, which has the IDs `replica` and `cluster`. Returns the options `kept`, `keep`, `size`,
+ * `sessions_kept` and `join` for `host`. Throws a `DamagedFile`, and changes nothing, if the replica must not start from this file.
  */
 export function streamState(file, owner = {}) {
   // A cluster prepares its replicas' files. A replica that runs by itself cannot tell a lost file from a first start.
@@ -167,7 +168,7 @@ export function streamState(file, owner = {}) {
   const kept = {
     [Symbol.iterator]: () => parseWrites(file, splitLines(readChunks(file, HEADER_BYTES, length))),
   };
-  return { kept, keep, size: () => length, join: header.join };
+  return { kept, keep, size: () => length, sessions_kept: header.sessions_kept, join: header.join };
 }
 
 /** The bytes where a header belongs. */

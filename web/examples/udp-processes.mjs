@@ -6,7 +6,15 @@ import { randomUUID } from 'node:crypto';
 import { EventEmitter, once } from 'node:events';
 import { mkdirSync } from 'node:fs';
 import { RemoteClient } from '../dist/raft-playground.mjs';
-import { REPLICAS, fileOf, lockFolder, nameOf, prepareFiles, replaceFile } from './cluster-folder.mjs';
+import {
+  REPLICAS,
+  fileOf,
+  lockFolder,
+  nameOf,
+  prepareFiles,
+  replaceFile,
+  sessionsKeptIn,
+} from './cluster-folder.mjs';
 import { reasonOf } from './state-file.mjs';
 import { Relay } from './udp-relay.mjs';
 
@@ -17,7 +25,15 @@ const RAFT = {
   snapshot_chunk: 32_768,
   // A get then needs no write to the disk, and is still linearizable (dissertation §6.4).
   reads: 'read_index',
+  // A replica that was paused or cut off then cannot depose a healthy leader (dissertation §9.6).
+  pre_vote: true,
+  check_quorum: true,
 };
+
+/** The most that a replica allows. With more writing clients than sessions, writes fail. */
+const MAX_SESSIONS = 1000;
+const MAX_PORT = 65_535;
+
 const ANSWER_TIMEOUT_MS = 500;
 
 /** How often to wait for an answer before giving up: about a minute. */
@@ -31,21 +47,25 @@ export function showUserError(error) {
   console.log(error.message);
 }
 
-/** Starts the replicas, with their files in `folder`. Call `stop` when you are done. */
-export async function startProcesses(folder) {
-  const id = usingFolder(folder, () => {
+/**
+ * Starts the replicas, with their files in `folder`. Call `stop` when you are done.
+ *
+ * With `port`, clients in other processes can connect. `sessions_kept` is for a new folder, and can never change.
+ */
+export async function startProcesses(folder, { port, sessions_kept, ...others } = {}) {
+  const [unknown] = Object.keys(others);
+  if (unknown !== undefined) throw new UserError(`There is no option ${unknown}. Use port or sessions_kept.`);
+  checkNumber('The port', port, 0, MAX_PORT);
+  checkNumber('The number of sessions', sessions_kept, 1, MAX_SESSIONS);
+
+  const unlock = usingFolder(folder, () => {
     mkdirSync(folder, { recursive: true });
-    lockFolder(folder);
-    return prepareFiles(folder);
+    return lockFolder(folder);
   });
 
-  const relay = new Relay();
-  await relay.listen();
-
-  const processes = new Processes(folder, id, relay);
+  const processes = new Processes(folder, unlock);
   try {
-    await processes.startAll(REPLICAS).catch(showUserError);
-    if (!processes.hasMajority()) throw new UserError('The cluster cannot run with fewer than two replicas.');
+    await processes.open({ port, sessions_kept });
   } catch (error) {
     await processes.stop();
     throw error;
@@ -53,10 +73,24 @@ export async function startProcesses(folder) {
   return processes;
 }
 
+function checkNumber(what, value, least, most) {
+  if (value === undefined || (Number.isInteger(value) && value >= least && value <= most)) return;
+  throw new UserError(`${what} must be a whole number from ${least} to ${most}.`);
+}
+
+/** A replica's ID, from its ID or its name, such as S1. */
+export function replicaNamed(name) {
+  const id = REPLICAS.find((id) => id === name || nameOf(id) === String(name).toUpperCase());
+  if (id === undefined) throw new UserError(`There is no replica ${name}. Choose S1, S2 or S3.`);
+  return id;
+}
+
 /** The replicas' processes. Emits `leader`, and `answer REQUEST` for a membership change. */
 class Processes extends EventEmitter {
-  relay;
+  relay = new Relay();
   #folder;
+  #unlock;
+  #stopped;
   /** The ID in the headers of this cluster's files. */
   #id;
   /** The replicas that have refused to start from their files. */
@@ -67,21 +101,50 @@ class Processes extends EventEmitter {
   #leader = { id: undefined, term: 0 };
   #clients = new Map();
 
-  constructor(folder, id, relay) {
+  constructor(folder, unlock) {
     super();
     this.#folder = folder;
-    this.#id = id;
-    this.relay = relay;
-    relay.on('message', (message) => this.#notice(message));
+    this.#unlock = unlock;
+    this.relay.on('message', (message) => this.#notice(message));
+  }
+
+  async open({ port, sessions_kept }) {
+    await this.relay.listen();
+    try {
+      if (port !== undefined) await this.relay.listenForClients(port);
+    } catch (error) {
+      const reason = error.code === 'EADDRINUSE' ? 'another program is using it.' : error.message;
+      throw new UserError(`Cannot use port ${port}: ${reason}`);
+    }
+
+    const folder = this.#folder;
+    this.#id = usingFolder(folder, () => prepareFiles(folder, sessions_kept ?? MAX_SESSIONS));
+    if (sessions_kept !== undefined && sessions_kept !== sessionsKeptIn(folder)) {
+      throw new UserError(
+        `The cluster in ${folder} keeps ${sessionsKeptIn(folder)} sessions, and that can never change. ` +
+          'Leave out the number, or choose a new folder.',
+      );
+    }
+
+    await this.startAll(REPLICAS).catch(showUserError);
+    if (!this.hasMajority()) throw new UserError('The cluster cannot run with fewer than two replicas.');
+  }
+
+  /** The port for clients in other processes; `undefined` if there is none. */
+  get port() {
+    return this.relay.clientPort;
   }
 
   #notice(message) {
     this.#clients.get(message.dst)?.receive(message);
 
-    if (message.type === 'AppendEntries' && message.term >= this.#leader.term) {
+    if (message.type === 'AppendEntries' && message.term >= this.#leader.term && this.hasMajority()) {
       this.#leader = { id: message.src, term: message.term };
       this.emit('leader');
     }
+
+    // A leader that has lost its quorum steps down without a message, and then tries to be elected again.
+    if (message.type === 'PreVote' && message.src === this.#leader.id) this.#leader.id = undefined;
   }
 
   /** The client with this ID, such as 00C1. The first call creates it. */
@@ -91,7 +154,10 @@ class Processes extends EventEmitter {
   }
 
   /** Starts a replica from its file, and waits until it is ready or has failed. */
-  async start(id) {
+  async start(name) {
+    const id = replicaNamed(name);
+    if (this.#stopped) throw new UserError('The cluster has stopped. Call startProcesses again.');
+
     // Two processes must never write to one file.
     if (this.isRunning(id)) return;
 
@@ -104,6 +170,8 @@ class Processes extends EventEmitter {
         RAFT: JSON.stringify(RAFT),
         RAFT_CLUSTER: this.#id,
       },
+      // Node would pass on this program's options, such as --inspect with its port.
+      execArgv: [],
       stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
     });
 
@@ -119,6 +187,9 @@ class Processes extends EventEmitter {
       this.relay.remove(id);
       this.#running.delete(id);
       if (this.#leader.id === id) this.#leader.id = undefined;
+
+      // The term is forgotten too, because the replicas may restart from a backup with an earlier one.
+      if (!this.hasMajority()) this.#leader = { id: undefined, term: 0 };
     });
     this.#running.set(id, { child, exited });
     this.relay.add(id);
@@ -149,7 +220,8 @@ class Processes extends EventEmitter {
   }
 
   /** Removes a replica, gives it an empty file, and adds it again. Returns the new name of its old file. */
-  async replace(id) {
+  async replace(name) {
+    const id = replicaNamed(name);
     const others = REPLICAS.filter((other) => other !== id);
     if (!others.every((other) => this.isRunning(other))) {
       throw new UserError(
@@ -185,31 +257,40 @@ class Processes extends EventEmitter {
   }
 
   /** Kills a replica without warning, so that only its file remains. */
-  async kill(id) {
-    const replica = this.#running.get(id);
+  async kill(name) {
+    const replica = this.#processOf(name);
     replica?.child.kill('SIGKILL');
     await replica?.exited;
   }
 
+  /** Kills all replicas, and unlocks the folder. A second call does nothing. */
   async stop() {
-    await Promise.all(REPLICAS.map((id) => this.kill(id)));
-    this.relay.close();
+    this.#stopped ??= Promise.all(REPLICAS.map((id) => this.kill(id))).then(() => {
+      this.relay.close();
+      this.#unlock();
+    });
+    await this.#stopped;
   }
 
-  isRunning(id) {
-    return this.#running.has(id);
+  /** `undefined` is allowed, because that is what `leader` returns if there is none. */
+  #processOf(name) {
+    return name === undefined ? undefined : this.#running.get(replicaNamed(name));
+  }
+
+  isRunning(name) {
+    return this.#processOf(name) !== undefined;
   }
 
   /** The ID of a replica's process, to send it a signal; `undefined` if it is down. */
-  pidOf(id) {
-    return this.#running.get(id)?.child.pid;
+  pidOf(name) {
+    return this.#processOf(name)?.child.pid;
   }
 
   hasMajority() {
     return this.#running.size > REPLICAS.length / 2;
   }
 
-  /** The leader's ID. Waits for an election, unless too few replicas are running for one. */
+  /** The leader's ID. Waits for an election. Returns `undefined` if too few replicas are running for one. */
   async leader() {
     for (let attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
       if (this.#leader.id !== undefined || !this.hasMajority()) break;
@@ -218,7 +299,8 @@ class Processes extends EventEmitter {
     return this.#leader.id;
   }
 
-  describe(id) {
+  describe(name) {
+    const id = replicaNamed(name);
     const replica = this.#running.get(id);
     if (this.#damaged.has(id)) return `${nameOf(id)} is down, and its file is unusable`;
     if (replica === undefined) return `${nameOf(id)} is down`;

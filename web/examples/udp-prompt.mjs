@@ -3,7 +3,7 @@
 import { createInterface } from 'node:readline';
 import { Refused, Unavailable } from '../dist/raft-playground.mjs';
 import { REPLICAS, nameOf } from './cluster-folder.mjs';
-import { UserError, showUserError } from './udp-processes.mjs';
+import { UserError, replicaNamed, showUserError } from './udp-processes.mjs';
 
 const CLIENT = '00C1';
 const OPTIONS = { timeout_ms: 60_000 };
@@ -61,12 +61,6 @@ function explain(name, error, answer) {
   const reason = error.cause?.message ?? answer?.error ?? 'No answer from a leader.';
   const mayTakeEffect = name !== 'get' && error.outcome === 'unknown';
   return mayTakeEffect ? `${reason} The ${name} may still take effect later.` : reason;
-}
-
-function replicaNamed(name) {
-  const id = REPLICAS.find((id) => nameOf(id) === name.toUpperCase());
-  if (id === undefined) throw new UserError(`There is no replica ${name}. Choose S1, S2 or S3.`);
-  return id;
 }
 
 /** The old value is one word, or a quoted text as `get` prints it. The new value is the rest of the line. */

@@ -1,25 +1,48 @@
-// Passes datagrams between the replicas, and to and from the clients in this process. So a restarted replica can use any
-// free port, and nobody else has to learn it.
+// Passes datagrams between the replicas, and to and from the clients. So a restarted replica can use any free port,
+// and nobody else has to learn it.
 
 import { createSocket } from 'node:dgram';
 import { EventEmitter, once } from 'node:events';
 import { promisify } from 'node:util';
+import { REPLICAS } from './cluster-folder.mjs';
 
 export const LOOPBACK = '127.0.0.1';
 
-/** macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. */
-const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024 };
+/**
+ * macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. And a burst
+ * of requests must not fill the receive buffer, or the replicas' own messages are lost too.
+ */
+const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024, recvBufferSize: 2 * 1024 * 1024 };
+
+const ID = /^[\dA-F]{4}$/;
+const REQUEST_TYPES = ['get', 'put', 'delete', 'compare_and_set', 'open_session'];
 
 /** Emits `hello ID` when a replica is ready, and `message` for everything else that a replica sends. */
 export class Relay extends EventEmitter {
   #socket = createSocket(SOCKET_OPTIONS);
   /** The running replicas by ID. Each has a port once it has said hello. */
   #ports = new Map();
+  /** For the clients in other processes, if any may connect. */
+  #clientSocket;
+  /** Where each of those clients last sent from, by its ID. */
+  #clients = new Map();
 
   async listen() {
     this.#socket.on('message', (datagram, sender) => this.#receive(datagram, sender.port));
     this.#socket.bind(0, LOOPBACK);
     await once(this.#socket, 'listening');
+  }
+
+  /** Lets every program on this machine send requests to a port. With 0, the system chooses a free one. */
+  async listenForClients(port) {
+    this.#clientSocket = createSocket(SOCKET_OPTIONS);
+    this.#clientSocket.on('message', (datagram, sender) => this.#receiveRequest(datagram, sender));
+    this.#clientSocket.bind(port, LOOPBACK);
+    await once(this.#clientSocket, 'listening');
+  }
+
+  get clientPort() {
+    return this.#clientSocket?.address().port;
   }
 
   get port() {
@@ -40,12 +63,7 @@ export class Relay extends EventEmitter {
   }
 
   #receive(datagram, port) {
-    let message;
-    try {
-      message = JSON.parse(datagram.toString());
-    } catch {
-      return;
-    }
+    const message = parse(datagram);
     if (!this.#ports.has(message?.src)) return;
 
     // A replica's first message tells us its port. After that, we accept its messages only from there.
@@ -58,8 +76,22 @@ export class Relay extends EventEmitter {
 
     this.emit('message', message);
 
-    // Raft copes with lost messages.
-    this.send(message).catch(() => {});
+    // Raft and the clients cope with lost messages.
+    const client = this.#clients.get(message.dst);
+    if (client === undefined) this.send(message).catch(() => {});
+    else this.#clientSocket.send(datagram, client.port, client.address, () => {});
+  }
+
+  #receiveRequest(datagram, sender) {
+    const request = parse(datagram);
+
+    // A client must not speak for a replica, or get its messages.
+    const isFromClient =
+      typeof request?.src === 'string' && ID.test(request.src) && !REPLICAS.includes(request.src);
+    if (!isFromClient || !REQUEST_TYPES.includes(request.type)) return;
+
+    this.#clients.set(request.src, sender);
+    this.send(request).catch(() => {});
   }
 
   /** Sends a message to a replica. It is lost if the replica is down. Rejects if the socket refuses it. */
@@ -73,5 +105,14 @@ export class Relay extends EventEmitter {
 
   close() {
     this.#socket.close();
+    this.#clientSocket?.close();
+  }
+}
+
+function parse(datagram) {
+  try {
+    return JSON.parse(datagram.toString());
+  } catch {
+    return undefined;
   }
 }

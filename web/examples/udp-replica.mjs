@@ -16,8 +16,11 @@ export { openState };
 /** A datagram holds 65,507 bytes. A request must leave room for the fields of the AppendEntries that will carry it. */
 const MAX_REQUEST_BYTES = 64_000;
 
-/** macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. */
-const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024 };
+/**
+ * macOS refuses a datagram that is larger than the socket's send buffer, which has 9,216 bytes by default. And a burst
+ * of requests must not fill the receive buffer, or the replicas' own messages are lost too.
+ */
+const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024, recvBufferSize: 2 * 1024 * 1024 };
 
 /** A file is compacted once it has this size, and has also doubled since its last compaction. */
 const MIN_COMPACTION_BYTES = 1024 * 1024;
@@ -36,8 +39,9 @@ export const COURSE_SETTINGS = {
 
 /**
  * Runs a replica until `stop` is called. `kept` are the writes from before a restart; `keep` must make new writes
- * durable before it returns. If it throws, the replica stops and calls `failed`. `join` is the option of `Replica`.
- * With `size`, which returns the number of stored bytes, the replica compacts its log and gives `keep` a `whole` write.
+ * durable before it returns. If it throws, the replica stops and calls `failed`. `sessions_kept` and `join` are the
+ * options of `Replica`. With `size`, which returns the number of stored bytes, the replica compacts its log and gives
+ * `keep` a `whole` write.
  */
 export async function host({
   port,
@@ -47,34 +51,50 @@ export async function host({
   kept = [],
   keep = () => {},
   size,
+  sessions_kept,
   join,
   failed,
 }) {
-  const replica = new Replica({ id, peers, raft, durable: kept, join }, performance.now());
+  const replica = new Replica({ id, peers, raft, durable: kept, sessions_kept, join }, performance.now());
   const socket = createSocket(SOCKET_OPTIONS);
   let timer;
   let compactAtSize = MIN_COMPACTION_BYTES;
   let compactAtIndex;
 
-  // The writes must be durable before the messages leave.
-  function carryOut({ writes, messages, deadline, refused }) {
+  /** The outputs that wait for the next sync. */
+  let waiting = [];
+  let isStopped = false;
+
+  /** A sync takes far longer than a request, so all that arrive together share one. */
+  function carryOut(output) {
+    const { refused, deadline } = output;
     if (refused) console.error(`${id} refuses a message: ${refused.place}: ${refused.message}`);
 
+    if (waiting.length === 0) setImmediate(flush);
+    waiting.push(output);
+
+    clearTimeout(timer);
+    if (deadline !== null) timer = setTimeout(tick, Math.max(0, deadline - performance.now()));
+  }
+
+  // The writes must be durable before the messages leave.
+  function flush() {
+    if (isStopped) return;
+    const outputs = waiting;
+    waiting = [];
+
     try {
-      store(writes);
+      store(outputs.flatMap(({ writes }) => writes));
       compactIfDue();
     } catch (error) {
       // The replica's memory is now ahead of its disk, so it must not send anything again.
-      stop();
+      close();
       if (failed === undefined) throw error;
       failed(error);
       return;
     }
 
-    messages.forEach(send);
-
-    clearTimeout(timer);
-    if (deadline !== null) timer = setTimeout(tick, Math.max(0, deadline - performance.now()));
+    for (const { messages } of outputs) messages.forEach(send);
   }
 
   function store(writes) {
@@ -138,10 +158,20 @@ export async function host({
   function requestInvitation(request) {
     const output = replica.requestInvitation(request, performance.now());
     carryOut(output);
+
+    // The invitation leaves this process too.
+    flush();
     return output.invitation;
   }
 
   function stop() {
+    flush();
+    close();
+  }
+
+  function close() {
+    if (isStopped) return;
+    isStopped = true;
     clearTimeout(timer);
     socket.close();
   }

@@ -3,15 +3,23 @@ import fs from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { Invitation, Write } from '../../src/library/index';
+import { library } from './replica-network';
 
 interface Owner {
   cluster: string;
   replica: string;
 }
+interface State {
+  kept: Write[];
+  keep: (writes: unknown[]) => void;
+  sessions_kept: number;
+  join: Invitation;
+}
 interface StateFile {
   DamagedFile: new () => Error;
   createState: (file: string, owner: Owner, lines?: Buffer) => void;
-  openState: (file: string, owner: Owner) => { kept: unknown[]; keep: (writes: unknown[]) => void };
+  openState: (file: string, owner: Owner) => State;
 }
 interface ClusterFolder {
   REPLICAS: string[];
@@ -331,3 +339,18 @@ test.each(['writeFileSync', 'readdirSync', 'readFileSync', 'renameSync', 'rmSync
     expect(fs.readdirSync(top).sort()).toEqual(['raft-example.lock', 'state']);
   },
 );
+
+test('a folder of release 1.10 opens with its number of sessions, also where only the invitation has it', () => {
+  fs.cpSync('tests/stored/example-store-1.10', top, { recursive: true });
+  const cluster = prepareFiles(top);
+
+  for (const id of REPLICAS) {
+    const { kept, sessions_kept, join } = openState(fileOf(top, id), { cluster, replica: id });
+    const options = { id, peers: REPLICAS.filter((other) => other !== id), sessions_kept, join };
+
+    expect(JSON.stringify(new library.Replica({ ...options, durable: kept }, 0).durable())).toContain(
+      'Zürich',
+    );
+    expect(new library.Replica(options, 0).durable().sessions_kept).toBe(5);
+  }
+});

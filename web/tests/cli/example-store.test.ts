@@ -24,9 +24,15 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true }));
 
-function type(commands: string[], nodeOptions: string[] = []) {
-  const args = [...nodeOptions, join(folder, 'examples/udp-cluster.mjs'), folder];
-  return spawnSync(process.execPath, args, { input: `${commands.join('\n')}\nquit\n`, encoding: 'utf8' });
+/** Every process of the cluster first loads the file `preloaded`. */
+function type(commands: string[], { preloaded = '', args = [folder] } = {}) {
+  const env = { ...process.env, NODE_OPTIONS: preloaded && `--import=${pathToFileURL(preloaded).href}` };
+  const input = `${commands.join('\n')}\nquit\n`;
+  return spawnSync(process.execPath, [join(folder, 'examples/udp-cluster.mjs'), ...args], {
+    input,
+    env,
+    encoding: 'utf8',
+  });
 }
 
 test('a changed digit stops only its replica, which "replace" rebuilds', () => {
@@ -74,10 +80,12 @@ test('a put without a majority says that it may still take effect', () => {
   expect(stdout).toContain(`${noAnswer} The put may still take effect later.\n${noAnswer}\n`);
 });
 
-/** Runs a program from the examples' folder, which must end by itself, and returns what it prints. */
-function runExample(name: string): string {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [join('examples', name)], {
-    cwd: folder,
+/** Runs a program in the examples' folder, which must end by itself, and returns what it prints. */
+function runProgram(input: string): string {
+  // The replicas must not inherit this option, with which they could not start.
+  const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module'], {
+    cwd: join(folder, 'examples'),
+    input,
     encoding: 'utf8',
   });
   expect(status, stderr).toBe(0);
@@ -88,7 +96,7 @@ test('overlapping writes across a crash of the leader are all stored, and only o
   const program = `
     import { startProcesses } from './udp-processes.mjs';
 
-    const processes = await startProcesses('.');
+    const processes = await startProcesses('..');
     const client = processes.client('00C1');
     const options = { timeout_ms: 300_000 };
     const keys = Array.from({ length: 100 }, (_, nth) => String(nth));
@@ -107,24 +115,99 @@ test('overlapping writes across a crash of the leader are all stored, and only o
     await client.put(large, large, options).catch((error) => console.log(error.cause.code));
     await processes.stop();`;
 
-  writeFileSync(join(folder, 'examples/main.mjs'), program);
-  expect(runExample('main.mjs')).toBe('true false,true\nEMSGSIZE\n');
+  expect(runProgram(program)).toBe('true false,true\nEMSGSIZE\n');
 });
 
-test('the manual shows the counter, which counts the same in the simulation and on processes', () => {
-  const source = readFileSync('examples/counter.mjs', 'utf8')
+function expectInManual(example: string): void {
+  const source = readFileSync(`examples/${example}`, 'utf8')
     .replace('../dist/raft-playground.mjs', 'raft-playground')
     .replace("'./", "'raft-playground/examples/");
-  const manual = readFileSync('docs/remote-client.md', 'utf8');
-  expect(manual).toContain(source);
+  expect(readFileSync('docs/remote-client.md', 'utf8')).toContain(source);
+}
 
-  // A busy machine can outlast the default timeout, so the test makes the long timers longer.
-  const patient = `
-    const { setTimeout: original } = globalThis;
-    globalThis.setTimeout = (work, ms) => original(work, ms >= 10_000 ? 300_000 : ms);
-    await import('./counter.mjs');`;
-  writeFileSync(join(folder, 'examples/main.mjs'), patient);
-  expect(runExample('main.mjs')).toBe('Simulated: 20\nReal: 20\n');
+/** A busy machine can outlast the default timeout, so this code makes the long timers longer. */
+const PATIENCE = `
+  const { setTimeout: original } = globalThis;
+  globalThis.setTimeout = (work, ms) => original(work, ms >= 10_000 ? 300_000 : ms);`;
+
+test('the manual shows the counter, which counts the same in the simulation and on processes', () => {
+  expectInManual('counter.mjs');
+  expect(runProgram(`${PATIENCE} await import('./counter.mjs');`)).toBe('Simulated: 20\nReal: 20\n');
+});
+
+test('the manual shows a client in another process, and no client can speak for a replica', () => {
+  expectInManual('udp-client.mjs');
+  writeFileSync(join(folder, 'examples/patience.mjs'), PATIENCE);
+
+  const program = `
+    import { execFile } from 'node:child_process';
+    import { createSocket } from 'node:dgram';
+    import { promisify } from 'node:util';
+    import { startProcesses } from './udp-processes.mjs';
+
+    const processes = await startProcesses('..', { port: 0 });
+    let highestTerm = 0;
+    processes.relay.on('message', ({ term = 0 }) => (highestTerm = Math.max(highestTerm, term)));
+
+    const socket = createSocket('udp4');
+    const vote = { src: '0001', dst: '0002', leader: 'FFFF', type: 'RequestVoteResponse', term: 9000, voteGranted: false };
+    for (const text of ['{', 'null', JSON.stringify(vote)]) socket.send(text, processes.port, '127.0.0.1');
+
+    const args = ['--import=./patience.mjs', 'udp-client.mjs', processes.port];
+    const { stdout } = await promisify(execFile)(process.execPath, args);
+    console.log(stdout.trim(), highestTerm < 9000);
+
+    await startProcesses('other', { port: processes.port }).catch(({ message }) => console.log(message));
+    socket.close();
+    await processes.stop();`;
+  expect(runProgram(program)).toMatch(/^green true\nCannot use port \d+: another program is using it\.\n$/);
+});
+
+test('the calls on the processes take names, and a stopped cluster can start again', () => {
+  const program = `
+    import { startProcesses } from './udp-processes.mjs';
+
+    const options = { timeout_ms: 300_000 };
+    const first = await startProcesses('..');
+    await first.client('00C1').put('x', '1', options);
+    await first.kill('S9').catch(({ message }) => console.log(message));
+
+    const leader = await first.leader();
+    const followers = ['S1', 'S2', 'S3'].filter((name) => first.pidOf(name) !== first.pidOf(leader));
+    for (const name of followers) await first.kill(name);
+    console.log(await first.leader());
+
+    await first.start(followers[0]);
+    console.log(await first.client('00C1').get('x', options));
+    await first.stop();
+    await first.stop();
+
+    const second = await startProcesses('..');
+    console.log(await second.client('00C1').get('x', options));
+    await second.stop();`;
+  expect(runProgram(program)).toBe('There is no replica S9. Choose S1, S2 or S3.\nundefined\n1\n1\n');
+});
+
+test('a folder keeps the number of sessions with which it was created, also in a replaced file', () => {
+  const stored = (home: string) =>
+    ['S1', 'S2', 'S3'].map((name) => {
+      const writes = readFileSync(join(home, `${name}.jsonl`), 'utf8')
+        .split('\n')
+        .slice(1);
+      return /(?<="sessions_kept":)\d+/.exec(writes.join())?.[0];
+    });
+  const [usual, small] = [join(folder, 'usual'), join(folder, 'small')];
+
+  // The replacement needs S1 and S3, and the put needs the new S2. So all three have written.
+  type(['replace S2', 'kill S1', 'put x 1'], { args: [usual] });
+  expect(stored(usual)).toEqual(['1000', '1000', '1000']);
+
+  type([], { args: [small, '--sessions', '5'] });
+  type(['replace S2', 'kill S1', 'put x 1'], { args: [small] });
+  expect(stored(small)).toEqual(['5', '5', '5']);
+
+  const { stderr } = type([], { args: [folder, '--sessions', '1000'] });
+  expect(stderr).toContain('keeps 64 sessions, and that can never change');
 });
 
 test('the cluster runs with one missing file, but not with two', () => {
@@ -140,7 +223,6 @@ test('the cluster runs with one missing file, but not with two', () => {
 });
 
 test('a put on a full disk is not acknowledged, and harms no earlier one', () => {
-  // The replicas inherit this module from their launcher.
   const fullDisk = join(folder, 'full-disk.mjs');
   writeFileSync(
     fullDisk,
@@ -153,10 +235,7 @@ test('a put on a full disk is not acknowledged, and harms no earlier one', () =>
      };`,
   );
 
-  const { stdout, stderr } = type(
-    ['put gate too much', 'restart', 'get gate'],
-    ['--import', pathToFileURL(fullDisk).href],
-  );
+  const { stdout, stderr } = type(['put gate too much', 'restart', 'get gate'], { preloaded: fullDisk });
   expect(stderr).toMatch(/S\d has stopped, because it cannot write to .*: the disk is full/);
   expect(stdout).toMatch(/No answer.*Restarted.*"B"/s);
 });
@@ -175,7 +254,7 @@ test("a replica is replaced under macOS's limit on datagrams", () => {
   );
 
   const puts = Array.from({ length: 20 }, (_, key) => `put ${key} ${'x'.repeat(900)}`);
-  expect(type([...puts, 'replace S2'], ['--require', limit]).stdout).toContain('Replaced S2');
+  expect(type([...puts, 'replace S2'], { preloaded: limit }).stdout).toContain('Replaced S2');
 });
 
 test('a long log of one key shrinks to a snapshot, from which replicas restart and are replaced', () => {

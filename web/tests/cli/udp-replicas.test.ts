@@ -1,5 +1,6 @@
 import { createSocket } from 'node:dgram';
 import type { Socket } from 'node:dgram';
+import { once } from 'node:events';
 import { existsSync } from 'node:fs';
 import { appendFile, mkdtemp, readFile, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -239,4 +240,39 @@ test.each([
   const { answer } = await course.ask('0000', { type: 'put', key, value });
 
   expect(answer).toMatchObject({ type: 'fail', error: expect.stringMatching(reason) as string });
+});
+
+test('messages that arrive together share one sync, and no message leaves before it', async () => {
+  const socket = createSocket('udp4');
+  await new Promise<void>((resolve) => socket.bind(0, '127.0.0.1', resolve));
+
+  const syncs: Write[][] = [];
+  const keep = (writes: Write[]) => void syncs.push(writes);
+  const hello = once(socket, 'message');
+  const hosted = await host({ port: socket.address().port, id: '0000', peers: ['0001'], kept: [], keep });
+  const [, { port }] = (await hello) as [Buffer, { port: number }];
+
+  // On loopback, these are all in the replica's socket before it reads the first.
+  const syncsAtAnswer = once(socket, 'message').then(() => syncs.length);
+  for (let term = 1; term <= 10; term++) {
+    const request = {
+      type: 'AppendEntries',
+      term,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [],
+      leaderCommit: 0,
+    };
+    socket.send(
+      JSON.stringify({ src: '0001', dst: '0000', leader: '0001', round: 1, ...request }),
+      port,
+      '127.0.0.1',
+    );
+  }
+
+  expect(await syncsAtAnswer).toBeGreaterThan(0);
+  await expect.poll(() => syncs.flat().length).toBe(10);
+  expect(syncs.length).toBeLessThan(10);
+  hosted.stop();
+  socket.close();
 });

@@ -1,0 +1,17 @@
+// A client in a process of its own: `node udp-client.mjs PORT`.
+import { createSocket } from 'node:dgram';
+import { RemoteClient } from '../dist/raft-playground.mjs';
+
+const port = Number(process.argv[2]);
+const socket = createSocket('udp4').bind(0, '127.0.0.1');
+
+const send = (message) => socket.send(JSON.stringify(message), port, '127.0.0.1');
+const client = new RemoteClient({ id: '00C2', replicas: ['0001', '0002', '0003'], send });
+socket.on('message', (datagram) => client.receive(datagram.toString()));
+
+try {
+  await client.put('color', 'green');
+  console.log(await client.get('color'));
+} finally {
+  socket.close();
+}
