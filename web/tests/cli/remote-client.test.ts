@@ -1,3 +1,5 @@
+import { readFileSync } from 'node:fs';
+import { runInNewContext } from 'node:vm';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { Client, HistoryOperation, Request } from '../../src/library/index';
 import { sampleSize } from '../unit/random';
@@ -120,6 +122,59 @@ test('without sessions, the same test finds a history that is not linearizable',
   expect.unreachable('every history was linearizable');
 });
 
+/** Old clients outlive a fresh start of the store, and get the same sessions as the new ones. */
+async function raceAfterRestore(seed: number, rewrite?: (request: Request) => Request) {
+  const network = new ReplicaNetwork(seed);
+  const restore = network.backUp();
+  if (rewrite) network.rewrite = rewrite;
+
+  const old = ['00A1', '00A2'].map((id) => network.client(id));
+  await network.run(Promise.all(old.flatMap((client) => times(5, () => client.put('before', '1')))));
+  restore();
+
+  const fresh = ['00C1', '00C2'].map((id) => network.client(id));
+  await network.run(Promise.all(fresh.map((client) => client.put('after', '1'))));
+  network.loss = 0.05;
+  network.repetition = 0.2;
+
+  const operations: HistoryOperation[] = [];
+  const endings: string[] = [];
+  async function work(client: Client, task: number) {
+    for (let nth = 0; nth < 10; nth++) {
+      endings.push(await callAtRandom(network, client, `${task}.${nth}`, operations));
+    }
+  }
+  await network.run(Promise.all([...old, ...fresh].map(work)));
+  return { verdict: checkLinearizable({ operations }).verdict, endings };
+}
+
+test('no answer is false when old and new clients share sessions after a restore', async () => {
+  const all: string[] = [];
+  for (const seed of SEEDS) {
+    const { verdict, endings } = await raceAfterRestore(seed);
+    expect(verdict, `seed ${seed}`).toBe('linearizable');
+    all.push(...endings);
+  }
+
+  expect(all.join()).toContain('session has expired');
+  expect(all.filter((ending) => ending === 'served').length).toBeGreaterThan(all.length / 2);
+});
+
+test('if clients count their writes from 1, the same test finds a false answer', async () => {
+  for (const seed of SEEDS) {
+    const starts = new Map<string, number>();
+    function countFromOne(request: Request): Request {
+      if (!('sequence' in request)) return request;
+
+      const start = starts.get(request.src) ?? request.unanswered - 1;
+      starts.set(request.src, start);
+      return { ...request, sequence: request.sequence - start, unanswered: request.unanswered - start };
+    }
+    if ((await raceAfterRestore(seed, countFromOne)).verdict === 'not linearizable') return;
+  }
+  expect.unreachable('every history was linearizable');
+});
+
 test('calls have the same results and kinds of error as on a Cluster', async () => {
   async function use(client: InstanceType<typeof Cluster>['clients'][number]) {
     const calls = [
@@ -187,6 +242,52 @@ test('writes wait for a session as long as their own timeouts allow, and get one
 
   network.restart(followers[0]!);
   await network.run(puts);
+});
+
+test('retries of a first write during an outage make no other session expire', async () => {
+  const network = new ReplicaNetwork(1, { sessions_kept: 2 });
+  const [ann, bob] = [network.client('00C1'), network.client('00C2')];
+  await network.run(ann.put('x', '1').then(() => bob.get('x')));
+  const followers = REPLICAS.filter((id) => id !== network.leader());
+  for (const id of followers) network.crash(id);
+
+  // The leader gets the first attempt and the third.
+  const put = bob.put('x', '2');
+  await network.run(sleep(1600));
+  const attempts = network.requests.filter(({ src, dst, type }) => {
+    return src === bob.name && dst === network.leader() && type === 'open_session';
+  });
+  expect(attempts.length).toBeGreaterThan(1);
+
+  network.restart(followers[0]!);
+  await network.run(put);
+  await network.run(ann.put('x', '3'));
+});
+
+test.for([400, 700, 2500])('a leader whose answers take %i ms soon gets each request once', async (delay) => {
+  const network = new ReplicaNetwork();
+  const client = network.client();
+  await network.run(client.put('x', '1'));
+  network.delayOf = ({ dst }) => (dst === client.name ? delay : 10);
+
+  for (let nth = 0; nth < 5; nth++) await network.run(client.get('x'));
+  const before = network.requests.length;
+  for (let nth = 0; nth < 10; nth++) await network.run(client.get('x'));
+  expect(network.requests.length - before).toBe(10);
+});
+
+test('a call with a timeout of 40 ms waits for its turn', async () => {
+  const client: InstanceType<typeof RemoteClient> = new RemoteClient({
+    id: '00C1',
+    replicas: REPLICAS,
+    send({ src, dst, MID }) {
+      setTimeout(() => client.receive({ src: dst, dst: src, leader: dst, type: 'ok', MID, value: '1' }), 2);
+    },
+  });
+
+  const gets = Promise.all(times(200, () => client.get('x', { timeout_ms: 40 })));
+  await vi.advanceTimersByTimeAsync(40);
+  expect(await gets).toEqual(times(200, () => '1'));
 });
 
 test('an expired session makes one write unknown, and the next write opens a new session', async () => {
@@ -262,6 +363,41 @@ test('a failure of `send` rejects at once, and is "fail" only for the first atte
 test('a host’s refusal of a compare-and-set is not taken for a different value', async () => {
   const client = answeredBy(() => ({ type: 'fail', error: 'too large' }));
   await expect(client.compareAndSet('x', null, '1')).rejects.toThrow('refused by 0000: too large');
+});
+
+test('a replica that refuses everything does not get the next call', async () => {
+  const client = answeredBy(({ dst }) =>
+    dst === REPLICAS[0] ? { type: 'fail', error: 'wrong version' } : { type: 'ok', value: '1' },
+  );
+
+  await expect(client.get('x')).rejects.toThrow('refused by 0000');
+  expect([await client.get('x'), await client.get('x')]).toEqual(['1', '1']);
+});
+
+test('with the manual’s `send` for fetch, a write whose connection breaks is retried', async () => {
+  const examples = readFileSync('docs/remote-client.md', 'utf8').match(/(?<=```js\n).*?(?=```)/gs)!;
+  const example = examples.find((code) => code.includes('fetch('))!;
+
+  // The first replica is down. The second executes the first put, and then its connection breaks.
+  const replica = new library.Replica({ id: '0002', peers: [] }, 0);
+  replica.tick(1000);
+  let isBroken = true;
+  function fetch(url: string, { body }: { body: string }) {
+    if (url !== '0002') return Promise.reject(new TypeError('fetch failed'));
+
+    const [answer] = replica.receive(body, 1000).messages;
+    if (isBroken && body.includes('compare_and_set')) {
+      isBroken = false;
+      return Promise.reject(new TypeError('fetch failed'));
+    }
+    return Promise.resolve({ text: () => JSON.stringify(answer) });
+  }
+
+  const globals = { RemoteClient, fetch, urlOf: String, AbortSignal: { timeout: () => undefined } };
+  const client = runInNewContext(`${example}; client`, globals) as Client;
+  const won = client.compareAndSet('lock', null, 'me');
+  await vi.advanceTimersByTimeAsync(5000);
+  expect([await won, isBroken]).toEqual([true, false]);
 });
 
 test('the client finds the leader beside a silent replica and another that names it', async () => {

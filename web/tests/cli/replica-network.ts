@@ -68,6 +68,21 @@ export class ReplicaNetwork {
     this.#replicas.set(id, new library.Replica(options, performance.now()));
   }
 
+  /** Returns a function that restores all disks to their present state, as an operator does from a backup. */
+  backUp(): () => void {
+    const backup = structuredClone(this.#disks);
+
+    return () => {
+      // The replicas' messages do not outlast a restore, but the clients' may.
+      this.#inFlight = this.#inFlight.filter(({ message }) => !REPLICAS.includes(message.src));
+      for (const [id, writes] of backup) {
+        this.crash(id);
+        this.#disks.set(id, [...writes]);
+        this.restart(id);
+      }
+    };
+  }
+
   /** Lets time pass until the promise settles. */
   async run<T>(promise: Promise<T>): Promise<T> {
     const progress = { isSettled: false };

@@ -1,15 +1,6 @@
 /** Sends a client's requests until they are answered: finds the leader, retries, and matches answers to requests. */
 import type { Address, Answer, Mark, Operation, Request } from '../../engine/wire';
-
-const MIN_PAUSE_MS = 300;
-const MAX_PAUSE_MS = 2000;
-const PAUSE_GROWTH = 1.5;
-
-/** The first pause is this many times as long as answers usually take, so that a slow leader gets no extra work. */
-const PAUSE_IN_LATENCIES = 3;
-
-/** How much the latest answer counts in the average latency. TCP uses the same weight. */
-const LATENCY_WEIGHT = 1 / 8;
+import { Latency, nextPause } from './pauses';
 
 /** A request without its addresses and its ID. */
 export type Body = (Operation<'type'> & Partial<Mark>) | { type: 'open_session' };
@@ -37,13 +28,15 @@ interface Pending extends AskOptions {
   body: () => Body;
   resolve: (ending: Ending) => void;
   attempts: number;
-  /** Where the last attempt went, and when. */
+  /** When the attempts went to each replica. */
+  sentAt: Map<Address, number[]>;
+  /** Where the last attempt went. */
   target: Address;
-  sentAt: number;
   /** How many answers the client had got from leaders by then. */
   answersBefore: number;
   /** How many redirects it has followed since its last pause. */
   redirects: number;
+  firstPauseMs: number;
   pauseMs: number;
   timer?: ReturnType<typeof setTimeout>;
 }
@@ -63,7 +56,7 @@ export class Requests {
   /** The replica that was last tried for lack of a leader. Redirects do not move this, so every replica gets its turn. */
   #turn = 0;
   #answers = 0;
-  #latencyMs = 0;
+  readonly #latency = new Latency();
 
   constructor(id: Address, replicas: readonly Address[], send: (message: Request) => unknown) {
     this.#id = id;
@@ -77,6 +70,7 @@ export class Requests {
     if (options.signal.aborted) return Promise.resolve({ kind: 'timeout' });
 
     return new Promise((resolve) => {
+      const pauseMs = this.#latency.firstPause();
       const request: Pending = {
         ...options,
         id: `${this.#prefix}-${++this.#count}`,
@@ -84,10 +78,11 @@ export class Requests {
         resolve,
         attempts: 0,
         target: this.#leader,
-        sentAt: 0,
+        sentAt: new Map(),
         answersBefore: 0,
         redirects: 0,
-        pauseMs: Math.min(Math.max(PAUSE_IN_LATENCIES * this.#latencyMs, MIN_PAUSE_MS), MAX_PAUSE_MS),
+        firstPauseMs: pauseMs,
+        pauseMs,
       };
       this.#pending.set(request.id, request);
 
@@ -121,16 +116,26 @@ export class Requests {
     const isPlainFail = answer.type === 'fail' && !answer.sessionExpired && answer.error === undefined;
     if (isPlainFail && type !== 'compare_and_set') return;
 
-    this.#leader = answer.src;
-    this.#answers++;
-    this.#latencyMs += LATENCY_WEIGHT * (performance.now() - request.sentAt - this.#latencyMs);
+    // Any host can refuse a request, and one that refuses everything must not get the next call too.
+    if (answer.error === undefined) this.#noteLeader(request, answer.src);
+    else this.#suspect(request);
+
     this.#end(request, { kind: 'answer', answer, attempts: request.attempts });
+  }
+
+  #noteLeader({ sentAt, firstPauseMs }: Pending, leader: Address): void {
+    this.#leader = leader;
+    this.#answers++;
+
+    const [first, second] = sentAt.get(leader) ?? [];
+    if (first === undefined) return;
+    this.#latency.note(performance.now() - first, { wasRepeated: second !== undefined, firstPauseMs });
   }
 
   #attempt(request: Pending): void {
     request.attempts++;
     request.target = request.to ?? this.#leader;
-    request.sentAt = performance.now();
+    request.sentAt.set(request.target, [...(request.sentAt.get(request.target) ?? []), performance.now()]);
     request.answersBefore = this.#answers;
 
     // `send` may pass the answer to `receive` before it returns, so the timer must be set first.
@@ -165,7 +170,7 @@ export class Requests {
 
     this.#suspect(request);
     request.redirects = 0;
-    request.pauseMs = Math.min(PAUSE_GROWTH * request.pauseMs, MAX_PAUSE_MS);
+    request.pauseMs = nextPause(request.pauseMs);
     this.#attempt(request);
   }
 

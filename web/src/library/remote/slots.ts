@@ -5,12 +5,14 @@ const MAX_IN_FLIGHT = 64;
 
 /**
  * A call that has waited until it has less time than this is not sent. Otherwise, when many calls time out together,
- * each would free its slot for the next, and all of them would be sent at once.
+ * each would free its slot for the next, and all of them would be sent at once. A call with a very short timeout needs
+ * only half of that timeout.
  */
 const MIN_TIME_LEFT_MS = 50;
 
 interface Waiter {
-  deadline: number;
+  /** The latest time at which the call may still be sent. */
+  latest: number;
   admit: () => void;
 }
 
@@ -21,7 +23,8 @@ export class Slots {
   /** Waits for a slot, and returns the function that releases it. Returns `undefined` if the signal aborts first. */
   take(signal: AbortSignal, timeoutMs: number): Promise<(() => void) | undefined> {
     return new Promise((resolve) => {
-      const waiter = { deadline: performance.now() + timeoutMs, admit: () => resolve(this.#occupy()) };
+      const latest = performance.now() + timeoutMs - Math.min(MIN_TIME_LEFT_MS, timeoutMs / 2);
+      const waiter = { latest, admit: () => resolve(this.#occupy()) };
       if (this.#free > 0) {
         waiter.admit();
         return;
@@ -50,7 +53,7 @@ export class Slots {
   #admitNext(): void {
     for (const waiter of this.#waiters) {
       this.#waiters.delete(waiter);
-      if (waiter.deadline - performance.now() < MIN_TIME_LEFT_MS) continue;
+      if (performance.now() > waiter.latest) continue;
 
       waiter.admit();
       return;
