@@ -1,5 +1,7 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
+mod scripts;
+
 use std::panic::{self, AssertUnwindSafe};
 use std::process::Command;
 
@@ -76,7 +78,7 @@ fn retries_without_sessions_are_not_linearizable() {
         cluster.sleep_ms(1000);
 
         let request = client.start_compare_and_set("lock", None, Some("me"));
-        cluster.wait_until(|| cluster.evaluate("count(S: S.lastIndex > commitIndex) >= 3") == "true");
+        cluster.wait_for("count(S: S.lastIndex > commitIndex) >= 3");
         cluster.crash(cluster.leader());
         request.wait().unwrap();
         cluster.assert_linearizable();

@@ -35,6 +35,27 @@ impl Program<'_> {
         self.calls.push(json!([name, arguments, answer.into(), self.cluster.now_ms()]));
     }
 
+    /// Replaces the first leader step by step.
+    fn script(&mut self) {
+        let cluster = self.cluster;
+        let leader = cluster.leader();
+        self.note("leader", &json!([]), leader);
+
+        let next = if leader == "S1" { "S2" } else { "S1" };
+        let is_up_to_date = format!("{next}.commitIndex = {leader}.lastIndex");
+        cluster.wait_for(&is_up_to_date);
+        self.note("waitFor", &json!([is_up_to_date]), ());
+
+        cluster.cut(leader, next);
+        self.note("cut", &json!([leader, next]), ());
+        cluster.pause(leader);
+        self.note("pause", &json!([leader]), ());
+        cluster.elect(next);
+        self.note("elect", &json!([next]), ());
+        cluster.resume(leader);
+        self.note("resume", &json!([leader]), ());
+    }
+
     /// Injects faults and sends requests, repairs the faults, and then changes the members.
     fn round(&mut self) {
         let cluster = self.cluster;
@@ -124,6 +145,7 @@ fn line_of(seed: u64) -> String {
     let mut line = String::new();
     Cluster::builder().scenario(&scenario).test(|cluster| {
         let mut program = Program { cluster, random: Rand32::new(seed), calls: Vec::new() };
+        program.script();
         for _ in 0..3 {
             program.round();
         }

@@ -5,7 +5,7 @@ use playground_cluster::{Cluster, test};
 #[test]
 fn all_replicas_follow_one_leader_while_nothing_fails() {
     Cluster::builder().seeds(1..=20).test(|cluster| {
-        cluster.wait_until(|| cluster.evaluate("leader != none and all S: S.leader = leader") == "true");
+        cluster.wait_for("leader != none and all S: S.leader = leader");
         let term = cluster.evaluate("leader.term");
 
         cluster.sleep_ms(2000);
@@ -30,8 +30,7 @@ fn half_of_the_replicas_cannot_elect_a_leader() {
 fn a_restarted_replica_does_not_vote_twice_in_a_term() {
     Cluster::builder().replicas(3).test(|cluster| {
         cluster.partition(&["S3"]);
-        cluster.act(r#"{ "do": "time_out", "replica": "S1" }"#).unwrap();
-        assert_eq!(cluster.leader(), "S1");
+        cluster.elect("S1");
 
         cluster.partition(&["S1"]);
         cluster.crash("S2");

@@ -72,7 +72,7 @@ fn the_leader_crashes_before_it_answers(cluster: &Cluster) {
     cluster.sleep_ms(1000);
 
     let request = client.start_compare_and_set("x", Some("1"), Some("2"));
-    cluster.wait_until(|| cluster.evaluate("count(S: S.lastIndex > commitIndex) >= 3") == "true");
+    cluster.wait_for("count(S: S.lastIndex > commitIndex) >= 3");
     cluster.crash(cluster.leader());
     assert_eq!(request.wait(), Ok(true));
 }

@@ -17,6 +17,7 @@ import {
 import { clientOf, DEFAULT_TIMEOUT_MS, type Call, type CallResult, type ClusterClient } from './client';
 import { configure } from './configure';
 import { Driver } from './driver';
+import { elect } from './elect';
 import { Refused, refusing } from './refused';
 import { withTimeStopped } from './turns';
 
@@ -65,6 +66,18 @@ export class Cluster {
     return this.#driver.read((run) => run.hash());
   }
 
+  /**
+   * Fires a replica's election timer, again if needed, and resolves at the event that makes it the leader. Does nothing
+   * if it is the newest leader already. If it cannot win, rejects with an `Unavailable` that says why.
+   *
+   * With `pre_vote`, `check_quorum` or leases, voters refuse candidates for one election timeout after they heard a
+   * leader. This call waits that out if the leader is gone, and rejects if it is alive.
+   */
+  async elect(replica: string): Promise<void> {
+    checkReplica(replica, 'replica');
+    await elect(this.#driver, replica);
+  }
+
   /** Stops a replica, which loses everything that is not durable. */
   crash(replica: string): void {
     checkReplica(replica, 'replica');
@@ -74,6 +87,27 @@ export class Cluster {
   restart(replica: string): void {
     checkReplica(replica, 'replica');
     this.act({ do: 'restart', replica });
+  }
+
+  /** Stops a replica's process. It keeps its memory, and messages to it wait. */
+  pause(replica: string): void {
+    checkReplica(replica, 'replica');
+    this.act({ do: 'pause', replica });
+  }
+
+  /** Lets a paused replica go on. */
+  resume(replica: string): void {
+    checkReplica(replica, 'replica');
+    this.act({ do: 'resume', replica });
+  }
+
+  /** Cuts the link from one replica to another, in that direction only. `heal` or a new `partition` ends that. */
+  cut(from: string, to: string): void {
+    checkReplica(from, 'from');
+    checkReplica(to, 'to');
+    if (from === to) throw new Refused({ place: 'to', message: `expected another replica than ${from}` });
+
+    this.act({ do: 'cut', links: [[from, to]] });
   }
 
   /** Cuts these replicas off from the others, instead of any earlier partition. Clients still reach every replica. */
@@ -134,13 +168,30 @@ export class Cluster {
     if (typeof given !== 'function')
       throw new Refused({ place: 'condition', message: 'expected a function' });
 
+    await this.#waitForCondition('the condition', condition);
+  }
+
+  /**
+   * Waits until an expression in the page's language for predicates is true: `S2.commitIndex = 3`. After 10 s, rejects
+   * with an `Unavailable`.
+   */
+  async waitFor(expression: string): Promise<void> {
+    const value = this.evaluate(expression);
+    if (value !== 'true' && value !== 'false') {
+      throw new Refused({ place: 'expression', message: `expected true or false, but it is ${value}` });
+    }
+
+    await this.#waitForCondition(`\`${expression}\``, () => this.evaluate(expression) === 'true');
+  }
+
+  async #waitForCondition(name: string, condition: () => boolean): Promise<void> {
     let hasHeld = false;
     const isReached = () => (hasHeld ||= checkedBoolean(this.#driver.onlyLooking(condition), 'condition'));
     await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
 
     // Time may have passed since the last event, and the condition may depend on it.
     if (!isReached()) {
-      throw this.#driver.giveUp(`the condition is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
+      throw this.#driver.giveUp(`${name} is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
     }
     this.#driver.lastCall.endWait();
   }

@@ -68,6 +68,10 @@ export class Driver {
     return this.#endError() !== undefined;
   }
 
+  get isStopped(): boolean {
+    return this.#isStopped;
+  }
+
   /** Calls the core, and turns its failure into a clear error. */
   read<T>(call: (run: Core) => T): T {
     if (this.#failure) throw this.#failure;

@@ -77,6 +77,26 @@ test.for(['store.md', 'rust.md'])('each Rust example in %s is one of the storeâ€
   expect(examples.filter((example) => !tests.some((file) => file.includes(example)))).toEqual([]);
 });
 
+test('the manualâ€™s Figure 8 is the one that we test', () => {
+  const [script] = /^use playground_cluster::\{Builder.*?(?=#\[test\])/ms.exec(read('web/docs/rust.md'))!;
+  expect(read('wasm-tests/tests/store/scripts.rs')).toContain(script);
+});
+
+test('`elect` and `waitFor` fail with the same words as in Rust, and a link quotes them', async () => {
+  const cluster = new Cluster();
+  cluster.crash('S3');
+  const text = 'S3 cannot be elected: it is down. Restart it first';
+  await expect(cluster.elect('S3')).rejects.toMatchObject({ name: 'Unavailable', message: text });
+  expect(await failureOfLink(await cluster.link(SITE))).toMatchObject({ call: { kind: 'wait', text } });
+
+  await expect(cluster.waitFor('S1.term = 99')).rejects.toThrow(
+    '`S1.term = 99` is still false after 10000 ms',
+  );
+  for (const call of [cluster.waitFor('S1.term'), cluster.waitFor('S1.'), cluster.elect('S9')]) {
+    await expect(call).rejects.toMatchObject({ name: 'Refused' });
+  }
+});
+
 test('the exercises start from the settings and steps that our solutions test', () => {
   const [start] = /^use playground_cluster.*?(?=#\[test\])/ms.exec(read('web/docs/rust-exercises.md'))!;
   expect(read('wasm-tests/tests/store/solutions.rs')).toContain(start);

@@ -94,10 +94,26 @@ impl Node {
 
     /// Whether this node leads, or may have heard from a leader within the minimum election timeout.
     pub(in crate::raft) fn may_have_live_leader(&self, now: Micros) -> bool {
-        let heard_recently =
-            self.leader.is_some() && now < self.election_timer.set.after(self.min_election_timeout());
-        let restarted_recently = now < self.assume_leader_until;
+        now < self.leader_may_live_until()
+    }
 
-        self.role == Role::Leader || heard_recently || restarted_recently
+    fn leader_may_live_until(&self) -> Micros {
+        if self.role == Role::Leader {
+            return Micros::NEVER;
+        }
+
+        let after_last_heard =
+            self.leader.map(|_| self.election_timer.set.after(self.min_election_timeout()));
+        // A node that has just restarted may have heard from a leader before its crash.
+        after_last_heard.unwrap_or(Micros::ZERO).max(self.assume_leader_until)
+    }
+
+    /// Until when, on its own clock, this node refuses every candidate, unless it hears from a leader again.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn refuses_candidates_until(&self) -> Micros {
+        let protects_leader = self.settings.check_quorum || self.settings.pre_vote;
+        let for_leader = if protects_leader { self.leader_may_live_until() } else { Micros::ZERO };
+        for_leader.max(self.lease_promise_until())
     }
 }

@@ -95,12 +95,16 @@ impl Node {
 
     /// Checks that no lease forbids this node to vote. A leader is bound by its own lease.
     pub(in crate::raft) fn check_lease_promise(&self, now: Micros) -> Result<(), VoteRefusal> {
-        let until = self.reads.lease.until.max(self.no_vote_until);
+        let until = self.lease_promise_until();
 
-        if self.uses_leases() && now < until {
+        if now < until {
             return Err(VoteRefusal::LeaderHeard { until });
         }
         Ok(())
+    }
+
+    pub(in crate::raft) fn lease_promise_until(&self) -> Micros {
+        if self.uses_leases() { self.reads.lease.until.max(self.no_vote_until) } else { Micros::ZERO }
     }
 
     /// Rejects a RequestVote while a lease may be valid. Returns whether it did.

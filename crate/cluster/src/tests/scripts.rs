@@ -1,0 +1,185 @@
+//! The hard cases of `elect` and `wait_for`, and the shorter run of a failure.
+
+use std::panic::{AssertUnwindSafe, catch_unwind};
+
+use super::with;
+use crate::{Builder, Cluster, Rule, failure, panics, shrink};
+
+const QUIET: &str = r#"{ "raft": { "election_timeout_ms": [60000, 90000] } }"#;
+
+const PROTECTING: [(&str, &str); 3] = [
+    (r#"{ "raft": { "pre_vote": true } }"#, "`pre_vote`"),
+    (r#"{ "raft": { "check_quorum": true } }"#, "`check_quorum`"),
+    (r#"{ "raft": { "reads": "lease" } }"#, "leases"),
+];
+
+fn failure_of(call: impl FnOnce()) -> String {
+    let payload = catch_unwind(AssertUnwindSafe(call)).expect_err("the call fails");
+    panics::message_of(&*payload).unwrap()
+}
+
+/// Checks that the call returns at the very event of the win: no voter has heard of it yet.
+fn elect(cluster: &Cluster, replica: &str) {
+    let was_leader = cluster.evaluate("leader") == replica;
+    cluster.elect(replica);
+
+    assert_eq!(cluster.evaluate("leader"), replica);
+    let knowing = format!("count(S: S.leader = {replica} and S.term = {replica}.term)");
+    assert!(was_leader || cluster.evaluate(&knowing) == "1");
+}
+
+#[test]
+fn each_replica_in_turn_is_elected_on_any_network() {
+    let settings = [
+        "{}",
+        QUIET,
+        r#"{ "network": { "loss": 0.2, "ordered": false } }"#,
+        r#"{ "disk": { "sync_ms": 20, "blocks": true } }"#,
+        r#"{ "replicas": 1 }"#,
+    ];
+    for scenario in settings {
+        with(scenario).seeds(1..=40).test(|cluster| {
+            for replica in cluster.replicas() {
+                if scenario.contains("loss") && cluster.now_ms() > 0.0 {
+                    cluster.wait_for("leader != none and all S: S.lastIndex = leader.lastIndex");
+                }
+                elect(cluster, replica);
+
+                let hash = cluster.hash();
+                cluster.elect(replica);
+                assert_eq!(cluster.hash(), hash, "the leader stays as it is");
+            }
+        });
+    }
+}
+
+#[test]
+fn elect_waits_until_the_voters_have_forgotten_a_leader_that_is_gone() {
+    let faults: [fn(&Cluster); 3] = [
+        |cluster| cluster.crash("S1"),
+        |cluster| cluster.pause("S1"),
+        |cluster| cluster.partition(&["S1", "S2"]),
+    ];
+
+    for (setting, _) in PROTECTING {
+        let quiet = with(QUIET).scenario(r#"{ "raft": { "heartbeat_ms": 5000 } }"#).seeds(1..=3);
+        for builder in [quiet, Cluster::builder().seeds(1..=30)] {
+            for fault in faults {
+                builder.clone().scenario(setting).test(|cluster| {
+                    elect(cluster, "S1");
+                    cluster.wait_for("all S: S.lastIndex = S1.lastIndex");
+                    fault(cluster);
+                    elect(cluster, "S3");
+                });
+            }
+        }
+    }
+}
+
+#[test]
+fn elect_names_the_setting_that_protects_a_live_leader() {
+    for (setting, name) in PROTECTING {
+        with(setting).test(|cluster| {
+            cluster.elect("S1");
+
+            let reason = failure_of(|| cluster.elect("S2"));
+            assert!(reason.contains(name) && reason.contains("`transfer`"), "{reason}");
+            assert_eq!(cluster.leader(), "S1");
+        });
+    }
+}
+
+#[test]
+fn elect_says_why_a_replica_cannot_win() {
+    type Fault = fn(&Cluster);
+    let cases: [(Fault, &str); 4] = [
+        (|cluster| cluster.crash("S3"), "it is down"),
+        (|cluster| cluster.pause("S3"), "it is paused"),
+        (|cluster| cluster.partition(&["S3", "S4"]), "no answer can come from S1, S2, S5"),
+        (
+            |cluster| {
+                cluster.partition(&["S3"]);
+                cluster.clients::<1>()[0].put("x", "1");
+                cluster.heal();
+            },
+            "its log is behind that of S1, S2, S4, S5",
+        ),
+    ];
+
+    for (fault, words) in cases {
+        with(QUIET).seeds(1..=5).test(|cluster| {
+            cluster.elect("S1");
+            cluster.wait_for("all S: S.commitIndex = 1");
+            fault(cluster);
+            cluster.wait_for("messages = 0");
+
+            let reason = failure_of(|| cluster.elect("S3"));
+            assert!(reason.starts_with("S3 cannot be elected: ") && reason.contains(words), "{reason}");
+        });
+    }
+
+    with(r#"{ "voters": 2 }"#).test(|cluster| {
+        assert_eq!(failure_of(|| cluster.elect("S3")), "S3 cannot be elected: it is not a voter");
+    });
+}
+
+#[test]
+fn wait_for_names_its_expression_and_refuses_a_number() {
+    Cluster::test(|cluster| {
+        assert_eq!(
+            failure_of(|| cluster.wait_for("S1.term = 9")),
+            "`S1.term = 9` is still false after 10000 ms"
+        );
+
+        let before = cluster.now_ms();
+        failure_of(|| cluster.wait_for("S1.term"));
+        failure_of(|| cluster.cut("S1", "S1"));
+        assert_eq!(cluster.now_ms(), before);
+    });
+}
+
+/// A stale read after many needless requests.
+fn stale_read(cluster: &Cluster) {
+    let [client] = cluster.clients();
+    for round in 0..20 {
+        client.put("y", &round.to_string());
+    }
+    client.put("x", "old");
+
+    let old_leader = cluster.leader();
+    cluster.partition(&[old_leader]);
+    client.put("x", "new");
+    client.to(old_leader).get("x");
+}
+
+fn unsafe_reads() -> Builder {
+    with(r#"{ "raft": { "reads": "read_index" } }"#).rule_off(Rule::ReadAfterConfirmation)
+}
+
+#[test]
+fn a_broken_invariant_gets_a_shorter_run_with_the_same_violation() {
+    unsafe_reads().seeds(1..=5).test(|cluster| {
+        assert!(failure_of(|| stale_read(cluster)).contains("ReadFresh"));
+
+        let shorter = shrink::shortest(&cluster.driver).unwrap();
+        let count = shorter.actions.borrow().len();
+        assert_eq!(shorter.violated.get(), cluster.driver.violated.get());
+        assert!(count <= 5 && shorter.last_call.failed().is_none(), "{count} actions");
+
+        let report = failure::shorter_run(&cluster.driver).unwrap();
+        assert!(report.contains(&format!("with {count} actions instead of 24:\nhttp")), "{report}");
+    });
+}
+
+#[test]
+fn there_is_no_shorter_run_after_an_assertion_or_without_a_needless_action() {
+    Cluster::test(|cluster| {
+        cluster.clients::<1>()[0].put("x", "1");
+        assert_eq!(failure::shorter_run(&cluster.driver), None);
+    });
+
+    with(include_str!("../../../scenarios/rules/read-after-own-commit.json")).test(|cluster| {
+        assert!(failure_of(|| cluster.sleep_ms(1000)).contains("ReadFresh"));
+        assert_eq!(failure::shorter_run(&cluster.driver), None);
+    });
+}
