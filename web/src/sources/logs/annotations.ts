@@ -1,4 +1,5 @@
 /** Gives each kind of line one statement, at its last occurrence. A later line can show that a problem ended; silence cannot. */
+import { advice } from './advice';
 import { peers, type Found } from './case';
 import { NEAR } from './change';
 import { peerAdvice } from './error-advice';
@@ -40,14 +41,26 @@ const ANSWERS = new Set<Kind>(['peer-back', 'counts', 'refused', 'lags']);
 /** A statement on these names one peer only. */
 const BY_PEER = new Set<Kind>(['follows', 'lost', 'removed', 'grants', 'hands-over']);
 
+/** Whom a line is about. Gossip also probes nodes that are no peers in Raft. */
+const otherIn = ({ kind, peer, detail }: Fact) => (kind === 'suspects' ? detail : peer);
+
+const AFTER_SLOW_DISK = advice(
+  'This member also logged a slow disk, which is the likely reason. If it stays slow with a faster disk, check its CPU, the size of its requests and its network.',
+  'slowRequests',
+);
+
 /** Lines of one writer with the same topic share a statement. */
 function topicOf(line: Fact, product: Product): string {
   const { kind, self, peer = '', reason = '', detail = '', text } = line;
   if (isElection(line)) return 'election';
   if (kind === 'won') return 'leader';
   if (kind.endsWith('dies')) return `${kind} ${reason || shapeOf(errorIn(text))}`;
-  if (isConnection(line))
-    return shapeOf(statementOn({ line, who: self, whom: '', product }).why.split('“')[0]!);
+  if (isConnection(line)) {
+    const { why, cause } = statementOn({ line, who: self, whom: '', product });
+    // These statements name the peers beside the error, so each peer must have had that error.
+    const isQuoteOfPeer = cause === 'certificate' || cause === 'cluster-id';
+    return shapeOf(isQuoteOfPeer ? why : why.split('“')[0]!);
+  }
   const hasVariants = /^(?:no-leader|times-out|joined|stops|follows|absent-server)$/.test(kind);
   return [kind, reason, hasVariants ? detail : '', BY_PEER.has(kind) ? peer : ''].join(' ').trim();
 }
@@ -141,14 +154,15 @@ function annotate(
   };
   const line = lines.at(-1)!;
   const context = contextOf(line);
-  const ofEachPeer = [...grouped(lines, ({ peer }) => peer).values()];
+  const ofEachPeer = [...grouped(lines, otherIn).values()];
   const lasts = ofEachPeer.map((same) => same.at(-1)!).sort((one, other) => one.at - other.at);
   // A duration or a term belongs to one line.
   const isSingle =
     isElection(line) || (line.ms !== undefined && line.kind !== 'no-contact') || line.kind === 'later-term';
   const evidence = isSingle ? [line] : lasts.slice(-MAX_PEERS);
   const longest = evidence.length > 1 ? Math.max(...evidence.map(({ ms = 0 }) => ms)) : undefined;
-  const subject = { line, who: line.self, whom: listed(peers(evidence)) || 'a peer', product, longest };
+  const others = line.kind === 'suspects' ? evidence.map(({ detail }) => detail!) : peers(evidence);
+  const subject = { line, who: line.self, whom: listed(others) || 'a peer', product, longest };
   const statement = explainedExit(line, context) ?? statementOn(subject);
   let { cause, isError = false, help } = statement;
 
@@ -170,6 +184,7 @@ function annotate(
     !own.some((other) => showsLeader(other) && other.at > line.at - LATE_FAILURE);
   if (cause === 'peer-unreachable' && ((isLeaderless && !isFirstElection) || hasFailedElections))
     [cause, isError, help] = ['unreachable', true, peerAdvice(evidence)];
+  if (cause === 'overloaded' && own.some(({ kind }) => kind === 'slow-sync')) help = AFTER_SLOW_DISK;
   // Each server that joins or restarts rejects entries once or twice.
   if (cause === 'behind' && lines.length <= 2) cause = undefined;
   // A member that has a leader works, even if one of its connections does not.
@@ -183,14 +198,18 @@ function annotate(
     const members = cause === 'peer-unreachable' || cause === 'clock-drift' ? peers(open) : [line.self];
     problem = { cause, severity: isError ? 'error' : 'warning', members, why, evidence, help };
   }
-  return { line, evidence, count: lines.length, first: lines[0]!, why, isNamed, problem };
+
+  // The count must not include lines about peers that the statement leaves out.
+  const mentioned = new Set(evidence.map(otherIn));
+  const counted = isSingle ? lines : lines.filter((one) => mentioned.has(otherIn(one)));
+  return { line, evidence, count: counted.length, first: counted[0]!, why, isNamed, problem };
 }
 
 /** A statement has one time. So peers share it only if the last lines about them are close together. */
 function byTime(lines: Fact[]): Fact[][] {
-  const lastAbout = new Map(lines.map(({ peer, at }) => [peer, at]));
+  const lastAbout = new Map(lines.map((line) => [otherIn(line), line.at]));
   const end = lines.at(-1)!.at;
-  const groups = grouped(lines, ({ peer }) => Math.floor((end - lastAbout.get(peer)!) / SAME_TIME));
+  const groups = grouped(lines, (line) => Math.floor((end - lastAbout.get(otherIn(line))!) / SAME_TIME));
   return [...groups.values()];
 }
 

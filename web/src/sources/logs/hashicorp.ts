@@ -24,12 +24,16 @@ const payload = field('payload');
 
 const firstWord = (after: string) => /^ (?:peer |to peer )?(\S+?)[:.,]?(?:\s|$)/.exec(after)?.[1];
 
+/** What is left of a mask with several words, such as `{Voter <server id> <server address>}`. */
+const PIECE_OF_MASK = /^\{(?:Voter|Nonvoter|Staging)\b|^<[^>]*$|^[^<]*>$/;
+
 /** The other member of a line: `{Voter ID ADDRESS}`, the same in JSON, or a bare address. */
 function other(line: string, after: string): Pick<Said, 'peer' | 'alias'> {
   const server =
     /\{(?:Voter|Nonvoter|Staging) (\S+) ([^\s}]+)\}/.exec(line) ??
     /"ID":"([^"]+)","Address":"([^"]+)"/.exec(line);
-  return server ? { peer: server[2], alias: server[1] } : { peer: peer(line) ?? firstWord(after) };
+  const found = server ? { peer: server[2], alias: server[1] } : { peer: peer(line) ?? firstWord(after) };
+  return PIECE_OF_MASK.test(found.peer ?? '') ? {} : found;
 }
 
 const role =

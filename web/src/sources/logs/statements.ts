@@ -346,8 +346,8 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
     why: `${who} got a connection from a member that was not in its own list${line.detail ? `: ${line.detail}` : ''}.`,
     cause: 'stranger',
   }),
-  suspects: ({ line, who }) => ({
-    why: `${who} reported failed gossip probes of ${line.detail!}.`,
+  suspects: ({ who, whom }) => ({
+    why: `${who} reported failed gossip probes of ${whom}.`,
     cause: 'gossip',
   }),
   'request-fails': ({ line, who }) => ({

@@ -297,3 +297,58 @@ describe('a verdict', () => {
     expect(await lacksOf([cutShort])).toEqual(['membership']);
   });
 });
+
+describe('a statement is only about those whom its lines name', () => {
+  const [EXPIRED, NO_TLS] = [
+    'x509: certificate has expired',
+    'tls: first record does not look like a TLS handshake',
+  ];
+  const suspect = (second: number, node: string) =>
+    `10:00:${10 + second} memberlist: Suspect ${node} has failed, no acks received`;
+
+  test('each peer gets its own TLS error, and each error its advice', async () => {
+    const failures = [
+      probe('10:00:05', B, EXPIRED),
+      probe('10:00:05', C, NO_TLS),
+      probe('10:00:06', 'd4d4d4d4', NO_TLS),
+    ];
+    const report = await excerpt(zap('10:00:00 a1 became follower at term 4', ...failures));
+    const [expired, noTls] = report.excerpt!.annotations.slice(-2);
+
+    expect(expired!.why).toMatch(new RegExp(`^TLS failed between a1 and ${B}: .*${EXPIRED}`));
+    expect(noTls!.why).toMatch(new RegExp(`^TLS failed between a1 and ${C} and d4d4d4d4: .*${NO_TLS}`));
+    expect(expired!.help).toMatch(/renew/i);
+    expect(noTls!.help).toContain('One side uses TLS');
+  });
+
+  test('failed gossip probes name their nodes, and the count has only lines about those', async () => {
+    const others = ['web-1', 'web-2', 'web-3'].map((node, nth) => suspect(30 + nth, node));
+    const repeated = Array.from({ length: 7 }, (_, nth) => suspect(10 + nth, 'server-2'));
+    const { text } = await excerpt(consul(suspect(5, 'server-9'), ...repeated, ...others));
+
+    expect(text).toContain(
+      'gossip probes of server-2, web-1, web-2 and web-3. (10 such lines since 10:00:20)',
+    );
+  });
+
+  test('a late heartbeat is not unexplained beside a slow disk', async () => {
+    const late = '10:00:04 failed to send out heartbeat on time (exceeded the 100ms timeout for 2.65s)';
+    const denial = 'The lines do not show why';
+
+    expect((await excerpt(zap(late))).text).toContain(denial);
+    expect(
+      (await excerpt(zap('10:00:04 sync duration of 2.8s, expected less than 1s', late))).text,
+    ).not.toContain(denial);
+  });
+
+  test.for(['<server id> <server address>', '<node ID>'])(
+    'no piece of the mask %s is a name',
+    async (mask) => {
+      const { text } = await excerpt(
+        consul(`10:00:01 Failed to make RequestVote RPC to {Voter ${mask}}: dial tcp: ${TIMEOUT}`),
+      );
+
+      expect(text).toContain('got no answer in time from a peer.');
+    },
+  );
+});
