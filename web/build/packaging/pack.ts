@@ -54,7 +54,7 @@ ${MANIFEST.description}.
 - \`raft-playground\` serves [the page](docs/page.md) on localhost and opens it. "Help" there opens [the manual](docs/index.md).
 - \`raft-playground help\` lists [the commands](docs/commands.md).
 - \`import { Cluster } from 'raft-playground'\` is [the module](docs/library.md). Install the package without \`-g\` for this.
-- \`raft-playground-example\` starts [three replicas as real processes](docs/library.md#run-three-real-processes). It is an example, not a database.
+- \`raft-playground-example\` starts [three replicas as real processes](docs/replicas.md#run-three-real-processes). It is an example, not a database.
 
 Licensed under ${license}. [THIRD-PARTY-LICENSES.txt](THIRD-PARTY-LICENSES.txt) lists the third-party software that it contains.
 `;
