@@ -10,23 +10,24 @@ fn settings() -> Builder {
 
 fn figure_8(cluster: &Cluster) {
     let [client] = cluster.clients();
-    cluster.elect("S1");
-    client.put("x", "1");
+    cluster.elect("S2");
+    client.to("S2").put("x", "1");
     cluster.wait_for("all S: S.commitIndex = 1");
 
-    // (a) S1 copies the entry at index 2 only to S2.
+    // (a) S1 leads term 2, and copies the entry at index 2 only to S2.
+    cluster.elect("S1");
     cluster.partition(&["S1", "S2"]);
-    client.to("S1").start_put("x", "from S1");
+    client.to("S1").start_put("x", "2");
     cluster.wait_for("S2.lastIndex = 2");
 
-    // (b) S1 crashes. S3 and S4 elect S5, which accepts another entry at index 2.
+    // (b) S1 crashes. S3 and S4 elect S5 for term 3, and it accepts another entry at index 2.
     cluster.crash("S1");
     cluster.elect("S5");
     cluster.partition(&["S5"]);
-    client.to("S5").start_put("x", "from S5");
+    client.to("S5").start_put("x", "3");
     cluster.wait_for("S5.durableIndex = 2");
 
-    // (c) S5 crashes. S1 leads again, and its old entry reaches a majority. That does not commit it.
+    // (c) S5 crashes. S1 leads term 4, and its old entry reaches a majority. That does not commit it.
     cluster.crash("S5");
     cluster.restart("S1");
     cluster.partition(&["S1", "S2", "S3"]);
@@ -39,7 +40,7 @@ fn figure_8(cluster: &Cluster) {
     cluster.restart("S5");
     cluster.heal();
     cluster.elect("S5");
-    assert_eq!(client.get("x").unwrap(), "from S5");
+    assert_eq!(client.get("x").unwrap(), "3");
 }
 
 #[test]
