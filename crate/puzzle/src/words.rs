@@ -1,11 +1,6 @@
 //! Pieces of sentences.
 
-/// "S1", "S1 and S2", "S1, S2 and S3".
-pub fn list<T: ToString>(items: impl IntoIterator<Item = T>) -> String {
-    let mut items: Vec<String> = items.into_iter().map(|item| item.to_string()).collect();
-    let last = items.pop().unwrap_or_default();
-    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
-}
+pub use playground_sim::words::list;
 
 /// "[1, 1, 2]".
 pub fn log(log: &[u8]) -> String {

@@ -1,5 +1,6 @@
 //! Says in words what a comparison repeats.
 
+pub use playground_sim::words::list as listed;
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -26,14 +27,6 @@ pub fn plural(number: usize, noun: &str) -> String {
 
 pub fn time(at: Micros) -> String {
     format!("{} ms", count((at.0 + 500) / 1_000))
-}
-
-/// "a, b and c"
-pub fn listed(parts: &[String]) -> String {
-    match parts {
-        [first @ .., last] if !first.is_empty() => format!("{} and {last}", first.join(", ")),
-        _ => parts.concat(),
-    }
 }
 
 /// The name of a setting, as a heading.

@@ -1,8 +1,7 @@
 /** Lists and amounts, as the words for actions spell them. */
 
-/** "S1, S2 and S3". */
-export const listed = (items: readonly string[]): string =>
-  items.length > 1 ? `${items.slice(0, -1).join(', ')} and ${items.at(-1)}` : (items[0] ?? '');
+/** "S1, S2 and S3". Like our other sentences, British English has no comma before "and". */
+export const listed = (items: readonly string[]): string => new Intl.ListFormat('en-GB').format(items);
 
 export const msText = (ms: number): string => `${ms.toLocaleString('en')} ms`;
 

@@ -95,14 +95,14 @@ fn elect_says_why_a_replica_cannot_win() {
     let cases: [(Fault, &str); 4] = [
         (|cluster| cluster.crash("S3"), "it is down"),
         (|cluster| cluster.pause("S3"), "it is paused"),
-        (|cluster| cluster.partition(&["S3", "S4"]), "no answer can come from S1, S2, S5"),
+        (|cluster| cluster.partition(&["S3", "S4"]), "no answer can come from S1, S2 and S5"),
         (
             |cluster| {
                 cluster.partition(&["S3"]);
                 cluster.clients::<1>()[0].put("x", "1");
                 cluster.heal();
             },
-            "its log is behind that of S1, S2, S4, S5",
+            "its log is behind that of S1, S2, S4 and S5",
         ),
     ];
 

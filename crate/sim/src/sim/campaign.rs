@@ -5,6 +5,7 @@
 use serde::Serialize;
 
 use crate::raft::{Message, Micros, Node, NodeId, NodeSet, ReadWay, Role, Term};
+use crate::words::list;
 
 use super::{Address, Body, Cluster};
 
@@ -293,5 +294,5 @@ fn time_to_last_entries(cluster: &Cluster, to: NodeId, now: Micros) -> Option<Mi
 }
 
 fn names(replicas: NodeSet) -> String {
-    replicas.names().join(", ")
+    list(replicas.names())
 }

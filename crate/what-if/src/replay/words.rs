@@ -3,6 +3,7 @@
 use crate::model::handler::Decision;
 use crate::model::state::{Entry, Rpc, WhatIfRpcName as RpcName, id};
 use crate::rules::expression::Variable;
+pub use playground_sim::words::list;
 
 use super::grounds::WhatIfGround as Ground;
 
@@ -19,13 +20,6 @@ pub fn command(entry: Entry) -> String {
 
 pub fn write(value: u16) -> String {
     format!("{KEY}={value}")
-}
-
-/// "S1", "S1 and S2", "S1, S2 and S3".
-pub fn list(items: impl IntoIterator<Item = String>) -> String {
-    let mut items: Vec<String> = items.into_iter().collect();
-    let last = items.pop().unwrap_or_default();
-    if items.is_empty() { last } else { format!("{} and {last}", items.join(", ")) }
 }
 
 pub fn commands(entries: &[Entry]) -> String {

@@ -2,6 +2,7 @@
 
 import { leaderRow, replicaName, upRowsOf } from '../../engine/packed';
 import { FLIGHT, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
+import { listed } from '../../engine/words';
 import { namerOf, type FactOptions } from '../labels/facts';
 import { eventSentence } from './sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';
@@ -94,7 +95,7 @@ export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stam
     .filter((name) => restarted.includes(name));
   if (names.length < 2) return step;
 
-  const what = `${names.slice(0, -1).join(', ')} and ${names.at(-1)} restart as followers.`;
+  const what = `${listed(names)} restart as followers.`;
   // Each restart is a step of its own, so a general reason would be used up before the last one.
   return { ...step, what, claim: 'They must learn again what is committed.', generalReason: undefined };
 }

@@ -1,6 +1,7 @@
 //! How sentences write values.
 
 use crate::raft::Micros;
+pub use playground_sim::words::list;
 
 /// A key or a value in quotes. Those of the course's tests have 32 characters, so long ones are cut.
 pub fn short(text: &str) -> String {
@@ -18,15 +19,6 @@ pub fn answered(read: &str) -> String {
 
 pub fn seconds(at: Micros) -> String {
     format!("{:.3} s", at.0 as f64 / 1e6)
-}
-
-/// "a, b and c"
-pub fn list(words: impl IntoIterator<Item = impl AsRef<str>>) -> String {
-    let words: Vec<String> = words.into_iter().map(|word| word.as_ref().into()).collect();
-    match words.split_last() {
-        Some((last, rest @ [_, ..])) => format!("{} and {last}", rest.join(", ")),
-        _ => words.concat(),
-    }
 }
 
 /// "1 replica", "2 replicas"

@@ -29,6 +29,7 @@ use serde::Serialize;
 use crate::check::Invariant;
 use crate::raft::{Rule, Rules};
 use crate::scenario::BadInput;
+use crate::words::list;
 
 pub use bounds::Bounds;
 use breadth_first::{End, Search};
@@ -227,7 +228,7 @@ impl Explorer {
         let off: Vec<Rule> = model.blueprint.rules.off().collect();
         let mut caveats = vec![
             format!("Bounds: {}", words::bounds(model.bounds)),
-            format!("The model leaves out {}.", words::list(&words::left_out(model.bounds))),
+            format!("The model leaves out {}.", list(words::left_out(model.bounds))),
         ];
         let verdict = match (self.status, &self.fault) {
             (_, Some(fault)) => {
@@ -252,10 +253,7 @@ impl Explorer {
                 let needs =
                     |&rule: &Rule| Some(format!("{} needs {}", rule.name(), Bounds::preset(rule).err()?));
                 let needs: Vec<String> = off.iter().filter_map(needs).collect();
-                format!(
-                    "Nothing was tried: a bug without {}, which the model leaves out.",
-                    words::list(&needs)
-                )
+                format!("Nothing was tried: a bug without {}, which the model leaves out.", list(&needs))
             }
             (ExploreStatus::Unconfirmed, _) => format!(
                 "A schedule of {} breaks an invariant in the model, but the scenario written for it does not.",

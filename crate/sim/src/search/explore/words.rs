@@ -1,6 +1,7 @@
 //! Bounds and steps in words.
 
 use crate::raft::{Appended, Message, Rule};
+use crate::words::list;
 
 use super::bounds::Bounds;
 use super::model::{Model, Step};
@@ -20,21 +21,12 @@ pub(super) fn count(number: usize, noun: &str) -> String {
     format!("{digits} {noun}{ending}")
 }
 
-/// "a, b and c".
-pub(crate) fn list<T: std::borrow::Borrow<str>>(items: &[T]) -> String {
-    match items {
-        [] => String::new(),
-        [only] => only.borrow().to_owned(),
-        [rest @ .., last] => format!("{} and {}", rest.join(", "), last.borrow()),
-    }
-}
-
 /// "3 replicas, with up to 2 terms, 1 put, …".
 pub(super) fn bounds(bounds: Bounds) -> String {
     let Bounds { replicas, terms, puts, gets, crashes, removals, no_op, harm_only, .. } = bounds;
     let most =
         [(terms, "term"), (puts, "put"), (gets, "get"), (crashes, "crash"), (removals, "removed member")];
-    let most = list(&most.map(|(number, noun)| count(number.into(), noun)));
+    let most = list(most.map(|(number, noun)| count(number.into(), noun)));
     let no_op = if no_op { "" } else { " New leaders do not append a no-op." };
     let harm = if harm_only { " Only the properties of Figure 3 and stale reads count." } else { "" };
     format!("{replicas} replicas, with up to {most}.{no_op}{harm}")
