@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { initSync } from '../../src/engine/pkg/raft_playground.js';
-import type { Action, Request } from '../../src/engine/protocol';
+import type { Action } from '../../src/engine/protocol';
+import type { Request } from '../../src/engine/requests';
 import { Simulator } from '../../src/engine/simulator';
 import { loadWasm } from '../../src/engine/wasm';
 import { FIRST_SCENARIO, FREE_PLAY } from '../../src/state/scenarios';

@@ -1,5 +1,6 @@
 /** The tree of a run's branches, with undo and redo. `Simulator` and `Player` share it, and each replays in its own way. */
-import type { BranchView, Reply, Stamped } from './protocol';
+import type { BranchView, Stamped } from './protocol';
+import type { Reply } from './requests';
 
 /** A moment of a run: a time, and the number of events so far, since several may share a time. */
 export interface Moment {

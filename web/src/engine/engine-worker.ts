@@ -1,5 +1,6 @@
 import { inWorker, Remote, type Connect } from '../workers/remote';
-import { restoredText, type Frame, type Reply, type Request, type Stamped } from './protocol';
+import { restoredText, type Frame, type Stamped } from './protocol';
+import type { Reply, Request } from './requests';
 import type { EngineCalls } from './worker';
 
 /** A worker that does not answer for this long, in real ms, counts as stuck in an endless loop. */

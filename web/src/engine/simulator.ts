@@ -13,12 +13,11 @@ import {
   type Hold,
   type Landmark,
   type Past,
-  type Reply,
-  type Request,
   type Settings,
   type Stamped,
   type Watch,
 } from './protocol';
+import type { Reply, Request } from './requests';
 import type { Inquiries } from './inquiries';
 import { firstInTrays } from './followed-index';
 import { Queue } from './queue';

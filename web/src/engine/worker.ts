@@ -1,6 +1,6 @@
 /** Runs a simulator in a worker. */
 import { serveInWorker } from '../workers/serve';
-import type { Reply, Request } from './protocol';
+import type { Reply, Request } from './requests';
 import { Simulator } from './simulator';
 import { loadWasm } from './wasm';
 

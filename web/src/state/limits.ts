@@ -1,6 +1,7 @@
 /** What an exercise forbids while someone works on it. */
 import { signal } from '@preact/signals';
-import type { Action, Hold, Reply } from '../engine/protocol';
+import type { Action, Hold } from '../engine/protocol';
+import type { Reply } from '../engine/requests';
 
 /** Performs an action if it is allowed; otherwise replies why it is not. */
 export type Guard = (action: Action, does: () => Promise<Reply | null>) => Promise<Reply | null>;

@@ -2,7 +2,8 @@
 import { expect, test, vi } from 'vitest';
 import type { FailedCallView } from '../../src/engine/pkg/raft_playground';
 import { isDown, isFrozen, rowOf } from '../../src/engine/packed';
-import type { Action, Frame, Request } from '../../src/engine/protocol';
+import type { Action, Frame } from '../../src/engine/protocol';
+import type { Request } from '../../src/engine/requests';
 import { Simulator } from '../../src/engine/simulator';
 import type * as Library from '../../src/library/index';
 import { failureOf } from '../../src/share/failure';

@@ -1,4 +1,5 @@
-import type { Frame, Reply } from '../../src/engine/protocol';
+import type { Frame } from '../../src/engine/protocol';
+import type { Reply } from '../../src/engine/requests';
 
 /** The frame that a reply brings. */
 export function frameOf(reply: Reply): Frame {

@@ -15,12 +15,11 @@ import type {
   HistoryOperation,
   Landmark,
   LinearizabilityReport,
-  Reply,
-  Request,
   Settings,
   Stamped,
   Watch,
 } from '../protocol';
+import type { Reply, Request } from '../requests';
 import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEvent } from './events';
 import { findIn, valueAt } from './find';
 import { countBy, lastBy, Tape, type Message } from './tape';

@@ -1,10 +1,9 @@
 /** Gives each kind of line one statement, at its last occurrence. A later line can show that a problem ended; silence cannot. */
 import { advice } from './advice';
 import { peers, type Found } from './case';
-import { NEAR } from './change';
 import { peerAdvice } from './error-advice';
 import { errorIn, shapeOf } from './errors';
-import { grouped, type Fact, type Kind, type Product } from './facts';
+import { grouped, NEAR, type Fact, type Kind, type Product } from './facts';
 import { deathsIn, LATE_EXIT } from './fatal-errors';
 import { isWholeList } from './member-lists';
 import { IN_VAIN } from './members-at-end';

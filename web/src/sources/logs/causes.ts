@@ -15,7 +15,6 @@ import {
   closed,
   endedFirst,
   missingLogs,
-  NEAR,
   othersOf,
   outage,
   outlived,
@@ -24,7 +23,7 @@ import {
 } from './change';
 import { crash, died, withEarlierFailures } from './crashes';
 import { errorIn } from './errors';
-import { blocksMajority, type Fact, type Kind } from './facts';
+import { blocksMajority, NEAR, type Fact, type Kind } from './facts';
 import { agreeing, listed, span } from './words';
 
 /** A time in whole seconds may be this many ms too early. */

@@ -1,6 +1,6 @@
 /** The end of a leadership, and the questions that its causes ask of the lines around it. */
 import type { Advice, Cause } from './advice';
-import type { Cluster, Fact, Kind } from './facts';
+import type { Cluster, Fact, Kind, NEAR } from './facts';
 import type { Leadership } from './leaders';
 import type { LineIndex } from './line-index';
 import { listed } from './words';
@@ -28,8 +28,6 @@ export interface Change extends Leadership, LineIndex {
   noticed: Fact;
 }
 
-/** Lines this close belong together, even if they have whole seconds only. */
-export const NEAR = 1500;
 /** How long before an election its cause may lie: Consul and Vault wait for up to 15 s. */
 export const BEFORE = 20_000;
 

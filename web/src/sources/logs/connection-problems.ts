@@ -1,10 +1,10 @@
 /** Connections that fail, and the error that they name. */
 import { ADVERTISE, type ProblemCause } from './advice';
 import { ageOf, failuresOf, peers, writers, type Case, type Found } from './case';
-import { missingLogs, NEAR } from './change';
+import { missingLogs } from './change';
 import { dnsAdvice, joinAdvice, peerAdvice, tlsAdvice } from './error-advice';
 import { errorIn, hasError } from './errors';
-import type { Fact } from './facts';
+import { NEAR, type Fact } from './facts';
 import type { Failure, Member } from './members-at-end';
 import { agreeing, listed } from './words';
 

@@ -1,8 +1,8 @@
 /** The causes of a lost leader whose process ended without a shutdown. */
 import { advice, PROBLEMS } from './advice';
-import { BEFORE, by, closed, NEAR, othersOf, outage, outlived, type Change, type Finding } from './change';
+import { BEFORE, by, closed, othersOf, outage, outlived, type Change, type Finding } from './change';
 import { errorIn } from './errors';
-import { blocksMajority, type Fact } from './facts';
+import { blocksMajority, NEAR, type Fact } from './facts';
 import { listed, span } from './words';
 
 /** The leader said why it died. */

@@ -1,6 +1,6 @@
 /** How things stand at the end of the logs: who leads, or since when nobody does, and who is down. */
-import { NEAR, outlived } from './change';
-import { blocksMajority, grouped, runsEtcd, type Cluster, type Fact } from './facts';
+import { outlived } from './change';
+import { blocksMajority, grouped, runsEtcd, NEAR, type Cluster, type Fact } from './facts';
 import type { Leadership } from './leaders';
 import type { LineIndex } from './line-index';
 import type { Loss } from './losses';

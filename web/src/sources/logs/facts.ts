@@ -283,3 +283,6 @@ export interface Cluster {
 
 /** Whether the others are too few to elect a leader without this many members. */
 export const blocksMajority = ({ size }: Pick<Cluster, 'size'>, count: number): boolean => 2 * count >= size;
+
+/** Lines this close belong together, even if they have whole seconds only. */
+export const NEAR = 1500;

@@ -1,11 +1,10 @@
 /** The errors of which processes died, known or not, each with the members that it hit. */
 import { advice, type Advice, type ProblemCause } from './advice';
 import type { Found } from './case';
-import { NEAR } from './change';
 import type { Scene } from './end';
 import { dnsAdvice, fatalAdvice, tlsAdvice } from './error-advice';
 import { errorIn, shapeOf } from './errors';
-import { grouped, type Fact, type Product, type Reason } from './facts';
+import { grouped, NEAR, type Fact, type Product, type Reason } from './facts';
 import { agreeing, counted, listed } from './words';
 
 interface Known {

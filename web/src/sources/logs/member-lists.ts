@@ -1,6 +1,5 @@
 /** What the member lists of HashiCorp's raft establish. A server prints its list when it starts, and a leader when it changes it. */
-import { NEAR } from './change';
-import { grouped, isRole, type Fact, type Product } from './facts';
+import { grouped, isRole, NEAR, type Fact, type Product } from './facts';
 import { LONGEST_LINE } from './recent-lines';
 import { isStepDown, showsLeader } from './signs';
 import type { Stream } from './stream';

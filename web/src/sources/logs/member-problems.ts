@@ -1,10 +1,9 @@
 /** What is wrong with a member itself: its disk, its clock, its place in the cluster. */
 import { advice } from './advice';
 import { ageOf, lastOfEach, namesOf, writers, type Case, type Found } from './case';
-import { NEAR } from './change';
 import { failedTakeovers } from './end';
 import { errorIn } from './errors';
-import { grouped, type Fact, type Kind } from './facts';
+import { grouped, NEAR, type Fact, type Kind } from './facts';
 import { agreeing, counted, listed, span } from './words';
 
 export function fullDisks(one: Case): Found[] {

@@ -1,9 +1,8 @@
 /** What the last lines say of each member: whether it runs, whether it has a leader, and whom it cannot reach. */
 import { mayComeFromDialled } from './addresses';
-import { NEAR } from './change';
 import { hasNetworkError } from './errors';
 import { etcd } from './etcd';
-import { blocksMajority, runsEtcd, type Cluster, type Fact, type Kind } from './facts';
+import { blocksMajority, runsEtcd, NEAR, type Cluster, type Fact, type Kind } from './facts';
 import type { Leadership } from './leaders';
 
 /** Failures to reach one peer, with no sign of contact between them. */

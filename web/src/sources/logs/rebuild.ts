@@ -5,7 +5,8 @@ import { MAX_MEMBERS } from '../../engine/playback/events';
 import { Queue } from '../../engine/queue';
 import { Unreadable } from '../input';
 import type { Traced } from '../own-run';
-import { Axis, momentsOf } from './playback';
+import { momentsOf } from './playback';
+import { Axis } from './axis';
 import type { Loss, Report } from './why';
 import { listed, span, wallTime } from './words';
 

@@ -4,11 +4,10 @@
  * Long runs of one message keep their first and last 100 lines, or 10 for slow requests and most symptoms.
  */
 import { Unreadable } from '../input';
-import { NEAR } from './change';
 import { saidIn, startOfCue } from './cues';
 import { errorIn, hasNetworkError, reasonIn } from './errors';
 import { etcd } from './etcd';
-import type { Dialect, Fact, Kind, Said, Stamp } from './facts';
+import { NEAR, type Dialect, type Fact, type Kind, type Said, type Stamp } from './facts';
 import { anyProgram, writerOfFatal } from './fatal';
 import { labelOf, prefixOf, programOf, stampOf, unwrapped } from './lines';
 import { joinWrappedLists } from './member-lists';

@@ -1,7 +1,6 @@
 /** The lost leaders that the lines of an excerpt state. How long nobody led is never among what they show. */
 import { advice, worded, type Cause } from './advice';
-import { NEAR } from './change';
-import { grouped, type Cluster, type Fact, type Kind, type Product } from './facts';
+import { grouped, NEAR, type Cluster, type Fact, type Kind, type Product } from './facts';
 import { quoted } from './line-index';
 import type { Loss } from './losses';
 import { isStepDown, LATE_FAILURE } from './signs';

@@ -1,9 +1,9 @@
 /** "Why is there no leader?": the report on a cluster's logs. */
 import { CAUSES, PROBLEMS } from './advice';
-import { missingLogs, NEAR } from './change';
+import { missingLogs } from './change';
 import { endOf, type End, type Scene } from './end';
 import { readExcerpt, type Excerpt } from './excerpt';
-import { grouped, type Cluster, type Fact, type Kind } from './facts';
+import { grouped, NEAR, type Cluster, type Fact, type Kind } from './facts';
 import { leadershipsIn } from './leaders';
 import { indexOf, type LineIndex, type Quote } from './line-index';
 import { lossesIn, type Loss } from './losses';

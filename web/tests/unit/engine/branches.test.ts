@@ -1,7 +1,8 @@
 /** Both engines have the same branches, undo and redo. */
 import { describe, expect, test } from 'vitest';
 import { Player, type Source } from '../../../src/engine/playback/player';
-import type { Action, Reply, Request, Settings } from '../../../src/engine/protocol';
+import type { Action, Settings } from '../../../src/engine/protocol';
+import type { Reply, Request } from '../../../src/engine/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 

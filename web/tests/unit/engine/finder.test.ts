@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { InquiryAnswer } from '../../../src/engine/find-protocol';
-import type { Request } from '../../../src/engine/protocol';
+import type { Request } from '../../../src/engine/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import { watchedCore } from '../real-core';
 import { busy } from '../small-scenarios';

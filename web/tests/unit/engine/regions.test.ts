@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { highestLatency, layoutKeys } from '../../../src/engine/layout';
-import type { Request } from '../../../src/engine/protocol';
+import type { Request } from '../../../src/engine/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 

@@ -1,5 +1,6 @@
 import { describe, expect, it, vi } from 'vitest';
-import type { Action, Frame, Reply, Request } from '../../../src/engine/protocol';
+import type { Action, Frame } from '../../../src/engine/protocol';
+import type { Reply, Request } from '../../../src/engine/requests';
 import { Queue } from '../../../src/engine/queue';
 import { Simulator } from '../../../src/engine/simulator';
 import { BEGINNING, Branches } from '../../../src/engine/branches';

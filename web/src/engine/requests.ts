@@ -1,0 +1,94 @@
+/** What the page asks of the engine's worker, and what the worker replies. */
+import type { Inquiry, InquiryAnswer } from './find-protocol';
+import type {
+  Action,
+  BadInput,
+  EntryView,
+  Explanation,
+  Frame,
+  Glance,
+  Hold,
+  Landmark,
+  Past,
+  Question,
+  Settings,
+  Stamped,
+  TimelineView,
+  Watch,
+} from './protocol';
+
+export type Request =
+  /**
+   * Scenario text (ours, or a course test file). A seed replaces the file's. With `actions` and `to`, it restores
+   * an earlier run. `keepsBranches` takes the actions from the open run instead, which must have the same past.
+   */
+  | {
+      type: 'open';
+      text: string;
+      seed?: number;
+      actions?: Stamped[];
+      to?: number;
+      from?: string;
+      keepsBranches?: boolean;
+    }
+  /** Applies to every run that is opened until the next `hold`, or else to the open run alone. */
+  | { type: 'hold'; hold: Hold | null; isForOpenRun?: true }
+  /**
+   * Runs to `to`, or less far if that takes too long in real time: check the frame's `now`. With `isSeeking`, the page
+   * draws nothing on the way, so the reply may take longer. With `untilEvent`, it stops at the first moment that adds
+   * to the trace.
+   */
+  | { type: 'advance'; to: number; isSeeking?: boolean; untilEvent?: boolean }
+  | { type: 'step' }
+  /**
+   * Seeks on this or another branch: to a time, including all events at it, or to an event count. Beyond the
+   * recording it may stop early, like `advance`, which can then continue.
+   */
+  | { type: 'go'; to?: number; processed?: number; branch?: number }
+  /** Goes to just before the last event. */
+  | { type: 'back' }
+  /** Goes to the next or previous landmark; stays if there is none. */
+  | { type: 'jump'; to: Landmark; back?: boolean }
+  /** Undo goes to before the last action, on a branch without it. Redo returns to the branch and moment with it. */
+  | { type: 'undo' | 'redo' }
+  /** All branches of the run. */
+  | { type: 'timeline' }
+  | { type: 'name'; branch: number; name: string }
+  | { type: 'delete'; branch: number }
+  /** Reads the state at another moment without moving there. */
+  | { type: 'peek'; to: number; branch?: number }
+  | { type: 'act'; action: Action; endsScript?: boolean }
+  | { type: 'watch'; watch: Watch }
+  | { type: 'entry'; replica: string; index: number }
+  | { type: 'explain'; question: Question }
+  /** The run as a scenario file with all its actions. */
+  | { type: 'export' }
+  /** The client history and the faults so far. */
+  | { type: 'past' }
+  /** A rare question, answered by code that loads on demand. */
+  | { type: 'ask'; inquiry: Inquiry }
+  /** Starts the same scenario again, with its own script only. Without a seed: the same seed. */
+  | { type: 'restart'; seed?: number }
+  /** Asks for a seed that nobody can guess. */
+  | { type: 'seed' };
+
+export type Reply =
+  /**
+   * Has `settings` if an action may have changed them, and after a seek the `actions` of the branch. `reached` says
+   * whether a jump found a landmark, or an undo or redo found an action.
+   */
+  | { type: 'frame'; frame: Frame; settings?: Settings; actions?: Stamped[]; reached?: boolean }
+  /** The action ran at time `at`, and is now the last on its branch. */
+  | { type: 'acted'; at: number; settings: Settings; actions: Stamped[]; frame: Frame }
+  | { type: 'opened'; settings: Settings; actions: Stamped[]; frame: Frame }
+  | { type: 'refused'; why: BadInput }
+  | { type: 'entry'; entry: EntryView | null }
+  | { type: 'explained'; answer: Explanation }
+  | { type: 'export'; text: string }
+  | { type: 'past'; past: Past }
+  | { type: 'timeline'; timeline: TimelineView }
+  | { type: 'glance'; glance: Glance }
+  | { type: 'ask'; answer: InquiryAnswer }
+  | { type: 'seed'; seed: number }
+  /** The core crashed; the run was restored to before the request that caused it. */
+  | { type: 'restored'; text: string; settings: Settings; actions?: Stamped[]; frame: Frame };
