@@ -1,5 +1,5 @@
 /** Reads and checks the values of options and operands. */
-import { isBadInput } from '../src/engine/core';
+import { isBadInput } from '../src/engine/core/core';
 import { Failure } from './status';
 
 /** The single file argument of a command. */

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
-import type { Instance } from '../src/engine/core';
-import { loadWasm } from '../src/engine/wasm';
+import type { Instance } from '../src/engine/core/core';
+import { loadWasm } from '../src/engine/core/wasm';
 import first from '../src/engine/pkg/raft_playground_bg.wasm?url';
 import rest from '../src/engine/pkg/raft_playground_rest.wasm?url';
 

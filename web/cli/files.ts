@@ -1,7 +1,7 @@
 import { createReadStream, openAsBlob } from 'node:fs';
 import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
-import { decoded, NoText, tooLarge } from '../src/engine/decoded';
+import { decoded, NoText, tooLarge } from '../src/files/decoded';
 import { harmless, print } from './output';
 import { replaceFile } from './replace-file';
 import { Failure } from './status';

@@ -5,7 +5,7 @@
  */
 import { stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
-import { encodingOf } from '../src/engine/decoded';
+import { encodingOf } from '../src/files/decoded';
 import { languageOfFile } from '../src/share/other-language';
 import { isSource } from '../src/share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../src/share/format';

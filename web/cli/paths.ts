@@ -1,7 +1,7 @@
 /** The paths in a report, which an editor or a browser can open. */
 import { existsSync } from 'node:fs';
 import { dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
-import type { Program } from '../src/engine/program';
+import type { Program } from '../src/files/program';
 
 /** From the current folder to a program's file, in the first of these folders that has it. A file in a zip keeps its name. */
 export function pathOf(file: string, folders: readonly string[], otherwise = file): string {

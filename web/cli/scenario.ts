@@ -1,10 +1,10 @@
-import type { Core, Instance } from '../src/engine/core';
-import type { Stamped } from '../src/engine/protocol';
-import { Queue } from '../src/engine/queue';
+import type { Core, Instance } from '../src/engine/core/core';
+import type { Stamped } from '../src/engine/protocol/protocol';
+import { Queue } from '../src/engine/run/queue';
 import { earlierTexts } from '../src/share/earlier';
 import { kindOf } from '../src/share/format';
 import { readRunFile, RUN_FILE, type SharedMoment, type SharedRun } from '../src/share/shared-run';
-import { withGrader } from '../src/engine/test-file';
+import { withGrader } from '../src/files/test-file';
 import { microseconds, reading } from './arguments';
 import { readText } from './files';
 import { plain, warn } from './output';

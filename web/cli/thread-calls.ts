@@ -1,8 +1,8 @@
 /** What the command line's threads can do. */
 import type { MessagePort } from 'node:worker_threads';
 import { judgeCodeInSandbox, programCalls } from '../debugger/cli/thread-calls';
-import { compareCalls } from '../src/engine/compare-calls';
-import { coreCalls } from '../src/engine/core-calls';
+import { compareCalls } from '../src/engine/jobs/compare-calls';
+import { coreCalls } from '../src/engine/jobs/core-calls';
 import { judge_hand_in } from '../src/engine/pkg/raft_playground.js';
 import type { Result } from '../src/grading/results';
 import { isCode, withoutSteps } from '../src/share/hand-in-files';

@@ -1,8 +1,8 @@
 import { createReadStream } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { isZipName, NoText } from '../src/engine/decoded';
-import { Budget, entriesOf, type Entry } from '../src/engine/zip';
+import { isZipName, NoText } from '../src/files/decoded';
+import { Budget, entriesOf, type Entry } from '../src/files/zip';
 import { Unreadable, type Input } from '../src/sources/input';
 import { showsFailure } from '../src/sources/logs/why';
 import { linesOfReport } from '../src/sources/logs/report-text';

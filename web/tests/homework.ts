@@ -1,8 +1,8 @@
 /** A student's answers to a ready homework, or to a private copy. The core must be loaded. */
 import { readdirSync, readFileSync } from 'node:fs';
-import { askExercise } from '../src/engine/ask-exercise';
+import { askExercise } from '../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../src/engine/pkg/raft_playground';
-import type { TimedAction } from '../src/engine/exercise-protocol';
+import type { TimedAction } from '../src/engine/protocol/exercise-protocol';
 import { nameOfAssignment } from '../src/share/assignment-id';
 import { idsOfTasks, type Course } from '../src/share/course';
 import { puzzleSetOf } from '../src/share/puzzle-set';

@@ -1,6 +1,6 @@
 /** A teacher's own task with every kind of question, and submissions for it. The core must be loaded. */
-import { askExercise } from '../src/engine/ask-exercise';
-import type { AnswerKeys } from '../src/engine/exercise-protocol';
+import { askExercise } from '../src/engine/jobs/ask-exercise';
+import type { AnswerKeys } from '../src/engine/protocol/exercise-protocol';
 import { courseFileOf } from '../src/share/course-link';
 
 export const SALT = 'between us';

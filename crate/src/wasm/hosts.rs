@@ -93,7 +93,7 @@ pub(super) fn facts(replica: &Replica, cluster: &Cluster) -> Vec<(String, String
 }
 
 /// Adds the marks of incidents to packed marks, in the order of time. The numbers must match `MARKED` in
-/// `web/src/engine/marks.ts`.
+/// `web/src/engine/protocol/marks.ts`.
 #[inline(never)]
 pub(super) fn add_marks(marks: &mut Vec<[f64; 4]>, cluster: &Cluster) {
     marks.extend(cluster.incidents().iter().filter_map(|incident| {

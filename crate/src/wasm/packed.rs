@@ -1,4 +1,4 @@
-//! Records packed as numbers. `web/src/engine/protocol.ts` and `core.ts` describe the layout.
+//! Records packed as numbers. `web/src/engine/protocol/protocol.ts` and `core.ts` describe the layout.
 
 use crate::raft::{Configuration, LogIndex, Micros, Node, NodeId, Role, Term};
 use crate::sim::{Envelope, Mark, Marked, Replica, Slot, Ticket};

@@ -15,7 +15,7 @@ use super::room::Room;
 /// Messages and writes have no types in Rust: `course::wire` writes them field by field.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = "
-import type * as Wire from '../wire';
+import type * as Wire from '../protocol/wire';
 
 /** What a replica is made from. All replicas of a cluster must have the same `voters` and `sessions_kept`. */
 export interface ReplicaOptions {

@@ -9,7 +9,7 @@ use wasm_bindgen::prelude::*;
 
 #[wasm_bindgen]
 extern "C" {
-    /// Loads the second file and returns once its functions are callable. `web/src/engine/wasm.ts` defines it.
+    /// Loads the second file and returns once its functions are callable. `web/src/engine/core/wasm.ts` defines it.
     #[wasm_bindgen(js_name = loadRestOfCore)]
     fn load();
 }

@@ -2,7 +2,7 @@
 //!
 //! `trace_hashes.txt` has one line per scenario, with the end of its run and its hash. This test checks the
 //! native headless driver against it. `wasm-tests` checks the same driver in Node and in Chromium, and
-//! `web/tests/unit/engine/trace-hashes.test.ts` checks the page's queue with the module that the page loads.
+//! `web/tests/unit/engine/run/trace-hashes.test.ts` checks the page's queue with the module that the page loads.
 //!
 //! After an intended change, `RECORD=1 cargo test --test trace_hashes` rewrites the file.
 

@@ -1,4 +1,4 @@
-//! Values that cross the boundary have the types in `web/src/engine/protocol.ts` and `core.ts`.
+//! Values that cross the boundary have the types in `web/src/engine/protocol/protocol.ts` and `core.ts`.
 
 use js_sys::{Array, Float64Array, Uint32Array};
 use raft_playground::sim::settings::{Kind, ROWS};

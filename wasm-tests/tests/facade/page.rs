@@ -7,7 +7,7 @@ use js_sys::{Array, Float64Array, Function, Object, Reflect};
 use raft_playground::wasm::Simulation;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// `HEADER` of `web/src/engine/core.ts`.
+/// `HEADER` of `web/src/engine/core/core.ts`.
 pub mod header {
     pub const NEXT_DEADLINE: u32 = 0;
     pub const NEXT_ACTION: u32 = 1;
@@ -22,10 +22,10 @@ pub mod header {
     pub const FLIGHTS: u32 = 11;
 }
 
-/// `TICKET.STRIDE` of `web/src/engine/core.ts`: the numbers per sent message.
+/// `TICKET.STRIDE` of `web/src/engine/core/core.ts`: the numbers per sent message.
 const TICKET: u32 = 3;
 
-/// `FLIGHT` of `web/src/engine/protocol.ts`.
+/// `FLIGHT` of `web/src/engine/protocol/protocol.ts`.
 pub mod flight {
     pub const ID: usize = 0;
     pub const SLOT: usize = 1;

@@ -1,4 +1,4 @@
-//! Calls about expressions return what `web/src/engine/finder.ts` expects.
+//! Calls about expressions return what `web/src/engine/inquiries/finder.ts` expects.
 
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;

@@ -6,7 +6,7 @@ const withoutCoreAddresses: Plugin = {
   name: 'without-core-addresses',
   enforce: 'pre',
   transform: {
-    filter: { id: /engine\/core-address\.ts$/ },
+    filter: { id: /engine\/core\/core-address\.ts$/ },
     handler: (code) => code.replace(/new URL\('.*\.wasm', import\.meta\.url\)/g, "new URL('about:blank')"),
   },
 };

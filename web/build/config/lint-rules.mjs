@@ -3,7 +3,7 @@ import { posix } from 'node:path';
 
 /** `cli` and the folders of `src`, as in `crate/ARCHITECTURE.md`. Each may import those before it. */
 export const LAYERS = [
-  ...['workers', 'engine', 'sources', 'share', 'library', 'grading', 'cli'],
+  ...['workers', 'files', 'engine', 'sources', 'share', 'library', 'grading', 'cli'],
   ...['state', 'ui', 'site', 'stage', 'panels', 'diagram', 'export', 'puzzles', 'what-if', 'replica'],
   ...['lessons', 'search', 'teach', 'app', 'embed', 'essay', 'main'],
 ];
@@ -11,8 +11,16 @@ export const LAYERS = [
 /** Stands for the files at the top of a layer. */
 const TOP = '.';
 
-/** The layers whose own folders have an order, each with the map that lists it. A folder may import those before it. */
-const ORDERED = {
+/**
+ * The folders of `src` whose own folders have an order, each with the map that lists it. A folder may import those
+ * before it. Only the files in `top` may stand beside the folders.
+ */
+export const ORDERED = {
+  engine: {
+    map: '../crate/ARCHITECTURE.md',
+    folders: ['pkg', 'protocol', 'core', 'words', 'run', 'inquiries', 'playback', 'jobs', TOP],
+    top: ['simulator', 'worker', 'engine-worker'],
+  },
   stage: {
     map: 'src/stage/README.md',
     folders: [
@@ -26,11 +34,9 @@ const ORDERED = {
       ...['salts', 'own-task', 'assignment', 'write', 'ask', 'submissions'],
       ...['ready', 'marking', 'feedback', 'class-table', 'task-picker', TOP],
     ],
+    top: ['teach', 'set-up-part', 'hand-ins-part', 'write-part'],
   },
 };
-
-/** Only the teacher's page and its tabs stand at the top of `src/teach`. */
-const TOP_OF_TEACH = /^src\/teach\/(teach|set-up-part|hand-ins-part|write-part)(\.|$)/;
 
 /** The folders of `debugger`, as in its own map, each with the highest of the playground's layers that it may import. */
 const DEBUGGER_LAYERS = {
@@ -112,15 +118,18 @@ function checkImports(context, mistakeIn) {
   };
 }
 
-function mistakeWithin(layer, file, path) {
-  const { map, folders } = ORDERED[layer];
-  const [own, imported] = [file, path].map((one) => (TOP_OF_TEACH.test(one) ? TOP : one.split('/')[2]));
+function mistakeWithin(parent, file, path) {
+  const { map, folders, top = [] } = ORDERED[parent];
+  const [own, imported] = [file, path].map((one) => {
+    const [name, ...below] = posix.relative(`src/${parent}`, one).split('/');
+    return below.length === 0 && top.includes(name.split(/[.?]/)[0]) ? TOP : name;
+  });
 
   const unknown = [own, imported].find((folder) => !folders.includes(folder));
-  if (unknown) return `Add ${layer}/${unknown} to build/config/lint-rules.mjs and to ${map}.`;
+  if (unknown) return `Add ${parent}/${unknown} to build/config/lint-rules.mjs and to ${map}.`;
 
   const isBackward = above(own, folders).includes(imported);
-  return isBackward && `${layer}/${own} must not import ${imported === TOP ? path : `${layer}/${imported}`}.`;
+  return isBackward && `${parent}/${own} must not import ${imported === TOP ? path : `${parent}/${imported}`}.`;
 }
 
 /** Dependencies point one way. */
@@ -136,10 +145,12 @@ const layers = {
     return checkImports(context, (path) => {
       if (layer === 'panels' && DRAWING.test(path)) return false;
 
-      const imported = layerOf(path);
-      if (layer === imported && Object.hasOwn(ORDERED, layer))
-        return mistakeWithin(layer, fileOf(context), path);
+      const file = fileOf(context);
+      const hasBoth = (folder) => [file, path].every((one) => one.startsWith(`src/${folder}/`));
+      const parent = Object.keys(ORDERED).find(hasBoth);
+      if (parent) return mistakeWithin(parent, file, path);
 
+      const imported = layerOf(path);
       return forbidden.includes(imported) && `${layer} must not import ${imported}.`;
     });
   },

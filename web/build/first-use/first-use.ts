@@ -1,9 +1,9 @@
 import { readFile } from 'node:fs/promises';
 import { initSync } from '../../src/engine/pkg/raft_playground.js';
-import type { Action } from '../../src/engine/protocol';
-import type { Request } from '../../src/engine/requests';
+import type { Action } from '../../src/engine/protocol/protocol';
+import type { Request } from '../../src/engine/protocol/requests';
 import { Simulator } from '../../src/engine/simulator';
-import { loadWasm } from '../../src/engine/wasm';
+import { loadWasm } from '../../src/engine/core/wasm';
 import { FIRST_SCENARIO, FREE_PLAY } from '../../src/state/scenarios';
 import { printCounters } from './counters';
 

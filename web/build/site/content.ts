@@ -4,7 +4,7 @@ import scenarioIndex from '../../../crate/scenarios/index.json';
 import whatIf from '../../../crate/what-if/src/gallery.json';
 import { blocksOf, readDocument, tasksOf } from '../essay/text.ts';
 import { pageOf } from '../manual/markdown.ts';
-import type { ExerciseKind } from '../../src/engine/exercise-protocol.ts';
+import type { ExerciseKind } from '../../src/engine/protocol/exercise-protocol.ts';
 import { STEPS } from '../../src/grading/steps.ts';
 import type { Checks } from '../../src/lessons/lesson/lesson.ts';
 import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';

@@ -4,7 +4,7 @@ import { addressOf, kindNameOf, withPage, type Activity } from '../../src/site/a
 import { DESTINATIONS, STAGE_TOOLS, type Destination } from '../../src/site/destinations.ts';
 import type { Entry } from '../../src/site/search.ts';
 import { CHINESE, type Language } from '../../src/state/language.ts';
-import { ruleSentence } from '../../src/engine/rule-sentences.ts';
+import { ruleSentence } from '../../src/engine/words/rule-sentences.ts';
 import { linkIn } from '../../translations/pages.ts';
 import { ACTIVITIES } from './activities.ts';
 import { essaySections, fullTextOf, rulesOffIn } from './content.ts';

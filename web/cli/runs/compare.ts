@@ -12,8 +12,8 @@ import {
   shownMetrics,
   variantLabels,
   type CompareResult,
-} from '../../src/engine/compare';
-import type { CompareRequest } from '../../src/engine/compare-calls';
+} from '../../src/engine/jobs/compare';
+import type { CompareRequest } from '../../src/engine/jobs/compare-calls';
 import type { ComparePlan, PremiseKind } from '../../src/engine/pkg/raft_playground.js';
 import { csvOf } from '../../src/grading/csv';
 import type { Pool } from '../../src/workers/pool';

@@ -1,4 +1,4 @@
-import { MEGABYTES, SLICE } from '../../src/engine/exploration';
+import { MEGABYTES, SLICE } from '../../src/engine/jobs/exploration';
 import {
   explore_choices,
   Explorer,

@@ -1,9 +1,9 @@
 /** Ends a run that needs too much memory with a message, instead of a stack trace or a killed process. */
 import { existsSync, readFileSync } from 'node:fs';
 import { freemem } from 'node:os';
-import type { Memory } from '../../src/engine/core';
-import { isOutOfMemory, tooLongText } from '../../src/engine/out-of-memory';
-import type { Queue } from '../../src/engine/queue';
+import type { Memory } from '../../src/engine/core/core';
+import { isOutOfMemory, tooLongText } from '../../src/engine/core/out-of-memory';
+import type { Queue } from '../../src/engine/run/queue';
 import { Failure } from '../status';
 
 /** A smaller run is not to blame if the machine is short of memory. */

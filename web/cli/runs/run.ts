@@ -1,14 +1,14 @@
-import type { Core } from '../../src/engine/core';
-import { detailedFigures, outcomeFigures, type Measurement } from '../../src/engine/measurement';
-import { Queue } from '../../src/engine/queue';
+import type { Core } from '../../src/engine/core/core';
+import { detailedFigures, outcomeFigures, type Measurement } from '../../src/engine/words/measurement';
+import { Queue } from '../../src/engine/run/queue';
 import type {
   Counters,
   History,
   Linearizability,
   LinearizabilityReport,
   Violation,
-} from '../../src/engine/protocol';
-import { byLength, stallText, type Stall } from '../../src/engine/stalls';
+} from '../../src/engine/protocol/protocol';
+import { byLength, stallText, type Stall } from '../../src/engine/words/stalls';
 import { moment, oneFile, reading, seedOf, TIME_WITH_UNIT } from '../arguments';
 import { command } from '../command';
 import { flag, value } from '../options';

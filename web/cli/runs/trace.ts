@@ -1,5 +1,5 @@
 import { linesOf } from '../../src/engine/playback/format';
-import { Queue } from '../../src/engine/queue';
+import { Queue } from '../../src/engine/run/queue';
 import { playbackOfRun } from '../../src/sources/own-run';
 import { moment, oneFile, seedOf } from '../arguments';
 import { command } from '../command';

@@ -1,5 +1,5 @@
 /** Reads the exercise and course files that `--exercise` names. */
-import { isBadInput } from '../../src/engine/core';
+import { isBadInput } from '../../src/engine/core/core';
 import { check_task, course_key } from '../../src/engine/pkg/raft_playground.js';
 import {
   COURSE_LIMITS,

@@ -1,7 +1,7 @@
 /** `--feedback`: a text file for each student, with the same words as the page's feedback. */
 import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
-import { coreCalls } from '../../src/engine/core-calls';
+import { coreCalls } from '../../src/engine/jobs/core-calls';
 import { course_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
 import { wordsOf } from '../../src/grading/class/names';
 import type { Sheet } from '../../src/grading/class/sheet';

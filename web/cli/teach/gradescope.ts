@@ -1,6 +1,6 @@
 import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
-import { isBadInput } from '../../src/engine/core';
+import { isBadInput } from '../../src/engine/core/core';
 import {
   assigned_cases,
   assigned_puzzles,

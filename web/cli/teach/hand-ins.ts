@@ -1,8 +1,8 @@
 import type { Dirent } from 'node:fs';
 import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
-import { isZipName, NoText } from '../../src/engine/decoded';
-import { BadZip, Budget, type Bytes } from '../../src/engine/zip';
+import { isZipName, NoText } from '../../src/files/decoded';
+import { BadZip, Budget, type Bytes } from '../../src/files/zip';
 import type { MetadataFile } from '../../src/grading/class/gradescope-metadata';
 import {
   isJudged,

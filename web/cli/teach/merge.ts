@@ -1,4 +1,4 @@
-import { decoded } from '../../src/engine/decoded';
+import { decoded } from '../../src/files/decoded';
 import type { Item } from '../../src/grading/class/items';
 import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks';
 import { isShare } from '../../src/grading/class/marks-file';

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { beside, loadCore as loadPlaygroundCore } from '../../cli/core';
-import type { Instance } from '../../src/engine/core';
+import type { Instance } from '../../src/engine/core/core';
 import { initSync } from '../core/pkg/raft_debugger.js';
 import file from '../core/pkg/raft_debugger_bg.wasm?url';
 

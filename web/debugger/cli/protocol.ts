@@ -1,5 +1,5 @@
 import type { CheckState, Part } from '../grading/check/check';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import type { SharedProgram } from '../../src/share/shared-program';
 import type { Pool } from '../../src/workers/pool';
 import type { ProgramRecord } from './record/programs';

@@ -5,7 +5,7 @@ import { spawn } from 'node:child_process';
 import { constants } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
-import { languageOf } from '../../src/engine/program';
+import { languageOf } from '../../src/files/program';
 import { Service } from '../runtimes/service';
 import { TooMuchOutput, type JudgeSandbox } from '../grading/judge-code';
 import { Remote, type Answer, type Call, type Connect } from '../../src/workers/remote';

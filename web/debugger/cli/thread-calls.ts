@@ -1,8 +1,8 @@
 /** What the debugger adds to the command line's threads. */
 import { courseTests, type CourseTest } from '../../cli/course-tests';
-import { refusable } from '../../src/engine/core';
+import { refusable } from '../../src/engine/core/core';
 import { judge_live_milestones } from '../core/pkg/raft_debugger.js';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import { judgeCode, judgeTests } from '../grading/judge-code';
 import { runTest } from '../grading/run-test';
 import { Service, type Setup } from '../runtimes/service';

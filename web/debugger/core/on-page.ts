@@ -1,6 +1,6 @@
 /** Loads the cores on the page's own thread, for what directs sandboxes: the search, and the judge of code. */
-import { compiledCore, fetchCompiled } from '../../src/engine/core-address';
-import { loadWasmWithoutBlocking } from '../../src/engine/wasm';
+import { compiledCore, fetchCompiled } from '../../src/engine/core/core-address';
+import { loadWasmWithoutBlocking } from '../../src/engine/core/wasm';
 import { coreAddress } from './address';
 import initialize from './pkg/raft_debugger.js';
 

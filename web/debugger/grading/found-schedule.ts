@@ -1,7 +1,7 @@
 /** A schedule that the search has found for a program, and how links and files hold it. This needs no core. */
 import type { FaultKind, FindingReport, StoredSchedule } from '../core/pkg/raft_debugger.js';
 import { eventChecker } from '../../src/engine/playback/format';
-import { fingerprintOf, type Program } from '../../src/engine/program';
+import { fingerprintOf, type Program } from '../../src/files/program';
 import { testOf, type StoredSettings } from '../protocols/descriptor';
 import { protocolOf } from '../protocols/protocols';
 import type { SharedProgram } from '../../src/share/shared-program';

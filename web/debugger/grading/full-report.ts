@@ -1,5 +1,5 @@
 /** The report of a bug in a program, which the command line and the page both show. The core must be loaded. */
-import { refusable } from '../../src/engine/core';
+import { refusable } from '../../src/engine/core/core';
 import {
   full_report,
   type FullReport,

@@ -14,8 +14,8 @@ import {
   type CodeJudgement,
   type TestJudgement,
 } from '../core/pkg/raft_debugger.js';
-import { ownSeed } from '../../src/engine/test-file';
-import type { Program } from '../../src/engine/program';
+import { ownSeed } from '../../src/files/test-file';
+import type { Program } from '../../src/files/program';
 import type { Runner } from '../runtimes/service';
 import { readCodeHandIn } from '../../src/share/shared-program';
 import { startWatchdog } from '../../src/workers/watchdog';

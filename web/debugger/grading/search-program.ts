@@ -1,5 +1,5 @@
 /** Runs the search on a program. `crate/programs/src/search` decides which jobs it takes. The core must be loaded. */
-import { refusable } from '../../src/engine/core';
+import { refusable } from '../../src/engine/core/core';
 import {
   is_vague,
   ProgramSearch,
@@ -13,7 +13,7 @@ import {
   type TrialOutcome,
 } from '../core/pkg/raft_debugger.js';
 import type { ActionLine } from '../../src/engine/pkg/raft_playground.js';
-import type { BadInput } from '../../src/engine/protocol';
+import type { BadInput } from '../../src/engine/protocol/protocol';
 import type { MilestoneResult } from '../runtimes/service';
 import { protocolNamed, protocolOf } from '../protocols/protocols';
 import type { Closable, Pool } from '../../src/workers/pool';

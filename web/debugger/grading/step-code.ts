@@ -1,7 +1,7 @@
 /** The code that a step of "Write Raft" starts with, and the search that checks it. */
 import type { SearchPlan } from '../core/pkg/raft_debugger.js';
 import { methodsOf, methodsToWrite, STEPS, withBodies, type Step } from '../../src/grading/steps';
-import type { Language, Program } from '../../src/engine/program';
+import type { Language, Program } from '../../src/files/program';
 import { starter } from '../runtimes/starters';
 
 export const planOf = ({ checks, faults, schedules, aim }: Step): SearchPlan => ({

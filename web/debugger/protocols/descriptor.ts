@@ -12,7 +12,7 @@ import type {
   SearchPlan,
 } from '../core/pkg/raft_debugger.js';
 import type { Presentation } from '../../src/engine/playback/player';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import type { SharedProgram } from '../../src/share/shared-program';
 
 export type Test = NonNullable<SharedProgram['test']>;

@@ -1,5 +1,5 @@
 /** Asks a failed run, in any language. `crate/programs/src/show` decides what to observe, and what the facts mean. */
-import { refusable } from '../../src/engine/core';
+import { refusable } from '../../src/engine/core/core';
 import {
   AskedCode,
   type LostWrite,

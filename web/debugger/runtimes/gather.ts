@@ -1,6 +1,6 @@
 /** Chooses a program's files among those of a folder, for the page and the command line alike. */
-import { NoText, tooLarge } from '../../src/engine/decoded';
-import type { BadInput } from '../../src/engine/protocol';
+import { NoText, tooLarge } from '../../src/files/decoded';
+import type { BadInput } from '../../src/engine/protocol/protocol';
 import {
   isDataOf,
   isOfTool,

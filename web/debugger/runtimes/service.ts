@@ -1,5 +1,5 @@
 /** Serves requests to run programs, one run at a time: in the page's sandbox, and in workers of the command line. */
-import { refusable } from '../../src/engine/core';
+import { refusable } from '../../src/engine/core/core';
 import {
   baseline_job,
   Causes,
@@ -20,7 +20,7 @@ import {
   type UncountedBug,
 } from '../core/pkg/raft_debugger.js';
 import type { Progress } from '../../src/engine/playback/player';
-import type { Action, BadInput } from '../../src/engine/protocol';
+import type { Action, BadInput } from '../../src/engine/protocol/protocol';
 import { answer, bugFacts, type AskedRun, type Unanswered } from './asked-run';
 import { inquire, recordPaths, reportsOf } from './causes';
 import { Driver } from './driver';
@@ -28,7 +28,7 @@ import { compiled } from './go/built';
 import { goGuest } from './go/process';
 import { rawNodeGuest } from './go/rawnode/guest';
 import type { CompilerWarning, Guest, Step } from './guest';
-import { languageOf, type Program } from '../../src/engine/program';
+import { languageOf, type Program } from '../../src/files/program';
 import { javascriptGuest } from './javascript/runtime';
 import { Prober, type ProbedStep, type Query } from './probe';
 import type { Python } from './python/runtime';

@@ -2,7 +2,7 @@
  * Programs to begin with. Each language has one complete Raft, in which comments mark the parts: `with PART`, its code,
  * `without`, the commented code that replaces it, `end`.
  */
-import type { Language, Program } from '../../src/engine/program';
+import type { Language, Program } from '../../src/files/program';
 import javascript from './javascript/starter.js?raw';
 import python from './python/starter.py?raw';
 

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/ho
 import { adopt } from '../../src/adopt';
 import { STEPS } from '../../src/grading/steps';
 import { starterOf } from '../grading/step-code';
-import { languageOf, type Program } from '../../src/engine/program';
+import { languageOf, type Program } from '../../src/files/program';
 import { nameOfStep } from '../../src/share/course';
 import { readProgramFile } from '../../src/share/shared-program';
 import { count } from '../../src/ui/format';

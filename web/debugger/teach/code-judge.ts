@@ -3,7 +3,7 @@ import { loadCoreOnPage, loadPlaygroundCoreOnPage } from '../core/on-page';
 import { firstFailure, type FirstFailure } from './first-failure';
 import type { Result } from '../../src/grading/results';
 import type { FailedRun } from '../grading/failed-run';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import { Sandbox } from '../runtimes/sandbox/sandbox';
 import { bundledTests, loadTests } from '../../src/state/grader';
 import { bundledScenarios } from '../../src/state/scenarios';

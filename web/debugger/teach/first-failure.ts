@@ -1,10 +1,10 @@
 /** Finds the failure to show a teacher for a hand-in of code, and its lines. It never changes the verdict. */
 import type { FindingReport, SourceLocation, TrialJob, TrialOutcome } from '../core/pkg/raft_debugger.js';
-import type { Stamped } from '../../src/engine/protocol';
+import type { Stamped } from '../../src/engine/protocol/protocol';
 import type { FailedRun } from '../grading/failed-run';
 import { searchProgram } from '../grading/search-program';
 import { planOf } from '../grading/step-code';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import type { Line } from '../runtimes/probe';
 import type { Runner } from '../runtimes/service';
 import { Replay } from '../workbench/walk/replay';

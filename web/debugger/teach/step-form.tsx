@@ -1,6 +1,6 @@
 /** The form for a step of code: a complete program, the methods that students write, and the check. */
 import { signal } from '@preact/signals';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import { protocolOf } from '../protocols/protocols';
 import { copied, copyByHand } from '../../src/ui/clipboard';
 import { openDialog } from '../../src/ui/dialogs';

@@ -1,6 +1,6 @@
 /** Picks the lines of a hand-in that the student wrote, by comparing it with the starter of its step. */
 import { methodLinesOf } from '../../src/grading/steps';
-import type { Language } from '../../src/engine/program';
+import type { Language } from '../../src/files/program';
 
 export const linesOf = (code: string): string[] => code.replace(/\r\n?/g, '\n').trimEnd().split('\n');
 

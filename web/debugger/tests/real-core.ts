@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { Instance } from '../../src/engine/core';
+import type { Instance } from '../../src/engine/core/core';
 import { realCore as playgroundCore } from '../../tests/unit/real-core';
 import { initSync } from '../core/pkg/raft_debugger.js';
 

@@ -1,7 +1,7 @@
 /** The program that a person works on in this tab. `works.ts` stores it, and all the others. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import type { SourceLocation } from '../../src/engine/playback/events';
-import type { Program } from '../../src/engine/program';
+import type { Program } from '../../src/files/program';
 import { UNPLAYED, type SharedProgram } from '../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../src/state/storage';
 import { download, fileName } from '../../src/ui/download';

@@ -1,9 +1,9 @@
 /** Opens the workbench: as it was left, or with files or a link. No new program runs until a person presses Run. */
 import { computed, effect, untracked } from '@preact/signals';
-import type { BadInput } from '../../src/engine/protocol';
+import type { BadInput } from '../../src/engine/protocol/protocol';
 import { readStep, type Step } from '../../src/grading/steps';
 import { gatherFolder, describeLeftOut, type Gathered } from '../runtimes/gather';
-import type { Language, Program } from '../../src/engine/program';
+import type { Language, Program } from '../../src/files/program';
 import { programIn, withFiles } from '../../src/share/program-files';
 import { Loading } from '../../src/ui/loading';
 import { onDemand } from '../../src/ui/on-demand';

@@ -4,7 +4,7 @@ import type { Player, Source } from '../../src/engine/playback/player';
 import type { Tape } from '../../src/engine/playback/tape';
 import { variablesIn, type Meanings } from '../../src/engine/playback/variables';
 import { savedReportIn } from '../grading/check/saved-failure';
-import { fingerprintOf, codeIn } from '../../src/engine/program';
+import { fingerprintOf, codeIn } from '../../src/files/program';
 import { Sandbox } from '../runtimes/sandbox/sandbox';
 import type { ShownFinding, Setup, Verdict } from '../runtimes/service';
 import { protocolOf } from '../protocols/protocols';

@@ -1,8 +1,8 @@
 /** Lists what a link's program did. The stage shows only the result, and the history only requests and some faults. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { actionText } from '../engine/describe-action';
-import type { ActionEffect } from '../engine/find-protocol';
+import { actionText } from '../engine/words/describe-action';
+import type { ActionEffect } from '../engine/protocol/find-protocol';
 import { isSeen, showBottomPanel } from '../panels/view';
 import { effectsIn } from '../state/action-effects';
 import { actions, changes, scenarioText } from '../state/run';

@@ -8,8 +8,8 @@ import {
   roleOf,
   upRowsOf,
   voteOf,
-} from '../engine/packed';
-import { ROLE, type Frame, type Stamped } from '../engine/protocol';
+} from '../engine/protocol/packed';
+import { ROLE, type Frame, type Stamped } from '../engine/protocol/protocol';
 import { lostQuorum } from '../panels/cluster-status';
 
 export const CHAPTERS = 4;

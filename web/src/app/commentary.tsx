@@ -2,7 +2,7 @@
 import { useEffect } from 'preact/hooks';
 import { hasLeftStory } from '../state/story';
 import { captions, syncTour } from '../state/tour';
-import type { Violation } from '../engine/protocol';
+import type { Violation } from '../engine/protocol/protocol';
 import { adopt } from '../adopt';
 import { ms, withoutMicroseconds } from '../ui/format';
 import { onDemand } from '../ui/on-demand';

@@ -1,5 +1,5 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import { hasCutLinks } from '../state/broken';
 import { redo, stepBack, undo, jumpTo } from '../state/moment';
 import { importOrNotify } from '../state/parts';

@@ -4,7 +4,7 @@ import { original, switchedOff, switchRule } from '../panels/settings/switch-rul
 import { DEFENCE_NAMES, DEFENCES } from '../state/defences';
 import { embedded } from '../state/storage';
 import { forbids } from '../state/offers';
-import { ruleSentence } from '../engine/rule-sentences';
+import { ruleSentence } from '../engine/words/rule-sentences';
 import { can, hidesRules } from '../state/run';
 import { onDemand } from '../ui/on-demand';
 import css from './rules-off.css?inline';

@@ -1,8 +1,8 @@
 /** Tells screen readers each step of guided pace, what a manual step or action did, and where a move through time has led. */
 import { effect } from '@preact/signals';
-import { addressName, flightOf } from '../engine/packed';
-import { FLIGHT, type EventView, type Frame } from '../engine/protocol';
-import { DROPPED_FLIGHT, OUTCOME } from '../engine/outcomes';
+import { addressName, flightOf } from '../engine/protocol/packed';
+import { FLIGHT, type EventView, type Frame } from '../engine/protocol/protocol';
+import { DROPPED_FLIGHT, OUTCOME } from '../engine/protocol/outcomes';
 import { announce, announcesSteps } from '../panels/announcer';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';

@@ -3,7 +3,7 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
-import type { StoreFacts } from '../engine/mechanisms';
+import type { StoreFacts } from '../engine/protocol/mechanisms';
 import {
   commitIndexOf,
   fieldOf,
@@ -20,8 +20,8 @@ import {
   roleOf,
   rowsOf,
   voteOf,
-} from '../engine/packed';
-import { entryText, REPLICA, type EntryView, type Frame } from '../engine/protocol';
+} from '../engine/protocol/packed';
+import { entryText, REPLICA, type EntryView, type Frame } from '../engine/protocol/protocol';
 import { Announcer } from '../panels/announcer';
 import { clusterStatus } from '../stage/guide/narration';
 import { comparedStores, newestOf } from '../stage/labels/store-cards';

@@ -1,7 +1,7 @@
 /** Carries out the advice for a failed call, and plays on to the answer. */
 import { effect, signal } from '@preact/signals';
 import type { AdviceView } from '../engine/pkg/raft_playground';
-import type { Action } from '../engine/protocol';
+import type { Action } from '../engine/protocol/protocol';
 import { goTo } from '../state/moment';
 import { act, changes, frame, pause, play, playing, runsSeen, transport } from '../state/run';
 import { SETTLED_SPEED } from '../state/transport';

@@ -1,5 +1,5 @@
 /** The bars on each replica's line: its role and term over time, and its waits for the disk. */
-import { SPAN, STATE, WAIT } from '../engine/diagram-protocol';
+import { SPAN, STATE, WAIT } from '../engine/protocol/diagram-protocol';
 import { hueOf, HUES, type Palette } from '../stage/draw/palette';
 import { xOf } from '../panels/history/span';
 import { LETTER, type Drawing } from './draw';

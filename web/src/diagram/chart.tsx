@@ -1,8 +1,8 @@
 /** The diagram's input handling: pointer, wheel, pinch and keys. */
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { ARROW, SPAN, WAIT } from '../engine/diagram-protocol';
-import { flightOf } from '../engine/packed';
+import { ARROW, SPAN, WAIT } from '../engine/protocol/diagram-protocol';
+import { flightOf } from '../engine/protocol/packed';
 import { syncStretch } from '../state/diagram';
 import { goTo } from '../state/moment';
 import { frame, playback, playing, settings, shownName } from '../state/run';

@@ -1,5 +1,5 @@
 /** The space–time diagram: a line for each replica and client, and each message as an arrow from one to another. */
-import { flightOf } from '../engine/packed';
+import { flightOf } from '../engine/protocol/packed';
 import { stretch } from '../state/diagram';
 import { goingTo } from '../state/moment';
 import { frame } from '../state/run';

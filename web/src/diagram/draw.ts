@@ -1,5 +1,5 @@
 /** Draws a time range of the run: partitions, bars, arrows or message counts, and the current time. */
-import { ARROW, CELLS, SHADE } from '../engine/diagram-protocol';
+import { ARROW, CELLS, SHADE } from '../engine/protocol/diagram-protocol';
 import { FAMILIES, isReply, lookOf } from '../stage/scene/message-kinds';
 import type { Palette } from '../stage/draw/palette';
 import { cutText } from '../panels/history/bands';
@@ -9,7 +9,7 @@ import { drawRowLabels, labelsSeen } from './labels';
 import { arrowsSeen, cellCount, countsAt, lineOf, type Line, type Viewport } from './lines';
 import type { Pen } from './pen';
 import { drawSign } from './signs';
-import { OUTCOME } from '../engine/outcomes';
+import { OUTCOME } from '../engine/protocol/outcomes';
 import { wallClock } from '../state/run';
 
 export interface Marks {

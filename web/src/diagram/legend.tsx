@@ -1,6 +1,6 @@
 /** Explains the diagram's bars, arrows and signs. */
-import { ARROW } from '../engine/diagram-protocol';
-import { KIND } from '../engine/protocol';
+import { ARROW } from '../engine/protocol/diagram-protocol';
+import { KIND } from '../engine/protocol/protocol';
 import { grouped, termFill, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
 import { INKS, lookOf, type Look, type Sign } from '../stage/scene/message-kinds';

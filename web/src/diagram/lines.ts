@@ -1,6 +1,6 @@
 /** Positions and hit tests for the diagram. Pure, so the page, SVG export and tests share it. */
-import { ARROW, CELLS, SHADE, SPAN, WAIT, type Stretch } from '../engine/diagram-protocol';
-import { OUTCOME } from '../engine/outcomes';
+import { ARROW, CELLS, SHADE, SPAN, WAIT, type Stretch } from '../engine/protocol/diagram-protocol';
+import { OUTCOME } from '../engine/protocol/outcomes';
 import { timeAt, xOf, type Span } from '../panels/history/span';
 import { slotOf } from '../stage/layout/lane-position';
 import { rowAt, rowOf, type Rows } from './rows';

@@ -1,5 +1,5 @@
 /** One drawing interface for both the canvas and SVG files. */
-import { escaped } from '../engine/xml';
+import { escaped } from '../files/xml';
 
 export interface Style {
   fill?: string;

@@ -1,6 +1,6 @@
 /** Row layout: one line per replica, then one per client that is shown. */
-import { addressName } from '../engine/packed';
-import { CLIENT_BASE } from '../engine/protocol';
+import { addressName } from '../engine/protocol/packed';
+import { CLIENT_BASE } from '../engine/protocol/protocol';
 
 export interface Row {
   /** The address used in packed records. */

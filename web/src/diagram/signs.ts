@@ -1,5 +1,5 @@
 /** Draws the stage's signs of messages, a little smaller. */
-import { KIND } from '../engine/protocol';
+import { KIND } from '../engine/protocol/protocol';
 import { lookOf, type Sign } from '../stage/scene/message-kinds';
 import type { Palette } from '../stage/draw/palette';
 import { layersOf } from '../stage/messages/signs';

@@ -1,5 +1,5 @@
 /** Exports the visible part of the diagram as SVG, always in the light theme. */
-import { escaped } from '../engine/xml';
+import { escaped } from '../files/xml';
 import { readPalette, type Palette } from '../stage/draw/palette';
 import { regionOf } from '../stage/replicas/replica-words';
 import { settings, shownName } from '../state/run';

@@ -1,9 +1,9 @@
 /** The diagram's view state: a time range, which follows the run until the user moves it, and a message cursor. */
 import { computed, effect, signal } from '@preact/signals';
-import { highestLatency } from '../engine/layout';
-import { ARROW, SPAN, type Stretch } from '../engine/diagram-protocol';
-import { addressName, carries } from '../engine/packed';
-import { CLIENT_BASE } from '../engine/protocol';
+import { highestLatency } from '../engine/protocol/regions';
+import { ARROW, SPAN, type Stretch } from '../engine/protocol/diagram-protocol';
+import { addressName, carries } from '../engine/protocol/packed';
+import { CLIENT_BASE } from '../engine/protocol/protocol';
 import { opening, stretch, type Wanted } from '../state/diagram';
 import { frame, playback, runsSeen, settings } from '../state/run';
 import { hovered } from '../state/selection';

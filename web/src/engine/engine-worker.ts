@@ -1,6 +1,6 @@
 import { inWorker, Remote, type Connect } from '../workers/remote';
-import { restoredText, type Frame, type Stamped } from './protocol';
-import type { Reply, Request } from './requests';
+import { restoredText, type Frame, type Stamped } from './protocol/protocol';
+import type { Reply, Request } from './protocol/requests';
 import type { EngineCalls } from './worker';
 
 /** A worker that does not answer for this long, in real ms, counts as stuck in an endless loop. */

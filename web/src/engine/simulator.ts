@@ -1,9 +1,9 @@
-import { CargoReader } from './cargo';
-import { mechanismsOf } from './counted-entry';
-import { BEGINNING, Branches, type Moment } from './branches';
-import { isBadInput, type Core, type Instance } from './core';
-import type { InquiryAnswer } from './find-protocol';
-import { highestOf } from './packed';
+import { CargoReader } from './run/cargo';
+import { mechanismsOf } from './run/counted-entry';
+import { BEGINNING, Branches, type Moment } from './run/branches';
+import { isBadInput, type Core, type Instance } from './core/core';
+import type { InquiryAnswer } from './protocol/find-protocol';
+import { highestOf } from './protocol/packed';
 import {
   FLIGHT,
   MAX_WHOLE,
@@ -16,12 +16,12 @@ import {
   type Settings,
   type Stamped,
   type Watch,
-} from './protocol';
-import type { Reply, Request } from './requests';
-import type { Inquiries } from './inquiries';
-import { firstInTrays } from './followed-index';
-import { Queue } from './queue';
-import { startingAt, Timeline, type Checkpoints } from './timeline';
+} from './protocol/protocol';
+import type { Reply, Request } from './protocol/requests';
+import type { Inquiries } from './inquiries/inquiries';
+import { firstInTrays } from './run/followed-index';
+import { Queue } from './run/queue';
+import { startingAt, Timeline, type Checkpoints } from './run/timeline';
 
 /** Real time, in ms, after which an advance replies with what it has. It paces the page and never changes the run. */
 const TIME_SLICE = 10;
@@ -169,7 +169,7 @@ export class Simulator {
 
   /** Replies are given in order, so this cannot wait until the part has loaded. */
   #loadInquiries(): InquiryAnswer {
-    void import('./inquiries').then(
+    void import('./inquiries/inquiries').then(
       (part) => (this.#inquiries ??= new part.Inquiries(this.#clock, isBadInput)),
     );
     return { ask: 'loading' };

@@ -1,8 +1,8 @@
 /** Runs a simulator in a worker. */
 import { serveInWorker } from '../workers/serve';
-import type { Reply, Request } from './requests';
+import type { Reply, Request } from './protocol/requests';
 import { Simulator } from './simulator';
-import { loadWasm } from './wasm';
+import { loadWasm } from './core/wasm';
 
 const calls = loadWasm().then((load) => {
   const simulator = new Simulator(load);

@@ -1,5 +1,5 @@
 /** Loads the playground's engine for the Raft figures. Their runs are short, so it runs on the page's own thread. */
-import type { Instance } from '../engine/core';
+import type { Instance } from '../engine/core/core';
 
 let loading: Promise<void> | undefined;
 let instance: Instance | undefined;

@@ -1,6 +1,6 @@
 /** Where the reader is in one figure: which run, and at what time. The view calls `advance` while it plays. */
 import { batch, computed, signal } from '@preact/signals';
-import type { Instance } from '../engine/core';
+import type { Instance } from '../engine/core/core';
 import { stepsOf, variantsOf, type Figure } from './figures/figure';
 import { takeOf, type Take } from './figures/take';
 import { sentencesOf, type Sentence } from './picture/sentences';

@@ -1,5 +1,5 @@
 /** A link that opens a Raft figure's run in the playground, with the figure's captions as its tour. */
-import type { Instance } from '../engine/core';
+import type { Instance } from '../engine/core/core';
 import { fragmentOf } from '../share/link';
 import { stepsOf, type Figure, type RaftSource } from './figures/figure';
 import { scenarioOf, scheduleOf } from './figures/take';

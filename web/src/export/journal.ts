@@ -1,5 +1,5 @@
 /** Exports the run as text for other programs. */
-import type { JournalFormat } from '../engine/find-protocol';
+import type { JournalFormat } from '../engine/protocol/find-protocol';
 import { download } from '../ui/download';
 import { inquire } from '../state/find';
 import { pause } from '../state/run';

@@ -1,7 +1,7 @@
 /** What a student answered, read from the hand-in for display. The file may hold anything. */
-import { actionText } from '../engine/describe-action';
-import type { Action } from '../engine/protocol';
-import type { Program } from '../engine/program';
+import { actionText } from '../engine/words/describe-action';
+import type { Action } from '../engine/protocol/protocol';
+import type { Program } from '../files/program';
 import { isCode } from '../share/hand-in-files';
 import { readCodeHandIn } from '../share/shared-program';
 

@@ -1,6 +1,6 @@
 /** A teacher's answer keys in words, for the feedback from the page and from `verify`. */
-import { describeAction } from '../engine/describe-action';
-import type { AnswerKeys, AskView } from '../engine/exercise-protocol';
+import { describeAction } from '../engine/words/describe-action';
+import type { AnswerKeys, AskView } from '../engine/protocol/exercise-protocol';
 import { rightAnswerOf } from './right-answer';
 
 export interface Explanation {

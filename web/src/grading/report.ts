@@ -1,7 +1,7 @@
 /** What a search for bugs finds, and its sentences. */
 import type { ActionLine } from '../engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../engine/playback/events';
-import type { Stamped } from '../engine/protocol';
+import type { Stamped } from '../engine/protocol/protocol';
 
 /** Something that went wrong in a run. */
 export interface Finding {

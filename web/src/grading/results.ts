@@ -7,8 +7,8 @@ import { uploadersOf, type Uploader } from './class/uploaders';
 import { BYTE_ORDER_MARK, csvOf } from './csv';
 import { digest } from '../share/digest';
 import type { Points } from '../share/course';
-import { isZipName, type NoText } from '../engine/decoded';
-import type { HandInVerdict, Judgement } from '../engine/exercise-protocol';
+import { isZipName, type NoText } from '../files/decoded';
+import type { HandInVerdict, Judgement } from '../engine/protocol/exercise-protocol';
 import { assignmentNamedIn, isForOtherAssignment, type AssignmentName } from '../share/assignment-id';
 
 /** The result for a file. `unjudged`: the judge failed, the file could not be read, or it needs another salt or a mark. */

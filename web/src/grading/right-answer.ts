@@ -1,5 +1,5 @@
 /** An answer key in words, for practice and for feedback. */
-import type { AnswerKey, AskView } from '../engine/exercise-protocol';
+import type { AnswerKey, AskView } from '../engine/protocol/exercise-protocol';
 
 /** For a written question, this is its model answer, which may be empty. */
 export function rightAnswerOf({ kind, choices, unit }: AskView, key: AnswerKey): string {

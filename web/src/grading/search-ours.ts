@@ -1,7 +1,7 @@
 /** The search on our own replicas. `crate/sim/src/search` draws and shrinks the schedules; this spreads them over workers. */
-import type { coreCalls, Refusable } from '../engine/core-calls';
+import type { coreCalls, Refusable } from '../engine/jobs/core-calls';
 import type { ActionLine, HostFaultKind, ShrunkScenario } from '../engine/pkg/raft_playground.js';
-import type { Action } from '../engine/protocol';
+import type { Action } from '../engine/protocol/protocol';
 import type { Pool } from '../workers/pool';
 import type { CallOptions, Remote } from '../workers/remote';
 import { isStall, linesOf, type Line, type OnProgress, type Report } from './report';

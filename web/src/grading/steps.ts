@@ -1,6 +1,6 @@
 /** The steps of "Write Raft": a program with a part left out, a text, and a check. Teachers write more of them. */
-import type { BadInput } from '../engine/protocol';
-import { languageOf, type Language, type Program, fingerprintOf } from '../engine/program';
+import type { BadInput } from '../engine/protocol/protocol';
+import { languageOf, type Language, type Program, fingerprintOf } from '../files/program';
 import { readProgramFile } from '../share/shared-program';
 import { objectAt, ValidationError, readJson, textAt, integerAt } from '../share/untrusted';
 import { CHECKS, FAULTS, type StepCheck, type StepFault } from './step-checks';

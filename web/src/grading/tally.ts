@@ -1,5 +1,5 @@
 /** The results of one test of the course over several seeds: sums, and the seeds that are worth a look. */
-import type { GradeReport } from '../engine/grading';
+import type { GradeReport } from '../engine/jobs/course-tests';
 
 type Figure = GradeReport['figures'][number];
 export type FigureName = Figure['name'];

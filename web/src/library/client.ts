@@ -1,4 +1,4 @@
-import type { Op } from '../engine/protocol';
+import type { Op } from '../engine/protocol/protocol';
 import { checkDuration, checkObject, checkReplica, checkText } from './arguments';
 import { Refused } from './refused';
 

@@ -1,7 +1,7 @@
-import { newRun } from '../engine/new-run';
-import { leaderRow } from '../engine/packed';
+import { newRun } from '../engine/run/new-run';
+import { leaderRow } from '../engine/protocol/packed';
 import type { History } from '../engine/pkg/raft_playground.js';
-import type { Action } from '../engine/protocol';
+import type { Action } from '../engine/protocol/protocol';
 import type { Failure } from '../share/failure';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';

@@ -1,4 +1,4 @@
-import type { CompareResult } from '../engine/compare';
+import type { CompareResult } from '../engine/jobs/compare';
 import { SeedComparison, type CompareOptions } from '../engine/pkg/raft_playground.js';
 import './core';
 import { refusing } from './refused';

@@ -1,5 +1,5 @@
-import { loadWasmWithoutBlocking } from '../engine/wasm';
-import type { Instance } from '../engine/core';
+import { loadWasmWithoutBlocking } from '../engine/core/wasm';
+import type { Instance } from '../engine/core/core';
 import first from '../engine/pkg/raft_playground_bg.wasm?url';
 import rest from '../engine/pkg/raft_playground_rest.wasm?url';
 import { bytesAt } from './files';

@@ -1,7 +1,7 @@
-import type { Core } from '../engine/core';
-import { isOutOfMemory, tooLongText } from '../engine/out-of-memory';
-import type { Action, Stamped } from '../engine/protocol';
-import { Queue } from '../engine/queue';
+import type { Core } from '../engine/core/core';
+import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
+import type { Action, Stamped } from '../engine/protocol/protocol';
+import { Queue } from '../engine/run/queue';
 import { RUN_LIMITS } from '../share/shared-run';
 import { Unavailable } from './client';
 import { core } from './core';

@@ -6,7 +6,7 @@
 export { Unavailable } from './client';
 export type { Client, ClusterClient, RequestOptions } from './client';
 export { Cluster } from './cluster';
-export type { Action } from '../engine/protocol';
+export type { Action } from '../engine/protocol/protocol';
 export { compare } from './compare';
 export type * from './compare';
 export { Exam } from './exam';
@@ -29,4 +29,4 @@ export { InvitationRequest, Replica } from './replica';
 export type { InvitationOutput, RaftSettings } from './replica';
 export { Refused } from './refused';
 export type { BadInput } from './refused';
-export type * from '../engine/wire';
+export type * from '../engine/protocol/wire';

@@ -1,6 +1,6 @@
-import { isOutOfMemory, tooLongText } from '../engine/out-of-memory';
+import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Measurement } from '../engine/pkg/raft_playground.js';
-import { Queue } from '../engine/queue';
+import { Queue } from '../engine/run/queue';
 import { checkDuration } from './arguments';
 import { core } from './core';
 import { Refused, refusing } from './refused';

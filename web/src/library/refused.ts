@@ -1,4 +1,4 @@
-import { isBadInput } from '../engine/core';
+import { isBadInput } from '../engine/core/core';
 
 /** Why an input was refused. */
 export interface BadInput {

@@ -7,7 +7,7 @@ import type {
   ReplicaOptions,
   Status,
 } from '../engine/pkg/raft_playground.js';
-import type { Address, Write } from '../engine/wire';
+import type { Address, Write } from '../engine/protocol/wire';
 import { core } from './core';
 import { Refused, refusing } from './refused';
 

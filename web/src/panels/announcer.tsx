@@ -5,7 +5,7 @@
  */
 import { effect, signal, untracked } from '@preact/signals';
 import { useState } from 'preact/hooks';
-import type { AnswerView, EventKind, Frame } from '../engine/protocol';
+import type { AnswerView, EventKind, Frame } from '../engine/protocol/protocol';
 import { duration, eventText, withoutMicroseconds } from '../ui/format';
 import { inquire } from '../state/find';
 import { hasJustArrived } from '../state/linked-run';

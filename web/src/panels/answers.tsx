@@ -1,6 +1,6 @@
 /** Answers to clients, newest first. */
 import { computed } from '@preact/signals';
-import type { AnswerView, Frame } from '../engine/protocol';
+import type { AnswerView, Frame } from '../engine/protocol/protocol';
 import { adopt } from '../adopt';
 import css from './answers.css?inline';
 import { AskWhy } from './inspector/parts';

@@ -1,7 +1,7 @@
 /** The form with which a clerk of a student's key-value service calls Get, Put or Append. */
 import { useSignal } from '@preact/signals';
-import { clientNames } from '../engine/packed';
-import type { Action } from '../engine/protocol';
+import { clientNames } from '../engine/protocol/packed';
+import type { Action } from '../engine/protocol/protocol';
 import { clients as clientCount } from '../state/paced-frame';
 import { act, frame } from '../state/run';
 import { Segments } from '../ui/fields';

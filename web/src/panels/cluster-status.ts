@@ -1,6 +1,6 @@
 /** The cluster's status: its leader, and whether a majority is up. */
-import { membershipOf, replicaCount, rowOf, rowsOf, upRowsOf } from '../engine/packed';
-import { MEMBERSHIP, type Frame } from '../engine/protocol';
+import { membershipOf, replicaCount, rowOf, rowsOf, upRowsOf } from '../engine/protocol/packed';
+import { MEMBERSHIP, type Frame } from '../engine/protocol/protocol';
 import { majority } from '../state/roles';
 import { rulesOff } from '../state/rules-off';
 

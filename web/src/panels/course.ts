@@ -1,6 +1,6 @@
 /** Opens and leaves the student's assignments, which come from links or files. Each student has a list of them. */
 import { batch, effect, untracked } from '@preact/signals';
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { readCourseFile, readCourseLink, withoutEarlierTasks, withoutKeys } from '../share/course-link';
 import { readProgramFile } from '../share/shared-program';

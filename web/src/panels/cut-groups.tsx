@@ -1,6 +1,6 @@
 /** The dialog that cuts every link between two groups of replicas. */
 import { useSignal } from '@preact/signals';
-import { replicaNames } from '../engine/packed';
+import { replicaNames } from '../engine/protocol/packed';
 import { majority } from '../state/roles';
 import { act } from '../state/run';
 import { crossing, type Direction } from './crossing';

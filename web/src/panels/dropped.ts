@@ -1,5 +1,5 @@
 /** Lists dropped or picked files and folders, and reads only as much of each file as needed. */
-import type { NoText } from '../engine/decoded';
+import type { NoText } from '../files/decoded';
 import {
   isSystemFile,
   isJsonOrZip,

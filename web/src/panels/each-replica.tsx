@@ -1,5 +1,5 @@
 /** A column with one choice per replica. */
-import { isDown, leaderRow, replicaNames } from '../engine/packed';
+import { isDown, leaderRow, replicaNames } from '../engine/protocol/packed';
 import { changedFrame, replicas } from '../state/paced-frame';
 import { shownName } from '../state/run';
 import { Segments } from '../ui/fields';

@@ -1,7 +1,7 @@
 import { Component } from 'preact';
-import type { EventKind } from '../engine/protocol';
+import type { EventKind } from '../engine/protocol/protocol';
 import { eventText, ms } from '../ui/format';
-import { ruleSentence } from '../engine/rule-sentences';
+import { ruleSentence } from '../engine/words/rule-sentences';
 import { wallClock } from '../state/run';
 import type { JoinedEvent } from './event-window';
 

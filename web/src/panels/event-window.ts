@@ -1,6 +1,6 @@
 /** The events in the list: the newest ones, or older ones that the user scrolled back to. */
 import { computed, effect, signal } from '@preact/signals';
-import type { EventKind, EventView } from '../engine/protocol';
+import type { EventKind, EventView } from '../engine/protocol/protocol';
 import { changedFrame } from '../state/paced-frame';
 import { runsSeen } from '../state/run';
 import { eventFilter, type EventFilter } from '../state/selection';

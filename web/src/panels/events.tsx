@@ -2,8 +2,8 @@
 import { batch, useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { inFlight, replicaNames, sentWith } from '../engine/packed';
-import type { EventKind, EventView } from '../engine/protocol';
+import { inFlight, replicaNames, sentWith } from '../engine/protocol/packed';
+import type { EventKind, EventView } from '../engine/protocol/protocol';
 import { replicas } from '../state/paced-frame';
 import { frame, shownName } from '../state/run';
 import { hovered, question, selected, type Hover, type Pick } from '../state/selection';

@@ -1,12 +1,12 @@
 /** Opens local files: scenarios, shared runs, courses and exercises. */
-import { isZipName, textOf, tooLarge } from '../engine/decoded';
-import type { BadInput } from '../engine/protocol';
+import { isZipName, textOf, tooLarge } from '../files/decoded';
+import type { BadInput } from '../engine/protocol/protocol';
 import { isSource, withoutTools } from '../share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
 import { isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
-import { isTestFile } from '../engine/test-file';
+import { isTestFile } from '../files/test-file';
 import { dismiss, dismissBad, notices, notify } from '../state/notices';
 import { storeTest, nameOfPasted } from '../state/own-tests';
 import { importOrNotify } from '../state/parts';

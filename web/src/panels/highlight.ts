@@ -1,8 +1,8 @@
 /** Highlights events while their subject is hovered elsewhere. */
 import { effect } from '@preact/signals';
-import type { Stretch } from '../engine/diagram-protocol';
-import { clientName, flightOf, replicaName } from '../engine/packed';
-import { CLIENT_BASE, FLIGHT, type EventView, type Frame } from '../engine/protocol';
+import type { Stretch } from '../engine/protocol/diagram-protocol';
+import { clientName, flightOf, replicaName } from '../engine/protocol/packed';
+import { CLIENT_BASE, FLIGHT, type EventView, type Frame } from '../engine/protocol/protocol';
 import { stretch } from '../state/diagram';
 import { frame } from '../state/run';
 import { hovered, type Hover } from '../state/selection';

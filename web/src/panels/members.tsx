@@ -1,7 +1,7 @@
 /** The dialog that changes the membership, through a joint configuration if needed (§6). */
 import { useSignal } from '@preact/signals';
-import { membershipOf, replicaName, replicaNames } from '../engine/packed';
-import { isTestFile } from '../engine/test-file';
+import { membershipOf, replicaName, replicaNames } from '../engine/protocol/packed';
+import { isTestFile } from '../files/test-file';
 import { majority, memberOf, type Member } from '../state/roles';
 import { rulesOff } from '../state/rules-off';
 import { act, frame, hidesRules, playback, scenarioText, settings } from '../state/run';

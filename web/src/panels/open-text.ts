@@ -1,5 +1,5 @@
 /** Opens a scenario from its text, and names the run. */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { notifyError } from '../state/notices';
 import { open, settings, type At, playback } from '../state/run';
 import { computed, signal } from '@preact/signals';

@@ -1,6 +1,6 @@
 /** The menu for a program whose leader takes orders: a transfer of leadership, and a change of members. */
 import { useComputed } from '@preact/signals';
-import { isLeader, membershipOf, replicaNames, rowsOf } from '../engine/packed';
+import { isLeader, membershipOf, replicaNames, rowsOf } from '../engine/protocol/packed';
 import { changedFrame } from '../state/paced-frame';
 import { memberOf } from '../state/roles';
 import { act, shownName } from '../state/run';

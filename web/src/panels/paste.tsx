@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks';
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { dismissBad } from '../state/notices';
 import { close, Dialog } from '../ui/dialog';
 import { isFromElsewhere, openOwn, openPasted } from './files';

@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
-import { clientNames, replicaNames } from '../engine/packed';
-import type { Action, Op } from '../engine/protocol';
+import { clientNames, replicaNames } from '../engine/protocol/packed';
+import type { Action, Op } from '../engine/protocol/protocol';
 import { forbids } from '../state/offers';
 import { clients as clientCount, replicas as replicaCount } from '../state/paced-frame';
 import { act, frame, playback, shownName } from '../state/run';

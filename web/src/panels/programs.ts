@@ -4,7 +4,7 @@ import type { Playback } from '../engine/playback/events';
 import type { Row } from '../grading/class/sheet';
 import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
-import type { Language, Program } from '../engine/program';
+import type { Language, Program } from '../files/program';
 import type { CourseStep } from '../share/course';
 import { importOrNotify } from '../state/parts';
 import type { Owner } from '../state/student';

@@ -1,6 +1,6 @@
 /** The put and the get that the stage's buttons send with one click. */
 import { computed, signal } from '@preact/signals';
-import type { Action } from '../engine/protocol';
+import type { Action } from '../engine/protocol/protocol';
 import { notify, ScopedNotices } from '../state/notices';
 import { act, actions, frame, playing, runsSeen, scenarioText, settings } from '../state/run';
 import { announceAnswer } from './announcer';

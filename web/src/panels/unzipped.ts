@@ -1,6 +1,6 @@
 /** Opens zip files so that they read like folders. */
-import { isZipName } from '../engine/decoded';
-import { BadZip, Budget, entriesOf, unpack } from '../engine/zip';
+import { isZipName } from '../files/decoded';
+import { BadZip, Budget, entriesOf, unpack } from '../files/zip';
 import { isLauncher } from '../share/other-language';
 import { isOfTool } from '../share/program-files';
 import { dismiss, notify } from '../state/notices';

@@ -1,6 +1,6 @@
 /** The logs in "Draw and ask", and the solver's answers to them. Both outlast the place. */
 import { batch, signal } from '@preact/signals';
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import type { Topic } from '../share/puzzle-link';
 import { FIRST_EXAMPLE, type Example } from './examples';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from './solver';

@@ -1,7 +1,7 @@
 /** Lets a teacher turn their own logs into a question, for an assignment or an exam. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useMemo } from 'preact/hooks';
-import type { Refusable } from '../engine/core';
+import type { Refusable } from '../engine/core/core';
 import { readPuzzleLink } from '../share/puzzle-link';
 import { Select } from '../ui/select';
 import { lastDrawing, unambiguous } from './stored-logs';

@@ -1,5 +1,5 @@
 /** Changes to drawn logs. Each returns a new puzzle, or the same one if nothing changes. */
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { Puzzle, PuzzleMark, PuzzleReplica } from './types';
 
 export const logOf = ({ replicas }: Puzzle, replica: number): number[] => replicas[replica]?.log ?? [];

@@ -1,5 +1,5 @@
 /** Generates the variants of an exam. The same plan gives the same variants in every release. */
-import type { Refusable } from '../engine/core';
+import type { Refusable } from '../engine/core/core';
 import { readJson, integerAt, objectAt } from '../share/untrusted';
 import { DIFFICULTIES, QUESTIONS, type DrawnQuestion } from '../share/puzzle-questions';
 import type { GeneratedPuzzle, PuzzleSpec } from './types';

@@ -1,7 +1,7 @@
 /** Asks the core about log puzzles, in workers. Nothing on the page decides an answer by itself. */
-import type { Refusable } from '../engine/core';
-import { CoreWorker } from '../engine/core-client';
-import type { BadInput } from '../engine/protocol';
+import type { Refusable } from '../engine/core/core';
+import { CoreWorker } from '../engine/jobs/core-client';
+import type { BadInput } from '../engine/protocol/protocol';
 import { reasonOf } from '../workers/serve';
 import type { DrawnQuestion } from '../share/puzzle-questions';
 import type { Puzzle, PuzzleAnswer, PuzzleLimits, PuzzleMove, PuzzleSpec } from './types';

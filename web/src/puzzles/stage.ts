@@ -1,6 +1,6 @@
 /** Takes logs from the stage, and puts a puzzle's run on it. */
 import { effect } from '@preact/signals';
-import type { Refusable } from '../engine/core';
+import type { Refusable } from '../engine/core/core';
 import {
   isDown,
   lastIndexOf,
@@ -9,7 +9,7 @@ import {
   replicaCount,
   replicaName,
   termOf,
-} from '../engine/packed';
+} from '../engine/protocol/packed';
 import { openText } from '../panels/open-text';
 import { room } from '../panels/view';
 import { chosenView } from '../state/view-choice';

@@ -1,7 +1,7 @@
 /** A case while she answers it. It knows no right answer, so assignments use it too. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaAnswer, ReplicaCase } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { Icon } from '../ui/icons';

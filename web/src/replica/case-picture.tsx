@@ -1,6 +1,6 @@
 /** A case: the arriving message, and all that the replica knows, as her answer leaves it. */
 import { useRef, useState } from 'preact/hooks';
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaCase } from '../engine/pkg/raft_playground';
 import { useIsNarrow } from '../stage/figure/view';
 import { filled } from '../ui/filled';

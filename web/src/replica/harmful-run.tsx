@@ -1,6 +1,6 @@
 /** A run from her answer to lost data or two leaders, or the same moves after Raft's answer. */
 import { useEffect, useRef } from 'preact/hooks';
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaCase, ReplicaConsequence } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { StepCaption } from '../what-if/figure/captions';

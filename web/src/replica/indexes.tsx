@@ -1,5 +1,5 @@
 /** Her indexes, each as a line of dots below her log. A dot stands at the end of its entry. */
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import { useId } from '../ui/use-id';
 import { controlsOf, indexAfter, withIndex, type IndexName } from './answer';
 import { Mark } from './drawings';

@@ -1,5 +1,5 @@
 /** The arriving message. Its term, and the entries of an AppendEntries, are buttons. */
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaCase, ReplicaMessage } from '../engine/pkg/raft_playground';
 import { termFill } from '../stage/draw/shapes';
 import { filled } from '../ui/filled';

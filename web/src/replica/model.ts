@@ -1,5 +1,5 @@
 /** Asks the core for cases and verdicts, in a worker. */
-import type { Refusable } from '../engine/core';
+import type { Refusable } from '../engine/core/core';
 import type {
   ReplicaAnswer,
   ReplicaPractice,

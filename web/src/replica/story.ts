@@ -1,5 +1,5 @@
 /** Two sentences that lead from a wrong answer to its harm. Every statement is read from the run. */
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaPart, WhatIfLoss, WhatIfReplica, WhatIfRun } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { indexAfter, keptCount, logAfter } from './answer';

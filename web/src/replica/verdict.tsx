@@ -1,7 +1,7 @@
 /** Whether an answer is right, why, and the line of the rules that decides it. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { replicaName } from '../engine/packed';
+import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaCase, ReplicaVerdict } from '../engine/pkg/raft_playground';
 import { withPage } from '../site/activity';
 import { RULE_COLUMNS } from '../site/rule-lines';

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { CoreWorker } from '../engine/core-client';
+import { CoreWorker } from '../engine/jobs/core-client';
 import type { Bounds, ExploreChoices, ExploreFault, ExploreReport } from '../engine/pkg/raft_playground.js';
 import { openText } from '../panels/open-text';
 import { WhatIfLink } from '../panels/settings/what-if-link';
@@ -11,7 +11,7 @@ import benchCss from '../panels/workbench.css?inline';
 import { isSecret, SECRET_RUN_ERROR } from '../state/export-run';
 import { guard } from '../state/limits';
 import { goTo } from '../state/moment';
-import { ruleSentence } from '../engine/rule-sentences';
+import { ruleSentence } from '../engine/words/rule-sentences';
 import { pauseFor, playback, scenarioText, settings } from '../state/run';
 import { count, plural } from '../ui/format';
 import { Select } from '../ui/select';

@@ -1,7 +1,7 @@
 /** "Find a bug" for our own replicas: the run on the stage, with its rules and settings. */
 import { signal } from '@preact/signals';
 import { adopt } from '../adopt';
-import { CoreWorker } from '../engine/core-client';
+import { CoreWorker } from '../engine/jobs/core-client';
 import type { HostFaultKind } from '../engine/pkg/raft_playground.js';
 import { openText } from '../panels/open-text';
 import { Select } from '../ui/select';
@@ -10,7 +10,7 @@ import css from '../panels/workbench.css?inline';
 import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/export-run';
 import { defencesOff } from '../state/defences';
 import { guard } from '../state/limits';
-import { ruleSentence } from '../engine/rule-sentences';
+import { ruleSentence } from '../engine/words/rule-sentences';
 import { actions, playback, scenarioText, settings } from '../state/run';
 import { Choices, SearchPanel, Finding, SavedTests, Start } from './search-panel';
 import {

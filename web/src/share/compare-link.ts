@@ -2,8 +2,8 @@
  * A comparison as a link: `#compare.1.` plus compressed JSON. It holds no results. Links must open forever: see
  * `format.ts`.
  */
-import type { CompareRequest } from '../engine/compare-calls';
-import type { BadInput } from '../engine/protocol';
+import type { CompareRequest } from '../engine/jobs/compare-calls';
+import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
 import { integerAt, objectAt, readJson, textAt } from './untrusted';

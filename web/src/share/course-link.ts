@@ -4,7 +4,7 @@
  * Links must open forever. An incompatible change to `Course` needs a new version, and the readers of older
  * versions stay. `tests/unit/course-links.txt` has links of every version.
  */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { courseOf, COURSE_LIMITS, readCourse, type Course } from './course';
 import { fileOf, readFile } from './format';
 import { jsonIn } from './fragment';

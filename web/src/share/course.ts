@@ -1,5 +1,5 @@
 /** A teacher's course. Fields added by later versions are preserved. */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import type { FileExtras } from './format';
 import {
   objectWith,

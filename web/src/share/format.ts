@@ -7,7 +7,7 @@
  *
  * A link names a bundled scenario by its id. If you change its run, keep the old text in `earlier`.
  */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { objectAt, ValidationError, unknownFields, readJson, type UnknownFields } from './untrusted';
 
 /** Why a link or file of this version cannot be read, or null if it can. */

@@ -1,5 +1,5 @@
 /** Reads a link's fragment: its kind, a format version and compressed JSON. */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { versionError } from './format';
 import { unpacked } from './packing';
 

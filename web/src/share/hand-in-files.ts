@@ -1,5 +1,5 @@
 /** Classifies the files in a folder of hand-ins, for the page and the command line. */
-import { decoded, isZipName, NoText } from '../engine/decoded';
+import { decoded, isZipName, NoText } from '../files/decoded';
 import { kindOf } from './format';
 
 /** Just over a hand-in's 200,000 characters at two bytes each. Anything longer is judged oversized. */

@@ -4,7 +4,7 @@
  * Links must open forever. An incompatible change to `SharedRun` needs a new version, and the readers of
  * older versions stay. `tests/unit/links.txt` has links of every version, with their expected hashes.
  */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
 import { RUN_LIMITS, RUN_VERSION, readSharedRun, versionOf, type SharedRun } from './shared-run';

@@ -1,6 +1,6 @@
 /** Makes a program of the files that a student has: in a folder, beside tests, a README and the grader. */
-import type { BadInput } from '../engine/protocol';
-import type { Program } from '../engine/program';
+import type { BadInput } from '../engine/protocol/protocol';
+import type { Program } from '../files/program';
 
 export const MAX_FILES = 200;
 /** Of all files together. */

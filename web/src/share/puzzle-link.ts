@@ -5,7 +5,7 @@
  * generates it, so its link does not contain the answer.
  */
 import type { PuzzleSpec } from '../engine/pkg/raft_playground';
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
 import { integerAt, objectAt, readJson, textAt, ValidationError } from './untrusted';

@@ -1,7 +1,7 @@
 /** A program with its test and seed: in a link (`#program.2.…`), in a `.program.json`, and in the browser's storage. */
-import { replicaNames } from '../engine/packed';
-import type { BadInput, Stamped } from '../engine/protocol';
-import type { GoBuild, Program, ServiceBuild } from '../engine/program';
+import { replicaNames } from '../engine/protocol/packed';
+import type { BadInput, Stamped } from '../engine/protocol/protocol';
+import type { GoBuild, Program, ServiceBuild } from '../files/program';
 import { MAX_CHARACTERS, programOf } from './program-files';
 import type { Meanings } from '../engine/playback/variables';
 import { fileOf, LARGEST_PROGRAM_FILE, readFile, type FileFormat, type FileExtras } from './format';

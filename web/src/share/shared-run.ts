@@ -4,7 +4,7 @@
  * Fields that later versions add to these objects are preserved. A field that changes the run needs a new
  * version of links and files, so that older pages cannot ignore it.
  */
-import type { BadInput, Stamped } from '../engine/protocol';
+import type { BadInput, Stamped } from '../engine/protocol/protocol';
 import { fileOf, readFile, versionError, type FileExtras } from './format';
 import {
   objectWith,
@@ -17,7 +17,7 @@ import {
   integerAt,
   type UnknownFields,
 } from './untrusted';
-import { GRADER } from '../engine/test-file';
+import { GRADER } from '../files/test-file';
 
 export interface SharedRun extends FileExtras {
   /** A bundled scenario's id, or the text and name of any other. */

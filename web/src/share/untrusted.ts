@@ -1,5 +1,5 @@
 /** Validates untrusted JSON. Each function returns the expected value, or reports what is wrong and where. */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 
 /** Thrown by validators and caught by `readJson`. */
 export class ValidationError extends Error {

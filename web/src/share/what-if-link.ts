@@ -4,7 +4,7 @@
  * `#what-if.ID` is a question or a level, and `#what-if.rules` the unchanged rules. A change
  * is `#what-if.1.` plus compressed JSON. It is stored as text, which the core checks like any other.
  */
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
 import { objectAt, readJson, textAt } from './untrusted';

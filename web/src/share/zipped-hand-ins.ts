@@ -2,7 +2,7 @@
  * The hand-ins in a zip file, on the page as on the command line. Canvas exports them side by side, as
  * `name_user_attachment_file.json`, and leaves a student's own zip packed. Gradescope has a folder for each submission.
  */
-import { isZipName, tooLarge } from '../engine/decoded';
+import { isZipName, tooLarge } from '../files/decoded';
 import {
   BadZip,
   Budget,
@@ -12,7 +12,7 @@ import {
   type Bytes,
   type Unpacked,
   type Entry,
-} from '../engine/zip';
+} from '../files/zip';
 import {
   isJsonFile,
   isMetadataFile,

@@ -1,5 +1,5 @@
 /** An activity is anything that a learner can open and finish. */
-import type { ExerciseKind } from '../engine/exercise-protocol';
+import type { ExerciseKind } from '../engine/protocol/exercise-protocol';
 import type { ChapterId } from '../state/essay';
 
 export const KIND_NAMES = {

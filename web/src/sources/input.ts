@@ -1,6 +1,6 @@
 /** Files as people have them, read piece by piece: a log may be larger than the memory of a tab. */
 import { Gunzip } from 'fflate';
-import { encodingOf } from '../engine/decoded';
+import { encodingOf } from '../files/decoded';
 
 /** What is wrong with a file, in words for the person who has it. */
 export class Unreadable extends Error {}

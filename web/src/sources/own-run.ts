@@ -1,5 +1,5 @@
 /** A run of our own replicas as a playback, for `trace --format playback`. */
-import type { Core } from '../engine/core';
+import type { Core } from '../engine/core/core';
 import type {
   EventOf,
   LogEntry,

@@ -1,7 +1,7 @@
 /** Opens what happened elsewhere: finds out what each file is, and makes one playback of them. */
-import { isBadInput } from '../engine/core';
-import { tooLarge } from '../engine/decoded';
-import type { History } from '../engine/protocol';
+import { isBadInput } from '../engine/core/core';
+import { tooLarge } from '../files/decoded';
+import type { History } from '../engine/protocol/protocol';
 import type { EventOf, Playback } from '../engine/playback/events';
 import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
 import {

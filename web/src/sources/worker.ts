@@ -1,7 +1,7 @@
 /** Does one job off the page's thread. The page then ends the worker, which frees all that it has read. */
-import { isBadInput } from '../engine/core';
+import { isBadInput } from '../engine/core/core';
 import { check_linearizable } from '../engine/pkg/raft_playground.js';
-import { loadWasm } from '../engine/wasm';
+import { loadWasm } from '../engine/core/wasm';
 import { serveInWorker } from '../workers/serve';
 import { bytesOfBlob, Unreadable } from './input';
 import { rebuild, type Rebuilt } from './logs/rebuild';

@@ -1,5 +1,5 @@
 /** Asks the worker what each action of the run on screen does. */
-import type { ActionEffect } from '../engine/find-protocol';
+import type { ActionEffect } from '../engine/protocol/find-protocol';
 import { inquire } from './find';
 import { changes } from './run';
 

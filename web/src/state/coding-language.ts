@@ -1,5 +1,5 @@
 /** The language that the student writes Raft in. Learn and the workbench both ask for it. */
-import type { Language } from '../engine/program';
+import type { Language } from '../files/program';
 import { writeStorage, readStorage, CODING_LANGUAGE_KEY } from './storage';
 import { movePageLanguage } from './language';
 

@@ -1,6 +1,6 @@
 /** The visible stretch of the space–time diagram, kept up to date while someone looks at it. */
 import { signal, type ReadonlySignal } from '@preact/signals';
-import type { Stretch, StretchInquiry } from '../engine/diagram-protocol';
+import type { Stretch, StretchInquiry } from '../engine/protocol/diagram-protocol';
 import type { Player } from '../engine/playback/player';
 import { inquire } from './find';
 import { poll } from './poll';

@@ -1,7 +1,7 @@
 /** Finds moments of the run on screen at which a predicate becomes true, and goes there. */
 import { batch, computed, signal } from '@preact/signals';
-import type { Found, Inquiry, InquiryAnswer } from '../engine/find-protocol';
-import type { BadInput } from '../engine/protocol';
+import type { Found, Inquiry, InquiryAnswer } from '../engine/protocol/find-protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { FAR, goTo } from './moment';
 import { notify } from './notices';
 import { ask, frame, pause, settings } from './run';

@@ -1,9 +1,9 @@
 /** Runs the tests of the course: which ones, over how many seeds, and with what results. */
 import { batch, computed, effect, signal } from '@preact/signals';
-import { CoreWorker } from '../engine/core-client';
-import type { Profile } from '../engine/grading';
-import { ownSeed } from '../engine/test-file';
-import type { BadInput } from '../engine/protocol';
+import { CoreWorker } from '../engine/jobs/core-client';
+import type { Profile } from '../engine/jobs/course-tests';
+import { ownSeed } from '../files/test-file';
+import type { BadInput } from '../engine/protocol/protocol';
 import { Pool } from '../workers/pool';
 import { storeTest, ownTests } from './own-tests';
 import type { Bundled } from './scenario-list';

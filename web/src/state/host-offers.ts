@@ -10,8 +10,8 @@ import {
   rowOf,
   termOf,
   upRowsOf,
-} from '../engine/packed';
-import { MEMBERSHIP, NOTE, REPLICA, type Frame } from '../engine/protocol';
+} from '../engine/protocol/packed';
+import { MEMBERSHIP, NOTE, REPLICA, type Frame } from '../engine/protocol/protocol';
 import type { Offer } from './offers';
 
 /** Files call this `pause`. On the page, "Pause" stops the whole run. */

@@ -1,7 +1,7 @@
 /** What an exercise forbids while someone works on it. */
 import { signal } from '@preact/signals';
-import type { Action, Hold } from '../engine/protocol';
-import type { Reply } from '../engine/requests';
+import type { Action, Hold } from '../engine/protocol/protocol';
+import type { Reply } from '../engine/protocol/requests';
 
 /** Performs an action if it is allowed; otherwise replies why it is not. */
 export type Guard = (action: Action, does: () => Promise<Reply | null>) => Promise<Reply | null>;

@@ -1,8 +1,8 @@
 /** What a link or a file has brought to the stage, for as long as its run stays there. */
 import { computed, signal } from '@preact/signals';
-import type { Moment } from '../engine/branches';
+import type { Moment } from '../engine/run/branches';
 import type { FailedCallView } from '../engine/pkg/raft_playground';
-import type { Stamped } from '../engine/protocol';
+import type { Stamped } from '../engine/protocol/protocol';
 import { actions, changes, frame, isReopening, runsSeen } from './run';
 
 export interface LinkedRun {

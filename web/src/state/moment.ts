@@ -1,6 +1,6 @@
 /** Goes to other moments of the run on screen, and to its other branches. */
 import { signal } from '@preact/signals';
-import type { Landmark, EntryView } from '../engine/protocol';
+import type { Landmark, EntryView } from '../engine/protocol/protocol';
 import {
   ask,
   changes,

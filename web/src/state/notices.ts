@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals';
-import type { BadInput } from '../engine/protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 
 export type Tone = 'info' | 'bad' | 'good';
 

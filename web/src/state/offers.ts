@@ -2,8 +2,8 @@
  * The actions and questions that the page offers for a replica or a message: beside it, in its menu, in the details and
  * on the keyboard. Each list always has the same entries in the same order, so that buttons keep their place.
  */
-import { fieldOf, isLeader, isUp, replicaName, roleOf, rowOf, rowsOf } from '../engine/packed';
-import { REPLICA, ROLE, type Action, type Frame, type Question, type Tuning } from '../engine/protocol';
+import { fieldOf, isLeader, isUp, replicaName, roleOf, rowOf, rowsOf } from '../engine/protocol/packed';
+import { REPLICA, ROLE, type Action, type Frame, type Question, type Tuning } from '../engine/protocol/protocol';
 import { act, can, notifyAboutMoment } from './run';
 import { question } from './selection';
 import { signal } from '@preact/signals';

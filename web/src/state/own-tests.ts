@@ -4,7 +4,7 @@
  * until the person removes them.
  */
 import { signal } from '@preact/signals';
-import { isTestFile } from '../engine/test-file';
+import { isTestFile } from '../files/test-file';
 import { embedded, writeStorage, readStorage } from './storage';
 
 export interface OwnTest {

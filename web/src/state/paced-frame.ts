@@ -4,8 +4,8 @@
  * and painted once every few frames, and not in each frame for a different piece of text.
  */
 import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
-import { replicaCount } from '../engine/packed';
-import type { Frame } from '../engine/protocol';
+import { replicaCount } from '../engine/protocol/packed';
+import type { Frame } from '../engine/protocol/protocol';
 import { frame, playing, transport } from './run';
 
 /** Min time between text updates while the run plays, in ms. */

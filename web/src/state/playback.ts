@@ -1,7 +1,7 @@
 /** Puts playbacks on the stage. */
 import { signal } from '@preact/signals';
-import { CoreWorker } from '../engine/core-client';
-import type { HistoryOperation, LinearizabilityReport } from '../engine/protocol';
+import { CoreWorker } from '../engine/jobs/core-client';
+import type { HistoryOperation, LinearizabilityReport } from '../engine/protocol/protocol';
 import type { Playback } from '../engine/playback/events';
 import { Player, type Options } from '../engine/playback/player';
 import { onceRunning, playBack, playing, runsSeen, settings, speed, transport } from './run';

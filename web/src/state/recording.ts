@@ -1,6 +1,6 @@
 /** Keeps data about the whole recording up to date while it is on screen. */
 import { signal } from '@preact/signals';
-import type { Frame, Past } from '../engine/protocol';
+import type { Frame, Past } from '../engine/protocol/protocol';
 import { poll } from './poll';
 import { ask, changes, frame, playback } from './run';
 

@@ -1,5 +1,5 @@
 /** Who votes, and how many voters make a majority. */
-import { MEMBERSHIP } from '../engine/protocol';
+import { MEMBERSHIP } from '../engine/protocol/protocol';
 
 /** A replica's membership. In a joint configuration, `old` votes only in the outgoing set, and `both` in both. */
 export type Member = 'voter' | 'learner' | 'outside' | 'old' | 'both';

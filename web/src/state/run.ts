@@ -1,7 +1,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { EngineWorker } from '../engine/engine-worker';
-import type { Action, BadInput, Frame, Settings, Stamped } from '../engine/protocol';
-import type { Reply, Request } from '../engine/requests';
+import type { Action, BadInput, Frame, Settings, Stamped } from '../engine/protocol/protocol';
+import type { Reply, Request } from '../engine/protocol/requests';
 import type { Player } from '../engine/playback/player';
 import { guard, secrets } from './limits';
 import { prefersStill } from './motion';

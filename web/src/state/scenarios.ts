@@ -1,5 +1,5 @@
 import first from '../../../crate/scenarios/first-election.json?raw';
-import { newRun } from '../engine/new-run';
+import { newRun } from '../engine/run/new-run';
 
 export { newRun };
 

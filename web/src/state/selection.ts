@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals';
-import type { EventKind, Question, Watch } from '../engine/protocol';
+import type { EventKind, Question, Watch } from '../engine/protocol/protocol';
 
 /** A selected or hovered item. Replicas and clients by name, messages by id. */
 export type Pick =

@@ -2,7 +2,7 @@
  * Recognizes a teacher's coding step under a new title. Its ID is not enough, because teachers reuse the form's
  * default. So work is stored under the first title that this browser saw with the same ID and starter code.
  */
-import { fingerprintOf } from '../engine/program';
+import { fingerprintOf } from '../files/program';
 import { readWork, writeWork } from './saved-work';
 
 interface StepName {

@@ -1,7 +1,7 @@
 /** The branches of the current run and their landmarks, kept up to date while they are on screen. */
 import { signal } from '@preact/signals';
-import type { TimelineView } from '../engine/protocol';
-import type { Request } from '../engine/requests';
+import type { TimelineView } from '../engine/protocol/protocol';
+import type { Request } from '../engine/protocol/requests';
 import { syncWithRun } from './recording';
 import { ask, changes } from './run';
 

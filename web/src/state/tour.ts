@@ -1,7 +1,7 @@
 /** The captions of the scenario on screen, and playing from one to the next. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import type { CaptionMoment } from '../engine/find-protocol';
-import type { Frame } from '../engine/protocol';
+import type { CaptionMoment } from '../engine/protocol/find-protocol';
+import type { Frame } from '../engine/protocol/protocol';
 import { inquire } from './find';
 import { guard } from './limits';
 import { goTo } from './moment';

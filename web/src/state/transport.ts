@@ -1,7 +1,7 @@
 import { computed, signal } from '@preact/signals';
-import { isUp, replicaCount, roleOf } from '../engine/packed';
-import { ROLE } from '../engine/protocol';
-import type { Frame } from '../engine/protocol';
+import { isUp, replicaCount, roleOf } from '../engine/protocol/packed';
+import { ROLE } from '../engine/protocol/protocol';
+import type { Frame } from '../engine/protocol/protocol';
 
 /** The steps of the speed control, in virtual seconds per real second. Each reads as n or 1/n. */
 export const SPEEDS: readonly number[] = [

@@ -1,7 +1,7 @@
 /** Keeps the answer to an inquiry up to date while a component shows it. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Inquiry, InquiryAnswer } from '../engine/find-protocol';
+import type { Inquiry, InquiryAnswer } from '../engine/protocol/find-protocol';
 import { inquire } from './find';
 import { poll } from './poll';
 import { changes, playback } from './run';

@@ -1,7 +1,7 @@
 /** Watch expressions and their values at the current moment. */
 import { effect, signal, type ReadonlySignal } from '@preact/signals';
-import type { Valued } from '../engine/find-protocol';
-import type { Frame } from '../engine/protocol';
+import type { Valued } from '../engine/protocol/find-protocol';
+import type { Frame } from '../engine/protocol/protocol';
 import { inquire } from './find';
 import { writeStorage, readStorage } from './storage';
 

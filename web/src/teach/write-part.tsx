@@ -1,11 +1,11 @@
 /** The "Write an exercise" tab: the ways into "Write questions for students", and a form and a JSON view of one draft. */
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
-import { textOf } from '../engine/decoded';
+import { textOf } from '../files/decoded';
 import { COURSE_LIMITS } from '../share/course';
 import { kindOf } from '../share/format';
-import type { OpenExercise } from '../engine/exercise-protocol';
-import type { BadInput } from '../engine/protocol';
+import type { OpenExercise } from '../engine/protocol/exercise-protocol';
+import type { BadInput } from '../engine/protocol/protocol';
 import { adopt } from '../adopt';
 import { Segments } from '../ui/fields';
 import { count, plural } from '../ui/format';

@@ -1,6 +1,6 @@
 /** Asks the core's model of Figure 2, in workers. Nothing on the page decides a verdict or a move by itself. */
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Refusable } from '../engine/core';
+import type { Refusable } from '../engine/core/core';
 import type { WhatIfCard, WhatIfGallery, WhatIfGame, WhatIfTask } from '../engine/pkg/raft_playground';
 import { quickly, refusalText, Searcher } from '../puzzles/solver';
 

@@ -1,9 +1,9 @@
 /** Times puts one after the other, for `cargo xtask bench cluster`. Prints seconds, MB and the run's hash. */
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
-import { newRun } from '../../src/engine/new-run';
-import { Queue } from '../../src/engine/queue';
-import { loadWasm } from '../../src/engine/wasm';
+import { newRun } from '../../src/engine/run/new-run';
+import { Queue } from '../../src/engine/run/queue';
+import { loadWasm } from '../../src/engine/core/wasm';
 import type * as Library from '../../src/library/index';
 
 /** Does this many puts on a new cluster, and returns its hash. */

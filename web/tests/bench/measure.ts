@@ -1,6 +1,6 @@
-import { HEADER, TICKET } from '../../src/engine/core';
-import type { Core, Memory } from '../../src/engine/core';
-import { Queue } from '../../src/engine/queue';
+import { HEADER, TICKET } from '../../src/engine/core/core';
+import type { Core, Memory } from '../../src/engine/core/core';
+import { Queue } from '../../src/engine/run/queue';
 import { Fifo } from './fifo';
 
 /** The module that wasm-bindgen makes of `crate/benches/work`. */

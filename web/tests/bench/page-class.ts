@@ -1,6 +1,6 @@
 /** How the time from a dropped Canvas export to a filled gradebook grows with the class. */
 import { strToU8, zipSync } from 'fflate';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import { realCore } from '../unit/real-core';
 import { median, type Bench } from './page-bench';
 

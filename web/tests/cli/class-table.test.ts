@@ -4,8 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import Papa from 'papaparse';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../src/engine/exercise-protocol';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../src/engine/protocol/exercise-protocol';
 import { marksFileOf } from '../../src/grading/class/marks-file';
 import { missingFiles, sheetAsCsv } from '../../src/grading/class/sheet';
 import { ownTexts, type Course } from '../../src/share/course';
@@ -48,7 +48,7 @@ function answerTo(question: ExerciseQuestion): unknown {
   return structuredClone(verdicts.get(key));
 }
 
-vi.mock('../../src/engine/core-client', () => ({
+vi.mock('../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
     ask = (question: ExerciseQuestion) => Promise.resolve({ answer: answerTo(question) });

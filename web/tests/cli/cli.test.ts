@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { text as textOf } from 'node:stream/consumers';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
-import type { History, LinearizabilityReport } from '../../src/engine/protocol';
+import type { History, LinearizabilityReport } from '../../src/engine/protocol/protocol';
 import { CLI, call } from '../command-line';
 import { programCall } from '../../cli/shell';
 import { COMMANDS } from '../../cli/commands';

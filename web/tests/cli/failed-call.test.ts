@@ -1,9 +1,9 @@
 /** A link's failed call gets a true reason, and its advice leads to an answer. */
 import { expect, test, vi } from 'vitest';
 import type { FailedCallView } from '../../src/engine/pkg/raft_playground';
-import { isDown, isFrozen, rowOf } from '../../src/engine/packed';
-import type { Action, Frame } from '../../src/engine/protocol';
-import type { Request } from '../../src/engine/requests';
+import { isDown, isFrozen, rowOf } from '../../src/engine/protocol/packed';
+import type { Action, Frame } from '../../src/engine/protocol/protocol';
+import type { Request } from '../../src/engine/protocol/requests';
 import { Simulator } from '../../src/engine/simulator';
 import type * as Library from '../../src/library/index';
 import { failureOf } from '../../src/share/failure';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
 import { courseFileOf } from '../../src/share/course-link';
 import { call } from '../command-line';

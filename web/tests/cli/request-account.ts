@@ -1,5 +1,5 @@
 /** Where the one open request of a run spends its time. It reads only messages and replicas, and shares no code with the core's account. */
-import { DROPPED_FLIGHT } from '../../src/engine/outcomes';
+import { DROPPED_FLIGHT } from '../../src/engine/protocol/outcomes';
 import {
   durableIndexOf,
   isDeposed,
@@ -9,8 +9,8 @@ import {
   lastIndexOf,
   leaderRow,
   rowsOf,
-} from '../../src/engine/packed';
-import { FLIGHT, KIND, type Frame } from '../../src/engine/protocol';
+} from '../../src/engine/protocol/packed';
+import { FLIGHT, KIND, type Frame } from '../../src/engine/protocol/protocol';
 
 export type Place = 'link' | 'frozen' | 'no leader' | 'disk' | 'majority' | 'lost';
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Stall } from '../../src/engine/stalls';
+import type { Stall } from '../../src/engine/words/stalls';
 import { call } from '../command-line';
 
 const both = (one: string, other: string) => [

@@ -3,7 +3,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import {
   what_if_gallery,
   type WhatIfResponse,

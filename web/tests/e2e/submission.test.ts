@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import { courseFileOf, courseFragment } from '../../src/share/course-link';
 import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';

@@ -1,6 +1,6 @@
 /** A teacher edits an assignment that a student has already answered twice. */
 import { expect } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import { picksTasks, SALT, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './page';

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import { courseFileOf } from '../../src/share/course-link';
 import { textOfQuestion } from '../../src/share/single-question';
 import { logsBlock } from '../../src/share/text-blocks';

@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { Course } from '../../src/share/course';
 import { readCourseFile } from '../../src/share/course-link';
 import { picksTasks, saved, usesSalt } from '../parts/teach';

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { askExercise } from '../../src/engine/ask-exercise';
+import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { Course } from '../../src/share/course';
 import { courseFragment, readCourseFile } from '../../src/share/course-link';
 import { call } from '../command-line';

@@ -1,6 +1,6 @@
 /** The page's state and its guide over the real core, in virtual real time. */
 import { afterEach, vi } from 'vitest';
-import type { Frame } from '../../src/engine/protocol';
+import type { Frame } from '../../src/engine/protocol/protocol';
 import { Simulator } from '../../src/engine/simulator';
 import type { Step } from '../../src/stage/steps/step';
 import { loadInquiries } from './load-inquiries';

@@ -1,6 +1,6 @@
 /** What the painter is given during a random visit at guided pace. */
-import { replicaName } from '../../src/engine/packed';
-import type { Frame } from '../../src/engine/protocol';
+import { replicaName } from '../../src/engine/protocol/packed';
+import type { Frame } from '../../src/engine/protocol/protocol';
 import { layOutFrame, layoutKey } from '../../src/stage/layout/frame-layout';
 import { sceneOf } from '../../src/stage/replicas/frame-scene';
 import type { Layout } from '../../src/stage/layout/geometry';

@@ -1,6 +1,6 @@
 /** The labels that the stage gives a frame, and a check of their places that shares no code with their layout. */
-import { isLeader, replicaName } from '../../src/engine/packed';
-import type { Frame } from '../../src/engine/protocol';
+import { isLeader, replicaName } from '../../src/engine/protocol/packed';
+import type { Frame } from '../../src/engine/protocol/protocol';
 import type { FactOptions } from '../../src/stage/labels/facts';
 import { stageCards, stageLabels, wallBoxes } from '../../src/stage/labels/stage-labels';
 import { layOutFrame } from '../../src/stage/layout/frame-layout';

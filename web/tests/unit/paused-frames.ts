@@ -1,9 +1,9 @@
 /** The frames at which tours, lessons and predictions stop, and the whole picture that the stage draws of one. */
 import { readdirSync, readFileSync } from 'node:fs';
-import type { Core, Instance } from '../../src/engine/core';
-import type { CaptionMoment } from '../../src/engine/find-protocol';
-import { replicaName } from '../../src/engine/packed';
-import type { Action, Frame } from '../../src/engine/protocol';
+import type { Core, Instance } from '../../src/engine/core/core';
+import type { CaptionMoment } from '../../src/engine/protocol/find-protocol';
+import { replicaName } from '../../src/engine/protocol/packed';
+import type { Action, Frame } from '../../src/engine/protocol/protocol';
 import { Simulator } from '../../src/engine/simulator';
 import type { Lesson } from '../../src/lessons/lesson/lesson';
 import { comparisonOf } from '../../src/stage/labels/tray-labels';
@@ -52,7 +52,7 @@ export class PausedRun {
     for (;;) {
       const reply = this.simulator.answer({ type: 'ask', inquiry: { ask: 'tour' } });
       if (reply.type === 'ask' && reply.answer.ask === 'tour') return reply.answer.captions;
-      await import('../../src/engine/inquiries');
+      await import('../../src/engine/inquiries/inquiries');
       await new Promise(setImmediate);
     }
   }

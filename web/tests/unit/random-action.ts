@@ -1,6 +1,6 @@
 /** A fault, a repair or a put, as a reader might try them. */
-import { replicaName } from '../../src/engine/packed';
-import { FLIGHT, type Action, type Frame } from '../../src/engine/protocol';
+import { replicaName } from '../../src/engine/protocol/packed';
+import { FLIGHT, type Action, type Frame } from '../../src/engine/protocol/protocol';
 
 export function randomAction({ cuts, flights }: Frame, below: (limit: number) => number): Action {
   const names = Array.from(cuts, (_, row) => replicaName(row));

@@ -1,6 +1,6 @@
 /** The core as `cargo xtask build` leaves it. */
 import { existsSync, readFileSync } from 'node:fs';
-import type { Core, Instance } from '../../src/engine/core';
+import type { Core, Instance } from '../../src/engine/core/core';
 
 const bindings = new URL('../../src/engine/pkg/raft_playground.js', import.meta.url);
 if (!existsSync(bindings)) throw new Error('the core is not built: run `cargo xtask build` first');
@@ -11,7 +11,7 @@ export const secondFile = () => bytes('raft_playground_rest.wasm');
 
 /** Returns a factory of instances. A module has one instance at a time: a new one ends the previous one. */
 export async function realCore(): Promise<() => Instance> {
-  const { loadWasm } = await import('../../src/engine/wasm');
+  const { loadWasm } = await import('../../src/engine/core/wasm');
   return loadWasm({ first: firstFile(), rest: secondFile });
 }
 

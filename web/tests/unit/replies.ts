@@ -1,5 +1,5 @@
-import type { Frame } from '../../src/engine/protocol';
-import type { Reply } from '../../src/engine/requests';
+import type { Frame } from '../../src/engine/protocol/protocol';
+import type { Reply } from '../../src/engine/protocol/requests';
 
 /** The frame that a reply brings. */
 export function frameOf(reply: Reply): Frame {

@@ -1,6 +1,6 @@
 /** Reads a sentence as a person would, and compares it with the frame beside it. */
-import { fieldOf, isDeposed, isLeader } from '../../src/engine/packed';
-import { FLIGHT, KIND, NOTE, REPLICA, ROLE, type Frame } from '../../src/engine/protocol';
+import { fieldOf, isDeposed, isLeader } from '../../src/engine/protocol/packed';
+import { FLIGHT, KIND, NOTE, REPLICA, ROLE, type Frame } from '../../src/engine/protocol/protocol';
 import { offsetsIn } from '../../src/stage/messages/frame-flights';
 import type { Picture } from './guided-page';
 

@@ -1,5 +1,5 @@
 /** Scenarios whose events are easy to foresee. Times in the comments are in µs. */
-import type { Stamped } from '../../src/engine/protocol';
+import type { Stamped } from '../../src/engine/protocol/protocol';
 
 /** Messages take 100, and no timer fires in the first second. */
 export function quiet(script: Stamped[] = [], more: object = {}): string {

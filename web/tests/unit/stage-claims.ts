@@ -2,7 +2,7 @@
  * Reads the stage's sentences as a reader would, and checks each against the replicas' own state. It does not use
  * `Frame.mechanisms`, from which the sentences are made.
  */
-import type { EntryView, ReplicaView } from '../../src/engine/protocol';
+import type { EntryView, ReplicaView } from '../../src/engine/protocol/protocol';
 
 export interface Truth {
   names: string[];

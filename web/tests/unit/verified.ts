@@ -5,7 +5,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
-import type { Judgement } from '../../src/engine/exercise-protocol';
+import type { Judgement } from '../../src/engine/protocol/exercise-protocol';
 import { courseFileOf } from '../../src/share/course-link';
 import { BUILT } from '../built-files';
 import { COURSE, SALT } from './student-browser';

@@ -8,7 +8,7 @@ use crate::sim::RequestId;
 
 use super::record::{Answered, Record, What};
 
-/// Kinds of notable moments. The numbers must match `MARKED` in `web/src/engine/marks.ts`.
+/// Kinds of notable moments. The numbers must match `MARKED` in `web/src/engine/protocol/marks.ts`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Marked {
     /// A replica won an election.

@@ -1,4 +1,4 @@
-//! The rows of the clients' bubbles. `web/src/engine/mechanisms.ts` documents each field.
+//! The rows of the clients' bubbles. `web/src/engine/protocol/mechanisms.ts` documents each field.
 
 use serde::Serialize;
 use tsify::Tsify;

@@ -1,4 +1,4 @@
-//! The facts from which the stage draws Raft's mechanisms. `web/src/engine/mechanisms.ts` documents each field.
+//! The facts from which the stage draws Raft's mechanisms. `web/src/engine/protocol/mechanisms.ts` documents each field.
 //!
 //! Most are read from the cluster when a frame is made. What the cluster no longer knows by then, such as why a vote
 //! was denied, is kept in [`Recent`]. That is part of every saved moment, so going back shows the same facts.

@@ -152,7 +152,7 @@ fn is_of_current_election(
     }
 }
 
-/// What a leader knows about its log. From this, `web/src/engine/counted-entry.ts` chooses the entry
+/// What a leader knows about its log. From this, `web/src/engine/run/counted-entry.ts` chooses the entry
 /// whose copies the stage counts, as it does for students' programs.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]

@@ -1,4 +1,4 @@
-//! The stage's counts and reasons, as in `web/src/engine/mechanisms.ts`, but under the changed rules.
+//! The stage's counts and reasons, as in `web/src/engine/protocol/mechanisms.ts`, but under the changed rules.
 //!
 //! A count is left out if no number of votes or copies would be enough.
 

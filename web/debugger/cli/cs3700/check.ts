@@ -2,7 +2,7 @@
 import { dirname } from 'node:path';
 import type { CheckRecord } from '../../grading/check/record';
 import { courseParts, type CourseCheck } from '../../grading/check/course';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Pool } from '../../../src/workers/pool';
 import { courseTests } from '../../../cli/course-tests';
 import { programAt, readProgram } from '../programs/read-program';

@@ -1,7 +1,7 @@
 /** What `show` does for Python and JavaScript programs of the course. */
 import { dirname, resolve } from 'node:path';
 import { recordedRunIn } from '../../grading/check/saved-failure';
-import { fingerprintOf } from '../../../src/engine/program';
+import { fingerprintOf } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { programAt } from '../programs/read-program';
 import { foldersAround, pathOf } from '../../../cli/paths';

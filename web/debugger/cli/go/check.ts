@@ -4,7 +4,7 @@ import type { CheckState, Part, PartResult } from '../../grading/check/check';
 import type { CheckRecord } from '../../grading/check/record';
 import { searchPart } from '../../grading/check/search';
 import { headingOf } from '../../../src/grading/report';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Runner } from '../../runtimes/service';
 import { reasonOf } from '../../../src/workers/serve';
 import { harmless } from '../../../cli/output';

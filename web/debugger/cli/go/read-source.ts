@@ -1,6 +1,6 @@
 /** Reads one of the user's Go files. */
 import { readFileSync, statSync } from 'node:fs';
-import { tooLarge } from '../../../src/engine/decoded';
+import { tooLarge } from '../../../src/files/decoded';
 import { why } from '../../../cli/files';
 import { Failure } from '../../../cli/status';
 

@@ -6,7 +6,7 @@ import { isUtf8 } from 'node:buffer';
 import { createSocket, type Socket } from 'node:dgram';
 import { Exam, type ExamOutput } from '../../../src/engine/pkg/raft_playground.js';
 import type { ExamNote } from '../../core/pkg/raft_debugger.js';
-import type { BadInput } from '../../../src/engine/protocol';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { reading } from '../../../cli/arguments';
 import { Failure } from '../../../cli/status';
 import { Processes } from '../processes';

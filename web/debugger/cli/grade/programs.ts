@@ -1,7 +1,7 @@
 import { basename } from 'node:path';
 import { observe_exam } from '../../core/pkg/raft_debugger.js';
-import type { GradeReport } from '../../../src/engine/grading';
-import type { BadInput } from '../../../src/engine/protocol';
+import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
 import type { Playback } from '../../../src/engine/playback/events';
 import type { CourseTest } from '../../../cli/course-tests';
 import { LiveExam } from './live-exam';

@@ -2,7 +2,7 @@
 import nodeModule from 'node:module';
 import { fileURLToPath } from 'node:url';
 import type * as Pyodide from 'pyodide';
-import type { Refusable } from '../../../src/engine/core-calls';
+import type { Refusable } from '../../../src/engine/jobs/core-calls';
 import type { FindingReport, ProblemReport } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation, PlaybackEvent } from '../../../src/engine/playback/events';
 import { placeWithCallers } from '../../grading/report';

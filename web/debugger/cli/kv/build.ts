@@ -8,7 +8,7 @@ import {
 } from '../../runtimes/go/kv/overlay';
 import { MAIN } from '../../runtimes/go/lab/overlay';
 import type { Overlay } from '../../runtimes/go/library-patches';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Layout } from '../lab/layout';
 import type { Package, Packages } from '../lab/packages';
 import { hasVersions, STARTS_SERVER } from './folder';

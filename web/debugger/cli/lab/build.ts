@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import type { System } from '../../runtimes/go/instrument';
 import { MAIN } from '../../runtimes/go/lab/overlay';
 import type { Overlay } from '../../runtimes/go/library-patches';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { overlayOfService, programOfService } from '../kv/build';
 import { goBuild } from '../go/build';
 import { failureOf } from '../go/errors';

@@ -2,12 +2,12 @@
 import { realpath, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
 import { setFlagsFromString } from 'node:v8';
-import { isZipName } from '../../../src/engine/decoded';
-import type { BadInput } from '../../../src/engine/protocol';
-import { Budget, entriesOf, unpack } from '../../../src/engine/zip';
+import { isZipName } from '../../../src/files/decoded';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
+import { Budget, entriesOf, unpack } from '../../../src/files/zip';
 import { gather, gatherFolder, describeLeftOut, type Gathered, type NoProgram } from '../../runtimes/gather';
 import { canSuspend } from '../../runtimes/guest';
-import { languageOf, type Program } from '../../../src/engine/program';
+import { languageOf, type Program } from '../../../src/files/program';
 import {
   isSource,
   MAX_CHARACTERS,

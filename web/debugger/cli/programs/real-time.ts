@@ -1,7 +1,7 @@
 /** How to build and start a submission that cannot run in virtual time. */
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
-import { isZipName } from '../../../src/engine/decoded';
+import { isZipName } from '../../../src/files/decoded';
 import { isLauncher, languageOfFile } from '../../../src/share/other-language';
 import { changeTo, commandLines, programCall, quoted } from '../../../cli/shell';
 

@@ -1,7 +1,7 @@
 /** Gives a Python program a copy of its project's other files and folders. The copy is in memory, and so is all that it writes. */
 import { posix } from 'node:path';
 import { load, type Candidate } from '../../runtimes/gather';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { isSource, MAX_CHARACTERS, MAX_FILES } from '../../../src/share/program-files';
 import { isInside } from '../../runtimes/project/paths';
 import { FOLDER_MARK } from './tree';

@@ -1,6 +1,6 @@
 /** Reads a project's points: a table with a row for each test, as a person types it or a spreadsheet saves it. */
 import Papa from 'papaparse';
-import type { BadInput } from '../../../src/engine/protocol';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { isValidPoints, MAX_POINTS, type Points } from '../../../src/share/course';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
 

@@ -1,6 +1,6 @@
 /** Turns a submission's files into the Python or JavaScript program that we grade. */
 import { gatherFolder, projectTextsOf, type Candidate } from '../../runtimes/gather';
-import { languageOf, type Program } from '../../../src/engine/program';
+import { languageOf, type Program } from '../../../src/files/program';
 import { programOf } from '../../../src/share/program-files';
 import { foldersMadeBy } from '../../runtimes/project/launcher';
 import { filesRunBy, mainFileOf, MAX_SOURCES } from '../../runtimes/project/main-file';

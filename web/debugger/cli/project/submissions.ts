@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { languageOfFile } from '../../../src/share/other-language';
 import { isOfTool, isSource } from '../../../src/share/program-files';
-import { isZipName, NoText } from '../../../src/engine/decoded';
+import { isZipName, NoText } from '../../../src/files/decoded';
 import {
   readMetadata,
   submissionAt,

@@ -2,8 +2,8 @@
 import { readdir, readlink, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isEnvironment, isOfTool } from '../../../src/share/program-files';
-import { isZipName, NoText } from '../../../src/engine/decoded';
-import { Budget, entriesOf, unpack, type Entry } from '../../../src/engine/zip';
+import { isZipName, NoText } from '../../../src/files/decoded';
+import { Budget, entriesOf, unpack, type Entry } from '../../../src/files/zip';
 import { indexBy } from '../../../src/grading/class/index-by';
 import { blobOf } from '../../../cli/files';
 

@@ -4,7 +4,7 @@ import { dirname, join, relative, sep } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import type { Overlay } from '../../runtimes/go/library-patches';
 import { MAIN, overlayOfRawNode, type Binding } from '../../runtimes/go/rawnode/overlay';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { failureOf } from '../go/errors';
 import type { Sources } from '../go/sources';
 import { instrumenterOf } from '../go/instrumenter';

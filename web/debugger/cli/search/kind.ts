@@ -1,5 +1,5 @@
 import type { ProgramResult, SearchPlan } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { MilestoneResult } from '../../runtimes/service';
 import type { Descriptor } from '../../protocols/descriptor';
 import type { SharedProgram } from '../../../src/share/shared-program';

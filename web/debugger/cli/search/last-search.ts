@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { ProgramResult } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { removeSync } from '../../../cli/remove';
 import { inCache } from '../user-cache';
 import type { Planned } from './plans';

@@ -10,7 +10,7 @@ import {
   type ProgramResult,
   type SearchHooks,
 } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { programFile } from '../../../src/share/shared-program';
 import { whole } from '../../../cli/arguments';
 import { loadCore } from '../core';

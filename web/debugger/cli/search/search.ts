@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { encodingOf } from '../../../src/engine/decoded';
+import { encodingOf } from '../../../src/files/decoded';
 import { OFFERED_FAULTS } from '../../grading/found-schedule';
 import { HOST_FAULTS } from '../../../src/grading/search-ours';
 import { isSource } from '../../../src/share/program-files';

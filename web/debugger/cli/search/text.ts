@@ -11,7 +11,7 @@ import { actionLinesOf, type ProgramBug, type ProgramResult } from '../../gradin
 import { fullReportOf } from '../../grading/full-report';
 import type { Line } from '../../../src/grading/report';
 import { ALSO_AT, blamedPlace, placeWithCallers } from '../../grading/report';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Descriptor } from '../../protocols/descriptor';
 import { protocolOf } from '../../protocols/protocols';
 import { LARGEST_PROGRAM_FILE } from '../../../src/share/format';

@@ -3,7 +3,7 @@ import type { Excerpt, NextQuestion, ReportFacts } from '../../core/pkg/raft_deb
 import { extendEvidence, readEvidence } from '../../runtimes/replay/evidence';
 import type { RunTrace } from '../../runtimes/replay/trace';
 import type { Runner } from '../../runtimes/service';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { replayOf, type FoundSchedule } from '../found-schedule';
 import { fullReportOf } from '../full-report';

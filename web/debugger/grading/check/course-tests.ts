@@ -1,7 +1,7 @@
 /** The course's tests as a part of the check, in virtual time or in real time. */
-import type { GradeReport } from '../../../src/engine/grading';
+import type { GradeReport } from '../../../src/engine/jobs/course-tests';
 import type { CheckStage, ProblemReport } from '../../core/pkg/raft_debugger.js';
-import { ownSeed } from '../../../src/engine/test-file';
+import { ownSeed } from '../../../src/files/test-file';
 import type { Closable, Pool } from '../../../src/workers/pool';
 import type { Part, PartResult } from './check';
 import { titleOfTest, type CheckRecord } from './record';

@@ -5,8 +5,8 @@ import {
   type TrialJob,
   type TrialOutcome,
 } from '../../core/pkg/raft_debugger.js';
-import { ownSeed } from '../../../src/engine/test-file';
-import type { Program } from '../../../src/engine/program';
+import { ownSeed } from '../../../src/files/test-file';
+import type { Program } from '../../../src/files/program';
 import type { MilestoneResult, Runner, Setup } from '../../runtimes/service';
 import { COURSE } from '../../protocols/cs3700/descriptor';
 import { UNPLAYED, type SharedProgram } from '../../../src/share/shared-program';

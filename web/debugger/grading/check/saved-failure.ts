@@ -10,7 +10,7 @@ import {
   WHOLE,
   type Rule,
 } from '../../../src/engine/playback/rules';
-import { codeIn, fingerprintOf } from '../../../src/engine/program';
+import { codeIn, fingerprintOf } from '../../../src/files/program';
 import type { RecordedRun, ScriptedRun } from '../../runtimes/replay/replay';
 import type { RunTrace } from '../../runtimes/replay/trace';
 import { protocolOf } from '../../protocols/protocols';

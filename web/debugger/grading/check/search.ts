@@ -1,6 +1,6 @@
 /** A part of the check, in any protocol: a short search that stops at its first bug. */
 import type { CheckStage, TrialJob, TrialOutcome } from '../../core/pkg/raft_debugger.js';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Runner } from '../../runtimes/service';
 import type { Closable, Pool } from '../../../src/workers/pool';
 import { foundIn, replayOf, type FoundSchedule } from '../found-schedule';

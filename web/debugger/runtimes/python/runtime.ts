@@ -4,7 +4,7 @@
  */
 import type { loadPyodide, PyodideAPI } from 'pyodide';
 import type { CompilerWarning, Process, Launch, Output, Step } from '../guest';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { Probed } from '../probe';
 import type { RecordedSites, WatchableGuest } from '../replay/watchable';
 import { FileLimits, limitMemory } from './limits';

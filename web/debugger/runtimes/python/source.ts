@@ -1,5 +1,5 @@
 /** Decodes Python source that names its encoding in a coding line (PEP 263). */
-import { decoded, NoText, windows1252 } from '../../../src/engine/decoded';
+import { decoded, NoText, windows1252 } from '../../../src/files/decoded';
 
 /** On the first line, or on the second if the first has no code. */
 const CODING_LINE = /^((?:[ \t\f]*(?:#.*)?(?:\r\n?|\n))??[ \t\f]*#.*?coding[:=][ \t]*)([-\w.]+)/;

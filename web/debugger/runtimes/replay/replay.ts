@@ -9,12 +9,12 @@ import {
   type Site,
   type SitePass,
 } from '../../core/pkg/raft_debugger.js';
-import { refusable } from '../../../src/engine/core';
-import type { Stamped } from '../../../src/engine/protocol';
+import { refusable } from '../../../src/engine/core/core';
+import type { Stamped } from '../../../src/engine/protocol/protocol';
 import type { AskedRun } from '../asked-run';
 import { Driver } from '../driver';
 import type { Guest, Launch } from '../guest';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { Collector, isWatched, whenOf, type TakenStep } from './collector';
 import { shortened } from './texts';
 import { addToTrace, emptyTrace, isSameUntil, SECOND, type RunTrace } from './trace';

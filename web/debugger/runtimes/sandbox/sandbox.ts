@@ -3,7 +3,7 @@ import { coreAddress } from '../../core/address';
 import { eventChecker, mistakeInHeader } from '../../../src/engine/playback/format';
 import { Remote, type Answer, type Port } from '../../../src/workers/remote';
 import { canSuspend } from '../guest';
-import { languageOf, type Program } from '../../../src/engine/program';
+import { languageOf, type Program } from '../../../src/files/program';
 import { mistakeInStep } from '../probe';
 import type { PythonFiles } from '../../../src/share/python-files';
 import { bytesOf, pythonFiles } from './downloads';

@@ -17,7 +17,7 @@ import type { SearchPlan, TrialJob, TrialOutcome } from '../../core/pkg/raft_deb
 import { FAULTS } from '../../../src/grading/step-checks';
 import { fullReportOf } from '../../grading/full-report';
 import { DEFAULT_SCHEDULES, searchProgram } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
 import { Service } from '../../runtimes/service';

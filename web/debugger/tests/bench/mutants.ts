@@ -17,7 +17,7 @@ import { CompileError } from '../../../cli/status';
 import { ProgramSearch, type SearchPlan } from '../../core/pkg/raft_debugger.js';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { DEFAULT_SCHEDULES as seeds } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
 import { Service } from '../../runtimes/service';

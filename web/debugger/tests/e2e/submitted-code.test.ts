@@ -2,7 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import { expect } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { courseFragment } from '../../../src/share/course-link';
 import { textOfQuestion } from '../../../src/share/single-question';
 import { dialogOf, saved } from '../../../tests/parts/teach';

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import type { Player } from '../../../src/engine/playback/player';
-import type { Action } from '../../../src/engine/protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { starter } from '../../runtimes/starters';
 import { goTo, judged, service, staged, testFile } from './run';
 

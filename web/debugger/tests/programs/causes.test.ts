@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { starter } from '../../runtimes/starters';
 import { FAULTS } from '../../../src/grading/step-checks';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { judged, searched, testFile } from './run';
 
 const programOf = (main: string, code: string) => ({ main, files: { [main]: code, 'settings.json': '{}' } });

@@ -14,7 +14,7 @@ import { savedReportIn } from '../../grading/check/saved-failure';
 import { searchPart } from '../../grading/check/search';
 import { foundIn } from '../../grading/found-schedule';
 import { runTest } from '../../grading/run-test';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { readProgramFile } from '../../../src/share/shared-program';
 import { Pool, type Closable } from '../../../src/workers/pool';

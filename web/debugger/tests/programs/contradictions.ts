@@ -5,7 +5,7 @@
 import type { FullReport, LogTable, TestExplanation } from '../../core/pkg/raft_debugger.js';
 import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { printedReports } from './printed-reports';
 
 interface Event {

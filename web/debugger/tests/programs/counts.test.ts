@@ -1,7 +1,7 @@
 /** Compares the counts of `show` with what the same run prints, for our Rafts in Python and JavaScript. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { languageOf, type Program } from '../../../src/engine/program';
+import { languageOf, type Program } from '../../../src/files/program';
 import { javascriptGuest } from '../../runtimes/javascript/runtime';
 import { methodsOf, STEPS, withBodies } from '../../../src/grading/steps';
 import { starter, STARTERS, type Starter } from '../../runtimes/starters';

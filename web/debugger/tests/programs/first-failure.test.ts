@@ -5,7 +5,7 @@ import type { FailedRun } from '../../grading/failed-run';
 import { searchProgram } from '../../grading/search-program';
 import { STEPS, type Step } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { codeHandInFile, programFile } from '../../../src/share/shared-program';
 import { linesOf, writtenLines } from '../../teach/written';
 import { Pool } from '../../../src/workers/pool';

@@ -7,7 +7,7 @@ import { buildRaft } from '../../cli/lab/build';
 import { readLab } from '../../cli/lab/folder';
 import { replayOf } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { BUGS, writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
 import { planForLab, searched } from './run';

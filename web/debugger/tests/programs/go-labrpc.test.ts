@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { buildRaft } from '../../cli/lab/build';
 import { readLab } from '../../cli/lab/folder';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';
 import { planForLab, searched } from './run';

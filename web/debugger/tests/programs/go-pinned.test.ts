@@ -9,7 +9,7 @@ import { readLab } from '../../cli/lab/folder';
 import { foundIn } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
 import { planFor } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { testOf } from '../../protocols/descriptor';
 import { readProgramFile } from '../../../src/share/shared-program';
 import { bug as planted, BUGS, writeLab } from './lab-folders';

@@ -9,7 +9,7 @@ import type { SourceLocation } from '../../../src/engine/playback/events';
 import { compiled } from '../../runtimes/go/built';
 import { goGuest } from '../../runtimes/go/process';
 import type { Guest, Output } from '../../runtimes/guest';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { inVariant } from './lab-variants';
 import { planForLab, searched } from './run';
 import { source, writeStyledLab } from './styled-lab';

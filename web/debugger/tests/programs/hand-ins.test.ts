@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, expect, test } from 'vitest';
 import type { Result } from '../../../src/grading/results';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { codeHandInFile, programFile } from '../../../src/share/shared-program';
 import { STEPS } from '../../../src/grading/steps';

@@ -6,7 +6,7 @@
  * vote, ignoring a reply's term, lowering nextIndex after a rejection by term, and starting matchIndex at nextIndex - 1.
  */
 import type { FullReport } from '../../core/pkg/raft_debugger.js';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { bug, type Edit } from './lab-folders.ts';
 import { configured, edited, type Constants, type Edit as Change } from './rafts/rafts.ts';
 

@@ -7,7 +7,7 @@ import { buildRaft } from '../../cli/lab/build';
 import { readLab } from '../../cli/lab/folder';
 import { foundIn, replayOf } from '../../grading/found-schedule';
 import { planFor } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { writeLab, type Edit } from './lab-folders';
 import { inVariant, VARIANT } from './lab-variants';

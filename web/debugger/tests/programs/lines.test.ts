@@ -8,8 +8,8 @@ import {
 } from '../../../src/engine/playback/origins';
 import { Tape } from '../../../src/engine/playback/tape';
 import { variablesAt } from '../../../src/engine/playback/views';
-import type { Stamped } from '../../../src/engine/protocol';
-import type { Program } from '../../../src/engine/program';
+import type { Stamped } from '../../../src/engine/protocol/protocol';
+import type { Program } from '../../../src/files/program';
 import { mistakeInStep, MAX_LINES, type Query } from '../../runtimes/probe';
 import { starter } from '../../runtimes/starters';
 import { Replay } from '../../workbench/walk/replay';

@@ -5,7 +5,7 @@ import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor, type SearchPlan } from '../../grading/search-program';
 import { STEPS } from '../../../src/grading/steps';
 import { planOf } from '../../grading/step-code';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { BUGS, CORRECT, functionsIn } from './rafts/rafts';

@@ -1,7 +1,7 @@
 /** Whole projects, from an export to a gradebook. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { inEmptyFolders, write } from '../../../tests/cli/scratch';
 import { zipOf } from '../../../tests/zips';

@@ -7,8 +7,8 @@ import { ProgramSearch, type StoredSchedule } from '../../core/pkg/raft_debugger
 import type { Schedule } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { searchProgram, type SearchPlan } from '../../grading/search-program';
-import type { Settings, Stamped } from '../../../src/engine/protocol';
-import type { Program } from '../../../src/engine/program';
+import type { Settings, Stamped } from '../../../src/engine/protocol/protocol';
+import type { Program } from '../../../src/files/program';
 import { Python } from '../../runtimes/python/runtime';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Service, type Setup } from '../../runtimes/service';

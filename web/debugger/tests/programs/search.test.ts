@@ -5,7 +5,7 @@ import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../../gr
 import { methodsOf, readStep, STEPS } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
 import { seeded } from '../../runtimes/guest';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { testOf } from '../../protocols/descriptor';
 import { codeHandInFile, readCodeHandIn } from '../../../src/share/shared-program';

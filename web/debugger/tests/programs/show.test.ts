@@ -7,7 +7,7 @@ import { milestone_test, type RunAnswer, type RunQuestion } from '../../core/pkg
 import { withCounts } from '../../grading/check/counted-bug';
 import { fullReportOf } from '../../grading/full-report';
 import { blamedPlace } from '../../grading/report';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import type { RecordedRun } from '../../runtimes/replay/replay';
 import { CORRECT } from './rafts/rafts';
 import { planForCourse, searched, service, setupOf, testFile } from './run';

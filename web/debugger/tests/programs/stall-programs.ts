@@ -11,7 +11,7 @@ import { ProgramSearch } from '../../core/pkg/raft_debugger.js';
 import type { Schedule } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor } from '../../grading/search-program';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { protocolOf } from '../../protocols/protocols';
 import { writeService } from './kv-folders';
 import { writeLab, type Edit } from './lab-folders';

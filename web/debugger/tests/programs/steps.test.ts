@@ -4,7 +4,7 @@ import { drawn_schedule } from '../../core/pkg/raft_debugger.js';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
 import { methodsOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
 import { methodsOfStep, planOf } from '../../grading/step-code';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { AGAINST_THE_TASK, ALLOWED, BUGS } from './habits';
 import { searched, tried } from './run';

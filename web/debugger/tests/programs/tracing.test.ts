@@ -4,7 +4,7 @@ import { loadPyodide } from 'pyodide';
 import { describe, expect, test } from 'vitest';
 import { apply, type Variables } from '../../../src/engine/playback/variables';
 import type { Launch, Output, Step } from '../../runtimes/guest';
-import { languageOf, type Program } from '../../../src/engine/program';
+import { languageOf, type Program } from '../../../src/files/program';
 import { javascriptGuest } from '../../runtimes/javascript/runtime';
 import { Python } from '../../runtimes/python/runtime';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';

@@ -1,5 +1,5 @@
 /** Mistakes that people make in each step, as edits of the complete starter. */
-import type { Language, Program } from '../../../src/engine/program';
+import type { Language, Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 
 export type Edit = [right: string | RegExp, wrong: string];

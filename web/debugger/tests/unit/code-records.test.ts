@@ -1,8 +1,8 @@
 /** Code in students' records: what release 1.1 stored, and what a submission carries. */
 import { openDB } from 'idb';
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { StudentBrowser, textsIn } from '../../../tests/unit/student-browser';
 import { QUIZ, STUDENT, type Dump } from '../../../tests/unit/dumps';
 import { openWithEditor } from './editor-tab';

@@ -1,7 +1,7 @@
 /** Random work of two students who share computers, code included. `ANSWER_SEEDS=50` tries more seeds. */
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion, Judgement } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
 import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
 import { BLANK, type Result } from '../../../src/grading/results';
 import { STEPS as CODING_STEPS } from '../../../src/grading/steps';

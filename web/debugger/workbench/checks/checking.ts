@@ -8,7 +8,7 @@ import { failureIn, recordFor } from '../../grading/check/record';
 import { savedReportIn } from '../../grading/check/saved-failure';
 import { headingOf } from '../../../src/grading/report';
 import { runTest } from '../../grading/run-test';
-import { codeIn } from '../../../src/engine/program';
+import { codeIn } from '../../../src/files/program';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { bundledTests, loadTests } from '../../../src/state/grader';
 import { pauseFor } from '../../../src/state/run';

@@ -6,7 +6,7 @@ import { variablesIn } from '../../../src/engine/playback/variables';
 import { withCounts } from '../../grading/check/counted-bug';
 import { basicsSetup } from '../../grading/check/course';
 import { foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
-import { fingerprintOf, codeIn, type Program } from '../../../src/engine/program';
+import { fingerprintOf, codeIn, type Program } from '../../../src/files/program';
 import { fullReportOf, spanOf } from '../../grading/full-report';
 import { headingOf } from '../../../src/grading/report';
 import { blamedPlace } from '../../grading/report';

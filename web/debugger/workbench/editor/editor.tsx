@@ -10,7 +10,7 @@ import { EditorState, type Extension } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { effect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { languageOf } from '../../../src/engine/program';
+import { languageOf } from '../../../src/files/program';
 import { protocolOf } from '../../protocols/protocols';
 import { editing, editorRoot } from '../../../src/ui/editor';
 import { openDropped } from '../../../src/panels/drop-area';

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { adopt } from '../../../src/adopt';
 import { STEPS } from '../../../src/grading/steps';
-import { languageOf, type Language } from '../../../src/engine/program';
+import { languageOf, type Language } from '../../../src/files/program';
 import { starter, STARTERS, type Starter } from '../../runtimes/starters';
 import { pickFile } from '../../../src/panels/scenario-list';
 import { storeCodingLanguage, storedCodingLanguage, LANGUAGES } from '../../../src/state/coding-language';

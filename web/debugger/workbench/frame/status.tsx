@@ -1,6 +1,6 @@
 /** The workbench's last row: what the check found, and how the run on the stage relates to the user's code. */
 import { computed } from '@preact/signals';
-import { languageOf } from '../../../src/engine/program';
+import { languageOf } from '../../../src/files/program';
 import type { ShownFinding } from '../../runtimes/service';
 import { title } from '../../../src/panels/open-text';
 import { isStageEmpty } from '../../../src/panels/view';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../../src/adopt';
 import { readStep, STEPS, type Step } from '../../../src/grading/steps';
-import { languageOf } from '../../../src/engine/program';
+import { languageOf } from '../../../src/files/program';
 import { room, workbench } from '../../../src/panels/view';
 import shared from '../../../src/panels/workbench.css?inline';
 import { protocolOf } from '../../protocols/protocols';

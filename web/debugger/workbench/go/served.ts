@@ -1,6 +1,6 @@
 /** Follows the builds of `raft-playground open`, which serves this page then. `cli/go/open.ts` is the other side. */
 import { computed, signal } from '@preact/signals';
-import { codeIn } from '../../../src/engine/program';
+import { codeIn } from '../../../src/files/program';
 import { BUILDS, type BuildNews } from '../../formats/builds';
 import { readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../../src/state/storage';

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { fileOfStep, readStep, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
-import type { Language } from '../../../src/engine/program';
+import type { Language } from '../../../src/files/program';
 import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code';
 import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/path/code-steps';

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
-import { languageOf } from '../../../src/engine/program';
+import { languageOf } from '../../../src/files/program';
 import { digestOfCode } from '../../../src/lessons/answers/code';
 import { compareSavedCode, savedMessage, watchSavedFile } from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';

@@ -1,6 +1,6 @@
 /** A piece of work: one program in memory, and how it differs from its record in the database. */
 import { signal, type Signal } from '@preact/signals';
-import type { Program } from '../../../src/engine/program';
+import type { Program } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { firstTitleOf } from '../../../src/state/step-titles';
 import type { WorkRecord } from './database';

@@ -1,5 +1,5 @@
 /** Repeats a run with a probe. It goes on from where it is if it can, and otherwise starts over. */
-import type { Stamped } from '../../../src/engine/protocol';
+import type { Stamped } from '../../../src/engine/protocol/protocol';
 import type { ProbedStep, Query } from '../../runtimes/probe';
 import type { Runner, Setup } from '../../runtimes/service';
 

@@ -1,6 +1,6 @@
 /** The step that the editor walks through, and the steps in which a line ran. A second sandbox finds both. */
 import { batch, computed, signal } from '@preact/signals';
-import { rowOf } from '../../../src/engine/packed';
+import { rowOf } from '../../../src/engine/protocol/packed';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { timesOfSteps, type Origin } from '../../../src/engine/playback/origins';
 import type { ProbedStep, Query } from '../../runtimes/probe';

@@ -1,5 +1,5 @@
 /** The sign and the label of a message between a client and a replica. */
-import { KIND } from '../protocol';
+import { KIND } from '../protocol/protocol';
 import type { EventOf } from './events';
 import { fieldsOf, type Fields, type Sign } from './messages';
 import { guessReply } from './service-names';

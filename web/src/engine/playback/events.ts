@@ -3,9 +3,9 @@
  *
  * Times are whole microseconds from the start. Members and clients have the names that the source gives them.
  */
-import type { Commit, Denial, Tally } from '../mechanisms';
+import type { Commit, Denial, Tally } from '../protocol/mechanisms';
 import type { InitialValues } from '../pkg/raft_playground';
-import type { EventKind, HistoryOperation, ReplicaView } from '../protocol';
+import type { EventKind, HistoryOperation, ReplicaView } from '../protocol/protocol';
 
 export interface Playback {
   header: Header;

@@ -1,6 +1,6 @@
 /** Find in a playback: words of its events and messages, or a known field such as `S1.term >= 3`. */
-import type { Found, Valued } from '../find-protocol';
-import type { BadInput } from '../protocol';
+import type { Found, Valued } from '../protocol/find-protocol';
+import type { BadInput } from '../protocol/protocol';
 import { countBy, lastBy, type Standing, type Tape } from './tape';
 
 const FIELDS = ['role', 'term', 'votedFor', 'leader', 'commitIndex'] as const;

@@ -1,5 +1,5 @@
 /** Reads a message's fields, and chooses its sign. The stage labels it with the program's own name for it. */
-import { KIND } from '../protocol';
+import { KIND } from '../protocol/protocol';
 import type { Rpc } from './events';
 import { isObject } from './format';
 

@@ -1,5 +1,5 @@
 /** Which line of a program made what the stage shows, and when its processes took steps. */
-import { OUTCOME } from '../outcomes';
+import { OUTCOME } from '../protocol/outcomes';
 import type { EventOf, LogEntry, SourceLocation } from './events';
 import { countBy, type Tape } from './tape';
 import { apply, isPlaceholder, termOf, type Variables } from './variables';

@@ -5,9 +5,9 @@
  * With a `Source`, the events come from programs that run only as far as the person has played, so an action reaches
  * them at once. Programs cannot be copied: acting in the past starts a branch and runs them again up to there.
  */
-import { Branches, type Branch } from '../branches';
-import type { Inquiry, InquiryAnswer } from '../find-protocol';
-import { rowOf } from '../packed';
+import { Branches, type Branch } from '../run/branches';
+import type { Inquiry, InquiryAnswer } from '../protocol/find-protocol';
+import { rowOf } from '../protocol/packed';
 import type {
   Action,
   BadInput,
@@ -18,8 +18,8 @@ import type {
   Settings,
   Stamped,
   Watch,
-} from '../protocol';
-import type { Reply, Request } from '../requests';
+} from '../protocol/protocol';
+import type { Reply, Request } from '../protocol/requests';
 import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEvent } from './events';
 import { findIn, valueAt } from './find';
 import { countBy, lastBy, Tape, type Message } from './tape';

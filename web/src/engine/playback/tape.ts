@@ -2,9 +2,9 @@
  * The events of a playback, folded into lists in the order of time. Any moment is then a binary search away, so
  * going back costs as little as going on.
  */
-import { OUTCOME } from '../outcomes';
-import { addressName } from '../packed';
-import { CLIENT_BASE, type EventKind, type EventView, type Fault, type Violation } from '../protocol';
+import { OUTCOME } from '../protocol/outcomes';
+import { addressName } from '../protocol/packed';
+import { CLIENT_BASE, type EventKind, type EventView, type Fault, type Violation } from '../protocol/protocol';
 import { ClientMessages } from './client-messages';
 import type { EventOf, Header, LogEntry, MemberState, SourceLocation, PlaybackEvent } from './events';
 import { rpcOf } from './guessed-rpc';

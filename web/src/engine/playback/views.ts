@@ -1,8 +1,8 @@
 /** What the page's panels ask of a run, answered from a tape. A number that the source does not tell is −1. */
-import { firstInTrays } from '../followed-index';
-import { OUTCOME } from '../outcomes';
-import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../diagram-protocol';
-import { replicaName, rowOf } from '../packed';
+import { firstInTrays } from '../run/followed-index';
+import { OUTCOME } from '../protocol/outcomes';
+import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../protocol/diagram-protocol';
+import { replicaName, rowOf } from '../protocol/packed';
 import {
   CLIENT_BASE,
   KIND,
@@ -16,8 +16,8 @@ import {
   type HistoryOperation,
   type MessageView,
   type Watch,
-} from '../protocol';
-import { MARKED } from '../marks';
+} from '../protocol/protocol';
+import { MARKED } from '../protocol/marks';
 import { clientsOnStage, type EventOf, type Role, type VariableChange } from './events';
 import { cargoAt, mechanismsAt } from './mechanisms/mechanisms';
 import { fieldsOf } from './messages';

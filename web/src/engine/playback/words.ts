@@ -1,5 +1,5 @@
 /** How the stage and the lists word the requests, answers and log entries of a playback. */
-import { casFailureText, casText, labelOf, NOT_SET, type Shorten } from '../request-words';
+import { casFailureText, casText, labelOf, NOT_SET, type Shorten } from '../words/request-words';
 import type { EventOf } from './events';
 
 /** The course's keys and values have 32 characters, of which a few tell them apart. Appends differ at their end. */

@@ -21,7 +21,7 @@
  * Tests: `cargo xtask test web essay --dev` checks each step with the rule off and on, and that no glossary term is
  * used before its defining link.
  */
-import type { Action } from '../../engine/protocol';
+import type { Action } from '../../engine/protocol/protocol';
 import type { MessageKind, TimedAction, Variant } from '../runs/film';
 import type { Harm } from '../runs/harm';
 import type { Design } from '../runs/models';

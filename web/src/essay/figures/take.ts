@@ -1,5 +1,5 @@
 /** Runs a figure with its rule off or on. */
-import type { Instance } from '../../engine/core';
+import type { Instance } from '../../engine/core/core';
 import { changesOf, type Change } from '../runs/changes';
 import {
   isInFlight,

@@ -1,5 +1,5 @@
 /** A film's messages as the scene's flights. */
-import { KIND } from '../../engine/protocol';
+import { KIND } from '../../engine/protocol/protocol';
 import { inkOf } from '../../stage/scene/message-kinds';
 import { stubOf } from '../../stage/figure/refusal';
 import type { Cargo, Flight, Tile } from '../../stage/scene/scene';

@@ -1,7 +1,7 @@
 /** A recorded run of a figure, as plain data. The models and the Raft engine both produce it. Times are in ms. */
-import type { Count } from '../../engine/mechanisms';
+import type { Count } from '../../engine/protocol/mechanisms';
 import type { CommandEntry } from '../../engine/pkg/raft_playground';
-import type { Action } from '../../engine/protocol';
+import type { Action } from '../../engine/protocol/protocol';
 import type { Stub } from '../../stage/scene/scene';
 
 /** Whether a figure's rule is in force. A figure without a rule only has `on`. */

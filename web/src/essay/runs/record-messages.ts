@@ -1,9 +1,9 @@
 /** Records the engine's messages for a film: what each one carries, and what becomes of it. */
-import type { Core } from '../../engine/core';
-import { DROPPED_FLIGHT, OUTCOME } from '../../engine/outcomes';
-import { replicaName } from '../../engine/packed';
+import type { Core } from '../../engine/core/core';
+import { DROPPED_FLIGHT, OUTCOME } from '../../engine/protocol/outcomes';
+import { replicaName } from '../../engine/protocol/packed';
 import type { CommandView } from '../../engine/pkg/raft_playground';
-import { FLIGHT, KIND } from '../../engine/protocol';
+import { FLIGHT, KIND } from '../../engine/protocol/protocol';
 import { stubOf } from '../../stage/figure/refusal';
 import { MICROS, type Message, type MessageKind } from './film';
 

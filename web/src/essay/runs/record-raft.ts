@@ -1,9 +1,9 @@
 /** Runs a scenario on the playground's engine, one event at a time, and records it as a film. */
-import type { Core, Instance } from '../../engine/core';
-import { mechanismsOf } from '../../engine/counted-entry';
-import { fieldOf, membershipOf, replicaCount, replicaNames, rowOf, type Packed } from '../../engine/packed';
-import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol';
-import { Queue } from '../../engine/queue';
+import type { Core, Instance } from '../../engine/core/core';
+import { mechanismsOf } from '../../engine/run/counted-entry';
+import { fieldOf, membershipOf, replicaCount, replicaNames, rowOf, type Packed } from '../../engine/protocol/packed';
+import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol/protocol';
+import { Queue } from '../../engine/run/queue';
 import type { SharedMoment } from '../../share/shared-run';
 import { MICROS, names, pairsOf } from './film';
 import type { Film, Moment, Replica, Request } from './film';

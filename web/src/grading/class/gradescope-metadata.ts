@@ -1,5 +1,5 @@
 /** Who submitted what, according to Gradescope. Its folders carry only a submission's number. */
-import { NoText, textOf } from '../../engine/decoded';
+import { NoText, textOf } from '../../files/decoded';
 import { MAX_METADATA_BYTES } from '../../share/hand-in-files';
 import { keyOfName, tidy, type Person } from './names';
 

@@ -1,5 +1,5 @@
 /** The score of a task with a teacher's own questions. Each question, and the goal, is an item with its own points. */
-import type { GradedItem, HandInVerdict } from '../../engine/exercise-protocol';
+import type { GradedItem, HandInVerdict } from '../../engine/protocol/exercise-protocol';
 
 export interface Item extends GradedItem {
   /** The teacher's comment. */

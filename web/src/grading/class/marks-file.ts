@@ -1,5 +1,5 @@
 /** Marks in a file, and in the browser's storage. There, all kinds have the same fields, and leave some empty. */
-import type { BadInput } from '../../engine/protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { readFile, type FileExtras } from '../../share/format';
 import { integerAt, objectAt, textAt, ValidationError } from '../../share/untrusted';
 import { isOverride, MAX_ID_LENGTH, questionOf, WHOLE_TASK, type Mark } from './marks';

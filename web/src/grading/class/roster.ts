@@ -1,7 +1,7 @@
 /** Reads a class: a platform's gradebook, any other table, or a list of names. */
 import Papa from 'papaparse';
-import { decoded, encodingOf, NoText } from '../../engine/decoded';
-import type { BadInput } from '../../engine/protocol';
+import { decoded, encodingOf, NoText } from '../../files/decoded';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
 import { shareAWord, tidy, wordsOf, type Person } from './names';
 import { formatOf, PLATFORMS, type PlatformName, type Table } from './platforms';

@@ -1,6 +1,6 @@
 /** A case of "You are the replica" in words, for the teacher's page and for a student's feedback. */
 import { RULE_COLUMNS } from '../../../build/site/rule-card.ts';
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import type { ReplicaCase, ReplicaReview, WhatIfEntry } from '../../engine/pkg/raft_playground';
 import { labeled, paragraph, type Block } from './blocks';
 

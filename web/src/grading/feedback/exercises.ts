@@ -1,6 +1,6 @@
 /** The feedback on an exercise, bundled or the teacher's own: its text, the student's answer, and the right ones. */
-import type { OpenExercise } from '../../engine/exercise-protocol';
-import { ruleSentence } from '../../engine/rule-sentences';
+import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
+import { ruleSentence } from '../../engine/words/rule-sentences';
 import { splitAtLogs } from '../../share/text-blocks';
 import { answerIn } from '../answer';
 import { indexBy } from '../class/index-by';

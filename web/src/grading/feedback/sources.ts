@@ -1,6 +1,6 @@
 /** What feedback needs besides the class table. The page and `verify` each provide it. */
-import type { coreCalls, Refusable } from '../../engine/core-calls';
-import type { AnswerKeys, ExerciseAnswers, ExerciseQuestion } from '../../engine/exercise-protocol';
+import type { coreCalls, Refusable } from '../../engine/jobs/core-calls';
+import type { AnswerKeys, ExerciseAnswers, ExerciseQuestion } from '../../engine/protocol/exercise-protocol';
 
 type Calls = typeof coreCalls;
 

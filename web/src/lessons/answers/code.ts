@@ -3,7 +3,7 @@
  * there is one, the draft is submitted.
  */
 import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
-import type { Program } from '../../engine/program';
+import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
 import { codeHandInFile, readCodeHandIn, type CodeHandIn } from '../../share/shared-program';

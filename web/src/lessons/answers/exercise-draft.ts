@@ -2,7 +2,7 @@
  * The draft of an exercise on the stage. It has the keys of a submission file, so an answer opens like a draft.
  * It never holds the scenario, which names the missing rule of a bug hunt.
  */
-import type { TimedAction, Tuned } from '../../engine/exercise-protocol';
+import type { TimedAction, Tuned } from '../../engine/protocol/exercise-protocol';
 import { readStorage } from '../../state/storage';
 import { objectIn, writeWork } from '../../state/saved-work';
 import { canonicalJson } from './same-json';

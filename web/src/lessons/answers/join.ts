@@ -1,5 +1,5 @@
 /** Adds one task of a dropped submission to its owner's record. What the record lacks is taken, and the rest is asked. */
-import type { Program } from '../../engine/program';
+import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import type { CourseStep } from '../../share/course';
 import { readCodeHandIn, type CodeHandIn } from '../../share/shared-program';

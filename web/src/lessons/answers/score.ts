@@ -2,7 +2,7 @@
  * The part of the core's verdict that a student may see. Nothing else is stored or compared, so neither a label nor
  * a question nor the choice between two answers can give a hidden answer away.
  */
-import type { Judgement } from '../../engine/exercise-protocol';
+import type { Judgement } from '../../engine/protocol/exercise-protocol';
 import { objectIn } from '../../state/saved-work';
 import { examine } from '../exercise/examiner';
 import type { Answer } from './store';

@@ -1,5 +1,5 @@
 /** What identifies a task in the store. */
-import type { ForWhom, Judgement } from '../../engine/exercise-protocol';
+import type { ForWhom, Judgement } from '../../engine/protocol/exercise-protocol';
 import { firstTitleOf } from '../../state/step-titles';
 import { solvedKey } from '../state/progress';
 import { keyOfOwner, type Owner } from './owner';

@@ -1,5 +1,5 @@
 /** Keeps a solution that the student has not checked, for exercises whose goal only a full check can judge. */
-import type { Done, Judgement } from '../../engine/exercise-protocol';
+import type { Done, Judgement } from '../../engine/protocol/exercise-protocol';
 import { inquire } from '../exercise/examiner';
 import { solve } from '../state/progress';
 import { judgeAnswer, scored } from './score';

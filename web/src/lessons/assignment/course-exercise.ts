@@ -1,5 +1,5 @@
 /** Which version of an exercise a student in a course gets. */
-import type { ForWhom } from '../../engine/exercise-protocol';
+import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { course } from '../../panels/course';
 import { idOfExercise, pointsOf, type Course, type CourseExercise } from '../../share/course';
 

@@ -2,7 +2,7 @@
  * The run pauses as soon as an invariant breaks, but a goal may ask for the consequence: a stale answer must still reach
  * its client, and a new leader must still overwrite the entry.
  */
-import type { ForWhom } from '../../engine/exercise-protocol';
+import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { goTo } from '../../state/moment';
 import { actions, changes, frame, runsSeen } from '../../state/run';
 import { examine } from './examiner';

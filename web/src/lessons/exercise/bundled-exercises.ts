@@ -1,5 +1,5 @@
 /** The bundled exercises in order, each with its text and a summary for lists. */
-import type { ExerciseKind } from '../../engine/exercise-protocol';
+import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
 
 export interface BundledExercise {
   id: string;

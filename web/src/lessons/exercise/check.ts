@@ -1,6 +1,6 @@
 /** Writes the current exercise's submission, and has the core judge it. */
 import { batch } from '@preact/signals';
-import type { AttemptProgress, Judgement } from '../../engine/exercise-protocol';
+import type { AttemptProgress, Judgement } from '../../engine/protocol/exercise-protocol';
 import { actions, frame } from '../../state/run';
 import { playOutViolation } from './after-violation';
 import { migrate } from '../answers/migrate';

@@ -1,7 +1,7 @@
 /** The questions of a prediction. The student answers first, then the run continues and shows the result. */
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import { isFocusFree } from '../../ui/focus';
 import { Select } from '../../ui/select';
 import { frame } from '../../state/run';

@@ -1,9 +1,9 @@
 /** The controls beside the stage, for each kind of exercise. */
-import type { TimedAction, Tuned, TuneSwitch } from '../../engine/exercise-protocol';
+import type { TimedAction, Tuned, TuneSwitch } from '../../engine/protocol/exercise-protocol';
 import { NumberField, Switch } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import type { CurrentExercise } from '../state/current';
-import { describeAction } from '../../engine/describe-action';
+import { describeAction } from '../../engine/words/describe-action';
 import { Questions } from './exercise-questions';
 import { namedRule } from './kinds/bug';
 import { remainingActions } from './kinds/shrink';
@@ -11,7 +11,7 @@ import { tuning } from './kinds/tune';
 import { fixedActionsOf, scriptOf } from './scenario';
 import { playStage, toggleAction } from './stage';
 import { clearVerdict } from './verdict';
-import { ruleSentence } from '../../engine/rule-sentences';
+import { ruleSentence } from '../../engine/words/rule-sentences';
 
 export function Work({ exercise }: { exercise: CurrentExercise }) {
   switch (exercise.kind) {

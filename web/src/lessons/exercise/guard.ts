@@ -1,6 +1,6 @@
 /** Refuses the actions that the current exercise does not allow. */
 import { computed, effect, signal } from '@preact/signals';
-import type { Action } from '../../engine/protocol';
+import type { Action } from '../../engine/protocol/protocol';
 import { guard, keepSecret, type Guard } from '../../state/limits';
 import { forbids } from '../../state/offers';
 import { actions, changes, frame } from '../../state/run';

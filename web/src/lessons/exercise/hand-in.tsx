@@ -1,5 +1,5 @@
 /** The end of an exercise's card: the name, the buttons, the submitted answer and the verdict. */
-import type { Judgement } from '../../engine/exercise-protocol';
+import type { Judgement } from '../../engine/protocol/exercise-protocol';
 import { focusRequestField, room } from '../../panels/view';
 import { isStorageRefusing } from '../../state/saved-work';
 import { ms } from '../../ui/format';

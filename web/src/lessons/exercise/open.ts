@@ -1,6 +1,6 @@
 /** Opens and leaves an exercise. */
 import { batch } from '@preact/signals';
-import type { ForWhom } from '../../engine/exercise-protocol';
+import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { play, transport } from '../../state/run';
 import { OPENING_SPEED } from '../../state/transport';
 import { openDialog } from '../../ui/dialogs';

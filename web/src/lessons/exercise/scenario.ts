@@ -1,5 +1,5 @@
 /** What can be read from an exercise's own file, whatever the student has done. */
-import type { OpenExercise, TimedAction, Tuned } from '../../engine/exercise-protocol';
+import type { OpenExercise, TimedAction, Tuned } from '../../engine/protocol/exercise-protocol';
 
 /** Whether it has a teacher's own questions, whose answers go into the submission as they are typed. */
 export const hasQuestions = ({ sheet }: OpenExercise): boolean => Boolean(sheet?.asks.length);

@@ -1,6 +1,6 @@
 /** The current exercise's run: its scenario, and where the student is in it. */
 import { computed, effect, signal } from '@preact/signals';
-import type { BadInput, Stamped } from '../../engine/protocol';
+import type { BadInput, Stamped } from '../../engine/protocol/protocol';
 import { openText } from '../../panels/open-text';
 import { actions, frame, play, playing } from '../../state/run';
 import { objectIn } from '../../state/saved-work';

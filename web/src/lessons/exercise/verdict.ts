@@ -1,6 +1,6 @@
 /** What the page knows about the current exercise's goal, and the result of the last check. */
 import { signal } from '@preact/signals';
-import type { AttemptProgress, Judgement } from '../../engine/exercise-protocol';
+import type { AttemptProgress, Judgement } from '../../engine/protocol/exercise-protocol';
 import type { CurrentExercise } from '../state/current';
 import { solvedMoment } from './solved-moment';
 

@@ -1,8 +1,8 @@
 /** Tracks progress in an exercise by replaying the student's actions in a worker and judging them. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { AttemptProgress, ForWhom, TimedAction } from '../../engine/exercise-protocol';
-import { ownSeed } from '../../engine/test-file';
-import type { Action, Stamped } from '../../engine/protocol';
+import type { AttemptProgress, ForWhom, TimedAction } from '../../engine/protocol/exercise-protocol';
+import { ownSeed } from '../../files/test-file';
+import type { Action, Stamped } from '../../engine/protocol/protocol';
 import { poll } from '../../state/poll';
 import { actions, frame, runsSeen, scenarioText, settings } from '../../state/run';
 import { examine } from './examiner';

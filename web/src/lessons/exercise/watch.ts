@@ -1,6 +1,6 @@
 /** Follows the student's work on the current exercise, and notices when it meets the goal. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
-import type { AttemptProgress } from '../../engine/exercise-protocol';
+import type { AttemptProgress } from '../../engine/protocol/exercise-protocol';
 import { changes, frame, runsSeen } from '../../state/run';
 import { playOutViolation } from './after-violation';
 import { submittedDraft, workIn } from '../answers/exercise-draft';

@@ -1,6 +1,6 @@
 /** Works out how to do a lesson's task: the actions, their times, and the moment to stop at. */
-import { replicaNames } from '../../engine/packed';
-import type { Action, Stamped } from '../../engine/protocol';
+import { replicaNames } from '../../engine/protocol/packed';
+import type { Action, Stamped } from '../../engine/protocol/protocol';
 import { inquire } from '../exercise/examiner';
 import type { Lesson } from './lesson';
 import { exerciseOf, taskIndices } from './lesson-tasks';

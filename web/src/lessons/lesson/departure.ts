@@ -1,6 +1,6 @@
 /** Tells whether the student's run is still the one that a lesson's text describes. */
-import { replicaName } from '../../engine/packed';
-import type { Action, Stamped } from '../../engine/protocol';
+import { replicaName } from '../../engine/protocol/packed';
+import type { Action, Stamped } from '../../engine/protocol/protocol';
 import type { Lesson } from './lesson';
 
 type Fields = Record<string, unknown>;

@@ -3,7 +3,7 @@
  * the timers run once the reader leaves the story. That takes recorded actions: another scenario would change saved runs.
  */
 import { computed } from '@preact/signals';
-import type { Action } from '../../engine/protocol';
+import type { Action } from '../../engine/protocol/protocol';
 import { runNote } from '../../panels/view';
 import { undo } from '../../state/moment';
 import { act, actions, frame, lastMove, play } from '../../state/run';

@@ -1,6 +1,6 @@
 /** Tracks which of a lesson's tasks are done in the run on the stage. */
 import { signal } from '@preact/signals';
-import type { Stamped } from '../../engine/protocol';
+import type { Stamped } from '../../engine/protocol/protocol';
 import { actions } from '../../state/run';
 import { ACTION_NAMES } from '../exercise/actions';
 import { watchProgress } from '../exercise/watch-progress';

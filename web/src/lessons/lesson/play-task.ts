@@ -1,6 +1,6 @@
 /** Plays a lesson's task on the stage, and stops at the moment that shows its result. */
 import { computed, effect, signal } from '@preact/signals';
-import { rowOf } from '../../engine/packed';
+import { rowOf } from '../../engine/protocol/packed';
 import { openText } from '../../panels/open-text';
 import {
   endRepairSteps,

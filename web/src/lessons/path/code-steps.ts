@@ -1,7 +1,7 @@
 /** Opens the steps of "Write Raft" from Learn. The workbench stores the language and what is solved. */
 import { signal } from '@preact/signals';
 import { STEPS } from '../../grading/steps';
-import type { Language } from '../../engine/program';
+import type { Language } from '../../files/program';
 import { programs } from '../../panels/programs';
 import { storeCodingLanguage, storedCodingLanguage } from '../../state/coding-language';
 import { readWork, writeWork } from '../../state/saved-work';

@@ -1,6 +1,6 @@
 /** Logs as the teacher drew them. No run is involved, so nothing says what is committed. */
 import { useEffect, useState } from 'preact/hooks';
-import type { Refusable } from '../../engine/core';
+import type { Refusable } from '../../engine/core/core';
 import { LogsFigure } from '../../puzzles/logs-figure';
 import { readLogs, refusalText } from '../../puzzles/solver';
 import type { Puzzle } from '../../puzzles/types';

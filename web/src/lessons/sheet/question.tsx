@@ -1,5 +1,5 @@
 /** One of a teacher's questions, with the student's answer. In practice, it also shows the verdict, the key and its reason. */
-import type { AnswerKey, AskView, GradedItem } from '../../engine/exercise-protocol';
+import type { AnswerKey, AskView, GradedItem } from '../../engine/protocol/exercise-protocol';
 import { readingOf } from '../../share/typed-number';
 import { count, plural } from '../../ui/format';
 import { GrowingText } from '../../ui/growing-text';

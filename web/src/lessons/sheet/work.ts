@@ -1,6 +1,6 @@
 /** What happens around a teacher's own task while it is open: its run's start and end, its best run, and its keys. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import type { AnswerKeys, Done } from '../../engine/exercise-protocol';
+import type { AnswerKeys, Done } from '../../engine/protocol/exercise-protocol';
 import { openText } from '../../panels/open-text';
 import { showGuide, turnLesson } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';

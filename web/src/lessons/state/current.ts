@@ -1,6 +1,6 @@
 /** The current lesson and its step, or the current exercise. */
 import { batch, signal } from '@preact/signals';
-import type { ForWhom, OpenExercise } from '../../engine/exercise-protocol';
+import type { ForWhom, OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { clearForm } from '../../panels/form';
 import { openText } from '../../panels/open-text';
 import { openDialog } from '../../ui/dialogs';
@@ -11,7 +11,7 @@ import { loadLesson, type Lesson } from '../lesson/lesson';
 import { startOver } from './progress';
 import type { Owner } from '../../state/student';
 import { ScopedNotices, type notify } from '../../state/notices';
-import type { Frame, Hold } from '../../engine/protocol';
+import type { Frame, Hold } from '../../engine/protocol/protocol';
 import { course } from '../../site/assignment';
 import { held } from '../../state/limits';
 

@@ -1,6 +1,6 @@
 /** Decides how long a run keeps its opening speed in lessons and exercises. */
 import { effect } from '@preact/signals';
-import { ROLE } from '../../engine/protocol';
+import { ROLE } from '../../engine/protocol/protocol';
 import { runsSeen, transport } from '../../state/run';
 import { lesson } from './current';
 import { isOnStage } from '../exercise/stage';

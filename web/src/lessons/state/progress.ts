@@ -1,6 +1,6 @@
 /** The student's progress in lessons and exercises. It is stored only in the browser. */
 import { computed, untracked } from '@preact/signals';
-import type { ExerciseKind, ForWhom } from '../../engine/exercise-protocol';
+import type { ExerciseKind, ForWhom } from '../../engine/protocol/exercise-protocol';
 import { objectIn, readWork, writeWork } from '../../state/saved-work';
 import { digest } from '../../share/digest';
 import { student, studentKey } from '../../state/student';

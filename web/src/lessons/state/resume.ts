@@ -1,6 +1,6 @@
 /** Opens each lesson and exercise where the student left it. */
 import { batch, effect, signal } from '@preact/signals';
-import type { ForWhom } from '../../engine/exercise-protocol';
+import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { openDialog } from '../../ui/dialogs';
 import { openText } from '../../panels/open-text';
 import { closeAllPanels, presenting, view, workbench } from '../../panels/view';

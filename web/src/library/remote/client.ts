@@ -1,4 +1,4 @@
-import type { Address, Request } from '../../engine/wire';
+import type { Address, Request } from '../../engine/protocol/wire';
 import { checkAddress, checkObject, checkSize } from '../arguments';
 import { clientOf, Unavailable } from '../client';
 import type { Call, CallResult, Client, ClusterClient } from '../client';

@@ -1,5 +1,5 @@
 /** Sends a client's requests until they are answered: finds the leader, retries, and matches answers to requests. */
-import type { Address, Answer, Mark, Operation, Request } from '../../engine/wire';
+import type { Address, Answer, Mark, Operation, Request } from '../../engine/protocol/wire';
 import { Latency, nextPause } from './pauses';
 
 /** A request without its addresses and its ID. */

@@ -1,5 +1,5 @@
 /** A client's side of its sessions, with which each write takes effect at most once (§8; dissertation §6.3). */
-import type { Mark } from '../../engine/wire';
+import type { Mark } from '../../engine/protocol/wire';
 import type { Ending, Requests } from './requests';
 
 /** An attempt that reaches a new leader opens another session. After more than these, the first may have expired already. */

@@ -1,6 +1,6 @@
 /** The lines that the request field offers. Each one works in the run on the stage. */
-import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/packed';
-import { ROLE } from '../../engine/protocol';
+import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/protocol/packed';
+import { ROLE } from '../../engine/protocol/protocol';
 import { frame, settings } from '../../state/run';
 import { hasRunControls } from '../../state/run-controls';
 import { nextPut } from '../quick-request';

@@ -1,5 +1,5 @@
 /** Reads a typed request: "put color dark red", "put x=1", `cas lock "" me`, "C2 to S1: get color by lease". */
-import type { Op, ReadWay } from '../../engine/protocol';
+import type { Op, ReadWay } from '../../engine/protocol/protocol';
 import { wellFormed } from '../../ui/format';
 import type { Request } from '../quick-request';
 import { habitHint } from './habits';

@@ -1,6 +1,6 @@
 /** Sends a typed line, if the run has its client and its replica. */
-import { clientName, clientNames, replicaNames } from '../../engine/packed';
-import { isTestFile } from '../../engine/test-file';
+import { clientName, clientNames, replicaNames } from '../../engine/protocol/packed';
+import { isTestFile } from '../../files/test-file';
 import type { Remedy } from '../../state/notices';
 import { importOrNotify } from '../../state/parts';
 import { hidesRules, scenarioText, settings } from '../../state/run';

@@ -1,6 +1,6 @@
 /** The cumulative distribution of one metric for each variant. Every point is a run, which a click or Enter opens. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { figure, variantLabels } from '../../engine/compare';
+import { figure, variantLabels } from '../../engine/jobs/compare';
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { curvesOf, nearest, pathOf, type Curves, type Point } from './curves';
 import { onStage, watch, type RunId } from './stage';

@@ -1,5 +1,5 @@
 /** Where a chart of cumulative distributions puts its runs and its ticks. */
-import { shownValue, type CompareResult } from '../../engine/compare';
+import { shownValue, type CompareResult } from '../../engine/jobs/compare';
 import type { MetricSummary, MetricValue } from '../../engine/pkg/raft_playground.js';
 
 export interface Point {

@@ -8,7 +8,7 @@ import {
   raftSentence,
   runTable,
   variantLabels,
-} from '../../engine/compare';
+} from '../../engine/jobs/compare';
 import { BYTE_ORDER_MARK, csvOf } from '../../grading/csv';
 import { compareFragment } from '../../share/compare-link';
 import { MAX_LINK_LENGTH } from '../../share/link';

@@ -1,7 +1,7 @@
 /** Compare: repeats the run on the stage over many seeds, while one thing varies. */
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
-import { caveatOf, metricToShow, raftSentence, shownMetrics } from '../../engine/compare';
+import { caveatOf, metricToShow, raftSentence, shownMetrics } from '../../engine/jobs/compare';
 import { settings } from '../../state/run';
 import { scenarios } from '../../state/scenario-list';
 import { plural } from '../../ui/format';

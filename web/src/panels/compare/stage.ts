@@ -1,6 +1,6 @@
 /** Takes the run to compare from the stage, and puts single runs of the comparison onto it. */
 import { computed, signal } from '@preact/signals';
-import { CoreWorker } from '../../engine/core-client';
+import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparePlan, Metric, RaftChoice } from '../../engine/pkg/raft_playground.js';
 import { exportRun, isSecret } from '../../state/export-run';
 import { guard } from '../../state/limits';

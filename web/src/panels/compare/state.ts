@@ -1,10 +1,10 @@
 /** The comparison in the panel, and the workers that run it. */
 import { batch, signal } from '@preact/signals';
-import { runSeeds, type CompareResult } from '../../engine/compare';
-import type { CompareRequest } from '../../engine/compare-calls';
-import { CoreWorker } from '../../engine/core-client';
+import { runSeeds, type CompareResult } from '../../engine/jobs/compare';
+import type { CompareRequest } from '../../engine/jobs/compare-calls';
+import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparedRun, CompareOptions, VaryChoice } from '../../engine/pkg/raft_playground.js';
-import type { BadInput } from '../../engine/protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { Pool } from '../../workers/pool';
 import { reasonOf } from '../../workers/serve';
 

@@ -1,5 +1,5 @@
 /** The figures of a comparison: one metric in detail, and the medians of all. */
-import { figure, sampleNote, shownMetrics, statisticNames, variantLabels } from '../../engine/compare';
+import { figure, sampleNote, shownMetrics, statisticNames, variantLabels } from '../../engine/jobs/compare';
 import type { MetricSummary } from '../../engine/pkg/raft_playground.js';
 import { Icon } from '../../ui/icons';
 import { colorClass } from './chart';

@@ -1,5 +1,5 @@
 /** What a reader must know before trusting the chart. The core decides that (`crate/src/compare/premise.rs`). */
-import { metricToShow } from '../../engine/compare';
+import { metricToShow } from '../../engine/jobs/compare';
 import type { ComparePlan, FlaggedRuns, PremiseKind } from '../../engine/pkg/raft_playground.js';
 import { addLeaderCrash, addLoad, switchRaft, watch } from './stage';
 import { changeOptions, measure, type Result } from './state';

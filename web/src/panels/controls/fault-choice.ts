@@ -1,5 +1,5 @@
 /** What the reader chooses in the Faults menu, and the action that it stands for. */
-import type { Action } from '../../engine/protocol';
+import type { Action } from '../../engine/protocol/protocol';
 
 export const FAULT_KINDS = {
   crash: 'Crash',

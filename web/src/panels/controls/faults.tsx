@@ -1,6 +1,6 @@
 /** The Faults menu: faults that name a role, and may repeat. */
 import { signal } from '@preact/signals';
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import { replicas } from '../../state/paced-frame';
 import { act, notifyAboutRun, play, settings, speed, transport } from '../../state/run';
 import { NumberField, Segments, Switch } from '../../ui/fields';

@@ -1,5 +1,5 @@
 /** Ends every fault that the Faults menu and the editor of regions can cause. */
-import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/packed';
+import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/protocol/packed';
 import { hasCutLinks } from '../../state/broken';
 import { tune } from '../../state/offers';
 import { act, frame, settings } from '../../state/run';

@@ -1,8 +1,8 @@
 /** An expression field with a completion menu. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Suggestion } from '../../engine/find-protocol';
-import type { BadInput } from '../../engine/protocol';
+import type { Suggestion } from '../../engine/protocol/find-protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { adopt } from '../../adopt';
 import { useId } from '../../ui/use-id';
 import css from './expression.css?inline';

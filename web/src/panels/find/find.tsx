@@ -1,7 +1,7 @@
 /** The Find panel: searches for moments by predicate or by words, and watches expressions. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import { cancel, found, goOn, looking, runUntil, typed, way, wrong, inquire } from '../../state/find';
 import { syncValues, watchExpression } from '../../state/values';
 import { adopt } from '../../adopt';

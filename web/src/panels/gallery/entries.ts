@@ -1,6 +1,6 @@
 /** The gallery's data: the catalog's tours, and for most of them the cluster at its key moment. */
 import recorded from '../../../../crate/scenarios/gallery/cards.json';
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import { gallerySections, type GallerySection } from '../../site/catalog';
 import type { Scene, SceneLog, SceneReplica, Tile } from '../../stage/scene/scene';
 

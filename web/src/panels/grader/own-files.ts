@@ -1,6 +1,6 @@
 /** Adds the user's test files. Errors appear in the dialog. */
 import { signal } from '@preact/signals';
-import { textOf } from '../../engine/decoded';
+import { textOf } from '../../files/decoded';
 import { add, type CourseTest } from '../../state/grader';
 import { ScopedNotices } from '../../state/notices';
 import { storeSharedTest, removeTest } from '../../state/own-tests';

@@ -1,6 +1,6 @@
 /** Turns faults into labelled time intervals. */
-import { replicaName, rowOf } from '../../engine/packed';
-import type { Fault } from '../../engine/protocol';
+import { replicaName, rowOf } from '../../engine/protocol/packed';
+import type { Fault } from '../../engine/protocol/protocol';
 import { shownName } from '../../state/run';
 
 export interface Band {

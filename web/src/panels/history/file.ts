@@ -1,5 +1,5 @@
 /** Exports the chart as a standalone SVG, always in the light theme. */
-import { escaped, wellFormed } from '../../engine/xml';
+import { escaped, wellFormed } from '../../files/xml';
 import type { Document } from '../../ui/download';
 import { addColorProbe } from '../../ui/color-probe';
 

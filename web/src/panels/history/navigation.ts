@@ -1,5 +1,5 @@
 /** Arrow-key navigation among operations. */
-import type { HistoryOperation } from '../../engine/protocol';
+import type { HistoryOperation } from '../../engine/protocol/protocol';
 import type { Rows } from './rows';
 
 export type NavigationKey = 'ArrowLeft' | 'ArrowRight' | 'ArrowUp' | 'ArrowDown' | 'Home' | 'End';

@@ -1,8 +1,8 @@
 /** How much room a history needs. This follows from all requests of the run, so the stage stays put while it plays. */
 import { computed } from '@preact/signals';
 import { useMemo } from 'preact/hooks';
-import type { Action } from '../../engine/protocol';
-import { isTestFile } from '../../engine/test-file';
+import type { Action } from '../../engine/protocol/protocol';
+import { isTestFile } from '../../files/test-file';
 import { isLinkUnchanged, linkedRun } from '../../state/linked-run';
 import { past } from '../../state/recording';
 import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run';

@@ -1,7 +1,7 @@
 /** The view state of the history: the visible time span and the current operation. */
 import { computed, effect, signal } from '@preact/signals';
-import { clientName, replicaNames } from '../../engine/packed';
-import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol';
+import { clientName, replicaNames } from '../../engine/protocol/packed';
+import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol/protocol';
 import { past } from '../../state/recording';
 import { frame, runsSeen } from '../../state/run';
 import { replicas } from '../../state/paced-frame';

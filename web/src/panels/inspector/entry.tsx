@@ -1,8 +1,8 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { commitIndexOf, durableIndexOf, lastAppliedOf, replicaCount } from '../../engine/packed';
-import { entryText, type EntryView } from '../../engine/protocol';
+import { commitIndexOf, durableIndexOf, lastAppliedOf, replicaCount } from '../../engine/protocol/packed';
+import { entryText, type EntryView } from '../../engine/protocol/protocol';
 import { entry } from '../../state/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';

@@ -1,6 +1,6 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
-import { isLeader, membershipOf, replicaNames } from '../../engine/packed';
+import { isLeader, membershipOf, replicaNames } from '../../engine/protocol/packed';
 import { memberOf, type Member } from '../../state/roles';
 import { act, frame } from '../../state/run';
 import { openDialog } from '../../ui/dialogs';

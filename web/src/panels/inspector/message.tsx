@@ -1,11 +1,11 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { type MessageView } from '../../engine/protocol';
+import { type MessageView } from '../../engine/protocol/protocol';
 import { frame } from '../../state/run';
 import { AskWhy, Facts, Named, Offers, CardHead } from './parts';
 import { exactMs } from '../../ui/format';
-import { DROPPED_FLIGHT, OUTCOME } from '../../engine/outcomes';
+import { DROPPED_FLIGHT, OUTCOME } from '../../engine/protocol/outcomes';
 import { messageOffers } from '../../state/offers';
 
 const ENDED: Record<number, string> = {

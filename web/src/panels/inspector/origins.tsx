@@ -1,5 +1,5 @@
 /** The lines of a program that sent a message, or wrote a log entry. */
-import { rowOf } from '../../engine/packed';
+import { rowOf } from '../../engine/protocol/packed';
 import { historyOfCell, originOfSend, type CellChange, type Origin } from '../../engine/playback/origins';
 import type { Player } from '../../engine/playback/player';
 import { actions, playback } from '../../state/run';

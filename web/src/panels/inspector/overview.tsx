@@ -9,8 +9,8 @@ import {
   replicaNames,
   rowsOf,
   upRowsOf,
-} from '../../engine/packed';
-import { MEMBERSHIP, REPLICA, FLIGHT, type Frame } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { MEMBERSHIP, REPLICA, FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { majority } from '../../state/roles';
 import { rulesOff } from '../../state/rules-off';
 import { hidesRules, settings } from '../../state/run';
@@ -19,7 +19,7 @@ import { title } from '../open-text';
 import { changedFrame } from '../../state/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
 import { DEFENCES, defencesOff } from '../../state/defences';
-import { ruleSentence } from '../../engine/rule-sentences';
+import { ruleSentence } from '../../engine/words/rule-sentences';
 
 /** "3 of 5". In a joint configuration, for both the new and the old voters. */
 function quorum(frame: Frame): string {

@@ -1,7 +1,7 @@
 /** Components shared by the inspector's overview and cards. */
 import type { ComponentChildren } from 'preact';
 import { question, selected, type Pick } from '../../state/selection';
-import type { Question } from '../../engine/protocol';
+import type { Question } from '../../engine/protocol/protocol';
 import { isOffered, take, whyNot, type Offer } from '../../state/offers';
 import { can, shownName } from '../../state/run';
 import { colours } from '../../ui/format';

@@ -1,7 +1,7 @@
 /** The details of a playback: only what its source has told. */
 import { useSignal } from '@preact/signals';
 import { adopt } from '../../adopt';
-import { replicaName, rowOf } from '../../engine/packed';
+import { replicaName, rowOf } from '../../engine/protocol/packed';
 import type { VariableChange } from '../../engine/playback/events';
 import { originOfChange, originsOfItems, type Origin } from '../../engine/playback/origins';
 import type { Player } from '../../engine/playback/player';

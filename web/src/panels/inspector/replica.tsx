@@ -1,5 +1,5 @@
-import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/packed';
-import { REPLICA, type ReplicaView } from '../../engine/protocol';
+import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/protocol/packed';
+import { REPLICA, type ReplicaView } from '../../engine/protocol/protocol';
 import { memberOf } from '../../state/roles';
 import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
 import { focusRequestField } from '../view';

@@ -1,5 +1,5 @@
 /** Derives one layout of regions and links from another. */
-import type { Layout } from '../../engine/protocol';
+import type { Layout } from '../../engine/protocol/protocol';
 
 export type Region = Layout['regions'][number];
 export type Link = Layout['links'][number];

@@ -1,7 +1,7 @@
 /** The editor's links: between regions, inside a region, and between single replicas or clients. */
 import { useSignal } from '@preact/signals';
-import { clientNames, replicaNames } from '../../engine/packed';
-import type { Layout } from '../../engine/protocol';
+import { clientNames, replicaNames } from '../../engine/protocol/packed';
+import type { Layout } from '../../engine/protocol/protocol';
 import { editRegions, regionEditor } from '../../state/region-editor';
 import { act, settings } from '../../state/run';
 import { NumberField } from '../../ui/fields';

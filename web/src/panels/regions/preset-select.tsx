@@ -1,4 +1,4 @@
-import { layoutKeys } from '../../engine/layout';
+import { layoutKeys } from '../../engine/protocol/regions';
 import { act, settings } from '../../state/run';
 import { Select } from '../../ui/select';
 import { NO_LAYOUT } from './layout-edits';

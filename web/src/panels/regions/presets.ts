@@ -1,6 +1,6 @@
 /** Common ways to place a cluster, for any number of replicas. All times are one way, in ms. */
-import { clientNames, replicaNames } from '../../engine/packed';
-import type { Layout } from '../../engine/protocol';
+import { clientNames, replicaNames } from '../../engine/protocol/packed';
+import type { Layout } from '../../engine/protocol/protocol';
 import { linkBetween, NO_LAYOUT, regionOf, type Link } from './layout-edits';
 
 type Latency = [number, number];

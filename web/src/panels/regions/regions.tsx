@@ -1,8 +1,8 @@
 /** The editor's regions: their faults, and who is in them. */
 import { useComputed, useSignal } from '@preact/signals';
-import { layoutKeys } from '../../engine/layout';
-import { clientNames, isDown, replicaCount, replicaNames } from '../../engine/packed';
-import type { Action, Layout } from '../../engine/protocol';
+import { layoutKeys } from '../../engine/protocol/regions';
+import { clientNames, isDown, replicaCount, replicaNames } from '../../engine/protocol/packed';
+import type { Action, Layout } from '../../engine/protocol/protocol';
 import { changedFrame } from '../../state/paced-frame';
 import { regionEditor } from '../../state/region-editor';
 import { act, settings } from '../../state/run';

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SettingView } from '../../engine/pkg/raft_playground';
-import type { ReadWay, Settings } from '../../engine/protocol';
+import type { ReadWay, Settings } from '../../engine/protocol/protocol';
 import { inquire } from '../../state/find';
 import { settings } from '../../state/run';
 import { NumberField, SliderField, Switch } from '../../ui/fields';

@@ -1,6 +1,6 @@
 /** Repeats a link's actions under other rules, and reports those that cannot happen there. */
-import { actionText } from '../../engine/describe-action';
-import type { BadInput } from '../../engine/protocol';
+import { actionText } from '../../engine/words/describe-action';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { effectsIn } from '../../state/action-effects';
 import { linkedRun, type LinkedRun } from '../../state/linked-run';
 import { actions, changes, notifyAboutRun, open, settings } from '../../state/run';

@@ -1,6 +1,6 @@
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import type { SettingView } from '../../engine/pkg/raft_playground';
-import type { Settings } from '../../engine/protocol';
+import type { Settings } from '../../engine/protocol/protocol';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { tune } from '../../state/offers';

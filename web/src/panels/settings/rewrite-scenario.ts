@@ -1,7 +1,7 @@
 /** Rewrites a scenario for a restart with another cluster. */
-import { layoutKeys } from '../../engine/layout';
-import { clientNames, replicaNames, rowOf } from '../../engine/packed';
-import type { Settings } from '../../engine/protocol';
+import { layoutKeys } from '../../engine/protocol/regions';
+import { clientNames, replicaNames, rowOf } from '../../engine/protocol/packed';
+import type { Settings } from '../../engine/protocol/protocol';
 import { isFreePlay } from '../../state/scenarios';
 import { noteVariation } from '../../state/story';
 import { NO_LAYOUT, withMembers } from '../regions/layout-edits';

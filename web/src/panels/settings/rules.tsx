@@ -1,11 +1,11 @@
 import { useSignal } from '@preact/signals';
-import type { Settings } from '../../engine/protocol';
+import type { Settings } from '../../engine/protocol/protocol';
 import { DEFENCE_NAMES, DEFENCES, defencesOff } from '../../state/defences';
 import { hidesRules } from '../../state/run';
 import { Switch } from '../../ui/fields';
 import { onDemand } from '../../ui/on-demand';
 import { switchRule } from './switch-rule';
-import { ruleSentence } from '../../engine/rule-sentences';
+import { ruleSentence } from '../../engine/words/rule-sentences';
 
 const WhatIfLink = onDemand(() => import('./what-if-link').then((m) => m.WhatIfLink));
 

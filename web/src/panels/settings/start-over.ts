@@ -1,5 +1,5 @@
 /** Starts the run over. The reader's settings stay, and the reader's faults and requests go. */
-import type { Action, BadInput } from '../../engine/protocol';
+import type { Action, BadInput } from '../../engine/protocol/protocol';
 import { keepSecret } from '../../state/limits';
 import { dismiss, notices, notify } from '../../state/notices';
 import {

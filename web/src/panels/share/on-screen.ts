@@ -1,5 +1,5 @@
 /** Captures the current run for sharing. */
-import type { Stamped } from '../../engine/protocol';
+import type { Stamped } from '../../engine/protocol/protocol';
 import {
   unknownRunFields,
   BOTTOM_PANELS,
@@ -8,7 +8,7 @@ import {
   type SharedRun,
   type SharedView,
 } from '../../share/shared-run';
-import { GRADER, isTestFile } from '../../engine/test-file';
+import { GRADER, isTestFile } from '../../files/test-file';
 import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run';
 import { bundledScenarios } from '../../state/scenarios';
 import { selected } from '../../state/selection';

@@ -1,7 +1,7 @@
 /** The branches panel: one row per branch of the run, as a tree. */
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import type { BranchView, TimelineView } from '../../engine/protocol';
+import type { BranchView, TimelineView } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/moment';
 import { frame, settings } from '../../state/run';
 import { deleteBranch, syncTimeline, nameBranch, timeline } from '../../state/timeline';

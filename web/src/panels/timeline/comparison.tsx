@@ -1,7 +1,7 @@
 /** Compares two branches at the same time, and shows where they diverge. */
-import { mainFigures, type Figure } from '../../engine/measurement';
-import { commitIndexOf, replicaName, rowsOf } from '../../engine/packed';
-import type { BranchView, Glance } from '../../engine/protocol';
+import { mainFigures, type Figure } from '../../engine/words/measurement';
+import { commitIndexOf, replicaName, rowsOf } from '../../engine/protocol/packed';
+import type { BranchView, Glance } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/moment';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/paced-frame';

@@ -1,5 +1,5 @@
 /** The figures of a measurement, for the chart and for the comparison of two branches. */
-import type { Figure } from '../../engine/measurement';
+import type { Figure } from '../../engine/words/measurement';
 
 interface Props {
   figures: Figure[];

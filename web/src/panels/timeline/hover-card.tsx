@@ -1,6 +1,6 @@
 /** The hover card of a time line: the cluster at that time, and any notable event there. */
-import type { CaptionMoment } from '../../engine/find-protocol';
-import type { BranchView } from '../../engine/protocol';
+import type { CaptionMoment } from '../../engine/protocol/find-protocol';
+import type { BranchView } from '../../engine/protocol/protocol';
 import { ms } from '../../ui/format';
 import { frame, wallClock } from '../../state/run';
 import { Preview } from './preview';

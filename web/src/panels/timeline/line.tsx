@@ -2,7 +2,7 @@
 import { computed, useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import type { BranchView, Frame, Landmark } from '../../engine/protocol';
+import type { BranchView, Frame, Landmark } from '../../engine/protocol/protocol';
 import { goTo, redo, undo, jumpTo, landmark, LANDMARKS } from '../../state/moment';
 import { actions, frame, settings } from '../../state/run';
 import { startMark, syncTimeline, timeline } from '../../state/timeline';

@@ -1,8 +1,8 @@
 /** Components shared by the time line, its legend and the branches panel. */
 import { useSignal, type ReadonlySignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { CaptionMoment } from '../../engine/find-protocol';
-import type { BranchView } from '../../engine/protocol';
+import type { CaptionMoment } from '../../engine/protocol/find-protocol';
+import type { BranchView } from '../../engine/protocol/protocol';
 import { drawActions, drawCaptions, drawMarks, marksWithLaterActions } from './scale';
 
 const PATHS = {

@@ -1,7 +1,7 @@
 /** A small preview of the cluster at another moment. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Glance } from '../../engine/protocol';
+import type { Glance } from '../../engine/protocol/protocol';
 import { changes, ask } from '../../state/run';
 import { Ring } from './ring';
 

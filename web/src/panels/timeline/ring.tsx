@@ -1,6 +1,6 @@
 /** The cluster at one moment of the run, as a small ring. It keeps its room while the moment loads. */
-import { replicaName } from '../../engine/packed';
-import type { Glance } from '../../engine/protocol';
+import { replicaName } from '../../engine/protocol/packed';
+import type { Glance } from '../../engine/protocol/protocol';
 import { Shapes } from '../../stage/draw/svg';
 import { sceneOf } from '../../stage/replicas/frame-scene';
 import { shownName } from '../../state/run';

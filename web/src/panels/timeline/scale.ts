@@ -1,8 +1,8 @@
 /** Converts between times and positions on a time line. */
-import { actionText } from '../../engine/describe-action';
-import type { CaptionMoment } from '../../engine/find-protocol';
-import type { Action, BranchView } from '../../engine/protocol';
-import { LEADERSHIP, MARK, MARKED } from '../../engine/marks';
+import { actionText } from '../../engine/words/describe-action';
+import type { CaptionMoment } from '../../engine/protocol/find-protocol';
+import type { Action, BranchView } from '../../engine/protocol/protocol';
+import { LEADERSHIP, MARK, MARKED } from '../../engine/protocol/marks';
 
 const STEPS = [1, 1.5, 2, 3, 5, 7.5, 10];
 

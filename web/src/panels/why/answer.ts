@@ -1,6 +1,6 @@
 /** The answer to "Why?". It follows a paused run step by step, and holds still to be read while the run plays. */
 import { signal } from '@preact/signals';
-import type { Explanation, Question } from '../../engine/protocol';
+import type { Explanation, Question } from '../../engine/protocol/protocol';
 import { poll } from '../../state/poll';
 import { goTo } from '../../state/moment';
 import { ask, changes, frame, playing } from '../../state/run';

@@ -1,5 +1,5 @@
 /** The core gives times to the microsecond. An answer shows decimals only where two times would look equal. */
-import type { Explanation } from '../../engine/protocol';
+import type { Explanation } from '../../engine/protocol/protocol';
 import { count } from '../../ui/format';
 
 /** A time in a sentence, as in "at 1,250.300 ms" and "from 150.000 to 300.000 ms". A changed setting keeps its value. */

@@ -1,7 +1,7 @@
 /** An explanation: a one-sentence answer, its reasons, and links to the moments behind them. */
 import { effect, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Explanation, Question, Reason } from '../../engine/protocol';
+import type { Explanation, Question, Reason } from '../../engine/protocol/protocol';
 import { frame, playing } from '../../state/run';
 import { question, selected } from '../../state/selection';
 import { adopt } from '../../adopt';
@@ -10,7 +10,7 @@ import { room, view } from '../view';
 import { answer, askHere, follow, held, syncAnswer } from './answer';
 import { timesOf, type Times } from './times';
 import css from './why.css?inline';
-import { ruleSentence } from '../../engine/rule-sentences';
+import { ruleSentence } from '../../engine/words/rule-sentences';
 import { embedded } from '../../state/storage';
 
 adopt(css);

@@ -1,5 +1,5 @@
 /** A history of clients as a playback, with the faults that its nemesis or its annotations tell as bands. */
-import type { History, HistoryOperation } from '../../engine/protocol';
+import type { History, HistoryOperation } from '../../engine/protocol/protocol';
 import type { InitialValues } from '../../engine/pkg/raft_playground';
 import type { EventOf, Playback, PlaybackEvent } from '../../engine/playback/events';
 import { isObject } from '../../engine/playback/format';

@@ -5,7 +5,7 @@ import {
   type Playback,
   type PlaybackEvent,
 } from '../../engine/playback/events';
-import type { EventKind } from '../../engine/protocol';
+import type { EventKind } from '../../engine/protocol/protocol';
 import { Axis } from './axis';
 import { bandsOf } from './bands';
 import { errorIn } from './errors';

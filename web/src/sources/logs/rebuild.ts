@@ -1,8 +1,8 @@
 /** Rebuilds what logs tell as a scenario for our own replicas, runs it, and says what came out differently. */
-import type { Instance } from '../../engine/core';
-import { replicaName, rowOf } from '../../engine/packed';
+import type { Instance } from '../../engine/core/core';
+import { replicaName, rowOf } from '../../engine/protocol/packed';
 import { MAX_MEMBERS } from '../../engine/playback/events';
-import { Queue } from '../../engine/queue';
+import { Queue } from '../../engine/run/queue';
 import { Unreadable } from '../input';
 import type { Traced } from '../own-run';
 import { momentsOf } from './playback';

@@ -1,5 +1,5 @@
 /** Writes SVG as text: new elements, and elements of the page with the styles that they have there. */
-import { escaped } from '../../engine/xml';
+import { escaped } from '../../files/xml';
 
 /** An element without children, or with a text. Attributes that are undefined are left out. */
 export function tag(

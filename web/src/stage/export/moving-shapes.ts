@@ -1,6 +1,6 @@
 /** A frame's timers and messages as shapes, for exported pictures. */
 
-import type { Frame } from '../../engine/protocol';
+import type { Frame } from '../../engine/protocol/protocol';
 import { arrange } from '../messages/arrangement';
 import { signFor } from '../painter/crowd';
 import { grouped, type Box, type Shape } from '../draw/shapes';

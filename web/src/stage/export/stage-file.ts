@@ -6,7 +6,7 @@
  * elements, since many programs that read SVG know little CSS.
  */
 
-import type { Frame } from '../../engine/protocol';
+import type { Frame } from '../../engine/protocol/protocol';
 import { settings } from '../../state/run';
 import { crossShapes, type Cross } from '../painter/drop-marks';
 import { isInFront, stageCards, stageLabels } from '../labels/stage-labels';

@@ -1,5 +1,5 @@
 /** Two groups of replicas side by side, with a seat for each member. In a wide table, the seats line up with the rows. */
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import { grouped, grown, type Box, type Ink, type Shape } from '../draw/shapes';
 import { between, type Point } from '../layout/geometry';
 import { drawSeatRow } from '../scene/notes';

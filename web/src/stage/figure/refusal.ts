@@ -1,5 +1,5 @@
 /** Shows the two entries that a replica compared before it denied a vote or rejected an AppendEntries. */
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import { filled } from '../../ui/filled';
 import type { Comparison, SceneLog, Stub } from '../scene/scene';
 import type { SceneWords } from './words';

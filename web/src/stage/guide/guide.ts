@@ -6,7 +6,7 @@
  * waits here, off the screen. So a sentence is always true of the frame on screen, and is never cut short.
  */
 
-import type { Frame } from '../../engine/protocol';
+import type { Frame } from '../../engine/protocol/protocol';
 import type { Pace } from '../../state/transport';
 import type { FullSeats } from '../labels/facts';
 import { LingeringSeats } from './lingering-seats';

@@ -1,6 +1,6 @@
 /** Which sentence to show beside a frame. Nothing here keeps state or knows real time. */
 
-import type { Frame } from '../../engine/protocol';
+import type { Frame } from '../../engine/protocol/protocol';
 import { textOf } from '../steps/sentence';
 import { isSummary, LONG_AGO, OPENING, type Step } from '../steps/step';
 

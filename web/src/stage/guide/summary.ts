@@ -1,8 +1,8 @@
 /** The sentence while there is no step to tell: who leads, and what waits and why. The core has chosen the cause. */
 
-import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '../../engine/packed';
-import type { Frame } from '../../engine/protocol';
-import { listed } from '../../engine/words';
+import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '../../engine/protocol/packed';
+import type { Frame } from '../../engine/protocol/protocol';
+import { listed } from '../../engine/words/words';
 import { majority } from '../../state/roles';
 import { count, lossPercent } from '../../ui/format';
 import { namerOf, type FactOptions, type Namer } from '../labels/facts';

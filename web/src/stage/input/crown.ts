@@ -1,6 +1,6 @@
 /** The crown that a person drags from the leader onto another replica, to transfer the leadership. */
 
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import { act } from '../../state/run';
 import { CROWN, type Layout, type Point } from '../layout/geometry';
 import { replicaAt } from './hit';

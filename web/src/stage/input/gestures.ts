@@ -10,8 +10,8 @@
  * - press the empty stage to deselect
  */
 
-import { flightOf, replicaName } from '../../engine/packed';
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import { flightOf, replicaName } from '../../engine/protocol/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { act, pause, play, playing } from '../../state/run';
 import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/region-editor';
 import { embedded } from '../../state/storage';

@@ -1,7 +1,7 @@
 /** Finds what is under the pointer. Messages are on a canvas, so the document cannot tell. */
 
-import { replicaName } from '../../engine/packed';
-import { FLIGHT, KIND } from '../../engine/protocol';
+import { replicaName } from '../../engine/protocol/packed';
+import { FLIGHT, KIND } from '../../engine/protocol/protocol';
 import { arrange, boxOfMessage, type StagedMessage } from '../messages/arrangement';
 import { pointBox, touches } from '../layout/label-layout';
 import type { StageMoment } from '../messages/picture';

@@ -6,8 +6,8 @@
 
 import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { flightOf } from '../../engine/packed';
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import { flightOf } from '../../engine/protocol/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { act, frame, shownName } from '../../state/run';
 import { pointedMessage } from './hit';
 import { hovered, samePick, selected } from '../../state/selection';

@@ -3,8 +3,8 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
-import { replicaName } from '../../engine/packed';
-import { type Frame } from '../../engine/protocol';
+import { replicaName } from '../../engine/protocol/packed';
+import { type Frame } from '../../engine/protocol/protocol';
 import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/host-offers';
 import { canEditRegions, editRegions } from '../../state/region-editor';
 import { frame, shownName } from '../../state/run';

@@ -1,6 +1,6 @@
 /** A client's bubble: its last requests, each with its outcome. */
 
-import type { ClientFacts, RequestRow } from '../../engine/mechanisms';
+import type { ClientFacts, RequestRow } from '../../engine/protocol/mechanisms';
 import { framed, ICONS, middleOf, PAD, pairText } from './cards';
 import type { Namer } from './facts';
 import type { Drawing, Ink, Shape, Type } from '../draw/shapes';

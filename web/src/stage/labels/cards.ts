@@ -1,6 +1,6 @@
 /** The small cards beside replicas and clients: a store, a count against a majority, or a few words. */
 
-import type { Count } from '../../engine/mechanisms';
+import type { Count } from '../../engine/protocol/mechanisms';
 import { plural } from '../../ui/format';
 import { drawSeatRow } from '../scene/notes';
 import { checkMark, crossMark, grouped, type Drawing, type Ink, type Shape } from '../draw/shapes';

@@ -1,6 +1,6 @@
 /** The marks and notes on the logs: log repair, votes denied because of a log, and the count toward a commit. */
 
-import type { Commit, Denial, Repair } from '../../engine/mechanisms';
+import type { Commit, Denial, Repair } from '../../engine/protocol/mechanisms';
 import {
   commitIndexOf,
   durableIndexOf,
@@ -8,8 +8,8 @@ import {
   replicaCount,
   roleOf,
   termOf,
-} from '../../engine/packed';
-import { ROLE } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { ROLE } from '../../engine/protocol/protocol';
 import { copiesText, factsOf, knownText, miscounted, namerOf } from './facts';
 import type { FactFrame, FactOptions, Namer, RepairPart } from './facts';
 import { repairText } from './repair-text';

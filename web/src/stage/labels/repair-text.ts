@@ -1,7 +1,7 @@
 /** One step of a log repair (§5.3) in words. */
 
-import type { Repair } from '../../engine/mechanisms';
-import { lastIndexOf } from '../../engine/packed';
+import type { Repair } from '../../engine/protocol/mechanisms';
+import { lastIndexOf } from '../../engine/protocol/packed';
 import { entriesText, namerOf } from './facts';
 import type { FactFrame, FactOptions, Namer, RepairPart } from './facts';
 

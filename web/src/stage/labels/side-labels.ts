@@ -1,7 +1,7 @@
 /** Says of each side of a partition whether it has a majority. */
 
-import { isFrozen, isLeader, isUp, lastIndexOf, membershipOf, rowsOf, termOf } from '../../engine/packed';
-import { MEMBERSHIP } from '../../engine/protocol';
+import { isFrozen, isLeader, isUp, lastIndexOf, membershipOf, rowsOf, termOf } from '../../engine/protocol/packed';
+import { MEMBERSHIP } from '../../engine/protocol/protocol';
 import { majority } from '../../state/roles';
 import { sidesOf } from '../layout/partition';
 import type { Tone } from './cards';

@@ -1,7 +1,7 @@
 /** What each replica's store shows. All name the same key, and equal stores get equal looks. */
 
-import type { Mechanisms, Missed, StoreFacts } from '../../engine/mechanisms';
-import { isFrozen, membershipOf } from '../../engine/packed';
+import type { Mechanisms, Missed, StoreFacts } from '../../engine/protocol/mechanisms';
+import { isFrozen, membershipOf } from '../../engine/protocol/packed';
 import { plural } from '../../ui/format';
 import { isBlocked } from '../layout/partition';
 import { pairText, REBUILDING, STORE_LETTERS, valueText, type StoreLook } from './cards';

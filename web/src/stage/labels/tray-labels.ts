@@ -1,7 +1,7 @@
 /** The labels that have a place of their own at a tray, and the comparison behind a refusal. */
 
 import { stubIn } from '../replicas/entries';
-import type { Denial, Repair } from '../../engine/mechanisms';
+import type { Denial, Repair } from '../../engine/protocol/mechanisms';
 import { clamp, type Layout, type ReplicaSpot } from '../layout/geometry';
 import { SPACING } from '../layout/label-layout';
 import { drawSeats, drawStoreLine, drawWords, inLine } from '../scene/notes';

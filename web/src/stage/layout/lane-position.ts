@@ -1,6 +1,6 @@
 /** Positions along a lane: where a message is, and which point is nearest to the pointer. */
 
-import { CLIENT_BASE } from '../../engine/protocol';
+import { CLIENT_BASE } from '../../engine/protocol/protocol';
 import { between, clamp, curve, type Lane, type Point, type Segment } from './geometry';
 
 export const slotOf = (address: number, replicas: number): number =>

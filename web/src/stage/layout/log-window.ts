@@ -1,7 +1,7 @@
 /** How far the logs on the stage can scroll. */
 
-import { firstInTrays } from '../../engine/followed-index';
-import type { Frame } from '../../engine/protocol';
+import { firstInTrays } from '../../engine/run/followed-index';
+import type { Frame } from '../../engine/protocol/protocol';
 import { clamp, type Box, type Layout } from './geometry';
 import { tileBox } from './trays';
 

@@ -3,7 +3,7 @@
  * this, so they agree.
  */
 
-import { FLIGHT, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol';
+import { FLIGHT, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol/protocol';
 import { grown, type Shape } from '../draw/shapes';
 import { arrivingIn, flightsOf, followedIn, isCrowded, offsetsIn, type FrameFlight } from './frame-flights';
 import type { Box, Layout, Point } from '../layout/geometry';

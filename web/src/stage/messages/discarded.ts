@@ -1,7 +1,7 @@
 /** The entries that a follower has just rejected or deleted. */
 
-import type { Repair } from '../../engine/mechanisms';
-import { FLIGHT, KIND } from '../../engine/protocol';
+import type { Repair } from '../../engine/protocol/mechanisms';
+import { FLIGHT, KIND } from '../../engine/protocol/protocol';
 import { commandOf, stubIn } from '../replicas/entries';
 import { offsetsIn } from './frame-flights';
 import type { Layout } from '../layout/geometry';

@@ -8,8 +8,8 @@ import {
   leaderRow,
   replicaCount,
   termOf,
-} from '../../engine/packed';
-import { FLIGHT, isClients, KIND, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { FLIGHT, isClients, KIND, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol/protocol';
 import { shortened } from '../draw/text';
 import { commandOf, stubIn } from '../replicas/entries';
 import type { Layout } from '../layout/geometry';

@@ -1,6 +1,6 @@
 /** A message that the user is dragging. */
 
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { laneBetween, type Layout, type Point } from '../layout/geometry';
 import { projectOnLane, slotOf } from '../layout/lane-position';
 

@@ -1,7 +1,7 @@
 /** The names of messages: on the stage, in lists, and for screen readers. */
 
-import { addressName } from '../../engine/packed';
-import { CLIENT_BASE, FLIGHT, KIND, type Frame } from '../../engine/protocol';
+import { addressName } from '../../engine/protocol/packed';
+import { CLIENT_BASE, FLIGHT, KIND, type Frame } from '../../engine/protocol/protocol';
 import { kindOf, lookOf, type Colour } from '../scene/message-kinds';
 import { askedIn } from './picture';
 

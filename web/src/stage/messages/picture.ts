@@ -1,8 +1,8 @@
 /** The part of the state that the drawing thread needs for one frame. */
 
-import type { Repair } from '../../engine/mechanisms';
-import { clientName } from '../../engine/packed';
-import { FLIGHT, MAX_NAMED, type Frame } from '../../engine/protocol';
+import type { Repair } from '../../engine/protocol/mechanisms';
+import { clientName } from '../../engine/protocol/packed';
+import { FLIGHT, MAX_NAMED, type Frame } from '../../engine/protocol/protocol';
 import type { Box, Layout } from '../layout/geometry';
 import type { Scene } from '../scene/scene';
 import type { Held } from './held';

@@ -3,7 +3,7 @@
  * has one path: whole or as a sign, moving or held.
  */
 
-import { FLIGHT, KIND } from '../../engine/protocol';
+import { FLIGHT, KIND } from '../../engine/protocol/protocol';
 import { grown } from '../draw/shapes';
 import { clamp, laneAt, laneBetween, type Layout, type Point, type Size } from '../layout/geometry';
 import { pointBox, touches } from '../layout/label-layout';

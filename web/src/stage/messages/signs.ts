@@ -1,6 +1,6 @@
 /** The signs of messages, for the diagram and for those that the stage does not draw whole. */
 
-import { KIND } from '../../engine/protocol';
+import { KIND } from '../../engine/protocol/protocol';
 import { termFill, termLine, type Ink, type Shape } from '../draw/shapes';
 import { inkOf, INKS, lookOf, LOOKS, type Look, type Sign } from '../scene/message-kinds';
 import { hueOf, HUES } from '../draw/palette';

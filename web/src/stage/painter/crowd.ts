@@ -1,6 +1,6 @@
 /** Draws messages as small signs. Each costs one copy of a small image. */
 
-import { FLIGHT, isClients } from '../../engine/protocol';
+import { FLIGHT, isClients } from '../../engine/protocol/protocol';
 import type { StagedMessage } from '../messages/arrangement';
 import type { Context } from './drop-marks';
 import { laneAt, type Layout } from '../layout/geometry';

@@ -4,7 +4,7 @@ import type { Point } from '../layout/geometry';
 import { crossMark, type Shape } from '../draw/shapes';
 import type { StageMoment } from '../messages/picture';
 import { pointOf, positionOf } from '../messages/routes';
-import { DROPPED_FLIGHT, OUTCOME } from '../../engine/outcomes';
+import { DROPPED_FLIGHT, OUTCOME } from '../../engine/protocol/outcomes';
 
 export type Context = CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D;
 

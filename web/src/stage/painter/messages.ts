@@ -1,6 +1,6 @@
 /** Draws the messages on the stage's canvas, as `arrangement.ts` places them. */
 
-import { MAX_WHOLE } from '../../engine/protocol';
+import { MAX_WHOLE } from '../../engine/protocol/protocol';
 import {
   arrange,
   boxOfMessage,

@@ -1,7 +1,7 @@
 /** The election timer of each replica: an arc around its circle that shrinks until the timer fires. */
 
-import { fieldOf } from '../../engine/packed';
-import { REPLICA, type Frame } from '../../engine/protocol';
+import { fieldOf } from '../../engine/protocol/packed';
+import { REPLICA, type Frame } from '../../engine/protocol/protocol';
 import type { Shape } from '../draw/shapes';
 import { clamp, type Layout } from '../layout/geometry';
 import { timerShapes } from '../scene/replica';

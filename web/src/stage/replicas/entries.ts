@@ -1,7 +1,7 @@
 /** What a tile says about an entry. */
 
-import { fieldOf, isUp, type Packed } from '../../engine/packed';
-import { REPLICA, type Frame } from '../../engine/protocol';
+import { fieldOf, isUp, type Packed } from '../../engine/protocol/packed';
+import { REPLICA, type Frame } from '../../engine/protocol/protocol';
 import type { Stub } from '../scene/scene';
 
 /** No tile has room for more, and a value may have thousands of characters. */

@@ -1,7 +1,7 @@
 /** The replicas of a frame and their logs, as a scene. `frame-flights.ts` adds the messages. */
 
-import { durableIndexOf, firstIndexOf } from '../../engine/packed';
-import { ROLE, type Frame } from '../../engine/protocol';
+import { durableIndexOf, firstIndexOf } from '../../engine/protocol/packed';
+import { ROLE, type Frame } from '../../engine/protocol/protocol';
 import { statesOf, type ReplicaState } from './role-label';
 import { commandOf, isCommitted } from './entries';
 import type { Scene, SceneLog, SceneReplica, Tile } from '../scene/scene';

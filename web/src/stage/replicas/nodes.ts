@@ -4,8 +4,8 @@
  * The canvas below draws a replica's circle and log. Its button adds the role in words, and the rings of focus and faults.
  */
 
-import { clientName, replicaName } from '../../engine/packed';
-import { NOTE, ROLE, type Frame } from '../../engine/protocol';
+import { clientName, replicaName } from '../../engine/protocol/packed';
+import { NOTE, ROLE, type Frame } from '../../engine/protocol/protocol';
 import type { Hover, Pick } from '../../state/selection';
 import { playback, playing, shownName, wallClock } from '../../state/run';
 import type { ClientSpot, Layout, ReplicaSpot } from '../layout/geometry';

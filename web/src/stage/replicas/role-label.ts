@@ -9,8 +9,8 @@ import {
   rowsOf,
   termOf,
   type Packed,
-} from '../../engine/packed';
-import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../../engine/protocol/protocol';
 import { memberOf, type Member } from '../../state/roles';
 import type { Box, Layout } from '../layout/geometry';
 

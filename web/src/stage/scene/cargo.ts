@@ -1,6 +1,6 @@
 /** What a message looks like. A yes is round and a no has corners, so color never tells them apart alone. */
 
-import { KIND } from '../../engine/protocol';
+import { KIND } from '../../engine/protocol/protocol';
 import {
   checkMark,
   crossMark,

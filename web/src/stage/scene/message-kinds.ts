@@ -4,7 +4,7 @@
  * Entries, snapshots and the crown keep their own colors in flight, so that the reader recognizes them when they land.
  */
 
-import { KIND } from '../../engine/protocol';
+import { KIND } from '../../engine/protocol/protocol';
 import type { Ink } from '../draw/shapes';
 
 type Kind = (typeof KIND)[keyof typeof KIND];

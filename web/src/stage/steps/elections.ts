@@ -11,8 +11,8 @@ import {
   rowsOf,
   termOf,
   voteOf,
-} from '../../engine/packed';
-import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { KIND, REPLICA, ROLE, type Frame } from '../../engine/protocol/protocol';
 import { factsOf, namerOf, reasonText } from '../labels/facts';
 import { hasLayer } from '../labels/layers';
 import { canSucceed, hasRow, lacksMajority, tooFew } from './reach';

@@ -1,7 +1,7 @@
 /** Reads from a frame who can talk to whom. The core decides that, as it does for "Why?". */
 
-import { isDeposed, isFrozen, isUp, leaderRow } from '../../engine/packed';
-import type { Frame } from '../../engine/protocol';
+import { isDeposed, isFrozen, isUp, leaderRow } from '../../engine/protocol/packed';
+import type { Frame } from '../../engine/protocol/protocol';
 import { voterSets } from '../labels/side-labels';
 import { isBlocked } from '../layout/partition';
 import { share } from './sentence';

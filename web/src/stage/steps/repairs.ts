@@ -1,8 +1,8 @@
 /** The steps in which a leader makes a follower's log match its own (§5.3, §7). */
 
-import type { Repair } from '../../engine/mechanisms';
-import { firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/packed';
-import { KIND } from '../../engine/protocol';
+import type { Repair } from '../../engine/protocol/mechanisms';
+import { firstIndexOf, lastIndexOf, replicaName, termOf } from '../../engine/protocol/packed';
+import { KIND } from '../../engine/protocol/protocol';
 import { entriesText, factsOf, namerOf } from '../labels/facts';
 import { hasLayer } from '../labels/layers';
 import { reaches, workingLeader } from './reach';

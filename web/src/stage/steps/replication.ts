@@ -9,8 +9,8 @@ import {
   replicaName,
   rowsOf,
   termOf,
-} from '../../engine/packed';
-import { KIND, type EntryKind, type Frame } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { KIND, type EntryKind, type Frame } from '../../engine/protocol/protocol';
 import { namerOf } from '../labels/facts';
 import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../labels/layers';

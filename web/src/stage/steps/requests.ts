@@ -1,7 +1,7 @@
 /** The steps of a client's request (§8). */
 
-import { isDeposed, isFrozen, isLeader, isUp, lastIndexOf, leaderRow } from '../../engine/packed';
-import { KIND, type AnswerView, type Frame } from '../../engine/protocol';
+import { isDeposed, isFrozen, isLeader, isUp, lastIndexOf, leaderRow } from '../../engine/protocol/packed';
+import { KIND, type AnswerView, type Frame } from '../../engine/protocol/protocol';
 import { namerOf } from '../labels/facts';
 import { shortened } from '../draw/text';
 import { commandOf } from '../replicas/entries';

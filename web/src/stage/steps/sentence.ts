@@ -1,6 +1,6 @@
 /** The sentence below the stage. */
 
-import type { AnswerView, EventView, Question } from '../../engine/protocol';
+import type { AnswerView, EventView, Question } from '../../engine/protocol/protocol';
 import { eventText } from '../../ui/format';
 import { shortened } from '../draw/text';
 

@@ -1,8 +1,8 @@
 /** All steps of a frame. */
 
-import { leaderRow, replicaName, upRowsOf } from '../../engine/packed';
-import { FLIGHT, type EventKind, type Frame, type Stamped } from '../../engine/protocol';
-import { listed } from '../../engine/words';
+import { leaderRow, replicaName, upRowsOf } from '../../engine/protocol/packed';
+import { FLIGHT, type EventKind, type Frame, type Stamped } from '../../engine/protocol/protocol';
+import { listed } from '../../engine/words/words';
 import { namerOf, type FactOptions } from '../labels/facts';
 import { eventSentence } from './sentence';
 import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } from './elections';

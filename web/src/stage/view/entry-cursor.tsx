@@ -1,7 +1,7 @@
 /** Moves through the entries on the stage with the keyboard, and says each one to screen readers. */
 
 import { signal } from '@preact/signals';
-import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/packed';
+import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/protocol/packed';
 import { entry } from '../../state/moment';
 import { frame, shownName } from '../../state/run';
 import { hovered, selected } from '../../state/selection';

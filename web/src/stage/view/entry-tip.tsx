@@ -1,8 +1,8 @@
 /** The tooltip of the hovered entry. A tile may have room for only part of its command. */
 
 import { useSignal, useSignalEffect } from '@preact/signals';
-import { durableIndexOf, isUp, lastAppliedOf, rowOf } from '../../engine/packed';
-import type { EntryView, Frame } from '../../engine/protocol';
+import { durableIndexOf, isUp, lastAppliedOf, rowOf } from '../../engine/protocol/packed';
+import type { EntryView, Frame } from '../../engine/protocol/protocol';
 import { entry } from '../../state/moment';
 import { changedFrame } from '../../state/paced-frame';
 import { shownName } from '../../state/run';

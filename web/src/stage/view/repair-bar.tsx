@@ -2,7 +2,7 @@
 
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import { changedFrame } from '../../state/paced-frame';
 import { playing, shownName } from '../../state/run';
 import { Select } from '../../ui/select';

@@ -4,9 +4,9 @@
  */
 
 import { computed, effect, signal } from '@preact/signals';
-import type { Repair } from '../../engine/mechanisms';
-import { replicaName } from '../../engine/packed';
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import type { Repair } from '../../engine/protocol/mechanisms';
+import { replicaName } from '../../engine/protocol/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/moment';
 import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run';
 import { hovered, selected } from '../../state/selection';

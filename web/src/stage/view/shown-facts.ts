@@ -1,7 +1,7 @@
 /** Connects the drawings to the page: its choice of layers, its names, its speed, and the repair in focus. */
 
 import { computed, effect, signal } from '@preact/signals';
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { endsAtQuestions, held, lessonHides } from '../../state/limits';
 import { changedFrame, slowFrame } from '../../state/paced-frame';
 import { rulesOff } from '../../state/rules-off';

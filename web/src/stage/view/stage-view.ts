@@ -5,8 +5,8 @@
  */
 
 import { computed, effect, signal } from '@preact/signals';
-import { carries, replicaName } from '../../engine/packed';
-import { FLIGHT, type Frame } from '../../engine/protocol';
+import { carries, replicaName } from '../../engine/protocol/packed';
+import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run';
 import { hovered, selected, trayWindow, type Hover } from '../../state/selection';
 import type { PlacedLabels, ShownStage } from '../labels/stage-labels';

@@ -1,6 +1,6 @@
 /** A task that shows a drawing's logs, or has them as its goal. The solver's run leads to them. */
-import type { TimedAction } from '../../engine/exercise-protocol';
-import { replicaName } from '../../engine/packed';
+import type { TimedAction } from '../../engine/protocol/exercise-protocol';
+import { replicaName } from '../../engine/protocol/packed';
 import { logsBlock } from '../../share/text-blocks';
 import { stamped } from '../../lessons/exercise/watch-progress';
 import { openText } from '../../panels/open-text';

@@ -1,6 +1,6 @@
 /** The questions as students saw them before an edit, each with its own key, which the teacher can correct. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import type { AnswerKey } from '../../engine/exercise-protocol';
+import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
 import { withoutTables } from '../../share/text-blocks';
 import { objectIn } from '../../state/saved-work';
 import { correctEarlierKey, earlierQuestions, type EarlierQuestion } from '../assignment/earlier-tasks';

@@ -1,6 +1,6 @@
 /** "Take from the stage": fills in a question's key from the moment on screen. */
-import { fieldOf, replicaName, rowsOf, termOf, upRowsOf } from '../../engine/packed';
-import { REPLICA, ROLE, type Frame } from '../../engine/protocol';
+import { fieldOf, replicaName, rowsOf, termOf, upRowsOf } from '../../engine/protocol/packed';
+import { REPLICA, ROLE, type Frame } from '../../engine/protocol/protocol';
 import { slowFrame } from '../../state/paced-frame';
 import { pause } from '../../state/run';
 import { ms } from '../../ui/format';

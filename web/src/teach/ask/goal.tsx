@@ -1,7 +1,7 @@
 /** The rows of the goal: its lines, the teacher's solution, and what students may do. */
 import { useSignal } from '@preact/signals';
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../../lessons/exercise/actions';
-import { describeSolution } from '../../engine/describe-action';
+import { describeSolution } from '../../engine/words/describe-action';
 import { AskFirst } from '../../ui/fields';
 import { plural } from '../../ui/format';
 import { GrowingText } from '../../ui/growing-text';

@@ -1,6 +1,6 @@
 /** Whether a task can be given to students. The editor names what is still empty, and the grader proves the rest. */
-import type { Readiness } from '../../engine/exercise-protocol';
-import type { BadInput } from '../../engine/protocol';
+import type { Readiness } from '../../engine/protocol/exercise-protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { ACTIONS } from '../../lessons/exercise/actions';
 import { inquire } from '../../lessons/exercise/examiner';
 import {

@@ -7,8 +7,8 @@ import {
   replicaNames,
   termOf,
   upRowsOf,
-} from '../../engine/packed';
-import { REPLICA, type Frame } from '../../engine/protocol';
+} from '../../engine/protocol/packed';
+import { REPLICA, type Frame } from '../../engine/protocol/protocol';
 import { inquire as askGrader } from '../../lessons/exercise/examiner';
 import { inquire } from '../../state/find';
 import { entry } from '../../state/moment';

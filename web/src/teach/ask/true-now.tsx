@@ -1,7 +1,7 @@
 /** The list of what is true on the stage, from which the teacher ticks her goal. */
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import { slowFrame } from '../../state/paced-frame';
 import { poll } from '../../state/poll';
 import { frame, notifyAboutMoment, pause, playing } from '../../state/run';

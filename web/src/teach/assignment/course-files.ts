@@ -3,8 +3,8 @@
  * with hand-ins, they may be a student's: an easy exercise with the id of the real one would count for
  * everyone. There a course counts only if it is the only one whose key matches the teacher's salt.
  */
-import { textOf } from '../../engine/decoded';
-import type { BadInput } from '../../engine/protocol';
+import { textOf } from '../../files/decoded';
+import type { BadInput } from '../../engine/protocol/protocol';
 import type { Mark } from '../../grading/class/marks';
 import { MARKS_FILE, readMarksFile } from '../../grading/class/marks-file';
 import { examine, inquire } from '../../lessons/exercise/examiner';
@@ -13,7 +13,7 @@ import { readCourseFile } from '../../share/course-link';
 import { kindOf } from '../../share/format';
 import { beginningOf, type Dropped } from '../../panels/dropped';
 import { spellingFor } from '../../share/salt-spellings';
-import type { ExerciseReply } from '../../engine/core-client';
+import type { ExerciseReply } from '../../engine/jobs/core-client';
 
 export interface DroppedCourse extends Course {
   /** Null for a ready homework. */

@@ -2,7 +2,7 @@
  * The assignment remembers what students saw. An edit that replaces or removes a shared question or run keeps the task's
  * whole text, with its sealed keys. Each edit is compared with the one before, so saving in between changes nothing.
  */
-import type { AnswerKey } from '../../engine/exercise-protocol';
+import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../lessons/answers/same-json';
 import { examine } from '../../lessons/exercise/examiner';
 import { nameOf, ownTexts } from '../../share/course';

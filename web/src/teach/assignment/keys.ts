@@ -2,7 +2,7 @@
  * Answer keys in the teacher's exercises. The editor seals them with the empty salt, which anyone can open. Sharing an
  * assignment seals them again with its salt, so a copy or a new salt needs no further step.
  */
-import type { AnswerKeys } from '../../engine/exercise-protocol';
+import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { examine } from '../../lessons/exercise/examiner';
 import { nameOf } from '../../share/course';
 import { spellingsOf } from '../../share/salt-spellings';

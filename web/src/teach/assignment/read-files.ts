@@ -1,7 +1,7 @@
 /** Reads dropped files into the form: an assignment, its salt, or the teacher's own tasks. */
 import { batch } from '@preact/signals';
-import { textOf } from '../../engine/decoded';
-import type { OpenExercise } from '../../engine/exercise-protocol';
+import { textOf } from '../../files/decoded';
+import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { rounded } from '../../grading/class/counting';
 import {
   bundledExercises,

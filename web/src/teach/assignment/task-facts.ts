@@ -1,5 +1,5 @@
 /** What a teacher should know before assigning a task: its time, and how students can get around the work. */
-import type { ExerciseKind } from '../../engine/exercise-protocol';
+import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
 import type { PuzzleSet } from '../../share/puzzle-set';
 import type { ReplicaSet } from '../../share/replica-set';
 

@@ -1,7 +1,7 @@
 /** Saves a zip with a page of feedback for each student who submitted something. */
 import { strToU8, Zip, ZipDeflate } from 'fflate';
-import { CoreWorker } from '../../engine/core-client';
-import type { AnswerKeys } from '../../engine/exercise-protocol';
+import { CoreWorker } from '../../engine/jobs/core-client';
+import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { feedbackWriter } from '../../grading/feedback/feedback';
 import type { Core, Sources } from '../../grading/feedback/sources';
 import { examine } from '../../lessons/exercise/examiner';

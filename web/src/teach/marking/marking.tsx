@@ -1,6 +1,6 @@
 /** One student's answers to a teacher's own questions, beside the class table. */
 import { useEffect, useState } from 'preact/hooks';
-import type { AnswerKeys } from '../../engine/exercise-protocol';
+import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { pointsEarned, wasJudged } from '../../grading/class/counting';
 import { dateOfMark } from '../../grading/class/decisions';
 import {

@@ -1,6 +1,6 @@
 /** Puts a student's run on the stage. The class table stays as it is. */
-import type { TimedAction } from '../../engine/exercise-protocol';
-import type { Stamped } from '../../engine/protocol';
+import type { TimedAction } from '../../engine/protocol/exercise-protocol';
+import type { Stamped } from '../../engine/protocol/protocol';
 import { examine } from '../../lessons/exercise/examiner';
 import { openText } from '../../panels/open-text';
 import { notify } from '../../state/notices';

@@ -1,8 +1,8 @@
 /** Reads a task's start and solution from the stage, and puts its run back there. */
 import { computed } from '@preact/signals';
-import type { TimedAction } from '../../engine/exercise-protocol';
-import { isUp, replicaCount, replicaNames } from '../../engine/packed';
-import type { Action, Frame, Glance } from '../../engine/protocol';
+import type { TimedAction } from '../../engine/protocol/exercise-protocol';
+import { isUp, replicaCount, replicaNames } from '../../engine/protocol/packed';
+import type { Action, Frame, Glance } from '../../engine/protocol/protocol';
 import { isRunOf, stamped, timed } from '../../lessons/exercise/watch-progress';
 import { openText } from '../../panels/open-text';
 import { exportRun, isSecret, SECRET_RUN_ERROR } from '../../state/export-run';

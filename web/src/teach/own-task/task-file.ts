@@ -1,5 +1,5 @@
 /** A task as an exercise's file with its answer keys, and the way back. */
-import type { AnswerKey, AnswerKeys } from '../../engine/exercise-protocol';
+import type { AnswerKey, AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../lessons/answers/same-json';
 import {
   endOf,

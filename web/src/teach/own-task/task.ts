@@ -1,6 +1,6 @@
 /** A teacher's task as the editor holds it, and the edits that she can make. Nothing here touches the page. */
-import type { TimedAction } from '../../engine/exercise-protocol';
-import { replicaNames } from '../../engine/packed';
+import type { TimedAction } from '../../engine/protocol/exercise-protocol';
+import { replicaNames } from '../../engine/protocol/packed';
 import { ACTION_NAMES, type ActionName } from '../../lessons/exercise/actions';
 import { splitAtLogs, splitAtTables } from '../../share/text-blocks';
 import { randomId } from '../../share/assignment-id';

@@ -1,5 +1,5 @@
 /** Salts as files, in the format of `--salt-file`. */
-import { textOf } from '../../engine/decoded';
+import { textOf } from '../../files/decoded';
 import { uploadersOf } from '../../grading/class/uploaders';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Dropped } from '../../panels/dropped';

@@ -1,6 +1,6 @@
 /** The dropped hand-ins and their results. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
-import { CoreWorker } from '../../engine/core-client';
+import { CoreWorker } from '../../engine/jobs/core-client';
 import { readMetadata, submissionAt, type SubmittersByFolder } from '../../grading/class/gradescope-metadata';
 import { marksForClass } from '../../grading/class/mark-owners';
 import { withMarks, type Mark } from '../../grading/class/marks';

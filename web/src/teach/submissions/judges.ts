@@ -1,6 +1,6 @@
 /** Judges hand-ins in a pool of workers. */
-import type { NoText } from '../../engine/decoded';
-import type { CoreWorker } from '../../engine/core-client';
+import type { NoText } from '../../files/decoded';
+import type { CoreWorker } from '../../engine/jobs/core-client';
 import { identifiersOf, unjudged, unread, type Result } from '../../grading/results';
 import { exerciseNamedIn, isCode, withoutSteps } from '../../share/hand-in-files';
 import { judgedWithAny, type Spellings } from '../../share/salt-spellings';

@@ -1,6 +1,6 @@
 /** The roster on the page. Only the teacher's choice of columns is stored. */
 import { batch, computed, signal } from '@preact/signals';
-import { tooLarge } from '../../engine/decoded';
+import { tooLarge } from '../../files/decoded';
 import { decodeRoster, MAX_ROSTER_BYTES, readRoster } from '../../grading/class/roster';
 import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
 import type { ColumnChoice } from '../../grading/class/roster-layout';

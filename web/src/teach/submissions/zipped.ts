@@ -1,6 +1,6 @@
 /** Opens the zip files among what is dropped on "Hand-ins". */
-import { isZipName } from '../../engine/decoded';
-import { BadZip, Budget, unpackMany, type Bytes, type Unpacked } from '../../engine/zip';
+import { isZipName } from '../../files/decoded';
+import { BadZip, Budget, unpackMany, type Bytes, type Unpacked } from '../../files/zip';
 import type { MetadataFile } from '../../grading/class/gradescope-metadata';
 import { firstDateIn } from '../../lessons/answers/record-file';
 import { beginningOf, type Dropped, type Found } from '../../panels/dropped';

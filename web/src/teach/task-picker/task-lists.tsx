@@ -1,6 +1,6 @@
 /** The rows of the course form: lessons, exercises, puzzles, steps of code, and the teacher's own tasks. */
 import { useSignal } from '@preact/signals';
-import type { ExerciseKind } from '../../engine/exercise-protocol';
+import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
 import { readStepFile, STEPS } from '../../grading/steps';
 import type { Budget } from '../../lessons/exercise/bundled-exercises';
 import {

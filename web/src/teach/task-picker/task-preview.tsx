@@ -1,7 +1,7 @@
 /** What students read in a task. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { OpenExercise } from '../../engine/exercise-protocol';
+import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import type { GeneratedPuzzle, ReplicaCase, WhatIfTask } from '../../engine/pkg/raft_playground';
 import { examine } from '../../lessons/exercise/examiner';
 import { loadLesson, type Lesson } from '../../lessons/lesson/lesson';

@@ -4,7 +4,7 @@ import { setDiagnostics } from '@codemirror/lint';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { editing, editorRoot } from '../../ui/editor';
-import type { BadInput } from '../../engine/protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { rangeOf } from './place';
 
 export interface Editor {

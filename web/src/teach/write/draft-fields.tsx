@@ -1,7 +1,7 @@
 /** Form fields that each edit one value of the exercise and show its error inline. */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import type { BadInput } from '../../engine/protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { Icon } from '../../ui/icons';
 import { useId } from '../../ui/use-id';
 import { at, validation, write } from './draft';

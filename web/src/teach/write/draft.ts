@@ -3,8 +3,8 @@
  * The browser stores the text, and the core parses it after each change.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
-import type { OpenExercise } from '../../engine/exercise-protocol';
-import type { BadInput } from '../../engine/protocol';
+import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { beginExercise } from '../../lessons/exercise/open';
 import { openDialog } from '../../ui/dialogs';
 import { download } from '../../ui/download';

@@ -1,7 +1,7 @@
 /** An expression field with completion and an optional menu builder. */
 import { useState } from 'preact/hooks';
-import { replicaNames } from '../../engine/packed';
-import type { BadInput } from '../../engine/protocol';
+import { replicaNames } from '../../engine/protocol/packed';
+import type { BadInput } from '../../engine/protocol/protocol';
 import { inquire } from '../../lessons/exercise/examiner';
 import { Builder } from '../../panels/expression/builder';
 import { ExpressionField, type Completion } from '../../panels/expression/expression-field';

@@ -1,5 +1,5 @@
 /** The form's section for allowed actions and the budget. */
-import { replicaNames } from '../../engine/packed';
+import { replicaNames } from '../../engine/protocol/packed';
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../../lessons/exercise/actions';
 import { at, clusterSize, write } from './draft';
 import { Group, NumberAt } from './draft-fields';

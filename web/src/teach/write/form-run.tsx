@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { TimedAction } from '../../engine/exercise-protocol';
-import { describeAction } from '../../engine/describe-action';
+import type { TimedAction } from '../../engine/protocol/exercise-protocol';
+import { describeAction } from '../../engine/words/describe-action';
 import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { importOrNotify } from '../../state/parts';

@@ -1,5 +1,5 @@
 /** The form's section for tunable settings and their targets. */
-import type { TuneSwitch } from '../../engine/exercise-protocol';
+import type { TuneSwitch } from '../../engine/protocol/exercise-protocol';
 import { SWITCHES } from '../../lessons/exercise/exercise-work';
 import { at, write } from './draft';
 import { Group, NumberAt } from './draft-fields';

@@ -1,4 +1,4 @@
-import type { ExerciseKind } from '../../engine/exercise-protocol';
+import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
 import { draft, textOf, written } from './draft';
 import type { Json, JsonObject } from '../own-task/json';
 

@@ -1,5 +1,5 @@
 /** Ways in which a valid exercise may mean something else than its author intends. */
-import type { OpenExercise } from '../../engine/exercise-protocol';
+import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { inquire } from '../../lessons/exercise/examiner';
 import { ms } from '../../ui/format';
 

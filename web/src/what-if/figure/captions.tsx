@@ -1,5 +1,5 @@
 /** Steps, losses and hints in words: the core's own, or a translation's. */
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import type {
   WhatIfDifference,
   WhatIfHint,

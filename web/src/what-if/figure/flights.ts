@@ -1,5 +1,5 @@
 /** A step's RPC and the held messages as the scene's flights. The model has no clock, so a step lasts from 0 to 1. */
-import { KIND } from '../../engine/protocol';
+import { KIND } from '../../engine/protocol/protocol';
 import type { WhatIfMessage, WhatIfState } from '../../engine/pkg/raft_playground';
 import { stubOf } from '../../stage/figure/refusal';
 import { WAITS_AT, type FigureFlight } from '../../stage/figure/waiting';

@@ -1,6 +1,6 @@
 /** The moves that the core allows now, as buttons: the selected replica's, and those for held messages. */
 import { useState } from 'preact/hooks';
-import { replicaName } from '../../engine/packed';
+import { replicaName } from '../../engine/protocol/packed';
 import type { WhatIfMove, WhatIfOption, WhatIfState } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
 import { isReply } from './flights';

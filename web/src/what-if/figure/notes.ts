@@ -1,6 +1,6 @@
 /** The note beside a replica's log. The core counts under the changed rules, so nothing here assumes a majority. */
-import type { Count } from '../../engine/mechanisms';
-import { replicaName } from '../../engine/packed';
+import type { Count } from '../../engine/protocol/mechanisms';
+import { replicaName } from '../../engine/protocol/packed';
 import type { WhatIfState } from '../../engine/pkg/raft_playground';
 import { reasonText } from '../../stage/labels/facts';
 import type { Ink } from '../../stage/draw/shapes';

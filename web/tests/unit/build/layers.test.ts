@@ -25,7 +25,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower l
   expect(lint('src/teach/assignment/course-files.ts', '../../../cli/files', kind)).toEqual([
     'teach must not import cli.',
   ]);
-  expect(lint('src/engine/queue.ts', '../adopt', kind)).toEqual(['engine must not import ui.']);
+  expect(lint('src/engine/run/queue.ts', '../../adopt', kind)).toEqual(['engine must not import ui.']);
   expect(lint('debugger/workbench/open.ts', '../../src/panels/view', kind)).toEqual([]);
   expect(lint('cli/main.ts', '../src/state/run', kind)).toEqual(['cli must not import state.']);
   expect(lint('debugger/runtimes/driver.ts', '../../src/state/run', kind)).toEqual([
@@ -64,6 +64,15 @@ test('a folder of the stage only reaches the folders before it', () => {
   expect(lint('src/stage/draw/any.ts', '../new/any')).toEqual([expect.stringMatching(/^Add stage\/new/)]);
 });
 
+test('a folder of the engine only reaches the folders before it, and only three files stand above them', () => {
+  expect(lint('src/engine/simulator.ts', './run/queue')).toEqual([]);
+  expect(lint('src/engine/run/any.ts', '../pkg/raft_playground.js')).toEqual([]);
+  expect(lint('src/engine/protocol/any.ts', '../run/queue')).toEqual(['engine/protocol must not import engine/run.']);
+  expect(lint('src/engine/run/any.ts', '../simulator')).toEqual(['engine/run must not import src/engine/simulator.']);
+  expect(lint('src/engine/another.ts', './run/queue')).toEqual([expect.stringMatching(/^Add engine\/another/)]);
+  expect(lint('src/files/any.ts', '../engine/run/queue')).toEqual(['files must not import engine.']);
+});
+
 test('an unknown folder is an error', () => {
   expect(lint('src/helpers/any.ts', 'preact')).toEqual([expect.stringMatching(/^helpers is not a layer/)]);
 });
@@ -74,7 +83,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])(
     const said = (file: string, path: string) => lint(file, path, kind, 'debugger-entries');
     const refused = [expect.stringMatching(/^Only these files may import the debugger/)];
 
-    expect(said('src/engine/queue.ts', '../../debugger/runtimes/driver')).toEqual(refused);
+    expect(said('src/engine/run/queue.ts', '../../../debugger/runtimes/driver')).toEqual(refused);
     expect(said('tests/unit/any.test.ts', '../../debugger/page')).toEqual(refused);
     expect(said('build/manual/pages.ts', '../../debugger/build/flaky-lab.ts')).toEqual(refused);
     expect(said('src/main.tsx', '../debugger/page')).toEqual([]);

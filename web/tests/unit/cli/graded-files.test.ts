@@ -8,7 +8,7 @@ import { assignmentWarnings, uploadCheck } from '../../../cli/teach/upload-check
 import { filesIn, textOf, skippedNote } from '../../../cli/teach/hand-ins';
 import { merge } from '../../../cli/teach/merge';
 import { asGradescope, checkFiles, outputResults } from '../../../cli/teach/results';
-import { NoText } from '../../../src/engine/decoded';
+import { NoText } from '../../../src/files/decoded';
 import { unjudged, unread, type Result } from '../../../src/grading/results';
 import { isJudged } from '../../../src/share/hand-in-files';
 import { skipWithout } from '../../system';

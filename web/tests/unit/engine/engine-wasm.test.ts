@@ -1,7 +1,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import { REPLICA, ROLE } from '../../../src/engine/protocol';
-import type { Action } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import { REPLICA, ROLE } from '../../../src/engine/protocol/protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { FIRST_SCENARIO } from '../../../src/state/scenarios';
 import { realCore } from '../real-core';

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { EngineWorker } from '../../../src/engine/engine-worker';
-import type { Frame } from '../../../src/engine/protocol';
-import type { Request } from '../../../src/engine/requests';
+import type { Frame } from '../../../src/engine/protocol/protocol';
+import type { Request } from '../../../src/engine/protocol/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import type { Answer, Call, Port } from '../../../src/workers/remote';
 import { watchedCore } from '../real-core';

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import violating from '../../../../crate/scenarios/rules/vote-once-per-term.json?raw';
-import { FLIGHT } from '../../../src/engine/protocol';
-import type { Action, Frame } from '../../../src/engine/protocol';
-import type { Request } from '../../../src/engine/requests';
+import { FLIGHT } from '../../../src/engine/protocol/protocol';
+import type { Action, Frame } from '../../../src/engine/protocol/protocol';
+import type { Request } from '../../../src/engine/protocol/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import {
   failsAtCrashOfS3,

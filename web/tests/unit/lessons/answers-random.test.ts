@@ -3,8 +3,8 @@
  * every step, and `verify` must agree with the list. `ANSWER_SEEDS=50` tries more seeds.
  */
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion, Judgement } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
 import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
 import type { Course } from '../../../src/share/course';
 import { randomBelow, seeds } from '../random';

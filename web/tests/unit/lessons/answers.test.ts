@@ -1,8 +1,8 @@
 /** No answer is lost: not to an experiment, another tab, a browser that refuses, or an update of the page. */
 import { describe, expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import type { Program } from '../../../src/engine/program';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import type { Program } from '../../../src/files/program';
 import { idOfExercise } from '../../../src/share/course';
 import { programFile, readCodeHandIn, UNPLAYED } from '../../../src/share/shared-program';
 import {

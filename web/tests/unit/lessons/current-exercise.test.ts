@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
-import type { ExerciseQuestion, Judgement } from '../../../src/engine/exercise-protocol';
-import type { Settings } from '../../../src/engine/protocol';
+import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
+import type { Settings } from '../../../src/engine/protocol/protocol';
 import type { CurrentExercise } from '../../../src/lessons/state/current';
 
 /** Resolves the page's latest request for a verdict. */

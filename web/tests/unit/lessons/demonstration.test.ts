@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import type { Action, Stamped } from '../../../src/engine/protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import type { Action, Stamped } from '../../../src/engine/protocol/protocol';
 import { LESSONS, loadLesson } from '../../../src/lessons/lesson/lesson';
 import { realPage } from '../real-page';
 

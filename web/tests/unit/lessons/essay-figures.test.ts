@@ -1,7 +1,7 @@
 /** What the essay says about each figure must be true of its runs, with the rule off and with it on. */
 import { beforeAll, describe, expect, test } from 'vitest';
 import { blocksOf, readDocument } from '../../../build/essay/text.ts';
-import type { Instance } from '../../../src/engine/core';
+import type { Instance } from '../../../src/engine/core/core';
 import { Simulator } from '../../../src/engine/simulator';
 import { isRaft, variantsOf, type Claim } from '../../../src/essay/figures/figure';
 import { FIGURES } from '../../../src/essay/figures/figures';

@@ -1,7 +1,7 @@
 /** Notices about an exercise or its run do not carry over to the next one. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { realPage, type RealPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => {

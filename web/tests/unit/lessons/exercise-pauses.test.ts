@@ -1,9 +1,9 @@
 /** A solution counts at the moment when the page pauses by itself. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import type { Action } from '../../../src/engine/protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({

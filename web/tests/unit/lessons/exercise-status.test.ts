@@ -1,8 +1,8 @@
 /** A run has the same status in an assignment and in practice, on its card and in the list. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import STALE_READ from '../../../../crate/exercises/11-stale-read/solution.json';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { COURSE, STOPPING_RUN, StudentBrowser, textsIn } from '../student-browser';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => {

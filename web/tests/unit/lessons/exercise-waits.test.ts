@@ -1,7 +1,7 @@
 /** An exercise's run waits while the student reads the task. */
 import { expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({
@@ -53,7 +53,7 @@ test('the run keeps its speed after the exercise closes, until another run opens
   await import('../../../src/lessons/state/opening-speed');
   const { beginExercise, leaveExercise } = await import('../exercise-modules');
   const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/transport');
-  const { leaderRow } = await import('../../../src/engine/packed');
+  const { leaderRow } = await import('../../../src/engine/protocol/packed');
   const elects = async (): Promise<void> => {
     await run.ask({ type: 'advance', to: (run.frame.value?.now ?? 0) + 3_500_000 });
     expect(leaderRow(run.frame.value!)).not.toBe(-1);

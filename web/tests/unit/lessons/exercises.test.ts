@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { askExercise } from '../../../src/engine/ask-exercise';
-import type {} from '../../../src/engine/exercise-protocol';
+import type { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type {} from '../../../src/engine/protocol/exercise-protocol';
 import { realCore } from '../real-core';
 
 let ask: typeof askExercise;
 beforeAll(async () => {
   (await realCore())();
-  ({ askExercise: ask } = await import('../../../src/engine/ask-exercise'));
+  ({ askExercise: ask } = await import('../../../src/engine/jobs/ask-exercise'));
 });
 
 const split = {

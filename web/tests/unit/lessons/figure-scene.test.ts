@@ -1,6 +1,6 @@
 /** Everything that a figure or a level draws or says can be read from its run at that moment. */
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
+import type { Instance } from '../../../src/engine/core/core';
 import * as core from '../../../src/engine/pkg/raft_playground.js';
 import {
   crash,

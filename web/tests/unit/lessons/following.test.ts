@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
-import type { AttemptProgress, ExerciseQuestion } from '../../../src/engine/exercise-protocol';
+import type { AttemptProgress, ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { realPage } from '../real-page';
 
 /** The latest requests, and how to answer them. */

@@ -1,7 +1,7 @@
 /** A goal that holds without any action is a condition, not an achievement. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { PartStatus } from '../exercise-modules';
 import { realPage, type RealPage } from '../real-page';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { realCore } from '../real-core';
 
 (await realCore())();
-const { askExercise } = await import('../../../src/engine/ask-exercise');
+const { askExercise } = await import('../../../src/engine/jobs/ask-exercise');
 
 const on = (kind: string) => (replica: string) => ({ do: kind, replica });
 const [crash, restart, timeOut, isolate] = [on('crash'), on('restart'), on('time_out'), on('isolate')];

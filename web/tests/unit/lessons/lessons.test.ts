@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import type { TimedAction } from '../../../src/engine/exercise-protocol';
-import type { Action } from '../../../src/engine/protocol';
+import type { TimedAction } from '../../../src/engine/protocol/exercise-protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { linkCitations } from '../../../src/lessons/lesson/citations';
 import { departureOf } from '../../../src/lessons/lesson/departure';
 import { lessonOf, LESSONS, loadLesson, type Checks } from '../../../src/lessons/lesson/lesson';
@@ -150,7 +150,7 @@ describe('"Lose a write"', () => {
     ['is not solved by a get after a put that reached the disk', [put(7000), get(8000), crash(8060)], false],
   ])('%s', async (_, actions, solved) => {
     (await realCore())();
-    const { askExercise } = await import('../../../src/engine/ask-exercise');
+    const { askExercise } = await import('../../../src/engine/jobs/ask-exercise');
     const { exerciseOf } = await import('../../../src/lessons/lesson/lesson-tasks');
     const checks = JSON.parse(file('checks.json')) as Checks;
     const exercise = exerciseOf(lessonOf('01-one-server', file('text.md'), file('scenario.json'), checks));

@@ -1,7 +1,7 @@
 /** An assignment's exercise with a different run per student, before the student has given a name. */
 import { expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { FIRST_SCENARIO } from '../../../src/state/scenarios';
 import { realPage } from '../real-page';
 

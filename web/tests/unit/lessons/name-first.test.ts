@@ -1,7 +1,7 @@
 /** Exercises whose run depends on the student's name. */
 import { expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({

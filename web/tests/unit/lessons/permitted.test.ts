@@ -1,8 +1,8 @@
 /** Which actions an exercise allows, and when they solve it: the page must agree exactly with the judge. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { isBadInput } from '../../../src/engine/core';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import { isBadInput } from '../../../src/engine/core/core';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { realPage, type RealPage } from '../real-page';
 
 /** The judge waits for this before it answers. */

@@ -1,7 +1,7 @@
 /** A prediction exercise shows the rest of its run only after the student has answered. */
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type * as currentModule from '../exercise-modules';
 import { realPage, type RealPage } from '../real-page';
 

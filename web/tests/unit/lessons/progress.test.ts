@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import type { ExerciseKind } from '../../../src/engine/exercise-protocol';
+import type { ExerciseKind } from '../../../src/engine/protocol/exercise-protocol';
 import type { Solvable } from '../../../src/lessons/state/progress';
 import { stubStorage } from '../stored';
 

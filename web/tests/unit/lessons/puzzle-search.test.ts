@@ -5,7 +5,7 @@ import type { Answer } from '../../../src/workers/remote';
 /** Each worker that was started. It answers only when the test makes it. */
 const workers = vi.hoisted(() => [] as { answer(answer: Answer): void; hasEnded: boolean }[]);
 
-vi.mock('../../../src/engine/core-client', async () => {
+vi.mock('../../../src/engine/jobs/core-client', async () => {
   const { Remote } = await import('../../../src/workers/remote');
   class CoreWorker extends Remote<object> {
     constructor() {

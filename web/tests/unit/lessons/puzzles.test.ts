@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { refusable } from '../../../src/engine/core';
+import { refusable } from '../../../src/engine/core/core';
 import {
   generate_puzzle,
   pose_puzzle,

@@ -1,7 +1,7 @@
 /** "You are the replica" as a task of an assignment, in WebAssembly. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import * as core from '../../../src/engine/pkg/raft_playground.js';
 import { branchesOf } from '../../../src/replica/branches';
 import { idOfReplicaSet, replicaSetOf } from '../../../src/share/replica-set';

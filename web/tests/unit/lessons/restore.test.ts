@@ -1,7 +1,7 @@
 /** After a reload, the open lesson or exercise resumes with its run as it was. */
 import { beforeEach, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { realPage, type RealPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => {

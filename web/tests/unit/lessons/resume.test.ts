@@ -1,7 +1,7 @@
 /** Reopening a lesson or an exercise resumes it. */
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type * as asLeft from '../../../src/lessons/state/resume';
 import type * as currentModule from '../../../src/lessons/state/current';
 import type * as exerciseModule from '../exercise-modules';

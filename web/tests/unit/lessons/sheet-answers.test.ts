@@ -1,7 +1,7 @@
 /** A student's answers to a teacher's own questions, across computers and across her edits. */
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { inDoubt, withVersions } from '../../../src/teach/own-task/changed-questions';
 import { rewordingWarning, withEarlierOptionIds } from '../../../src/teach/ask/option-edits';
 import { newTask, type Choice, type Task } from '../../../src/teach/own-task/task';

@@ -1,8 +1,8 @@
 /** Free play off the script: whatever the reader does, the cluster works again once it is repaired. */
 import { expect, test } from 'vitest';
-import { layoutKeys } from '../../../src/engine/layout';
-import { cutCount, fieldOf, leaderRow, replicaName, replicaNames } from '../../../src/engine/packed';
-import { REPLICA, type Action } from '../../../src/engine/protocol';
+import { layoutKeys } from '../../../src/engine/protocol/regions';
+import { cutCount, fieldOf, leaderRow, replicaName, replicaNames } from '../../../src/engine/protocol/packed';
+import { REPLICA, type Action } from '../../../src/engine/protocol/protocol';
 import {
   actionOf,
   FAULT_KINDS,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { GradeReport } from '../../../src/engine/grading';
+import type { GradeReport } from '../../../src/engine/jobs/course-tests';
 import {
   bounds,
   invariants,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { HistoryOperation, LinearizabilityReport } from '../../../src/engine/protocol';
+import type { HistoryOperation, LinearizabilityReport } from '../../../src/engine/protocol/protocol';
 import { bandsOf, cutText, sharedBandsOf } from '../../../src/panels/history/bands';
 import {
   barAt,

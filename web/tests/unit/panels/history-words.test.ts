@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { brief, outcomeText, requestText } from '../../../src/engine/playback/words';
-import type { HistoryOperation, KeyReport } from '../../../src/engine/protocol';
+import type { HistoryOperation, KeyReport } from '../../../src/engine/protocol/protocol';
 import { documentOf } from '../../../src/panels/history/file';
 import { operationText, sentence, verdictOf } from '../../../src/panels/history/describe';
 

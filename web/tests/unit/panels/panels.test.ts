@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { cutCount } from '../../../src/engine/packed';
-import { REPLICA, type EventView, type Frame, type Settings } from '../../../src/engine/protocol';
+import { cutCount } from '../../../src/engine/protocol/packed';
+import { REPLICA, type EventView, type Frame, type Settings } from '../../../src/engine/protocol/protocol';
 import { crossing } from '../../../src/panels/crossing';
 import { merge } from '../../../src/panels/event-window';
 import { readNumber, duration, exactMs, ms, termClass } from '../../../src/ui/format';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { MARKED } from '../../../src/engine/marks';
+import { MARKED } from '../../../src/engine/protocol/marks';
 import { leadershipsOf } from '../../../src/engine/playback/views';
-import type { BranchView } from '../../../src/engine/protocol';
+import type { BranchView } from '../../../src/engine/protocol/protocol';
 import {
   drawActions,
   drawCaptions,

@@ -1,7 +1,7 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
-import type { BadInput } from '../../../src/engine/protocol';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { COURSE_LIMITS, type Course } from '../../../src/share/course';
 import { courseFileOf, courseFragment, readCourseFile, readCourseLink } from '../../../src/share/course-link';
 import { kindOf } from '../../../src/share/format';

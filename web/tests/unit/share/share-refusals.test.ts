@@ -1,6 +1,6 @@
 import { deflateSync } from 'node:zlib';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { BadInput } from '../../../src/engine/protocol';
+import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { fragmentOf, isLink, readLink } from '../../../src/share/link';
 import { kindOf } from '../../../src/share/format';
 import { RUN_LIMITS, readRunFile, runFileOf, type SharedRun } from '../../../src/share/shared-run';

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { beforeEach, describe, expect, test } from 'vitest';
-import type { Action } from '../../../src/engine/protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { fragmentOf, MAX_LINK_LENGTH, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf } from '../../../src/share/shared-run';
 import { scenarios } from '../../../src/state/scenario-list';

@@ -1,6 +1,6 @@
 /** One table of numbers as people type them, for every reader: the core, the page's fields, and the tables. */
 import { beforeAll, expect, test } from 'vitest';
-import { askExercise } from '../../../src/engine/ask-exercise';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { numberInCell } from '../../../src/grading/class/roster-cells';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
 import { TYPED_NUMBERS } from '../../typed-numbers';

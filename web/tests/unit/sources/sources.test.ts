@@ -4,7 +4,7 @@ import { check_linearizable } from '../../../src/engine/pkg/raft_playground.js';
 import { linesOf } from '../../../src/engine/playback/format';
 import { Tape } from '../../../src/engine/playback/tape';
 import { operationsOf } from '../../../src/engine/playback/views';
-import { Queue } from '../../../src/engine/queue';
+import { Queue } from '../../../src/engine/run/queue';
 import { bandsOf } from '../../../src/panels/history/bands';
 import { bytesOfBlob } from '../../../src/sources/input';
 import { playbackOfRun } from '../../../src/sources/own-run';

@@ -1,8 +1,8 @@
 /** The real core's diagram data, through the session. */
 import { expect, test } from 'vitest';
 import faults from '../../../../crate/tests/scenarios/faults.json';
-import { ARROW, CELLS, SHADE, SPAN, STATE, type Stretch } from '../../../src/engine/diagram-protocol';
-import { CLIENT_BASE, FLIGHT, isClients } from '../../../src/engine/protocol';
+import { ARROW, CELLS, SHADE, SPAN, STATE, type Stretch } from '../../../src/engine/protocol/diagram-protocol';
+import { CLIENT_BASE, FLIGHT, isClients } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { frameOf } from '../replies';
 import { realCore } from '../real-core';
@@ -23,7 +23,7 @@ async function session(to: number, clock = () => 0) {
     return reply.answer;
   };
   run.answer({ type: 'ask', inquiry: { ask: 'values', of: [] } });
-  await import('../../../src/engine/inquiries');
+  await import('../../../src/engine/inquiries/inquiries');
   await Promise.resolve();
   return { run, ask };
 }

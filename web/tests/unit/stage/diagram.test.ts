@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
-import { ARROW, CELLS, SHADE, STATE, type Stretch } from '../../../src/engine/diagram-protocol';
-import { CLIENT_BASE, KIND } from '../../../src/engine/protocol';
+import { ARROW, CELLS, SHADE, STATE, type Stretch } from '../../../src/engine/protocol/diagram-protocol';
+import { CLIENT_BASE, KIND } from '../../../src/engine/protocol/protocol';
 import { drawAxis, drawRows, type Drawing } from '../../../src/diagram/draw';
 import { arrowAt, arrowsSeen, cellAt, lineOf, nearHead, spanAt, waitAt } from '../../../src/diagram/lines';
 import { SvgPen } from '../../../src/diagram/pen';
 import { rowAt, rowOf, rowsOf } from '../../../src/diagram/rows';
 import { describeArrow, describeCell, sentence, describeSpan } from '../../../src/diagram/descriptions';
 import type { Palette } from '../../../src/stage/draw/palette';
-import { OUTCOME } from '../../../src/engine/outcomes';
+import { OUTCOME } from '../../../src/engine/protocol/outcomes';
 
 interface Message {
   id?: number;

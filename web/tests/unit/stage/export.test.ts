@@ -1,12 +1,12 @@
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { InquiryAnswer, JournalFormat } from '../../../src/engine/find-protocol';
+import type { InquiryAnswer, JournalFormat } from '../../../src/engine/protocol/find-protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { momentsOf, spanOf } from '../../../src/export/span';
 import { svgGroup } from '../../../src/stage/draw/svg';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';
 import { exportedMoment, movingShapes } from '../../../src/stage/export/moving-shapes';
 import { documentOf } from '../../../src/panels/history/file';
-import { escaped } from '../../../src/engine/xml';
+import { escaped } from '../../../src/files/xml';
 import { FIRST_SCENARIO } from '../../../src/state/scenarios';
 import { client, frameOf, type FlightLike } from '../frames';
 import { realCore } from '../real-core';
@@ -87,7 +87,7 @@ describe('the journal of the run on screen', () => {
   let simulator: Simulator;
   beforeAll(async () => {
     const load = await realCore();
-    await import('../../../src/engine/inquiries');
+    await import('../../../src/engine/inquiries/inquiries');
     simulator = new Simulator(load, () => 0);
     simulator.answer({ type: 'open', text: FIRST_SCENARIO, seed: 7 });
     simulator.answer({ type: 'advance', to: 600_000 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { rpcOf } from '../../../src/engine/playback/guessed-rpc';
 import { mechanismsAt } from '../../../src/engine/playback/mechanisms/mechanisms';
 import { Tape } from '../../../src/engine/playback/tape';
-import { Queue } from '../../../src/engine/queue';
+import { Queue } from '../../../src/engine/run/queue';
 import { Simulator } from '../../../src/engine/simulator';
 import { playbackOfRun } from '../../../src/sources/own-run';
 import { scenarios } from '../../../src/state/scenario-list';

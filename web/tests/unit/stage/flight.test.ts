@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { carries, flightOf } from '../../../src/engine/packed';
-import { FLIGHT, KIND } from '../../../src/engine/protocol';
+import { carries, flightOf } from '../../../src/engine/protocol/packed';
+import { FLIGHT, KIND } from '../../../src/engine/protocol/protocol';
 import { laneBetween, linkCurve, type Layout } from '../../../src/stage/layout/geometry';
 import { heldAt } from '../../../src/stage/messages/held';
 import { linkAt, messageAt, REACH, replicaAt } from '../../../src/stage/input/hit';

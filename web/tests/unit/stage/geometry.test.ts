@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CLIENT_BASE } from '../../../src/engine/protocol';
+import { CLIENT_BASE } from '../../../src/engine/protocol/protocol';
 import {
   between,
   controlBoxes,

@@ -1,8 +1,8 @@
 /** Guided pace and its sentences, in virtual real time. */
 import { describe, expect, test, vi } from 'vitest';
-import { leaderRow } from '../../../src/engine/packed';
+import { leaderRow } from '../../../src/engine/protocol/packed';
 import replacingAReplica from '../../../../crate/scenarios/replacing-a-replica.json';
-import type { Action } from '../../../src/engine/protocol';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { newRun } from '../../../src/state/scenarios';
 import { ORDERLY } from '../../clusters';

@@ -1,8 +1,8 @@
 /** What guided pace says when things go wrong, in virtual real time. */
 import { expect, test, vi } from 'vitest';
 import { beatOf } from '../../../src/app/beats';
-import { leaderRow } from '../../../src/engine/packed';
-import type { Action } from '../../../src/engine/protocol';
+import { leaderRow } from '../../../src/engine/protocol/packed';
+import type { Action } from '../../../src/engine/protocol/protocol';
 import { cardContents } from '../../../src/stage/labels/card-contents';
 import { sideLabels } from '../../../src/stage/labels/side-labels';
 import { reasonOf } from '../../../src/stage/steps/sentence';

@@ -1,8 +1,8 @@
 /** Every fault of a host shows on the timeline and on the stage. `crate/src/wasm/hosts.rs` chooses how. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { MARK, MARKED } from '../../../src/engine/marks';
-import { REPLICA } from '../../../src/engine/protocol';
+import { MARK, MARKED } from '../../../src/engine/protocol/marks';
+import { REPLICA } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';

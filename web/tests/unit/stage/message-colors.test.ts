@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { KIND } from '../../../src/engine/protocol';
+import { KIND } from '../../../src/engine/protocol/protocol';
 import { WORDS } from '../../../src/stage/scene/scene';
 import { sizesOf } from '../../../src/stage/layout/trays';
 import { flightRecords, frameOf } from '../frames';

@@ -1,7 +1,7 @@
 /** The laws of the stage's messages, on random visits. `e2e/covers.test.ts` has the one that needs pixels. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
-import { FLIGHT, KIND, REPLICA } from '../../../src/engine/protocol';
+import { FLIGHT, KIND, REPLICA } from '../../../src/engine/protocol/protocol';
 import { arrange, boxOfMessage } from '../../../src/stage/messages/arrangement';
 import { cardContents } from '../../../src/stage/labels/card-contents';
 import type { FactOptions } from '../../../src/stage/labels/facts';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { sceneOf } from '../../../src/stage/replicas/frame-scene';
-import { ruleSentence } from '../../../src/engine/rule-sentences';
+import { ruleSentence } from '../../../src/engine/words/rule-sentences';
 import { realPage } from '../real-page';
 
 test('every rule of the core has a sentence of its own', async () => {

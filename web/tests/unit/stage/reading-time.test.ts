@@ -1,7 +1,7 @@
 /** How many words guided pace asks the reader to read, and how fast. `STORIES=100` runs a larger sample. */
 import { expect, test, vi } from 'vitest';
-import { leaderRow } from '../../../src/engine/packed';
-import { REPLICA, type Action } from '../../../src/engine/protocol';
+import { leaderRow } from '../../../src/engine/protocol/packed';
+import { REPLICA, type Action } from '../../../src/engine/protocol/protocol';
 import { newRun } from '../../../src/state/scenarios';
 import { eventText, withFreezes } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';

@@ -4,9 +4,9 @@
  * `STORIES=100` runs a larger sample.
  */
 import { expect, test, vi } from 'vitest';
-import { isUp, leaderRow, replicaName, rowOf } from '../../../src/engine/packed';
-import { KIND, type Action, type Frame, type HistoryOperation } from '../../../src/engine/protocol';
-import type { EventView, Past, Stamped } from '../../../src/engine/protocol';
+import { isUp, leaderRow, replicaName, rowOf } from '../../../src/engine/protocol/packed';
+import { KIND, type Action, type Frame, type HistoryOperation } from '../../../src/engine/protocol/protocol';
+import type { EventView, Past, Stamped } from '../../../src/engine/protocol/protocol';
 import { sharedBandsOf } from '../../../src/panels/history/bands';
 import { sentence } from '../../../src/panels/history/describe';
 import { drawnOf, marksIn } from '../../../src/panels/history/marks';

@@ -1,8 +1,8 @@
 /** After seeded random actions in every bundled scenario, also with rules off, the scene agrees with the run. */
 import { beforeAll, expect, test } from 'vitest';
-import type { Core, Instance } from '../../../src/engine/core';
-import { fieldOf, replicaName } from '../../../src/engine/packed';
-import { FLIGHT, REPLICA, type Frame } from '../../../src/engine/protocol';
+import type { Core, Instance } from '../../../src/engine/core/core';
+import { fieldOf, replicaName } from '../../../src/engine/protocol/packed';
+import { FLIGHT, REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { factsOf } from '../../../src/stage/labels/facts';
 import { comparisonOf } from '../../../src/stage/labels/tray-labels';

@@ -1,8 +1,8 @@
 import { describe, expect, it, vi } from 'vitest';
-import { isDeposed, leaderRow } from '../../../src/engine/packed';
+import { isDeposed, leaderRow } from '../../../src/engine/protocol/packed';
 import { partsOf } from '../../../src/stage/steps/sentence';
-import { firstInTrays } from '../../../src/engine/followed-index';
-import { REPLICA, type Frame } from '../../../src/engine/protocol';
+import { firstInTrays } from '../../../src/engine/run/followed-index';
+import { REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
 import { standing } from '../../../src/stage/view/entry-tip';
 import { scrolledStart } from '../../../src/stage/layout/log-window';
 import { hueOf } from '../../../src/stage/draw/palette';

@@ -1,8 +1,8 @@
 /** The caption and the labels of the stage stay true as a run goes on. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import { isDeposed, replicaName } from '../../../src/engine/packed';
-import type { Frame } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import { isDeposed, replicaName } from '../../../src/engine/protocol/packed';
+import type { Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { whoLeads } from '../../../src/stage/guide/summary';
 import { cardContents, type Room } from '../../../src/stage/labels/card-contents';

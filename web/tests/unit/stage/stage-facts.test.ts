@@ -1,8 +1,8 @@
 /** What the stage and the logs say about runs of the real core. */
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import type { Frame } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import type { Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { flightShapes } from '../../../src/stage/scene/flights';
 import { cardContents } from '../../../src/stage/labels/card-contents';

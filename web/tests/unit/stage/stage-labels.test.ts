@@ -1,8 +1,8 @@
 /** The layout of labels and regions. `e2e/labels.test.ts` checks the same with real fonts and panels. */
 import { beforeAll, describe, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import { clientName, replicaName } from '../../../src/engine/packed';
-import type { Frame } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import { clientName, replicaName } from '../../../src/engine/protocol/packed';
+import type { Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { linkCurve, type Box } from '../../../src/stage/layout/geometry';
 import { layOutLabels } from '../../../src/stage/layout/label-layout';

@@ -1,8 +1,8 @@
 /** Which entries the logs show, and what they claim about them, in runs of the real core. */
 import { beforeAll, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import { fieldOf } from '../../../src/engine/packed';
-import { REPLICA, type Frame } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import { fieldOf } from '../../../src/engine/protocol/packed';
+import { REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { namerOf } from '../../../src/stage/labels/facts';
 import { isCommitted } from '../../../src/stage/replicas/entries';

@@ -3,9 +3,9 @@
  * `STAGE_SEED=2 cargo xtask test web stage-truth --dev` tries other actions.
  */
 import { beforeAll, expect, test } from 'vitest';
-import type { Instance } from '../../../src/engine/core';
-import { fieldOf, replicaName } from '../../../src/engine/packed';
-import { NOTE, REPLICA, type Frame, type Settings } from '../../../src/engine/protocol';
+import type { Instance } from '../../../src/engine/core/core';
+import { fieldOf, replicaName } from '../../../src/engine/protocol/packed';
+import { NOTE, REPLICA, type Frame, type Settings } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { cardContents } from '../../../src/stage/labels/card-contents';
 import { logNotes } from '../../../src/stage/labels/log-notes';

@@ -1,9 +1,9 @@
 /** On seeded runs with faults, the stores' lines and their table agree with each replica's own list of keys. */
 import { beforeAll, expect, test } from 'vitest';
 import { allKeysSummary, recentKeysSummary } from '../../../src/app/stores-summary';
-import type { Core, Instance } from '../../../src/engine/core';
-import { replicaName } from '../../../src/engine/packed';
-import type { Action, Frame } from '../../../src/engine/protocol';
+import type { Core, Instance } from '../../../src/engine/core/core';
+import { replicaName } from '../../../src/engine/protocol/packed';
+import type { Action, Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { newRun } from '../../../src/state/scenarios';

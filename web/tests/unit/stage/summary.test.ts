@@ -1,7 +1,7 @@
 /** The summary and "Why?" agree on the leader, the majority and lasting trouble. */
 import { expect, test } from 'vitest';
-import { fieldOf } from '../../../src/engine/packed';
-import { REPLICA, type Action } from '../../../src/engine/protocol';
+import { fieldOf } from '../../../src/engine/protocol/packed';
+import { REPLICA, type Action } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { NOTES } from '../../../src/stage/replicas/role-label';
 import { textOf } from '../../../src/stage/steps/sentence';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Request } from '../../../src/engine/requests';
+import type { Request } from '../../../src/engine/protocol/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import type * as moment from '../../../src/state/moment';
 import type * as pasts from '../../../src/state/recording';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import type { Request } from '../../../src/engine/requests';
+import type { Request } from '../../../src/engine/protocol/requests';
 import { Simulator } from '../../../src/engine/simulator';
 import type * as notices from '../../../src/state/notices';
 import type * as run from '../../../src/state/run';

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest';
-import { REPLICA, ROLE, type Frame } from '../../../src/engine/protocol';
+import { REPLICA, ROLE, type Frame } from '../../../src/engine/protocol/protocol';
 import { OPENING_SPEED, SETTLED_SPEED, speedName, SPEEDS, Transport } from '../../../src/state/transport';
 import { neighbouringSpeed } from '../../../src/state/preferences';
 

@@ -1,6 +1,6 @@
 /** A narrated run that the reader changes is theirs. */
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
-import { FLIGHT, type Action } from '../../../src/engine/protocol';
+import { FLIGHT, type Action } from '../../../src/engine/protocol/protocol';
 import { fragmentOf, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf } from '../../../src/share/shared-run';
 import { scenario, scenarios } from '../../../src/state/scenario-list';

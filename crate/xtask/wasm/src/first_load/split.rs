@@ -23,7 +23,7 @@ use super::module::{functions, read, write};
 use super::{constants, profile};
 use xtask::Outcome;
 
-/// The name under which the second file imports from the first (`web/src/engine/wasm.ts`).
+/// The name under which the second file imports from the first (`web/src/engine/core/wasm.ts`).
 const CORE: &str = "core";
 
 /// The export that is the table of moved functions.

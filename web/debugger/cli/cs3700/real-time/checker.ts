@@ -1,9 +1,9 @@
 /** What `check` does for a CS 3700 program in any language: the same milestones and tests, in real time. */
 import { basename } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { refusable, type Refusable } from '../../../../src/engine/core';
+import { refusable, type Refusable } from '../../../../src/engine/core/core';
 import { judge_live_test, type LiveMilestones } from '../../../core/pkg/raft_debugger.js';
-import { ownSeed } from '../../../../src/engine/test-file';
+import { ownSeed } from '../../../../src/files/test-file';
 import type { CheckState, Part } from '../../../grading/check/check';
 import { testsPart, type PlayedTest, type Test } from '../../../grading/check/course-tests';
 import { milestoneParts, type MilestoneRun, type PlayedMilestones } from '../../../grading/check/milestones';

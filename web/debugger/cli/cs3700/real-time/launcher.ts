@@ -2,8 +2,8 @@
 import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { basename, dirname, extname, join } from 'node:path';
-import { isZipName } from '../../../../src/engine/decoded';
-import { languageOf, type Program } from '../../../../src/engine/program';
+import { isZipName } from '../../../../src/files/decoded';
+import { languageOf, type Program } from '../../../../src/files/program';
 import { isLauncher, startsPrograms } from '../../../../src/share/other-language';
 import { isSource } from '../../../../src/share/program-files';
 import { beginningOf } from '../../../../cli/files';

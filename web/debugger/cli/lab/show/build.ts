@@ -4,7 +4,7 @@ import { PROBED_HARNESS } from '../../../runtimes/go/lab/probed';
 import type { Overlay } from '../../../runtimes/go/library-patches';
 import { applyPatches } from '../../../runtimes/go/sim/patch';
 import { PROBE_PACKAGE_FOR_SEARCH } from '../../../runtimes/go/sim/probe/overlay';
-import type { GoBuild, Program } from '../../../../src/engine/program';
+import type { GoBuild, Program } from '../../../../src/files/program';
 import { checkSiteCount, type ProbedBuild } from '../../go-test/show/build';
 import { homeOfBuild, removeOldBuilds } from '../../go-test/show/cache';
 import { sourcesOf } from '../../go/sources';

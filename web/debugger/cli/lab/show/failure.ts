@@ -1,6 +1,6 @@
 /** What `show` has to know about a bug that a search has found in one of MIT's labs. */
 import { basename, dirname, join } from 'node:path';
-import type { Program } from '../../../../src/engine/program';
+import type { Program } from '../../../../src/files/program';
 import { programFile, type SharedProgram } from '../../../../src/share/shared-program';
 import { sourcesOf, type Sources } from '../../go/sources';
 import { readService } from '../../kv/folder';

@@ -1,7 +1,7 @@
 /** Two Rafts in styles and names unlike the starter's: their correct variants, and classic bugs as edits. */
 import { readFileSync } from 'node:fs';
 import type { FindingReport } from '../../../core/pkg/raft_debugger.js';
-import type { Language, Program } from '../../../../src/engine/program';
+import type { Language, Program } from '../../../../src/files/program';
 
 export interface Variant {
   /** Unique, and usable as a file name. */

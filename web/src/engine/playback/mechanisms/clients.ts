@@ -1,6 +1,6 @@
 /** Each client's last answer, what it waits for, and whether it has read an overwritten value. */
-import type { ClientFacts, Missed, RequestRow } from '../../mechanisms';
-import { CLIENT_BASE } from '../../protocol';
+import type { ClientFacts, Missed, RequestRow } from '../../protocol/mechanisms';
+import { CLIENT_BASE } from '../../protocol/protocol';
 import type { EventOf } from '../events';
 import { countBy, lastBy, type Tape } from '../tape';
 import { onStage, outcomeText, requestText } from '../words';

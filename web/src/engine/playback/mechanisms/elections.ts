@@ -1,6 +1,6 @@
 /** The votes that each candidate has received, and those that it was denied. */
-import type { Denial, Tally } from '../../mechanisms';
-import { KIND } from '../../protocol';
+import type { Denial, Tally } from '../../protocol/mechanisms';
+import { KIND } from '../../protocol/protocol';
 import { countBy, lastBy, type Message, type Standing, type Tape } from '../tape';
 import type { Exchange } from './exchanges';
 import { countsOf, isUp, termAt } from './standings';

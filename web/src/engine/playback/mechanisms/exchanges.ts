@@ -1,5 +1,5 @@
 /** Pairs the RPCs between members with their replies, and reads what an AppendEntries asks the follower to check. */
-import { KIND } from '../../protocol';
+import { KIND } from '../../protocol/protocol';
 import type { Message } from '../tape';
 
 export interface Exchange {

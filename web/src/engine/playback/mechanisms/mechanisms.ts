@@ -2,9 +2,9 @@
  * What the stage draws of stores, votes, repairs and commits, from a tape. Whatever the events do not establish is left
  * out. Each event is read once, when a frame first needs it.
  */
-import type { Commit, Mechanisms } from '../../mechanisms';
+import type { Commit, Mechanisms } from '../../protocol/mechanisms';
 import type { TilesView } from '../../pkg/raft_playground';
-import { KIND, MAX_WHOLE } from '../../protocol';
+import { KIND, MAX_WHOLE } from '../../protocol/protocol';
 import type { EventOf, PlaybackEvent } from '../events';
 import { lastBy, type Message, type Standing, type Tape } from '../tape';
 import { appendCargo, voteCargo } from './cargo';

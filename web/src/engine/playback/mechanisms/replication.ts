@@ -1,6 +1,6 @@
 /** How a leader repairs each follower's log, and which copies it knows about. Each step is checked against the logs. */
-import { commitOf } from '../../counted-entry';
-import type { Commit, Repair } from '../../mechanisms';
+import { commitOf } from '../../run/counted-entry';
+import type { Commit, Repair } from '../../protocol/mechanisms';
 import { lastBy, type Message, type Standing, type Tape } from '../tape';
 import { entryText } from '../words';
 import type { Append, Exchange } from './exchanges';

@@ -1,5 +1,5 @@
 /** Questions about the members at one moment. */
-import type { Count } from '../../mechanisms';
+import type { Count } from '../../protocol/mechanisms';
 import type { Standing, Tape } from '../tape';
 
 /** 0 if the log has no such entry. */

@@ -1,5 +1,5 @@
 /** Each member's store: as a `store` event tells it, or as a variable shows the values that clients have put. */
-import type { StoreFacts } from '../../mechanisms';
+import type { StoreFacts } from '../../protocol/mechanisms';
 import type { EventOf, VariableChange } from '../events';
 import { countBy, lastBy, type Standing, type Tape } from '../tape';
 import { onStage } from '../words';

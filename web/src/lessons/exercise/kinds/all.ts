@@ -1,5 +1,5 @@
 /** One descriptor for each kind of exercise. */
-import type { OpenExercise } from '../../../engine/exercise-protocol';
+import type { OpenExercise } from '../../../engine/protocol/exercise-protocol';
 import { BUG } from './bug';
 import type { ExerciseKind } from './kind';
 import { PREDICT } from './predict';

@@ -1,7 +1,7 @@
 /** What differs between the kinds of exercise. `exercise-work.tsx` has each kind's controls. */
 import type { ReadonlySignal } from '@preact/signals';
-import type { Done, OpenExercise } from '../../../engine/exercise-protocol';
-import type { Stamped } from '../../../engine/protocol';
+import type { Done, OpenExercise } from '../../../engine/protocol/exercise-protocol';
+import type { Stamped } from '../../../engine/protocol/protocol';
 import type { ExerciseDraft } from '../../answers/exercise-draft';
 import type { CurrentExercise } from '../../state/current';
 import type { Scenario } from '../scenario';

@@ -1,6 +1,6 @@
 /** The student sees the start of a run, and predicts what happens next. */
 import { signal } from '@preact/signals';
-import type { OpenExercise } from '../../../engine/exercise-protocol';
+import type { OpenExercise } from '../../../engine/protocol/exercise-protocol';
 import { numberIn } from '../../../share/typed-number';
 import type { ExerciseKind } from './kind';
 

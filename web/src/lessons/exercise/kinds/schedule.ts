@@ -1,5 +1,5 @@
 /** The student acts on a run until its goal is met, or answers a teacher's questions about it. */
-import type { OpenExercise } from '../../../engine/exercise-protocol';
+import type { OpenExercise } from '../../../engine/protocol/exercise-protocol';
 import { actions, frame } from '../../../state/run';
 import { timed } from '../watch-progress';
 import { startOf } from '../scenario';

@@ -1,6 +1,6 @@
 /** The student removes actions from a long run, until every remaining one is needed. */
 import { signal } from '@preact/signals';
-import type { OpenExercise, TimedAction } from '../../../engine/exercise-protocol';
+import type { OpenExercise, TimedAction } from '../../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../answers/same-json';
 import { fixedActionsOf, scriptOf } from '../scenario';
 import type { ExerciseKind } from './kind';

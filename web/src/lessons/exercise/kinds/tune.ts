@@ -1,6 +1,6 @@
 /** The student chooses settings, which are tried on other seeds. */
 import { signal } from '@preact/signals';
-import type { OpenExercise, Tuned } from '../../../engine/exercise-protocol';
+import type { OpenExercise, Tuned } from '../../../engine/protocol/exercise-protocol';
 import { scenarioOf } from '../scenario';
 import type { ExerciseKind } from './kind';
 

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../../../adopt';
-import { mainFigures, type Measurement } from '../../../engine/measurement';
+import { mainFigures, type Measurement } from '../../../engine/words/measurement';
 import { hidesRules } from '../../../state/run';
 import { useInquiry } from '../../../state/use-inquiry';
 import { ManualLink } from '../../../ui/manual-link';

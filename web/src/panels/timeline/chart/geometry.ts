@@ -1,5 +1,5 @@
 /** Where the chart draws a time and a latency, in px. */
-import type { RequestDot } from '../../../engine/measurement';
+import type { RequestDot } from '../../../engine/words/measurement';
 
 export const PLOT_HEIGHT = 80;
 

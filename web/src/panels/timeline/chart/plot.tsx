@@ -10,7 +10,7 @@ import {
   type MeasuredLeader,
   type Measurement,
   type RequestDot,
-} from '../../../engine/measurement';
+} from '../../../engine/words/measurement';
 import { slowFrame } from '../../../state/paced-frame';
 import { colours } from '../../../ui/format';
 import { trackDuration } from '../line';

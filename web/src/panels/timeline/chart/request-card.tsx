@@ -1,5 +1,5 @@
 /** Shows where the time of the selected request went. */
-import type { RequestParts } from '../../../engine/measurement';
+import type { RequestParts } from '../../../engine/words/measurement';
 import { frame } from '../../../state/run';
 import { useInquiry } from '../../../state/use-inquiry';
 import { ms } from '../../../ui/format';

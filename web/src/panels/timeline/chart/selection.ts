@@ -1,7 +1,7 @@
 /** What the reader has selected in the chart, and the way from there to "Why?". */
 import { computed, signal } from '@preact/signals';
-import type { MeasuredOutage } from '../../../engine/measurement';
-import type { Question } from '../../../engine/protocol';
+import type { MeasuredOutage } from '../../../engine/words/measurement';
+import type { Question } from '../../../engine/protocol/protocol';
 import { goTo } from '../../../state/moment';
 import { slowFrame } from '../../../state/paced-frame';
 import { runsSeen } from '../../../state/run';

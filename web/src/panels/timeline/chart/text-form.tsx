@@ -8,7 +8,7 @@ import {
   outcomeFigures,
   type Measurement,
   type RequestDot,
-} from '../../../engine/measurement';
+} from '../../../engine/words/measurement';
 import { count } from '../../../ui/format';
 import { FigureList } from '../figure-list';
 import { explainOutage, selectedRequest } from './selection';

@@ -1,7 +1,7 @@
 /** Tasks that are written through the editor's own functions mean what the teacher saw and did. */
 import { expect, test, vi } from 'vitest';
-import type { Done, ExerciseQuestion } from '../../../../src/engine/exercise-protocol';
-import { leaderRow } from '../../../../src/engine/packed';
+import type { Done, ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
+import { leaderRow } from '../../../../src/engine/protocol/packed';
 import type { Puzzle } from '../../../../src/puzzles/types';
 import { splitAtLogs, splitAtTables } from '../../../../src/share/text-blocks';
 import { courseFragment, withoutKeys } from '../../../../src/share/course-link';
@@ -10,12 +10,12 @@ import type { Question } from '../../../../src/teach/own-task/task';
 import { randomBelow, seeds } from '../../random';
 import { randomAction } from '../../random-action';
 import { realPage } from '../../real-page';
-import { askExercise } from '../../../../src/engine/ask-exercise';
-import { coreCalls } from '../../../../src/engine/core-calls';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
+import { coreCalls } from '../../../../src/engine/jobs/core-calls';
 import { read_puzzle, solve_puzzle } from '../../../../src/engine/pkg/raft_playground';
 import { stubStorage } from '../../stored';
 
-vi.mock('../../../../src/engine/core-client', () => ({
+vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     ask = (question: ExerciseQuestion) => Promise.resolve(coreCalls.exercise(question));
     call = (name: 'writePuzzle', [puzzle]: [Puzzle]) => Promise.resolve(coreCalls[name](puzzle));

@@ -1,7 +1,7 @@
 /** A teacher's own questions in the core: the start, scoring, sealed keys and "Ready". */
 import { beforeAll, describe, expect, test } from 'vitest';
-import { askExercise } from '../../../../src/engine/ask-exercise';
-import { isBadInput } from '../../../../src/engine/core';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
+import { isBadInput } from '../../../../src/engine/core/core';
 import { kindOf } from '../../../../src/share/format';
 import { KEYS, RIGHT, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../../../straggler';
 import { randomBelow, seeds } from '../../random';

@@ -1,7 +1,7 @@
 /** An edit changes only what was edited, and the teacher hears of each one that changes the grading. */
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { askExercise } from '../../../../src/engine/ask-exercise';
-import type { AnswerKey, ExerciseQuestion } from '../../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
+import type { AnswerKey, ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
 import { STEPS } from '../../../../src/grading/steps';
 import { isSameJson } from '../../../../src/lessons/answers/same-json';
 import { randomId } from '../../../../src/share/assignment-id';
@@ -30,7 +30,7 @@ import { rememberShared } from '../../../../src/teach/salts/shared-version';
 import { KEYS, SALT, sealed, STRAGGLER } from '../../../straggler';
 import { realCore } from '../../real-core';
 
-vi.mock('../../../../src/engine/core-client', () => ({
+vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
     ask = (question: ExerciseQuestion) => Promise.resolve({ answer: askExercise(question) });

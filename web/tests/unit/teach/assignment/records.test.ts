@@ -1,7 +1,7 @@
 /** Records of students and assignments: what release 1.1 stored, what a submission carries, and the teacher's list. */
 import { expect, test, vi } from 'vitest';
-import { askExercise } from '../../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
 import { readRoster, type Roster } from '../../../../src/grading/class/roster';
 import { rowsOf, sheetOf } from '../../../../src/grading/class/sheet';
 import { BLANK, unjudged, type Result } from '../../../../src/grading/results';

@@ -1,7 +1,7 @@
 /** Answer keys in an assignment that is shared, copied, or given another salt. */
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { askExercise } from '../../../../src/engine/ask-exercise';
-import type { ExerciseQuestion } from '../../../../src/engine/exercise-protocol';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
 import { ownTexts, type Course } from '../../../../src/share/course';
 import { withoutKeys } from '../../../../src/share/course-link';
 import { taskChanges } from '../../../../src/teach/assignment/task-changes';

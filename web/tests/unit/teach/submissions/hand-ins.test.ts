@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest';
-import type { Judgement } from '../../../../src/engine/exercise-protocol';
-import type { ExerciseReply } from '../../../../src/engine/core-client';
+import type { Judgement } from '../../../../src/engine/protocol/exercise-protocol';
+import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { asCsv, unjudged, type Result } from '../../../../src/grading/results';
 import { rowsOf } from '../../../../src/grading/class/sheet';
 import { sortedBy } from '../../../../src/teach/class-table/table';

@@ -1,6 +1,6 @@
 /** Marks for written answers, from the real grader's results to the sheet. */
 import { beforeAll, expect, test, vi } from 'vitest';
-import { askExercise } from '../../../../src/engine/ask-exercise';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import {
   answerId,
   latestMarks,

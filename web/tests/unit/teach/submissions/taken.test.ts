@@ -1,9 +1,9 @@
 /** How the teachers' page handles files dropped on "Hand-ins". */
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion, TimedAction } from '../../../../src/engine/exercise-protocol';
-import type { ExerciseReply } from '../../../../src/engine/core-client';
-import { askExercise } from '../../../../src/engine/ask-exercise';
+import type { ExerciseQuestion, TimedAction } from '../../../../src/engine/protocol/exercise-protocol';
+import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import { courseFileOf } from '../../../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/dropped';
 import * as courseForm from '../../../../src/teach/assignment/course-form';
@@ -16,7 +16,7 @@ import { realCore } from '../../real-core';
 
 const judging = vi.hoisted(() => ({ onJudge: (): void => undefined }));
 
-vi.mock('../../../../src/engine/core-client', () => ({
+vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
     ask(question: ExerciseQuestion): Promise<ExerciseReply<ExerciseQuestion['ask']>> {

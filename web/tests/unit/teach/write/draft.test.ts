@@ -1,12 +1,12 @@
 /** Work on an exercise is not lost. */
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import type { ExerciseQuestion } from '../../../../src/engine/exercise-protocol';
-import { askExercise } from '../../../../src/engine/ask-exercise';
+import type { ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
+import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import type * as drafting from '../../../../src/teach/write/draft';
 import { realCore } from '../../real-core';
 import { stubStorage } from '../../stored';
 
-vi.mock('../../../../src/engine/core-client', () => ({
+vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
     ask = (question: ExerciseQuestion) => Promise.resolve({ answer: askExercise(question) });
