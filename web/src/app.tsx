@@ -6,10 +6,10 @@ import { StageArea } from './app/stage-area';
 import { openDialog, openPlace } from './ui/dialogs';
 import { Loading } from './ui/loading';
 import { onDemand } from './ui/on-demand';
-import { isPlaceLoading } from './state/loading';
-import { onceRunning } from './state/run';
-import { hasRunControls } from './state/run-controls';
-import { applyTheme } from './state/theme';
+import { isPlaceLoading } from './state/run/loading';
+import { onceRunning } from './state/run/run';
+import { hasRunControls } from './state/controls/run-controls';
+import { applyTheme } from './state/browser/theme';
 
 const RunBar = onDemand(() => import('./app/run-bar').then((m) => m.RunBar), onceRunning);
 const Toolbar = onDemand(() => import('./app/toolbar').then((m) => m.Toolbar), onceRunning);

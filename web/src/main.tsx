@@ -10,9 +10,9 @@ import './zoomed.css';
 import './ui/notices.css';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setDebuggerLoader } from './panels/programs';
-import { embedded } from './state/storage';
-import { setActivityLoader } from './state/learning';
-import { importOrNotify } from './state/parts';
+import { embedded } from './state/browser/storage';
+import { setActivityLoader } from './state/learner/learning';
+import { importOrNotify } from './state/browser/parts';
 import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/state/addresses'));

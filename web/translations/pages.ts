@@ -4,7 +4,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
-import { CHINESE, IN_ENGLISH, type Language } from '../src/state/language.ts';
+import { CHINESE, IN_ENGLISH, type Language } from '../src/state/browser/language.ts';
 
 /** The English sources that have a translation of the same name in `zh`, each with its page. Paths are from `web`. */
 export const TRANSLATED = new Map([

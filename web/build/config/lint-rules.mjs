@@ -15,11 +15,20 @@ const TOP = '.';
  * The folders of `src` whose own folders have an order, each with the map that lists it. A folder may import those
  * before it. Only the files in `top` may stand beside the folders.
  */
-export const ORDERED = {
+const ORDERED = {
   engine: {
     map: '../crate/ARCHITECTURE.md',
     folders: ['pkg', 'protocol', 'core', 'words', 'run', 'inquiries', 'playback', 'jobs', TOP],
     top: ['simulator', 'worker', 'engine-worker'],
+  },
+  'sources/logs': {
+    map: '../crate/ARCHITECTURE.md',
+    folders: ['facts', 'dialects', 'cluster', 'advice', 'losses', 'problems', 'answer', TOP],
+    top: ['axis', 'bands', 'playback', 'rebuild'],
+  },
+  state: {
+    map: '../crate/ARCHITECTURE.md',
+    folders: ['browser', 'learner', 'places', 'run', 'inquiries', 'controls'],
   },
   stage: {
     map: 'src/stage/README.md',
@@ -129,7 +138,9 @@ function mistakeWithin(parent, file, path) {
   if (unknown) return `Add ${parent}/${unknown} to build/config/lint-rules.mjs and to ${map}.`;
 
   const isBackward = above(own, folders).includes(imported);
-  return isBackward && `${parent}/${own} must not import ${imported === TOP ? path : `${parent}/${imported}`}.`;
+  return (
+    isBackward && `${parent}/${own} must not import ${imported === TOP ? path : `${parent}/${imported}`}.`
+  );
 }
 
 /** Dependencies point one way. */

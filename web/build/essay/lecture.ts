@@ -22,7 +22,7 @@ import {
 } from '../../src/grading/ready-homework.ts';
 import type { Course } from '../../src/share/course.ts';
 import { tasksOf } from '../../src/teach/ready/homework-tasks.ts';
-import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/essay.ts';
+import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/learner/essay.ts';
 import { answerOf, blockHtml, documentOf, emblem, siteHeader, type Assets } from './html.ts';
 import { blocksOf, readDocument, type Block, type Document, type Section } from './text.ts';
 

@@ -1,8 +1,8 @@
 /** The files of the essay and its companions, by name. */
 import { escaped } from '../manual/markdown.ts';
-import { ESSAY_LINK } from '../../src/state/essay.ts';
-import { THEME_KEY } from '../../src/state/storage.ts';
-import { CHINESE, type Language } from '../../src/state/language.ts';
+import { ESSAY_LINK } from '../../src/state/learner/essay.ts';
+import { THEME_KEY } from '../../src/state/browser/storage.ts';
+import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { linkIn, translationNote } from '../../translations/pages.ts';
 import { runsOfAnswer } from '../site/glossary-runs.ts';
 import { chapterEnd } from './chapter-end.ts';

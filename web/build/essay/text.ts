@@ -14,7 +14,7 @@ import { Marked, type MarkedToken } from 'marked';
 import { escaped } from '../manual/markdown.ts';
 import type { FigureText, Question } from '../../src/essay/words.ts';
 import type { ChapterTask } from '../../src/site/activity.ts';
-import type { Language } from '../../src/state/language.ts';
+import type { Language } from '../../src/state/browser/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, withTermsMarked } from '../../translations/pages.ts';
 

@@ -4,7 +4,7 @@ import type { Action } from '../../src/engine/protocol/protocol';
 import type { Request } from '../../src/engine/protocol/requests';
 import { Simulator } from '../../src/engine/simulator';
 import { loadWasm } from '../../src/engine/core/wasm';
-import { FIRST_SCENARIO, FREE_PLAY } from '../../src/state/scenarios';
+import { FIRST_SCENARIO, FREE_PLAY } from '../../src/state/run/scenarios';
 import { printCounters } from './counters';
 
 // Uses an instrumented core as a first visitor would, and prints the counts. `cargo xtask build` uses them to

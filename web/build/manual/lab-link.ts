@@ -1,5 +1,5 @@
 /** The Go tutorial's link to its example lab. */
-import type { Language } from '../../src/state/language.ts';
+import type { Language } from '../../src/state/browser/language.ts';
 
 export const FLAKY_LAB = 'flaky-lab.zip';
 

@@ -2,7 +2,7 @@
 import { POLICY } from '../config/content-security-policy.ts';
 import { previewTags } from '../site/about.ts';
 import { headerHtml } from '../site/header.ts';
-import { CHINESE, type Language } from '../../src/state/language.ts';
+import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { withNamesUntranslated } from '../../translations/names.ts';
 import { alternateLinks, languageSwitch, linkIn, withLinksIn } from '../../translations/pages.ts';
 import { escaped, htmlName, type Page } from './markdown.ts';

@@ -1,6 +1,6 @@
 /** The script of every page of the manual. The text and its links work without it. */
-import { readStorage, THEME_KEY } from '../../src/state/storage.ts';
-import { redirectToTranslation, startLanguageSwitch } from '../../src/state/language.ts';
+import { readStorage, THEME_KEY } from '../../src/state/browser/storage.ts';
+import { redirectToTranslation, startLanguageSwitch } from '../../src/state/browser/language.ts';
 import { completeCommands } from './commands.ts';
 import { startSearch } from '../../src/site/search-box.ts';
 import '../../src/tokens.css';

@@ -1,7 +1,7 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
-import { CHINESE, type Language } from '../../src/state/language.ts';
+import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../../translations/pages.ts';
 import chineseWords from '../../translations/zh/words.json' with { type: 'json' };

@@ -1,6 +1,6 @@
 /** Joins the content with the path. This runs at build time: `plugin.ts` gives the page only the result. */
 import { addressOf, KIND_NAMES, type Activity, type ActivityKey } from '../../src/site/activity.ts';
-import { CHAPTERS, type ChapterId } from '../../src/state/essay.ts';
+import { CHAPTERS, type ChapterId } from '../../src/state/learner/essay.ts';
 import { readContent, type Content } from './content.ts';
 import { COVERED_BY, PRACTICE, SUGGESTED } from './path.ts';
 

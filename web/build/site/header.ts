@@ -1,6 +1,6 @@
 /** The site's header for the essay and the manual. The playground renders the same in `src/app/header.tsx`. */
 import { SEARCH_HINT, SECTIONS, type Section } from '../../src/site/sections.ts';
-import { CHINESE, type Language } from '../../src/state/language.ts';
+import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 
 const LABELS = {
   en: {

@@ -1,7 +1,7 @@
 /** The learning path: the essay's chapters are its core, and every other activity belongs to one of them. */
 import whatIf from '../../../crate/what-if/src/gallery.json';
 import type { ActivityKey } from '../../src/site/activity.ts';
-import type { ChapterId } from '../../src/state/essay.ts';
+import type { ChapterId } from '../../src/state/learner/essay.ts';
 
 /** What each chapter teaches, in one line of a phone's screen. */
 export const TEACHES: Record<ChapterId, string> = {

@@ -1,5 +1,5 @@
 /** Reads the lines of "The rules of Raft". `plugin.ts` gives the page only the result. */
-import { CHAPTERS, type ChapterId } from '../../src/state/essay.ts';
+import { CHAPTERS, type ChapterId } from '../../src/state/learner/essay.ts';
 import { readSource } from '../essay/text.ts';
 
 export interface RuleLine {

@@ -3,7 +3,7 @@ import { chineseManualEntries, manualEntries } from '../manual/pages.ts';
 import { addressOf, kindNameOf, withPage, type Activity } from '../../src/site/activity.ts';
 import { DESTINATIONS, STAGE_TOOLS, type Destination } from '../../src/site/destinations.ts';
 import type { Entry } from '../../src/site/search.ts';
-import { CHINESE, type Language } from '../../src/state/language.ts';
+import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { ruleSentence } from '../../src/engine/words/rule-sentences.ts';
 import { linkIn } from '../../translations/pages.ts';
 import { ACTIVITIES } from './activities.ts';

@@ -3,7 +3,7 @@ import { lessonOf, type Checks } from '../../src/lessons/lesson/lesson.ts';
 import { addressOf, withPage, type Activity } from '../../src/site/activity.ts';
 import { DESTINATIONS } from '../../src/site/destinations.ts';
 import type { Entry } from '../../src/site/search.ts';
-import type { Language } from '../../src/state/language.ts';
+import type { Language } from '../../src/state/browser/language.ts';
 import { linkIn } from '../../translations/pages.ts';
 import { answerOf, wordsIn } from '../essay/html.ts';
 import { paragraphId } from '../essay/paragraphs.ts';

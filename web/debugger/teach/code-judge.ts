@@ -5,8 +5,8 @@ import type { Result } from '../../src/grading/results';
 import type { FailedRun } from '../grading/failed-run';
 import type { Program } from '../../src/files/program';
 import { Sandbox } from '../runtimes/sandbox/sandbox';
-import { bundledTests, loadTests } from '../../src/state/grader';
-import { bundledScenarios } from '../../src/state/scenarios';
+import { bundledTests, loadTests } from '../../src/state/controls/grader';
+import { bundledScenarios } from '../../src/state/run/scenarios';
 import { judgeCode } from '../grading/judge-code';
 import { CrashRetryQueue } from '../../src/teach/submissions/judges';
 

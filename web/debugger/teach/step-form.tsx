@@ -22,8 +22,8 @@ import {
   readProgramFile,
   type SharedProgram,
 } from '../../src/share/shared-program';
-import { writeStorage, readStorage } from '../../src/state/storage';
-import { notify } from '../../src/state/notices';
+import { writeStorage, readStorage } from '../../src/state/browser/storage';
+import { notify } from '../../src/state/browser/notices';
 import { methodsOf, MAX_SCHEDULES, readStep, STEPS, withBodies, type Step } from '../../src/grading/steps';
 import { addStep } from '../../src/teach/assignment/course-steps';
 

@@ -5,7 +5,7 @@ import { variablesAt } from '../../src/engine/playback/views';
 import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/labels/label-places';
 import { layOutLabels, outlinesOf, trayOutlines } from '../../src/stage/layout/label-layout';
 import { placedLabels, stageLayout } from '../../src/stage/view/stage-view';
-import { changedFrame } from '../../src/state/paced-frame';
+import { changedFrame } from '../../src/state/run/paced-frame';
 import { isStageEmpty } from '../../src/panels/view';
 import { Icon } from '../../src/ui/icons';
 import css from './beside.css?inline';

@@ -3,7 +3,7 @@ import { batch, computed, effect, signal } from '@preact/signals';
 import type { SourceLocation } from '../../src/engine/playback/events';
 import type { Program } from '../../src/files/program';
 import { UNPLAYED, type SharedProgram } from '../../src/share/shared-program';
-import { writeStorage, readStorage } from '../../src/state/storage';
+import { writeStorage, readStorage } from '../../src/state/browser/storage';
 import { download, fileName } from '../../src/ui/download';
 import type { Work } from './storage/work';
 import { add, backUp, edit, load, openWork, refusal, sync, works, worksOnStep } from './storage/works';

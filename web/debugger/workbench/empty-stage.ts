@@ -3,11 +3,21 @@ import { batch, effect, signal, untracked } from '@preact/signals';
 import type { Player } from '../../src/engine/playback/player';
 import { openText } from '../../src/panels/open-text';
 import { isStageEmpty } from '../../src/panels/view';
-import { playerOf } from '../../src/state/playback';
-import { actions, ask, changes, frame, pause, play, playback, playBack, playing } from '../../src/state/run';
-import { runsSeen, scenarioText, settings } from '../../src/state/run';
-import { FREE_PLAY } from '../../src/state/scenarios';
-import { watched } from '../../src/state/selection';
+import { playerOf } from '../../src/state/run/playback';
+import {
+  actions,
+  ask,
+  changes,
+  frame,
+  pause,
+  play,
+  playback,
+  playBack,
+  playing,
+} from '../../src/state/run/run';
+import { runsSeen, scenarioText, settings } from '../../src/state/run/run';
+import { FREE_PLAY } from '../../src/state/run/scenarios';
+import { watched } from '../../src/state/run/selection';
 
 const empty = signal<Player | null>(null);
 

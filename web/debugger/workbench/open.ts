@@ -16,9 +16,9 @@ import {
   type SharedProgram,
 } from '../../src/share/shared-program';
 import { DESTINATIONS } from '../../src/site/destinations';
-import { notify, notifyError } from '../../src/state/notices';
-import { importOrNotify } from '../../src/state/parts';
-import { rememberStep } from '../../src/state/step-titles';
+import { notify, notifyError } from '../../src/state/browser/notices';
+import { importOrNotify } from '../../src/state/browser/parts';
+import { rememberStep } from '../../src/state/learner/step-titles';
 import {
   availableFor,
   bringsGo,

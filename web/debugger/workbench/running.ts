@@ -12,11 +12,11 @@ import { copied, copyByHand } from '../../src/ui/clipboard';
 import { download, fileName } from '../../src/ui/download';
 import { MAX_LINK_LENGTH } from '../../src/share/link';
 import { programFile, programFragment, type SharedProgram } from '../../src/share/shared-program';
-import { goingTo, goTo } from '../../src/state/moment';
-import { notify } from '../../src/state/notices';
-import { showPlayback } from '../../src/state/playback';
-import { actions, ask, changes, frame, pause, playback } from '../../src/state/run';
-import { watched } from '../../src/state/selection';
+import { goingTo, goTo } from '../../src/state/run/moment';
+import { notify } from '../../src/state/browser/notices';
+import { showPlayback } from '../../src/state/run/playback';
+import { actions, ask, changes, frame, pause, playback } from '../../src/state/run/run';
+import { watched } from '../../src/state/run/selection';
 import { change, draft, isSameCode, shown, showLine, tab } from './draft';
 import { emptyStage } from './empty-stage';
 

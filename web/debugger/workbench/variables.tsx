@@ -8,8 +8,8 @@ import { Marked } from '../../src/panels/inspector/playback';
 import { Select } from '../../src/ui/select';
 import { view } from '../../src/panels/view';
 import type { Role } from '../../src/engine/playback/events';
-import { changedFrame } from '../../src/state/paced-frame';
-import { selected } from '../../src/state/selection';
+import { changedFrame } from '../../src/state/run/paced-frame';
+import { selected } from '../../src/state/run/selection';
 import { openAt } from './walk/place';
 import { onStage, pointAt } from './running';
 

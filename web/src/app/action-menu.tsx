@@ -4,8 +4,8 @@ import { useEffect } from 'preact/hooks';
 import { actionText } from '../engine/words/describe-action';
 import type { ActionEffect } from '../engine/protocol/find-protocol';
 import { isSeen, showBottomPanel } from '../panels/view';
-import { effectsIn } from '../state/action-effects';
-import { actions, changes, scenarioText } from '../state/run';
+import { effectsIn } from '../state/inquiries/action-effects';
+import { actions, changes, scenarioText } from '../state/run/run';
 import { ms, plural } from '../ui/format';
 import { Menu } from '../ui/menu';
 

@@ -1,7 +1,7 @@
 /** The line below the stage: a broken invariant, how to cut, the scenario's captions, or else the latest event. */
 import { useEffect } from 'preact/hooks';
-import { hasLeftStory } from '../state/story';
-import { captions, syncTour } from '../state/tour';
+import { hasLeftStory } from '../state/controls/story';
+import { captions, syncTour } from '../state/controls/tour';
 import type { Violation } from '../engine/protocol/protocol';
 import { adopt } from '../adopt';
 import { ms, withoutMicroseconds } from '../ui/format';
@@ -16,11 +16,11 @@ import { repairFocus } from '../stage/view/repair-steps';
 import { stageChoice } from '../stage/labels/layers';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
-import { scrolledTo } from '../state/view-choice';
-import { linkedRun, linkFailure } from '../state/linked-run';
-import { frame, lastMove, notifyAboutMoment, playback } from '../state/run';
-import { embedded } from '../state/storage';
-import { hasRunControls } from '../state/run-controls';
+import { scrolledTo } from '../state/controls/view-choice';
+import { linkedRun, linkFailure } from '../state/run/linked-run';
+import { frame, lastMove, notifyAboutMoment, playback } from '../state/run/run';
+import { embedded } from '../state/browser/storage';
+import { hasRunControls } from '../state/controls/run-controls';
 
 adopt(css);
 

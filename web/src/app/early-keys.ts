@@ -1,5 +1,5 @@
 /** Buffers key presses until the key handlers load, which is after the cluster starts. */
-import { playing } from '../state/run';
+import { playing } from '../state/run/run';
 
 interface Pressed {
   event: KeyboardEvent;

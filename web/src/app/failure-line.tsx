@@ -7,10 +7,10 @@ import type { AdviceView, FailedCallView } from '../engine/pkg/raft_playground';
 import { announce } from '../panels/announcer';
 import { useVisibleLine } from '../stage/guide/caption';
 import { hidesAnswers } from '../stage/guide/narration';
-import { guard } from '../state/limits';
-import { linkFailure, type LinkFailure } from '../state/linked-run';
-import { frame, playing } from '../state/run';
-import { question } from '../state/selection';
+import { guard } from '../state/run/limits';
+import { linkFailure, type LinkFailure } from '../state/run/linked-run';
+import { frame, playing } from '../state/run/run';
+import { question } from '../state/run/selection';
 import css from './failure-line.css?inline';
 import { isTrying, triedAdvice, tryAdvice } from './try-advice';
 

@@ -1,8 +1,8 @@
 /** The site's header. `build/site/header.ts` writes the same for the essay and the manual. */
 import { workbench } from '../panels/view';
 import { SECTIONS, type Section } from '../site/sections';
-import { activityOnStage } from '../state/learning';
-import { onceRunning } from '../state/run';
+import { activityOnStage } from '../state/learner/learning';
+import { onceRunning } from '../state/run/run';
 import { openPlace, PLACES } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
 

@@ -1,11 +1,11 @@
 /** Keyboard shortcuts. Their descriptions are in the help dialog, which loads on demand. */
 import { replicaName } from '../engine/protocol/packed';
-import { hasCutLinks } from '../state/broken';
-import { redo, stepBack, undo, jumpTo } from '../state/moment';
-import { importOrNotify } from '../state/parts';
-import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run';
-import { question, selected } from '../state/selection';
-import { neighbouringSpeed, singleKeys } from '../state/preferences';
+import { hasCutLinks } from '../state/controls/broken';
+import { redo, stepBack, undo, jumpTo } from '../state/run/moment';
+import { importOrNotify } from '../state/browser/parts';
+import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run/run';
+import { question, selected } from '../state/run/selection';
+import { neighbouringSpeed, singleKeys } from '../state/run/preferences';
 import { tool } from '../stage/input/tool';
 import {
   focusRequestField,
@@ -22,9 +22,9 @@ import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
 import type { KeyName } from '../panels/help';
 import { startOver } from '../panels/settings/start-over';
 import { copyLink } from '../panels/share/copy-link';
-import { toNextCaption } from '../state/tour';
+import { toNextCaption } from '../state/controls/tour';
 import { replicaIndex } from '../panels/cluster-status';
-import { replicaOffers, take, type ReplicaOffer } from '../state/offers';
+import { replicaOffers, take, type ReplicaOffer } from '../state/controls/offers';
 import { hideBar } from './near';
 import { inStory } from './opening';
 import { leaveControl } from '../ui/focus';

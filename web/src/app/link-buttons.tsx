@@ -3,11 +3,11 @@ import { computed } from '@preact/signals';
 import { adopt } from '../adopt';
 import { hasTask } from '../panels/view';
 import { hidesAnswers, isReplaying } from '../stage/guide/narration';
-import { endsAtQuestions } from '../state/limits';
-import { isLinkUnchanged, linkedRun, noteArrival } from '../state/linked-run';
-import { goTo } from '../state/moment';
-import { actions, ask, changes, frame, play, playing, transport } from '../state/run';
-import { embedded } from '../state/storage';
+import { endsAtQuestions } from '../state/run/limits';
+import { isLinkUnchanged, linkedRun, noteArrival } from '../state/run/linked-run';
+import { goTo } from '../state/run/moment';
+import { actions, ask, changes, frame, play, playing, transport } from '../state/run/run';
+import { embedded } from '../state/browser/storage';
 import { ActionMenu } from './action-menu';
 import css from './link-buttons.css?inline';
 

@@ -14,13 +14,13 @@ import { centerOf, trayOutlines } from '../stage/layout/label-layout';
 import { sizesOf } from '../stage/layout/trays';
 import { placedLabels, stageLayout, stageMoment } from '../stage/view/stage-view';
 import { openMenu, tool } from '../stage/input/tool';
-import { notices } from '../state/notices';
-import { embedded } from '../state/storage';
-import { messageOffers, replicaOffers } from '../state/offers';
-import { changedFrame } from '../state/paced-frame';
-import { selected, type Pick } from '../state/selection';
+import { notices } from '../state/browser/notices';
+import { embedded } from '../state/browser/storage';
+import { messageOffers, replicaOffers } from '../state/controls/offers';
+import { changedFrame } from '../state/run/paced-frame';
+import { selected, type Pick } from '../state/run/selection';
 import css from './near.css?inline';
-import { can, playback, playing, shownName } from '../state/run';
+import { can, playback, playing, shownName } from '../state/run/run';
 
 adopt(css);
 

@@ -1,11 +1,11 @@
 /** Chooses what a visit opens with: a link's run, the story, or free play. */
 import { signal } from '@preact/signals';
-import { introductionRun } from '../state/view-choice';
-import { embedded, readStorage, PANELS_KEY } from '../state/storage';
-import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../state/loading';
-import { importOrNotify } from '../state/parts';
-import { ask, onceRunning, open, runsSeen, start, transport } from '../state/run';
-import { FIRST_SCENARIO, FREE_PLAY, newRun } from '../state/scenarios';
+import { introductionRun } from '../state/controls/view-choice';
+import { embedded, readStorage, PANELS_KEY } from '../state/browser/storage';
+import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../state/run/loading';
+import { importOrNotify } from '../state/browser/parts';
+import { ask, onceRunning, open, runsSeen, start, transport } from '../state/run/run';
+import { FIRST_SCENARIO, FREE_PLAY, newRun } from '../state/run/scenarios';
 
 /** Nothing is scripted, because the visitor drives the story. */
 const STORY = JSON.stringify(newRun('Your first cluster', [22, 26]));

@@ -1,8 +1,8 @@
 /** Takes the place of a tour once the reader has changed its run. */
 import { useComputed } from '@preact/signals';
 import { Caption } from '../stage/guide/caption';
-import { actions, frame, playing, scenarioText, settings } from '../state/run';
-import { backToStory } from '../state/story';
+import { actions, frame, playing, scenarioText, settings } from '../state/run/run';
+import { backToStory } from '../state/controls/story';
 
 /** Some stories set timeouts of at least this many ms, so that only their script starts elections. */
 const LONG_TIMEOUT = 1000;

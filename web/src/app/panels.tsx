@@ -20,13 +20,13 @@ import {
   presenting,
 } from '../panels/view';
 import { showOnly, stageChoice } from '../stage/labels/layers';
-import { can, narration, onceRunning } from '../state/run';
-import { canEditRegions, regionEditor } from '../state/region-editor';
-import { hasRunControls } from '../state/run-controls';
-import { needsLogs } from '../state/view-choice';
+import { can, narration, onceRunning } from '../state/run/run';
+import { canEditRegions, regionEditor } from '../state/places/region-editor';
+import { hasRunControls } from '../state/controls/run-controls';
+import { needsLogs } from '../state/controls/view-choice';
 import { inStory } from './opening';
 import css from './panels.css?inline';
-import { question } from '../state/selection';
+import { question } from '../state/run/selection';
 
 adopt(css);
 

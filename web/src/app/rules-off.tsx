@@ -1,11 +1,11 @@
 /** A lasting label above the stage for each rule that is off, with its switch. */
 import { adopt } from '../adopt';
 import { original, switchedOff, switchRule } from '../panels/settings/switch-rule';
-import { DEFENCE_NAMES, DEFENCES } from '../state/defences';
-import { embedded } from '../state/storage';
-import { forbids } from '../state/offers';
+import { DEFENCE_NAMES, DEFENCES } from '../state/controls/defences';
+import { embedded } from '../state/browser/storage';
+import { forbids } from '../state/controls/offers';
 import { ruleSentence } from '../engine/words/rule-sentences';
-import { can, hidesRules } from '../state/run';
+import { can, hidesRules } from '../state/run/run';
 import { onDemand } from '../ui/on-demand';
 import css from './rules-off.css?inline';
 

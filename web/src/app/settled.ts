@@ -4,15 +4,15 @@ import { cacheForOffline } from '../panels/offline';
 import { syncAddress } from '../panels/share/address';
 import { isActivityAddress, routeOf } from '../panels/share/routes';
 import { workbench } from '../panels/view';
-import { syncSpeedToStorage } from '../state/preferences';
-import { embedded, writeStorage, readStorageOnReload } from '../state/storage';
-import { activities, openLessonBefore } from '../state/learning';
-import { importOrNotify } from '../state/parts';
-import { logsForTask } from '../state/puzzles';
-import { prefersStill } from '../state/motion';
-import { frame, open, play } from '../state/run';
-import { notices } from '../state/notices';
-import { FIRST_SCENARIO, FREE_PLAY } from '../state/scenarios';
+import { syncSpeedToStorage } from '../state/run/preferences';
+import { embedded, writeStorage, readStorageOnReload } from '../state/browser/storage';
+import { activities, openLessonBefore } from '../state/learner/learning';
+import { importOrNotify } from '../state/browser/parts';
+import { logsForTask } from '../state/places/puzzles';
+import { prefersStill } from '../state/browser/motion';
+import { frame, open, play } from '../state/run/run';
+import { notices } from '../state/browser/notices';
+import { FIRST_SCENARIO, FREE_PLAY } from '../state/run/scenarios';
 
 /** The delay before caching the page for offline use, in real ms. */
 const OFFLINE_DELAY = 2000;

@@ -8,9 +8,9 @@ import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
 import { textOf, withPeriod } from '../stage/steps/sentence';
 import { isSummary, type Step } from '../stage/steps/step';
-import { inquire } from '../state/find';
-import { hasJustArrived, linkFailure } from '../state/linked-run';
-import { lastMove, playing, shownName, wallClock, type Move } from '../state/run';
+import { inquire } from '../state/inquiries/find';
+import { hasJustArrived, linkFailure } from '../state/run/linked-run';
+import { lastMove, playing, shownName, wallClock, type Move } from '../state/run/run';
 import { eventText, ms } from '../ui/format';
 
 /** A step seldom has more. The event list has them all. */

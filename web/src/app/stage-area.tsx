@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { Notices } from '../ui/notices';
 import { onDemand } from '../ui/on-demand';
 import { Stage } from '../stage/view/stage';
-import { onceRunning } from '../state/run';
-import { hasRunControls } from '../state/run-controls';
+import { onceRunning } from '../state/run/run';
+import { hasRunControls } from '../state/controls/run-controls';
 import { inStory } from './opening';
 
 const Overlays = onDemand(() => import('../stage/view/overlays').then((m) => m.Overlays), onceRunning);

@@ -1,17 +1,17 @@
 /** The top of the stage: requests, load, network and faults on the left, the state of the cluster on the right. */
 import { computed, useComputed } from '@preact/signals';
 import { useLayoutEffect } from 'preact/hooks';
-import { hasCutLinks } from '../state/broken';
+import { hasCutLinks } from '../state/controls/broken';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Loading } from '../ui/loading';
 import { Menu, type MenuFormProps } from '../ui/menu';
 import { onDemand } from '../ui/on-demand';
 import { lossPercent, plural } from '../ui/format';
-import { importOrNotify } from '../state/parts';
-import { editRegions } from '../state/region-editor';
-import { hasRunControls } from '../state/run-controls';
-import { embedded } from '../state/storage';
+import { importOrNotify } from '../state/browser/parts';
+import { editRegions } from '../state/places/region-editor';
+import { hasRunControls } from '../state/controls/run-controls';
+import { embedded } from '../state/browser/storage';
 import {
   focusRequestField,
   hasToolbarField,
@@ -25,12 +25,12 @@ import {
 } from '../panels/view';
 import { shortened } from '../stage/draw/text';
 import { tool } from '../stage/input/tool';
-import { changedFrame, clients } from '../state/paced-frame';
+import { changedFrame, clients } from '../state/run/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../stage/guide/narration';
-import { captions } from '../state/tour';
-import { act, can, playback, settings, notifyAboutMoment } from '../state/run';
-import { question } from '../state/selection';
-import { forbids } from '../state/offers';
+import { captions } from '../state/controls/tour';
+import { act, can, playback, settings, notifyAboutMoment } from '../state/run/run';
+import { question } from '../state/run/selection';
+import { forbids } from '../state/controls/offers';
 import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
 import { Orders } from '../panels/orders';
 import { CommandField } from '../panels/command/field';

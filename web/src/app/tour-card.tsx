@@ -6,9 +6,9 @@ import { title } from '../panels/open-text';
 import { hasTourCard } from '../panels/view';
 import { findActivity } from '../site/catalog';
 import { ActivityFrame } from '../site/frame';
-import { narration } from '../state/run';
-import { hasLeftStory } from '../state/story';
-import { isPastCaption, isWalking, watchCaptionAgain } from '../state/tour';
+import { narration } from '../state/run/run';
+import { hasLeftStory } from '../state/controls/story';
+import { isPastCaption, isWalking, watchCaptionAgain } from '../state/controls/tour';
 import { isFocusFree } from '../ui/focus';
 import css from './tour-card.css?inline';
 import {

@@ -1,6 +1,6 @@
 /** What the stage shows in a bundled tour. */
 import type { StageChoice } from '../stage/labels/layers';
-import { scenarios } from '../state/scenario-list';
+import { scenarios } from '../state/run/scenario-list';
 
 /** The paper's Figure 7 is about the logs alone, and gives its leader no letter. */
 const FIGURE_7: StageChoice = {

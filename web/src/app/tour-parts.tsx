@@ -7,10 +7,10 @@ import { title } from '../panels/open-text';
 import { hasTask, presenting, room, settingsOpen, shown, workbench } from '../panels/view';
 import { useVisibleLine, Words } from '../stage/guide/caption';
 import { CAPTION, isGuiding, line } from '../stage/guide/narration';
-import { embedded } from '../state/storage';
-import { runsSeen, scenarioText } from '../state/run';
-import { isBundledText, scenarios } from '../state/scenario-list';
-import { FIRST_SCENARIO } from '../state/scenarios';
+import { embedded } from '../state/browser/storage';
+import { runsSeen, scenarioText } from '../state/run/run';
+import { isBundledText, scenarios } from '../state/run/scenario-list';
+import { FIRST_SCENARIO } from '../state/run/scenarios';
 import {
   captions,
   goesOn,
@@ -20,8 +20,8 @@ import {
   latest,
   toNextCaption,
   toPreviousCaption,
-} from '../state/tour';
-import { storyOf } from '../state/variations';
+} from '../state/controls/tour';
+import { storyOf } from '../state/run/variations';
 import { plural } from '../ui/format';
 
 /** The story of the scenario with this text, once it is known whether there is one. */

@@ -7,10 +7,10 @@ import { storyOf } from '../panels/gallery/real-bugs';
 import { title } from '../panels/open-text';
 import { presenting } from '../panels/view';
 import { showOnly } from '../stage/labels/layers';
-import { importOrNotify } from '../state/parts';
-import { scenarioText } from '../state/run';
-import { hasLeftStory } from '../state/story';
-import { captions, ending, latest } from '../state/tour';
+import { importOrNotify } from '../state/browser/parts';
+import { scenarioText } from '../state/run/run';
+import { hasLeftStory } from '../state/controls/story';
+import { captions, ending, latest } from '../state/controls/tour';
 import { ManualLink } from '../ui/manual-link';
 import { onDemand } from '../ui/on-demand';
 import {

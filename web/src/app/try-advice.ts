@@ -2,9 +2,9 @@
 import { effect, signal } from '@preact/signals';
 import type { AdviceView } from '../engine/pkg/raft_playground';
 import type { Action } from '../engine/protocol/protocol';
-import { goTo } from '../state/moment';
-import { act, changes, frame, pause, play, playing, runsSeen, transport } from '../state/run';
-import { SETTLED_SPEED } from '../state/transport';
+import { goTo } from '../state/run/moment';
+import { act, changes, frame, pause, play, playing, runsSeen, transport } from '../state/run/run';
+import { SETTLED_SPEED } from '../state/run/transport';
 
 /** The longest that the reader waits for the answer, in µs of real time. A client's next retry may be far away. */
 const PLAYING_TIME = 4_000_000;

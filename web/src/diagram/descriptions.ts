@@ -1,5 +1,13 @@
 /** Text descriptions of arrows, spans and histogram cells. */
-import { ARROW, OPERATION, SHADE, SPAN, STATE, WAIT, type Stretch } from '../engine/protocol/diagram-protocol';
+import {
+  ARROW,
+  OPERATION,
+  SHADE,
+  SPAN,
+  STATE,
+  WAIT,
+  type Stretch,
+} from '../engine/protocol/diagram-protocol';
 import { addressName } from '../engine/protocol/packed';
 import { FLIGHT, isClients, KIND } from '../engine/protocol/protocol';
 import { FAMILIES, MESSAGE_KINDS } from '../stage/scene/message-kinds';
@@ -8,7 +16,7 @@ import { count, duration, ms, plural, withFreezes } from '../ui/format';
 import type { CellAt } from './lines';
 import { OUTCOME } from '../engine/protocol/outcomes';
 import { fieldsOf } from '../engine/playback/messages';
-import { playback, shownName, wallClock } from '../state/run';
+import { playback, shownName, wallClock } from '../state/run/run';
 
 export interface Description {
   title: string;

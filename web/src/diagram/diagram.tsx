@@ -1,8 +1,8 @@
 /** The space–time diagram: a line for each replica and client, and each message as an arrow from one to another. */
 import { flightOf } from '../engine/protocol/packed';
-import { stretch } from '../state/diagram';
-import { goingTo } from '../state/moment';
-import { frame } from '../state/run';
+import { stretch } from '../state/inquiries/diagram';
+import { goingTo } from '../state/run/moment';
+import { frame } from '../state/run/run';
 import { adopt } from '../adopt';
 import { ChartControls } from '../panels/chart-controls';
 import { ms } from '../ui/format';

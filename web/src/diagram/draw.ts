@@ -10,7 +10,7 @@ import { arrowsSeen, cellCount, countsAt, lineOf, type Line, type Viewport } fro
 import type { Pen } from './pen';
 import { drawSign } from './signs';
 import { OUTCOME } from '../engine/protocol/outcomes';
-import { wallClock } from '../state/run';
+import { wallClock } from '../state/run/run';
 
 export interface Marks {
   /** The row of the hovered replica or client. */

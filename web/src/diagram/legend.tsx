@@ -5,7 +5,7 @@ import { grouped, termFill, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
 import { INKS, lookOf, type Look, type Sign } from '../stage/scene/message-kinds';
 import { layerShapes, layersOf } from '../stage/messages/signs';
-import { stretch } from '../state/diagram';
+import { stretch } from '../state/inquiries/diagram';
 import { scaleOf, SQUARE } from './signs';
 
 /** A legend entry. */

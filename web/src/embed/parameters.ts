@@ -1,5 +1,5 @@
 /** Parses an embed's URL: `?embed=stage,logs&theme=dark`. Documented in `web/docs/embed.md`. */
-import type { Theme } from '../state/theme';
+import type { Theme } from '../state/browser/theme';
 
 export const PANELS = [
   'stage',

@@ -1,6 +1,6 @@
 /** The levels, the closing puzzles, and the cases of "You are the replica". Their code loads when one comes into view. */
-import { chapterNumber } from '../state/essay';
-import { CHINESE } from '../state/language';
+import { chapterNumber } from '../state/learner/essay';
+import { CHINESE } from '../state/browser/language';
 import type { EssayChallenge } from '../what-if/mount-challenge';
 import { loadFailure } from './words';
 

@@ -1,7 +1,7 @@
 /** At a chapter's end: what it still lacks, with a link to each thing. */
 import { anchorOf, type Requirement } from '../lessons/path/chapter-progress';
 import { wasAssisted } from '../site/position';
-import { wasMissed } from '../state/essay';
+import { wasMissed } from '../state/learner/essay';
 import { filled, WORDS } from './words';
 
 /** Empty if the learner has not tried it yet. */

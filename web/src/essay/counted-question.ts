@@ -1,6 +1,6 @@
 /** A question that counts for its chapter. It takes one answer, and then offers to ask again until it is earned. */
 import { effect } from '@preact/signals';
-import { choicesToShow } from '../state/essay';
+import { choicesToShow } from '../state/learner/essay';
 import { isAnswerShown, showAnswer } from './mount';
 import { WORDS } from './words';
 

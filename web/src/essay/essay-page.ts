@@ -1,5 +1,5 @@
 /** The essay's page: figures, questions, and the reader's progress. */
-import { isOpenedAnew } from '../state/storage';
+import { isOpenedAnew } from '../state/browser/storage';
 import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure } from './mount';

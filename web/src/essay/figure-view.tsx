@@ -14,7 +14,7 @@ import type { Player } from './player';
 import { playgroundLink } from './playground-link';
 import { PredictionCard } from './prediction';
 import { filled, loadFailure, WORDS } from './words';
-import { prefersStill } from '../state/motion';
+import { prefersStill } from '../state/browser/motion';
 
 /** After a longer wait between two frames, in seconds, the run does not jump ahead. */
 const LONGEST_FRAME = 0.1;

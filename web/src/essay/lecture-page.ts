@@ -3,7 +3,7 @@ import { loadEngine } from './engine';
 import { prepare } from './figure-view';
 import { isAnswerShown, mountFigure, mountQuestion, showAnswer } from './mount';
 import type { Player } from './player';
-import { readStorage, SHORTCUTS_OFF_KEY } from '../state/storage';
+import { readStorage, SHORTCUTS_OFF_KEY } from '../state/browser/storage';
 
 /** Each method returns false if the slide has nothing more to show, or to take back. */
 interface Clicks {

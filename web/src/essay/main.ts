@@ -1,6 +1,6 @@
 /** The script of the essay, the glossary, the lecture and its notes. Their text shows without it. */
 import { startSearch } from '../site/search-box';
-import { redirectToTranslation, startLanguageSwitch } from '../state/language';
+import { redirectToTranslation, startLanguageSwitch } from '../state/browser/language';
 import { keepFocus } from '../ui/focus';
 import { watchForTranslation } from '../ui/translation/watch';
 import { startEssay } from './essay-page';

@@ -3,7 +3,7 @@ import { termFill, type Ink, type Shape } from '../stage/draw/shapes';
 import { Shapes } from '../stage/draw/svg';
 import { FIGURE_THEME } from '../stage/figure/view';
 import { cornerOf, stubShapes, textIn } from '../stage/scene/tile';
-import { choicesToShow } from '../state/essay';
+import { choicesToShow } from '../state/learner/essay';
 import { comparedAt, signBetween, type Compared } from './picture/compared';
 import type { Player } from './player';
 import { WORDS } from './words';

@@ -4,7 +4,7 @@ import { render } from 'preact';
 import { hasMark, storeMark, unmetIn, type ChapterTasks } from '../lessons/path/chapter-progress';
 import type { ChapterTask } from '../site/activity';
 import { lastActivity, setLastActivity } from '../site/position';
-import { CHAPTERS, markChapterRead, recordAnswer } from '../state/essay';
+import { CHAPTERS, markChapterRead, recordAnswer } from '../state/learner/essay';
 import { ChapterStatus, lackOf } from './chapter-status';
 import { mountCountedQuestion } from './counted-question';
 import type { Player } from './player';

@@ -1,8 +1,8 @@
 /** The form that chooses a film's time range and speed. */
 import { useState } from 'preact/hooks';
 import { Select } from '../ui/select';
-import { frame, settings, speed } from '../state/run';
-import { SPEEDS, speedName } from '../state/transport';
+import { frame, settings, speed } from '../state/run/run';
+import { SPEEDS, speedName } from '../state/run/transport';
 import { useId } from '../ui/use-id';
 import { filmType, saveFilm } from './recording';
 import { lengthOf, seconds, spanOf, type Span } from './span';

@@ -1,8 +1,8 @@
 /** Exports the run as text for other programs. */
 import type { JournalFormat } from '../engine/protocol/find-protocol';
 import { download } from '../ui/download';
-import { inquire } from '../state/find';
-import { pause } from '../state/run';
+import { inquire } from '../state/inquiries/find';
+import { pause } from '../state/run/run';
 import { fileOf } from './picture';
 import { ExportError, type Pace } from './work';
 

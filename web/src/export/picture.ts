@@ -4,7 +4,7 @@ import { TYPEFACE } from '../stage/painter/add-typeface';
 import { StageDrawing, type StageFile } from '../stage/export/stage-file';
 import { typefaceFile } from '../stage/view/stage-view';
 import type { Frame } from '../engine/protocol/protocol';
-import { frame, settings } from '../state/run';
+import { frame, settings } from '../state/run/run';
 import { download, renderPng, fileName } from '../ui/download';
 import { ms } from '../ui/format';
 import { title } from '../panels/open-text';

@@ -1,6 +1,6 @@
 /** Records a time range of the run as a film: draws the stage frame by frame, and the browser encodes it. */
-import { ask, frame, pause } from '../state/run';
-import { goTo } from '../state/moment';
+import { ask, frame, pause } from '../state/run/run';
+import { goTo } from '../state/run/moment';
 import { DropMarks } from '../stage/painter/drop-marks';
 import { StageDrawing } from '../stage/export/stage-file';
 import { download, imageOf } from '../ui/download';

@@ -2,9 +2,9 @@
  * Adds a replica or a client in mid-run, by replaying the run as if it had been waiting all along. Until then, it takes
  * no room on the stage.
  */
-import { inquire } from '../state/find';
-import { goTo } from '../state/moment';
-import { isCut, linkNames } from '../state/offers';
+import { inquire } from '../state/inquiries/find';
+import { goTo } from '../state/run/moment';
+import { isCut, linkNames } from '../state/controls/offers';
 import {
   act,
   changes,
@@ -16,7 +16,7 @@ import {
   playing,
   scenarioText,
   settings,
-} from '../state/run';
+} from '../state/run/run';
 import { withClient, withSpare } from './settings/rewrite-scenario';
 
 /**

@@ -7,10 +7,10 @@ import { effect, signal, untracked } from '@preact/signals';
 import { useState } from 'preact/hooks';
 import type { AnswerView, EventKind, Frame } from '../engine/protocol/protocol';
 import { duration, eventText, withoutMicroseconds } from '../ui/format';
-import { inquire } from '../state/find';
-import { hasJustArrived } from '../state/linked-run';
-import { slowFrame } from '../state/paced-frame';
-import { actions, frame, lastMove, playback, playing, runsSeen } from '../state/run';
+import { inquire } from '../state/inquiries/find';
+import { hasJustArrived } from '../state/run/linked-run';
+import { slowFrame } from '../state/run/paced-frame';
+import { actions, frame, lastMove, playback, playing, runsSeen } from '../state/run/run';
 
 /** A violation is left to its banner, or to the workbench. */
 const SPOKEN: ReadonlySet<EventKind> = new Set(['election', 'fault', 'setting', 'network']);

@@ -6,8 +6,8 @@ import css from './answers.css?inline';
 import { AskWhy } from './inspector/parts';
 import { duration } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
-import { changedFrame } from '../state/paced-frame';
-import { shownName } from '../state/run';
+import { changedFrame } from '../state/run/paced-frame';
+import { shownName } from '../state/run/run';
 
 adopt(css);
 

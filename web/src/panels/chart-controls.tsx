@@ -1,7 +1,7 @@
 /** The buttons of a chart below the stage: zoom, fit, save and close. */
 import type { ComponentChildren } from 'preact';
-import { notify } from '../state/notices';
-import { settings } from '../state/run';
+import { notify } from '../state/browser/notices';
+import { settings } from '../state/run/run';
 import { adopt } from '../adopt';
 import css from './chart-controls.css?inline';
 import { download, renderPng, fileName, type Document } from '../ui/download';

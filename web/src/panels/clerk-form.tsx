@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { clientNames } from '../engine/protocol/packed';
 import type { Action } from '../engine/protocol/protocol';
-import { clients as clientCount } from '../state/paced-frame';
-import { act, frame } from '../state/run';
+import { clients as clientCount } from '../state/run/paced-frame';
+import { act, frame } from '../state/run/run';
 import { Segments } from '../ui/fields';
 import { Select } from '../ui/select';
 import { announceAnswer } from './announcer';

@@ -1,8 +1,8 @@
 /** The client panel: sends requests and shows the answers. */
 import { adopt } from '../adopt';
-import { can, playback } from '../state/run';
-import { hasRunControls } from '../state/run-controls';
-import { embedded } from '../state/storage';
+import { can, playback } from '../state/run/run';
+import { hasRunControls } from '../state/controls/run-controls';
+import { embedded } from '../state/browser/storage';
 import { openDialog } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
 import { LatestAnswers } from './answers';

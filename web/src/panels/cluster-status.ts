@@ -1,8 +1,8 @@
 /** The cluster's status: its leader, and whether a majority is up. */
 import { membershipOf, replicaCount, rowOf, rowsOf, upRowsOf } from '../engine/protocol/packed';
 import { MEMBERSHIP, type Frame } from '../engine/protocol/protocol';
-import { majority } from '../state/roles';
-import { rulesOff } from '../state/rules-off';
+import { majority } from '../state/controls/roles';
+import { rulesOff } from '../state/controls/rules-off';
 
 /** The index of "S3" in the packed records, or −1 if there is no such replica. */
 export function replicaIndex(frame: Frame | null, name: string): number {

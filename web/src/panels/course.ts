@@ -5,14 +5,14 @@ import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
 import { readCourseFile, readCourseLink, withoutEarlierTasks, withoutKeys } from '../share/course-link';
 import { readProgramFile } from '../share/shared-program';
 import { assignmentKey, course, COURSE_KEY, storedAssignments, storedCourse } from '../site/assignment';
-import { activities } from '../state/learning';
-import { notify, notifyError, ScopedNotices } from '../state/notices';
-import { objectIn, readWork, writeWork } from '../state/saved-work';
-import { allStudents, listedKey } from '../state/student';
-import { rememberStep } from '../state/step-titles';
+import { activities } from '../state/learner/learning';
+import { notify, notifyError, ScopedNotices } from '../state/browser/notices';
+import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
+import { allStudents, listedKey } from '../state/learner/student';
+import { rememberStep } from '../state/learner/step-titles';
 import { openDialog } from '../ui/dialogs';
 import { identityOf, isDerived } from '../share/assignment-id';
-import { embedded, writeStorage } from '../state/storage';
+import { embedded, writeStorage } from '../state/browser/storage';
 
 export { course };
 

@@ -1,13 +1,13 @@
 /** The dialog that cuts every link between two groups of replicas. */
 import { useSignal } from '@preact/signals';
 import { replicaNames } from '../engine/protocol/packed';
-import { majority } from '../state/roles';
-import { act } from '../state/run';
+import { majority } from '../state/controls/roles';
+import { act } from '../state/run/run';
 import { crossing, type Direction } from './crossing';
 import { close, Dialog } from '../ui/dialog';
 import { Segments } from '../ui/fields';
 import { EachReplica } from './each-replica';
-import { replicas } from '../state/paced-frame';
+import { replicas } from '../state/run/paced-frame';
 
 type Side = 'A' | 'B' | 'out';
 

@@ -1,7 +1,7 @@
 /** A column with one choice per replica. */
 import { isDown, leaderRow, replicaNames } from '../engine/protocol/packed';
-import { changedFrame, replicas } from '../state/paced-frame';
-import { shownName } from '../state/run';
+import { changedFrame, replicas } from '../state/run/paced-frame';
+import { shownName } from '../state/run/run';
 import { Segments } from '../ui/fields';
 
 interface Props<T extends string> {

@@ -2,7 +2,7 @@ import { Component } from 'preact';
 import type { EventKind } from '../engine/protocol/protocol';
 import { eventText, ms } from '../ui/format';
 import { ruleSentence } from '../engine/words/rule-sentences';
-import { wallClock } from '../state/run';
+import { wallClock } from '../state/run/run';
 import type { JoinedEvent } from './event-window';
 
 export const KIND_NAMES: Record<EventKind, string> = {

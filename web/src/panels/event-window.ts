@@ -1,9 +1,9 @@
 /** The events in the list: the newest ones, or older ones that the user scrolled back to. */
 import { computed, effect, signal } from '@preact/signals';
 import type { EventKind, EventView } from '../engine/protocol/protocol';
-import { changedFrame } from '../state/paced-frame';
-import { runsSeen } from '../state/run';
-import { eventFilter, type EventFilter } from '../state/selection';
+import { changedFrame } from '../state/run/paced-frame';
+import { runsSeen } from '../state/run/run';
+import { eventFilter, type EventFilter } from '../state/run/selection';
 
 /** Events fetched per request. */
 const WINDOW = 40;

@@ -7,10 +7,10 @@ import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/
 import { isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isTestFile } from '../files/test-file';
-import { dismiss, dismissBad, notices, notify } from '../state/notices';
-import { storeTest, nameOfPasted } from '../state/own-tests';
-import { importOrNotify } from '../state/parts';
-import { filesForTeach } from '../state/teach-part';
+import { dismiss, dismissBad, notices, notify } from '../state/browser/notices';
+import { storeTest, nameOfPasted } from '../state/learner/own-tests';
+import { importOrNotify } from '../state/browser/parts';
+import { filesForTeach } from '../state/places/teach-part';
 import { openDialog } from '../ui/dialogs';
 import { openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';

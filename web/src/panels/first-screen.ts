@@ -1,6 +1,6 @@
 import { computed } from '@preact/signals';
-import { playing } from '../state/run';
-import { hasRunControls } from '../state/run-controls';
+import { playing } from '../state/run/run';
+import { hasRunControls } from '../state/controls/run-controls';
 import { hasReaderActed } from './share/opening-run';
 import { timeTools } from './view';
 

@@ -1,5 +1,5 @@
 /** The list of keyboard shortcuts. The caller passes the bound keys, so it shows only those that work. */
-import { setSingleKeys, singleKeys } from '../state/preferences';
+import { setSingleKeys, singleKeys } from '../state/run/preferences';
 import { Dialog } from '../ui/dialog';
 import { Switch } from '../ui/fields';
 

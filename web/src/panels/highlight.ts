@@ -3,9 +3,9 @@ import { effect } from '@preact/signals';
 import type { Stretch } from '../engine/protocol/diagram-protocol';
 import { clientName, flightOf, replicaName } from '../engine/protocol/packed';
 import { CLIENT_BASE, FLIGHT, type EventView, type Frame } from '../engine/protocol/protocol';
-import { stretch } from '../state/diagram';
-import { frame } from '../state/run';
-import { hovered, type Hover } from '../state/selection';
+import { stretch } from '../state/inquiries/diagram';
+import { frame } from '../state/run/run';
+import { hovered, type Hover } from '../state/run/selection';
 import { held } from './event-window';
 
 const LOOK = '{ background: var(--accent-soft); }';

@@ -2,15 +2,15 @@
 import { useSignal } from '@preact/signals';
 import { membershipOf, replicaName, replicaNames } from '../engine/protocol/packed';
 import { isTestFile } from '../files/test-file';
-import { majority, memberOf, type Member } from '../state/roles';
-import { rulesOff } from '../state/rules-off';
-import { act, frame, hidesRules, playback, scenarioText, settings } from '../state/run';
+import { majority, memberOf, type Member } from '../state/controls/roles';
+import { rulesOff } from '../state/controls/rules-off';
+import { act, frame, hidesRules, playback, scenarioText, settings } from '../state/run/run';
 import { close, Dialog } from '../ui/dialog';
 import { addSpare } from './add-member';
 import { hasTask } from './view';
 import { EachReplica } from './each-replica';
 import { Select } from '../ui/select';
-import { replicas } from '../state/paced-frame';
+import { replicas } from '../state/run/paced-frame';
 
 type Part = 'voter' | 'learner' | 'none';
 

@@ -1,5 +1,5 @@
 /** Offline support: caches the page's files on the first visit. A new version is offered, and never reloads the page. */
-import { notify } from '../state/notices';
+import { notify } from '../state/browser/notices';
 
 /** Next to the page, so that its scope covers all the page's files. */
 const WORKER = 'service-worker.js';

@@ -1,9 +1,9 @@
 /** The menu for a program whose leader takes orders: a transfer of leadership, and a change of members. */
 import { useComputed } from '@preact/signals';
 import { isLeader, membershipOf, replicaNames, rowsOf } from '../engine/protocol/packed';
-import { changedFrame } from '../state/paced-frame';
-import { memberOf } from '../state/roles';
-import { act, shownName } from '../state/run';
+import { changedFrame } from '../state/run/paced-frame';
+import { memberOf } from '../state/controls/roles';
+import { act, shownName } from '../state/run/run';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Menu } from '../ui/menu';

@@ -1,5 +1,5 @@
 /** Opens a student's own submission. That code is a layer above the panels, so `main.tsx` says how to load it. */
-import { importOrNotify } from '../state/parts';
+import { importOrNotify } from '../state/browser/parts';
 
 export interface SubmittedFile {
   text: string;

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks';
 import type { BadInput } from '../engine/protocol/protocol';
-import { dismissBad } from '../state/notices';
+import { dismissBad } from '../state/browser/notices';
 import { close, Dialog } from '../ui/dialog';
 import { isFromElsewhere, openOwn, openPasted } from './files';
 

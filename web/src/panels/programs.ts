@@ -6,8 +6,8 @@ import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
 import type { Language, Program } from '../files/program';
 import type { CourseStep } from '../share/course';
-import { importOrNotify } from '../state/parts';
-import type { Owner } from '../state/student';
+import { importOrNotify } from '../state/browser/parts';
+import type { Owner } from '../state/learner/student';
 
 interface Programs {
   openSources(files: readonly File[], environments: readonly string[]): Promise<void>;

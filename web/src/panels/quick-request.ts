@@ -1,8 +1,8 @@
 /** The put and the get that the stage's buttons send with one click. */
 import { computed, signal } from '@preact/signals';
 import type { Action } from '../engine/protocol/protocol';
-import { notify, ScopedNotices } from '../state/notices';
-import { act, actions, frame, playing, runsSeen, scenarioText, settings } from '../state/run';
+import { notify, ScopedNotices } from '../state/browser/notices';
+import { act, actions, frame, playing, runsSeen, scenarioText, settings } from '../state/run/run';
 import { announceAnswer } from './announcer';
 
 export type Request = Extract<Action, { do: 'request' }>;

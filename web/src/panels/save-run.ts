@@ -1,7 +1,7 @@
 /** Saves the run as a file: its scenario, seed and actions. */
-import { notify } from '../state/notices';
-import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/export-run';
-import { scenarioView } from '../state/view-choice';
+import { notify } from '../state/browser/notices';
+import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/run/export-run';
+import { scenarioView } from '../state/controls/view-choice';
 import { download, fileName } from '../ui/download';
 import { title } from './open-text';
 

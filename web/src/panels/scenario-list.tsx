@@ -1,9 +1,9 @@
 /** The course tests in the gallery, and the ways to open a file. */
 import { computed, signal } from '@preact/signals';
-import type { Bundled } from '../state/scenario-list';
-import { ownTests } from '../state/own-tests';
-import { importOrNotify } from '../state/parts';
-import { bundledScenarios } from '../state/scenarios';
+import type { Bundled } from '../state/run/scenario-list';
+import { ownTests } from '../state/learner/own-tests';
+import { importOrNotify } from '../state/browser/parts';
+import { bundledScenarios } from '../state/run/scenarios';
 import { openDialog } from '../ui/dialogs';
 import { title as current, openText } from './open-text';
 

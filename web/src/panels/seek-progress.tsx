@@ -1,7 +1,7 @@
 /** Shows how far the replay has come on its way to a far moment. */
 import { adopt } from '../adopt';
-import { goingTo, stopSeeking } from '../state/moment';
-import { undrawnFrame } from '../state/run';
+import { goingTo, stopSeeking } from '../state/run/moment';
+import { undrawnFrame } from '../state/run/run';
 import { ms } from '../ui/format';
 import css from './seek-progress.css?inline';
 

@@ -1,7 +1,7 @@
 /** Warns about settings whose timing cannot work. The core finds them (`crate/src/explain/timing.rs`). */
 import { adopt } from '../adopt';
-import { settings } from '../state/run';
-import { useInquiry } from '../state/use-inquiry';
+import { settings } from '../state/run/run';
+import { useInquiry } from '../state/inquiries/use-inquiry';
 import { Icon } from '../ui/icons';
 import css from './timing-warning.css?inline';
 

@@ -1,15 +1,15 @@
 /** The bottom bar: play, pause, step, clock, speed and time line. */
 import { useComputed, type ReadonlySignal } from '@preact/signals';
-import { frame, playback, playing, speed, step, still, toggle, transport, wallClock } from '../state/run';
-import { notify } from '../state/notices';
-import { SPEEDS, speedName } from '../state/transport';
+import { frame, playback, playing, speed, step, still, toggle, transport, wallClock } from '../state/run/run';
+import { notify } from '../state/browser/notices';
+import { SPEEDS, speedName } from '../state/run/transport';
 import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { PlaybackButtons } from '../ui/playback-buttons';
 import buttonsCss from '../ui/playback-buttons.css?inline';
-import { changedFrame, slowFrame } from '../state/paced-frame';
-import { embedded } from '../state/storage';
-import { stepBack } from '../state/moment';
+import { changedFrame, slowFrame } from '../state/run/paced-frame';
+import { embedded } from '../state/browser/storage';
+import { stepBack } from '../state/run/moment';
 import { Select } from '../ui/select';
 import { canShowChart, ChartButton, FoldedChart } from './timeline/chart/fold';
 import { TimeLine, TimeTools } from './timeline/line';

@@ -3,7 +3,7 @@ import { isZipName } from '../files/decoded';
 import { BadZip, Budget, entriesOf, unpack } from '../files/zip';
 import { isLauncher } from '../share/other-language';
 import { isOfTool } from '../share/program-files';
-import { dismiss, notify } from '../state/notices';
+import { dismiss, notify } from '../state/browser/notices';
 import { isRecordFile } from '../share/hand-in-files';
 
 /** Replaces each zip with its files, named by their paths. Appends errors to `wrong`. */

@@ -2,10 +2,10 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
 import type { Origin } from '../engine/playback/origins';
-import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/storage';
-import { regionEditor } from '../state/region-editor';
-import { question, selected } from '../state/selection';
-import { showsMarkers } from '../state/view-choice';
+import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/browser/storage';
+import { regionEditor } from '../state/places/region-editor';
+import { question, selected } from '../state/run/selection';
+import { showsMarkers } from '../state/controls/view-choice';
 
 export type SidePanel = 'inspector' | 'events' | 'client';
 

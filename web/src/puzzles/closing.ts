@@ -1,6 +1,6 @@
 /** The log puzzles that close three chapters, and how far the learner is with each. */
 import type { Refusable } from '../engine/core/core';
-import { objectIn, readWork, writeWork } from '../state/saved-work';
+import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
 import type { GeneratedPuzzle, PuzzleAnswer, PuzzleSpec } from './types';
 
 interface PuzzleKind {

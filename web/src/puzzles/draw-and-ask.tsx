@@ -1,6 +1,6 @@
 /** "Draw and ask": the editor of logs beside the answers about them. */
 import { useEffect, useRef } from 'preact/hooks';
-import { notifyError } from '../state/notices';
+import { notifyError } from '../state/browser/notices';
 import { Icon } from '../ui/icons';
 import { Menu } from '../ui/menu';
 import { useId } from '../ui/use-id';

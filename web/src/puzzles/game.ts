@@ -1,6 +1,6 @@
 /** A game of "Repair these logs". The page keeps the moves, and the core judges them. */
 import { signal } from '@preact/signals';
-import { notify, notifyError } from '../state/notices';
+import { notify, notifyError } from '../state/browser/notices';
 import { highestTerm } from '../share/puzzle-words';
 import { playMoves, Searcher } from './solver';
 import type { Puzzle, PuzzleGame, PuzzleLimits, PuzzleMove } from './types';

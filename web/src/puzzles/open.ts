@@ -1,5 +1,5 @@
 /** Opens the log puzzles from the stage, without loading them beforehand. */
-import { puzzleRequest } from '../state/puzzles';
+import { puzzleRequest } from '../state/places/puzzles';
 import { openDialog } from '../ui/dialogs';
 
 export function openStageLogs(): void {

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { ActivityFrame } from '../site/frame';
-import { notifyError } from '../state/notices';
+import { notifyError } from '../state/browser/notices';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { isPracticed, PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';

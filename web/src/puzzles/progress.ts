@@ -1,6 +1,6 @@
 /** How many practice puzzles the learner has tried and solved. It is stored only in the browser. */
 import { signal } from '@preact/signals';
-import { writeStorage, readStorage } from '../state/storage';
+import { writeStorage, readStorage } from '../state/browser/storage';
 import { DIFFICULTIES, type DifficultyId, type QuestionId } from '../share/puzzle-questions';
 
 /** Holds an object such as `{"winners easy": {"tried": 4, "solved": 3}}`. */

@@ -4,7 +4,7 @@ import { KIND_NAMES } from '../site/activity';
 import { findActivity } from '../site/catalog';
 import { ActivityFrame } from '../site/frame';
 import { usePlaceTitle } from '../site/place-title';
-import { notifyError } from '../state/notices';
+import { notifyError } from '../state/browser/notices';
 import { Segments } from '../ui/fields';
 import { FIGURE_7 } from './examples';
 import { game, startGame, type Role } from './game';

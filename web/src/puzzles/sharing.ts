@@ -2,7 +2,7 @@
 import { svgFile } from '../stage/draw/svg';
 import { currentTheme, PRINT_THEME } from '../stage/draw/theme';
 import { puzzleFragment, type SharedPuzzle } from '../share/puzzle-link';
-import { notify } from '../state/notices';
+import { notify } from '../state/browser/notices';
 import { copied, copyByHand } from '../ui/clipboard';
 import { download } from '../ui/download';
 import { drawPuzzle, forPaper, type Mark } from './picture';

@@ -12,11 +12,11 @@ import {
 } from '../engine/protocol/packed';
 import { openText } from '../panels/open-text';
 import { room } from '../panels/view';
-import { chosenView } from '../state/view-choice';
-import { entry } from '../state/moment';
-import { memberOf } from '../state/roles';
-import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../state/run';
-import { goesOn, toNextCaption } from '../state/tour';
+import { chosenView } from '../state/controls/view-choice';
+import { entry } from '../state/run/moment';
+import { memberOf } from '../state/controls/roles';
+import { ask, frame, pause, play, runsSeen, shownName, notifyAboutRun } from '../state/run/run';
+import { goesOn, toNextCaption } from '../state/controls/tour';
 import { close } from '../ui/dialog';
 import { openPuzzles } from './open';
 import { writeLogs } from './solver';

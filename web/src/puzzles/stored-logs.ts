@@ -1,5 +1,5 @@
 /** Logs as the core has written them, in the browser's storage or in a link. */
-import { writeStorage, readStorage } from '../state/storage';
+import { writeStorage, readStorage } from '../state/browser/storage';
 
 const STORAGE_KEY = 'raft-playground.drawn-logs';
 

@@ -1,6 +1,6 @@
 /** A chapter's closing cases in the essay. Nothing that this file imports may need the playground's state or styles. */
 import { render } from 'preact';
-import { CHINESE, type Language } from '../state/language';
+import { CHINESE, type Language } from '../state/browser/language';
 import { Translation } from '../what-if/figure/words';
 import { ideasOf } from './branches';
 import './essay-styles';

@@ -2,8 +2,8 @@
 import { findActivity } from '../site/catalog';
 import { DESTINATIONS } from '../site/destinations';
 import { ActivityFrame } from '../site/frame';
-import { CHAPTERS } from '../state/essay';
-import { replicaAddress } from '../state/what-if';
+import { CHAPTERS } from '../state/learner/essay';
+import { replicaAddress } from '../state/places/what-if';
 import { CHAPTERS_WITH_IDEAS, ideasOf, ideasUpTo } from './branches';
 import { hasLearned } from './progress';
 import { SeriesCard } from './series-card';

@@ -1,6 +1,6 @@
 /** Which ideas of "You are the replica" the learner has shown that she can apply. It is stored only in the browser. */
 import type { ReplicaBranch } from '../engine/pkg/raft_playground';
-import { objectIn, readWork, writeWork } from '../state/saved-work';
+import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
 import { branchesOf, ideaOf, ideasOf } from './branches';
 
 interface BranchProgress {

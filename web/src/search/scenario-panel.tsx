@@ -7,11 +7,11 @@ import { openText } from '../panels/open-text';
 import { Select } from '../ui/select';
 import { copyLink } from '../panels/share/copy-link';
 import css from '../panels/workbench.css?inline';
-import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/export-run';
-import { defencesOff } from '../state/defences';
-import { guard } from '../state/limits';
+import { exportRun, SECRET_RUN_ERROR, isSecret } from '../state/run/export-run';
+import { defencesOff } from '../state/controls/defences';
+import { guard } from '../state/run/limits';
 import { ruleSentence } from '../engine/words/rule-sentences';
-import { actions, playback, scenarioText, settings } from '../state/run';
+import { actions, playback, scenarioText, settings } from '../state/run/run';
 import { Choices, SearchPanel, Finding, SavedTests, Start } from './search-panel';
 import {
   HOST_FAULTS,

@@ -6,9 +6,9 @@ import { adopt } from '../adopt';
 import type { SourceLocation } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
-import { writeStorage, readStorage } from '../state/storage';
-import { goTo } from '../state/moment';
-import { pauseFor } from '../state/run';
+import { writeStorage, readStorage } from '../state/browser/storage';
+import { goTo } from '../state/run/moment';
+import { pauseFor } from '../state/run/run';
 import { Pool, type Closable } from '../workers/pool';
 import {
   headingOf,

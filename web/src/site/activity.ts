@@ -1,6 +1,6 @@
 /** An activity is anything that a learner can open and finish. */
 import type { ExerciseKind } from '../engine/protocol/exercise-protocol';
-import type { ChapterId } from '../state/essay';
+import type { ChapterId } from '../state/learner/essay';
 
 export const KIND_NAMES = {
   read: 'Reading',

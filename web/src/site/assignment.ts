@@ -1,8 +1,8 @@
 /** The assignments in this browser, and the one that this tab has open. `panels/course.ts` joins and leaves them. */
 import { signal } from '@preact/signals';
 import { readCourse, type Course } from '../share/course';
-import { readWork, workKeys } from '../state/saved-work';
-import { embedded, readStorageOnReload } from '../state/storage';
+import { readWork, workKeys } from '../state/browser/saved-work';
+import { embedded, readStorageOnReload } from '../state/browser/storage';
 
 /** In `localStorage`, the assignment that a new tab opens. In `sessionStorage`, the identity of this tab's. */
 export const COURSE_KEY = 'raft-playground.course';

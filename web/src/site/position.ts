@@ -1,5 +1,5 @@
 /** Where the learner is on the path, and which "What if?" questions and games they have finished. */
-import { writeStorage, readStorage } from '../state/storage';
+import { writeStorage, readStorage } from '../state/browser/storage';
 import type { ActivityKey } from './activity';
 
 const LAST_ACTIVITY = 'raft-playground.last-activity';

@@ -1,5 +1,5 @@
 /** The search field in the site's header, with its list of results. */
-import { CHINESE } from '../state/language.ts';
+import { CHINESE } from '../state/browser/language.ts';
 import type { Entry, Hit } from './search.ts';
 import { isInputMethodKey } from '../ui/input-method.ts';
 

@@ -13,11 +13,11 @@ import {
 } from './histories/history';
 import { MAX_HISTORY_BYTES } from './histories/limits';
 import { textOf, Unreadable, type Input } from './input';
-import { clusterOf } from './logs/cluster';
+import { clusterOf } from './logs/cluster/cluster';
 import { playbackOfLogs } from './logs/playback';
-import { Scan, TooMany } from './logs/scan';
-import { reportOn, type Report } from './logs/why';
-import { counted } from './logs/words';
+import { Scan, TooMany } from './logs/cluster/scan';
+import { reportOn, type Report } from './logs/answer/why';
+import { counted } from './logs/facts/words';
 
 export interface Opened {
   playback: Playback;

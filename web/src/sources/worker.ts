@@ -5,7 +5,7 @@ import { loadWasm } from '../engine/core/wasm';
 import { serveInWorker } from '../workers/serve';
 import { bytesOfBlob, Unreadable } from './input';
 import { rebuild, type Rebuilt } from './logs/rebuild';
-import type { Report } from './logs/why';
+import type { Report } from './logs/answer/why';
 import { openSources, type Opened } from './sources';
 
 export type Job = { files: readonly File[] } | { report: Report };

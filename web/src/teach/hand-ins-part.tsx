@@ -2,7 +2,7 @@ import { computed, signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { countUnusedMarks } from '../grading/class/marks';
 import { byVerdict } from '../grading/results';
-import { importOrNotify } from '../state/parts';
+import { importOrNotify } from '../state/browser/parts';
 import { Intro } from '../site/cards';
 import { Segments, Switch } from '../ui/fields';
 import { Icon } from '../ui/icons';

@@ -3,7 +3,7 @@ import { Icon } from '../ui/icons';
 import { plural } from '../ui/format';
 import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
 import { Intro } from '../site/cards';
-import { importOrNotify } from '../state/parts';
+import { importOrNotify } from '../state/browser/parts';
 import { DropHere } from '../ui/drop-here';
 import { StorageWarning } from '../ui/storage-warning';
 import { useId } from '../ui/use-id';

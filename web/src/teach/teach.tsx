@@ -2,7 +2,7 @@
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { isSaltName } from '../share/salt-spellings';
-import { filesForTeach, teachPart as part, type TeachPart } from '../state/teach-part';
+import { filesForTeach, teachPart as part, type TeachPart } from '../state/places/teach-part';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { hasAssignments } from './assignment/assignments';

@@ -1,6 +1,6 @@
 /** Says that the browser may delete someone's work, unless it has promised to keep it. */
 import { useEffect } from 'preact/hooks';
-import { checkPersistence, isPersistent } from '../state/persistence';
+import { checkPersistence, isPersistent } from '../state/browser/persistence';
 
 const SENTENCES = {
   progress: 'This browser may delete your progress if space runs low or you stay away for a week.',

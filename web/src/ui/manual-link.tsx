@@ -1,6 +1,6 @@
 /** A link from a panel to its page of the manual. It opens a new tab, so that the run goes on. */
 import { adopt } from '../adopt';
-import { embedded } from '../state/storage';
+import { embedded } from '../state/browser/storage';
 import { Icon } from './icons';
 import css from './manual-link.css?inline';
 import { manualAddress, type ManualTopic } from './manual-topics';

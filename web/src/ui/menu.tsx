@@ -4,7 +4,7 @@ import { useRef, useState } from 'preact/hooks';
 import { adopt } from '../adopt';
 import { Icon, type IconName } from './icons';
 import css from './menu.css?inline';
-import { notifyAboutMoment } from '../state/run';
+import { notifyAboutMoment } from '../state/run/run';
 import { useId } from './use-id';
 
 adopt(css);

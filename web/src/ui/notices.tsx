@@ -1,6 +1,6 @@
 /** Toasts that report the results of the user's actions. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { dismiss, notices, type Notice } from '../state/notices';
+import { dismiss, notices, type Notice } from '../state/browser/notices';
 import { isModal, openPlace } from './dialogs';
 
 /** Real ms until a notice closes, unless it is hovered or offers an action. */

@@ -1,7 +1,7 @@
 /** A component that loads when first shown. `fetch` can control when and how it loads. `Placeholder` shows meanwhile. */
 import { signal } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { importOrNotify } from '../state/parts';
+import { importOrNotify } from '../state/browser/parts';
 
 export function onDemand<P extends object>(
   load: () => Promise<ComponentType<P>>,

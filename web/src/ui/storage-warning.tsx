@@ -1,7 +1,7 @@
 /** Stays above a form for as long as the browser refuses to store work. */
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import { isStorageRefusing } from '../state/saved-work';
+import { isStorageRefusing } from '../state/browser/saved-work';
 import css from './storage-warning.css?inline';
 
 adopt(css);

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { WhatIfAnswer, WhatIfGame, WhatIfVerdict, WhatIfWarning } from '../engine/pkg/raft_playground';
-import { importOrNotify } from '../state/parts';
+import { importOrNotify } from '../state/browser/parts';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { Player } from './figure/player';

@@ -1,7 +1,7 @@
 /** A challenge as a figure of the essay. Nothing that this file imports may need the playground's state or styles. */
 import { render } from 'preact';
 import { useState } from 'preact/hooks';
-import { CHINESE } from '../state/language';
+import { CHINESE } from '../state/browser/language';
 import { Challenge, type ChallengeText } from './figure/challenge';
 import './figure/figure.css';
 import { ENGLISH, Translation, useWords } from './figure/words';

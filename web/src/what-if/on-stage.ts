@@ -2,8 +2,8 @@
 import type { WhatIfGame } from '../engine/pkg/raft_playground';
 import { readPlayback } from '../engine/playback/format';
 import { closeAllPanels } from '../panels/view';
-import { notifyError } from '../state/notices';
-import { setSpeedOfRun, showPlayback } from '../state/playback';
+import { notifyError } from '../state/browser/notices';
+import { setSpeedOfRun, showPlayback } from '../state/run/playback';
 import { close } from '../ui/dialog';
 import { writePlayback } from './model';
 

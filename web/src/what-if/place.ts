@@ -1,8 +1,8 @@
 /** Which view "What if?" shows, kept in step with its address. */
 import { signal } from '@preact/signals';
 import { readWhatIfLink, whatIfFragment, type WhatIfPlace } from '../share/what-if-link';
-import { notify, notifyError } from '../state/notices';
-import { whatIfAddress } from '../state/what-if';
+import { notify, notifyError } from '../state/browser/notices';
+import { whatIfAddress } from '../state/places/what-if';
 import { copied, copyByHand } from '../ui/clipboard';
 
 /** Null until the first address has been read. */

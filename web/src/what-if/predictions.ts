@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { WhatIfVerdict } from '../engine/pkg/raft_playground';
 import { markAnswered } from '../site/position';
-import { writeStorage, readStorage } from '../state/storage';
+import { writeStorage, readStorage } from '../state/browser/storage';
 import { CHOICES } from './verdicts';
 
 export type Prediction = WhatIfVerdict | 'skipped';

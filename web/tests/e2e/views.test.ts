@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { CHAPTERS } from '../../src/state/essay';
+import { CHAPTERS } from '../../src/state/learner/essay';
 import { test } from './browser';
 
 test('Reload keeps the open view, its tab and the run under it', async ({ open }) => {

@@ -1,6 +1,14 @@
 /** Frames made by hand, for tests of drawing. */
 
-import { CLIENT_BASE, FLIGHT, KIND, MEMBERSHIP, REPLICA, ROLE, type Frame } from '../../src/engine/protocol/protocol';
+import {
+  CLIENT_BASE,
+  FLIGHT,
+  KIND,
+  MEMBERSHIP,
+  REPLICA,
+  ROLE,
+  type Frame,
+} from '../../src/engine/protocol/protocol';
 
 export interface ReplicaLike {
   role?: keyof typeof ROLE;

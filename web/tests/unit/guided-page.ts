@@ -32,11 +32,11 @@ export async function guidedPage(scenario: object, prefersStill = false, loadCor
   vi.stubGlobal('requestAnimationFrame', (callback: (ms: number) => void) => callbacks.push(callback));
   vi.stubGlobal('matchMedia', () => ({ matches: prefersStill, addEventListener: () => undefined }));
 
-  const run = await import('../../src/state/run');
+  const run = await import('../../src/state/run/run');
   const narration = await import('../../src/stage/guide/narration');
   const { fullSeats } = await import('../../src/stage/view/shown-facts');
   const { textOf } = await import('../../src/stage/steps/sentence');
-  const { trayWindow } = await import('../../src/state/selection');
+  const { trayWindow } = await import('../../src/state/run/selection');
 
   trayWindow.value = { count: 4, first: undefined };
   narration.visibleLines.value = 1;

@@ -1,5 +1,5 @@
 /** Writes lines as the servers do, for tests of short pastes. Each line is given as "time message". */
-import { linesOfEnd } from '../../src/sources/logs/report-text';
+import { linesOfEnd } from '../../src/sources/logs/answer/report-text';
 import { open } from './log-samples';
 
 const each =

@@ -3,9 +3,9 @@ import { vi } from 'vitest';
 import { Simulator } from '../../src/engine/simulator';
 import type * as onScreen from '../../src/panels/share/on-screen';
 import type * as opening from '../../src/panels/share/opening';
-import type * as moment from '../../src/state/moment';
-import type * as notices from '../../src/state/notices';
-import type * as run from '../../src/state/run';
+import type * as moment from '../../src/state/run/moment';
+import type * as notices from '../../src/state/browser/notices';
+import type * as run from '../../src/state/run/run';
 import { loadInquiries } from './load-inquiries';
 import { realCore } from './real-core';
 
@@ -27,9 +27,9 @@ export async function realPage(clock: () => number = () => 0, instance = load): 
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
   const page = {
-    run: await import('../../src/state/run'),
-    moment: await import('../../src/state/moment'),
-    notices: await import('../../src/state/notices'),
+    run: await import('../../src/state/run/run'),
+    moment: await import('../../src/state/run/moment'),
+    notices: await import('../../src/state/browser/notices'),
     opening: await import('../../src/panels/share/opening'),
     onScreen: await import('../../src/panels/share/on-screen'),
     hash: () => page.run.frame.value?.hash,

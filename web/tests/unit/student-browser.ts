@@ -124,8 +124,8 @@ async function loadTab() {
     ...(await import('../../src/lessons/state/resume')),
     ...(await import('../../src/panels/course')),
     ...(await import('../../src/panels/programs')),
-    ...(await import('../../src/state/notices')),
-    ...(await import('../../src/state/saved-work')),
+    ...(await import('../../src/state/browser/notices')),
+    ...(await import('../../src/state/browser/saved-work')),
   };
   const download = vi.spyOn(await import('../../src/ui/download'), 'download').mockReturnValue();
 

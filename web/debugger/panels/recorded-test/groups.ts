@@ -1,10 +1,10 @@
 /** Puts one group of a recorded test on the stage. */
 import type { TestReport } from '../../core/pkg/raft_debugger.js';
 import { spanOf } from '../../grading/full-report';
-import { opening } from '../../../src/state/diagram';
-import { goTo } from '../../../src/state/moment';
-import { showPlayback } from '../../../src/state/playback';
-import { playback } from '../../../src/state/run';
+import { opening } from '../../../src/state/inquiries/diagram';
+import { goTo } from '../../../src/state/run/moment';
+import { showPlayback } from '../../../src/state/run/playback';
+import { playback } from '../../../src/state/run/run';
 import { recordedCode } from '../../../src/panels/inspector/recorded-code';
 import { CodeLink } from './code-link';
 import { shownTest, type ShownTest } from './shown';

@@ -2,7 +2,7 @@
 import { batch } from '@preact/signals';
 import type { Playback } from '../../../src/engine/playback/events';
 import { readRecordedTest } from '../../formats/recorded-test';
-import { notify } from '../../../src/state/notices';
+import { notify } from '../../../src/state/browser/notices';
 import { room, showBottomPanel, workbench } from '../../../src/panels/view';
 import { showGroup } from './groups';
 import { TestPanel } from './panel';

@@ -11,7 +11,7 @@ import {
   otherFindings,
   shownReport,
 } from '../../grading/test-explanation';
-import { frame } from '../../../src/state/run';
+import { frame } from '../../../src/state/run/run';
 import { count } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
 import { ReportView } from '../report/report-view';

@@ -1,6 +1,6 @@
 /** Fetches the run that `raft-playground test --open` serves. `cli/go-test/explain/open.ts` is the other side. */
 import { TEST_RUNS } from '../../formats/recorded-test';
-import { notify } from '../../../src/state/notices';
+import { notify } from '../../../src/state/browser/notices';
 import { openElsewhere } from '../../../src/panels/sources/open';
 
 export async function openServedTest(secret: string): Promise<void> {

@@ -1,9 +1,9 @@
 /** Opens a failure's file from the Rust lab, with its report beside the stage. */
 import type { Playback } from '../../../src/engine/playback/events';
 import { workbench } from '../../../src/panels/view';
-import { notify } from '../../../src/state/notices';
-import { showPlayback } from '../../../src/state/playback';
-import { playback } from '../../../src/state/run';
+import { notify } from '../../../src/state/browser/notices';
+import { showPlayback } from '../../../src/state/run/playback';
+import { playback } from '../../../src/state/run/run';
 import { readLabReport } from '../../formats/lab-report';
 import { LabPanel } from './panel';
 

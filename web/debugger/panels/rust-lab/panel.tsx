@@ -2,7 +2,7 @@
 import { adopt } from '../../../src/adopt';
 import { workbench } from '../../../src/panels/view';
 import benchCss from '../../../src/panels/workbench.css?inline';
-import { goTo } from '../../../src/state/moment';
+import { goTo } from '../../../src/state/run/moment';
 import { Icon } from '../../../src/ui/icons';
 import type { LabReport } from '../../formats/lab-report';
 import css from './panel.css?inline';

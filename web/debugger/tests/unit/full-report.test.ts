@@ -9,7 +9,7 @@ import type { SourceLocation } from '../../../src/engine/playback/events';
 import type { FoundSchedule } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
 import { seeded } from '../../runtimes/guest';
-import { scenario } from '../../../src/state/scenario-list';
+import { scenario } from '../../../src/state/run/scenario-list';
 import { realCore } from '../real-core';
 
 await realCore();

@@ -33,7 +33,7 @@ async function newTab() {
   vi.stubGlobal('addEventListener', window.addEventListener.bind(window));
   const draft = await import('../../workbench/draft');
   const works = await import('../../workbench/storage/works');
-  const { notices } = await import('../../../src/state/notices');
+  const { notices } = await import('../../../src/state/browser/notices');
   await draft.loaded;
   const code = () => codeOf(draft.draft.value);
   return {
@@ -111,7 +111,7 @@ describe('one tab', () => {
 
   test('finds the code for a step that has a new title', async () => {
     const tab = await newTab();
-    const { rememberStep } = await import('../../../src/state/step-titles');
+    const { rememberStep } = await import('../../../src/state/learner/step-titles');
     const step = { id: 'week', title: 'Votes' };
     rememberStep(step, { 'week.js': 'blank' });
     await tab.open('week.js', 'blank', step);

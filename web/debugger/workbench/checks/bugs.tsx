@@ -7,7 +7,7 @@ import { showBottomPanel } from '../../../src/panels/view';
 import { protocolOf } from '../../protocols/protocols';
 import { SaveAndShare, SavedTests, Notes, Outcome, Progress } from '../../../src/search/search-panel';
 import { Badge } from '../../../src/search/badge';
-import { goTo } from '../../../src/state/moment';
+import { goTo } from '../../../src/state/run/moment';
 import { plural } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
 import { draft, tab } from '../draft';

@@ -4,7 +4,7 @@ import { loadCoreOnPage } from '../../core/on-page';
 import type { Recheck } from '../../core/pkg/raft_debugger.js';
 import { foundIn, isFoundSchedule, type FoundSchedule } from '../../grading/found-schedule';
 import { actionLinesOf, type ProgramBug } from '../../grading/search-program';
-import { writeStorage, readStorage } from '../../../src/state/storage';
+import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 import { draft } from '../draft';
 import { openWork } from '../storage/works';
 import { codeOf, isOfThisCode, searchPanel, version } from './panel';

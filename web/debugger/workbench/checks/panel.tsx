@@ -20,7 +20,7 @@ import {
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { protocolOf } from '../../protocols/protocols';
 import { SearchPanel } from '../../../src/search/search-panel';
-import { opening } from '../../../src/state/diagram';
+import { opening } from '../../../src/state/inquiries/diagram';
 import type { Pool } from '../../../src/workers/pool';
 import { draft } from '../draft';
 import { onStage, openSchedule, share } from '../running';

@@ -4,8 +4,8 @@ import type { CheckStage, ProblemReport, StageStatus } from '../../core/pkg/raft
 import { NOTHING_TO_FIX, OTHER_FAILURES, retryText, type CheckState } from '../../grading/check/check';
 import { headingOf } from '../../../src/grading/report';
 import type { SharedProgram } from '../../../src/share/shared-program';
-import { goTo } from '../../../src/state/moment';
-import { actions as actionsOnStage } from '../../../src/state/run';
+import { goTo } from '../../../src/state/run/moment';
+import { actions as actionsOnStage } from '../../../src/state/run/run';
 import { Icon } from '../../../src/ui/icons';
 import { isSameCode, tab } from '../draft';
 import { isSameRun, onStage, openSchedule } from '../running';

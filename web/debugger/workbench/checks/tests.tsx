@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { count, plural } from '../../../src/ui/format';
 import { limits, range, worst } from '../../../src/panels/grader/format';
 import { Icon } from '../../../src/ui/icons';
-import { MAX_SEEDS, tests, type CourseTest } from '../../../src/state/grader';
+import { MAX_SEEDS, tests, type CourseTest } from '../../../src/state/controls/grader';
 import { TIERS, worstTier, type FigureTally } from '../../../src/grading/tally';
 import { Problem } from './problem';
 import { findInProgram } from './search';

@@ -7,8 +7,8 @@ import type { Message, Tape } from '../../../src/engine/playback/tape';
 import { editing, editorRoot } from '../../../src/ui/editor';
 import { ms, plural } from '../../../src/ui/format';
 import { Marked } from '../../../src/panels/inspector/playback';
-import { goTo } from '../../../src/state/moment';
-import { changedFrame } from '../../../src/state/paced-frame';
+import { goTo } from '../../../src/state/run/moment';
+import { changedFrame } from '../../../src/state/run/paced-frame';
 import { languageSupport } from './editor';
 import { isSameRun, onStage, previous } from '../running';
 

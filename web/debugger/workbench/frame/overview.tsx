@@ -5,7 +5,11 @@ import { STEPS } from '../../../src/grading/steps';
 import { languageOf, type Language } from '../../../src/files/program';
 import { starter, STARTERS, type Starter } from '../../runtimes/starters';
 import { pickFile } from '../../../src/panels/scenario-list';
-import { storeCodingLanguage, storedCodingLanguage, LANGUAGES } from '../../../src/state/coding-language';
+import {
+  storeCodingLanguage,
+  storedCodingLanguage,
+  LANGUAGES,
+} from '../../../src/state/learner/coding-language';
 import { Segments } from '../../../src/ui/fields';
 import { Icon } from '../../../src/ui/icons';
 import { ManualLink } from '../../../src/ui/manual-link';

@@ -1,7 +1,7 @@
 /** The border between the editor and the stage. It can be dragged, clicked, or moved with the arrow keys. */
 import { effect, signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { writeStorage, readStorage } from '../../../src/state/storage';
+import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 
 const STORAGE_KEY = 'raft-playground.bench-width';
 

@@ -7,7 +7,7 @@ import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code'
 import type { CodeTask } from '../../../src/lessons/answers/task';
 import { solveCodeStep, solvedCodeSteps } from '../../../src/lessons/path/code-steps';
 import { room } from '../../../src/panels/view';
-import { bundledTests } from '../../../src/state/grader';
+import { bundledTests } from '../../../src/state/controls/grader';
 import { plural } from '../../../src/ui/format';
 import { change, draft, reopen, replace, shown, tab } from '../draft';
 import { searchPanel } from '../checks/panel';

@@ -14,16 +14,16 @@ import { course } from '../../../src/panels/course';
 import { idOfStep, type Course } from '../../../src/share/course';
 import { codeHandInFile } from '../../../src/share/shared-program';
 import { ActivityFrame } from '../../../src/site/frame';
-import { storeCodingLanguage } from '../../../src/state/coding-language';
+import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
 import { NextLink } from '../../../src/site/next';
-import { notify } from '../../../src/state/notices';
-import { importOrNotify } from '../../../src/state/parts';
+import { notify } from '../../../src/state/browser/notices';
+import { importOrNotify } from '../../../src/state/browser/parts';
 import { download, fileName } from '../../../src/ui/download';
 import { draft, focusAsked, showLine } from '../draft';
 import { openWork } from '../storage/works';
 import { solved } from './stepping';
 import { enterName, pendingName } from '../../../src/lessons/answers/people';
-import { student } from '../../../src/state/student';
+import { student } from '../../../src/state/learner/student';
 
 /** The next step opens in the same language. */
 const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));

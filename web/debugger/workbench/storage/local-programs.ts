@@ -1,5 +1,5 @@
 /** Programs in `localStorage`: those that release 0.1 kept there, and backups of edits that a closing tab had not stored. */
-import { writeStorage, readStorage } from '../../../src/state/storage';
+import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 import { isRecord, type WorkRecord } from './database';
 
 const OLD_OPEN = 'raft-playground.program';

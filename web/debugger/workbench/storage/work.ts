@@ -2,7 +2,7 @@
 import { signal, type Signal } from '@preact/signals';
 import type { Program } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
-import { firstTitleOf } from '../../../src/state/step-titles';
+import { firstTitleOf } from '../../../src/state/learner/step-titles';
 import type { WorkRecord } from './database';
 import { ORIGINAL_OWNER, type Owner } from '../../../src/lessons/answers/owner';
 

@@ -2,11 +2,11 @@
  * All the programs that the browser stores. Each edit is written at once, and only `remove` deletes. No tab overwrites
  * code that it has not seen: if two tabs edit one program, the second one's version gets a record of its own.
  */
-import { askForPersistence } from '../../../src/state/persistence';
+import { askForPersistence } from '../../../src/state/browser/persistence';
 import { batch, signal } from '@preact/signals';
 import type { SharedProgram } from '../../../src/share/shared-program';
-import { writeStorage } from '../../../src/state/storage';
-import { notify } from '../../../src/state/notices';
+import { writeStorage } from '../../../src/state/browser/storage';
+import { notify } from '../../../src/state/browser/notices';
 import { readAll, update, type WorkRecord } from './database';
 import { backups, storeBackup, oldPrograms } from './local-programs';
 import { haveSameCode, isSameCode, isSameWork, newId, programIn, stepKey, Work } from './work';
@@ -17,8 +17,8 @@ import {
   studentOf,
   type Owner,
 } from '../../../src/lessons/answers/owner';
-import { readWork, writeWork } from '../../../src/state/saved-work';
-import { markHasPrograms } from '../../../src/state/student';
+import { readWork, writeWork } from '../../../src/state/browser/saved-work';
+import { markHasPrograms } from '../../../src/state/learner/student';
 import { ownerOfStep } from './owned';
 
 const THIS_PAGE = newId();

@@ -1,7 +1,7 @@
 /** Ways into the code from a finding that names no line: the conformance check sees only messages. */
 import type { FindingReport } from '../../core/pkg/raft_debugger.js';
 import { lostEntry } from '../../../src/engine/playback/origins';
-import { changedFrame } from '../../../src/state/paced-frame';
+import { changedFrame } from '../../../src/state/run/paced-frame';
 import { count } from '../../../src/ui/format';
 import { tab } from '../draft';
 import { PlaceLink } from './place';

@@ -6,9 +6,9 @@ import { timesOfSteps, type Origin } from '../../../src/engine/playback/origins'
 import type { ProbedStep, Query } from '../../runtimes/probe';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import { protocolOf } from '../../protocols/protocols';
-import { goTo } from '../../../src/state/moment';
-import { actions, frame, pause } from '../../../src/state/run';
-import { selected } from '../../../src/state/selection';
+import { goTo } from '../../../src/state/run/moment';
+import { actions, frame, pause } from '../../../src/state/run/run';
+import { selected } from '../../../src/state/run/selection';
 import { ms } from '../../../src/ui/format';
 import { draft, showLine } from '../draft';
 import { Replay, type Found } from './replay';

@@ -4,7 +4,13 @@
  */
 import { OUTCOME } from '../protocol/outcomes';
 import { addressName } from '../protocol/packed';
-import { CLIENT_BASE, type EventKind, type EventView, type Fault, type Violation } from '../protocol/protocol';
+import {
+  CLIENT_BASE,
+  type EventKind,
+  type EventView,
+  type Fault,
+  type Violation,
+} from '../protocol/protocol';
 import { ClientMessages } from './client-messages';
 import type { EventOf, Header, LogEntry, MemberState, SourceLocation, PlaybackEvent } from './events';
 import { rpcOf } from './guessed-rpc';

@@ -1,7 +1,14 @@
 /** Runs a scenario on the playground's engine, one event at a time, and records it as a film. */
 import type { Core, Instance } from '../../engine/core/core';
 import { mechanismsOf } from '../../engine/run/counted-entry';
-import { fieldOf, membershipOf, replicaCount, replicaNames, rowOf, type Packed } from '../../engine/protocol/packed';
+import {
+  fieldOf,
+  membershipOf,
+  replicaCount,
+  replicaNames,
+  rowOf,
+  type Packed,
+} from '../../engine/protocol/packed';
 import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol/protocol';
 import { Queue } from '../../engine/run/queue';
 import type { SharedMoment } from '../../share/shared-run';

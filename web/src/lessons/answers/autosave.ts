@@ -1,6 +1,6 @@
 /** Stores the open exercise's draft as the student works, and follows the changes that other tabs make to it. */
 import { batch, computed, effect, untracked } from '@preact/signals';
-import { playing } from '../../state/run';
+import { playing } from '../../state/run/run';
 import { exercise, studentName, type CurrentExercise } from '../state/current';
 import { currentDraft, isDraftStale, seenWork } from '../exercise/draft';
 import { actsOnRun } from '../exercise/kinds/all';

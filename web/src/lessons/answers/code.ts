@@ -7,7 +7,7 @@ import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
 import { codeHandInFile, readCodeHandIn, type CodeHandIn } from '../../share/shared-program';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { digest } from '../../share/digest';
 import type { Status } from './status';
 import { answerOf, dateIn, storeUnlessWorse, recordOf, updateRecord, type Answer } from './store';

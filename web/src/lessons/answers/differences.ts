@@ -1,6 +1,6 @@
 /** Where a dropped submission and this browser disagree. Nothing changes until the student has chosen. */
 import { signal } from '@preact/signals';
-import { rereadWork } from '../../state/saved-work';
+import { rereadWork } from '../../state/browser/saved-work';
 import type { Owner } from './owner';
 
 export type Side = 'browser' | 'file';

@@ -6,7 +6,7 @@ import { idsOfTasks, nameOf } from '../../share/course';
 import { digest } from '../../share/digest';
 import { course } from '../../site/assignment';
 import { generatedSetOf } from '../../share/generated-set';
-import { objectIn, readWork, workKeys } from '../../state/saved-work';
+import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { solve } from '../state/progress';
 import { assignmentOf } from './owner';
 import { judgeAnswer, scored } from './score';

@@ -3,8 +3,8 @@
  * It never holds the scenario, which names the missing rule of a bug hunt.
  */
 import type { TimedAction, Tuned } from '../../engine/protocol/exercise-protocol';
-import { readStorage } from '../../state/storage';
-import { objectIn, writeWork } from '../../state/saved-work';
+import { readStorage } from '../../state/browser/storage';
+import { objectIn, writeWork } from '../../state/browser/saved-work';
 import { canonicalJson } from './same-json';
 import { answerOf, dateOfDraft, readDraft } from './store';
 import { draftKey, type Answerable } from './task';

@@ -4,7 +4,7 @@ import { programs } from '../../panels/programs';
 import type { CourseStep } from '../../share/course';
 import { readCodeHandIn, type CodeHandIn } from '../../share/shared-program';
 import { whatIfResponseIn } from '../../share/single-question';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { solveCodeStep } from '../path/code-steps';
 import { solve } from '../state/progress';
 import { codeOf, digestOfCode, keepDateOfCode } from './code';

@@ -1,5 +1,5 @@
 /** Copies the answers of earlier releases into a record. Their keys stay, and an old tab may still write to them. */
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { adoptEarlierAnswers } from './edited';
 import { ORIGINAL_OWNER } from './owner';
 import { puzzleAnswersIn, withPuzzleAnswers } from './puzzles';

@@ -1,6 +1,6 @@
 /** Finds the answers that a student gave before correcting their name, to tasks that depend on it. */
 import type { Course } from '../../share/course';
-import { objectIn, workKeys } from '../../state/saved-work';
+import { objectIn, workKeys } from '../../state/browser/saved-work';
 import { answerOf } from './store';
 import { answerKey, isSameTag, legacyKey, PERSONAL_KINDS, type Answerable } from './task';
 import { isHeir, ORIGINAL_OWNER, ownerIn } from './owner';

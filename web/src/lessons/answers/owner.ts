@@ -5,7 +5,7 @@
 import { identityOf, isDerived } from '../../share/assignment-id';
 import { idsOfTasks, type Course } from '../../share/course';
 import { course } from '../../site/assignment';
-import { FIRST_STUDENT, prefixOfStudent, student, studentKey, type Owner } from '../../state/student';
+import { FIRST_STUDENT, prefixOfStudent, student, studentKey, type Owner } from '../../state/learner/student';
 
 export type { Owner };
 

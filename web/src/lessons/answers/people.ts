@@ -3,7 +3,7 @@ import { batch, signal } from '@preact/signals';
 import { programs } from '../../panels/programs';
 import { randomId } from '../../share/assignment-id';
 import { course } from '../../site/assignment';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 import {
   allStudents,
   FIRST_STUDENT,
@@ -13,7 +13,7 @@ import {
   student,
   switchStudent,
   studentName,
-} from '../../state/student';
+} from '../../state/learner/student';
 import { answerIn, nameIn } from './store';
 import { isSameTag } from './task';
 

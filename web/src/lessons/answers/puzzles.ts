@@ -3,7 +3,7 @@
  * says which one is on screen, and holds the changes to each case that the student has not answered with yet.
  */
 import type { PuzzleAnswer, ReplicaAnswer } from '../../engine/pkg/raft_playground';
-import { objectIn, writeWork } from '../../state/saved-work';
+import { objectIn, writeWork } from '../../state/browser/saved-work';
 import { answerOf, readDraft, updateRecord, type Answer } from './store';
 import { draftKey, type Answerable } from './task';
 

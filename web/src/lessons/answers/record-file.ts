@@ -1,5 +1,5 @@
 /** The part of a record that is not graded: its dates and drafts. Graders of every release skip its file. */
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { dateIn, datesIn, type Answer } from './store';
 
 export interface TaskExtras extends Pick<Answer, 'at' | 'dates'> {

@@ -1,6 +1,6 @@
 /** Puts the answer that a student has chosen into the submission, and asks first if that could cost points. */
 import { signal } from '@preact/signals';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { answerOf, isWorse, replaceAnswer, type Answer } from './store';
 import { answerKey, hidesRule, type Task } from './task';
 

@@ -1,6 +1,6 @@
 /** The submissions that this tab has saved, and the reminder to save again once an answer changes. */
 import { computed, signal, untracked } from '@preact/signals';
-import { dismiss, notices, notify } from '../../state/notices';
+import { dismiss, notices, notify } from '../../state/browser/notices';
 
 export const SAVE_AGAIN = 'The saved file lacks your latest change, so save your submission again.';
 

@@ -3,7 +3,7 @@
  * a question nor the choice between two answers can give a hidden answer away.
  */
 import type { Judgement } from '../../engine/protocol/exercise-protocol';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { examine } from '../exercise/examiner';
 import type { Answer } from './store';
 import { hidesRule, type Answerable } from './task';

@@ -3,7 +3,7 @@
  * run so far. That answer's score is the run's alone, so a better run can replace a worse one without touching the rest.
  */
 import { nameOf } from '../../share/course';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { wellFormed } from '../../ui/format';
 import { draftIn } from './exercise-draft';
 import { keyOfOwner } from './owner';

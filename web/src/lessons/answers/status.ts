@@ -1,6 +1,6 @@
 /** What the submission holds for a task, in words. The list, the task's card and the saved file's summary all use it. */
 import { whatIfResponseIn } from '../../share/single-question';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { storedDraft } from './exercise-draft';
 import { puzzleAnswersIn } from './puzzles';
 import { HUNT_SCORES } from './score';

@@ -1,6 +1,6 @@
 /** Says where a learner's progress is kept, or that it is not. */
-import { canStore } from '../../state/storage';
-import { isStorageRefusing } from '../../state/saved-work';
+import { canStore } from '../../state/browser/storage';
+import { isStorageRefusing } from '../../state/browser/saved-work';
 import { EvictionNote } from '../../ui/eviction-note';
 
 export function StorageNote() {

@@ -1,6 +1,6 @@
 /** The answer that each task contributes to the submission, and the rules for replacing it. */
-import { askForPersistence } from '../../state/persistence';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { askForPersistence } from '../../state/browser/persistence';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { isSameJson } from './same-json';
 import { answerKey, draftKey, isSameTag, legacyKey, needsName, type Task } from './task';
 import { isDerived } from '../../share/assignment-id';

@@ -1,6 +1,6 @@
 /** What identifies a task in the store. */
 import type { ForWhom, Judgement } from '../../engine/protocol/exercise-protocol';
-import { firstTitleOf } from '../../state/step-titles';
+import { firstTitleOf } from '../../state/learner/step-titles';
 import { solvedKey } from '../state/progress';
 import { keyOfOwner, type Owner } from './owner';
 

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { WhatIfMove, WhatIfResponse } from '../../engine/pkg/raft_playground';
 import { whatIfResponseIn } from '../../share/single-question';
-import { objectIn, writeWork } from '../../state/saved-work';
+import { objectIn, writeWork } from '../../state/browser/saved-work';
 import { examine } from '../exercise/examiner';
 import { migrate } from './migrate';
 import { isSameJson } from './same-json';

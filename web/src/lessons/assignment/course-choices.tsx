@@ -1,7 +1,7 @@
 /** The questions that a dropped submission raises, above the assignment's tasks. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { notify } from '../../state/notices';
+import { notify } from '../../state/browser/notices';
 import {
   differencesOf,
   settleDifferences,

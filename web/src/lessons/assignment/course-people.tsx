@@ -1,8 +1,8 @@
 /** For a shared computer: whose work the page shows, who else works here, and the way to remove one's work. */
 import { useSignal } from '@preact/signals';
-import { leaveActivity } from '../../state/learning';
-import { notify } from '../../state/notices';
-import { allStudents, nameOfStudent, student, studentName } from '../../state/student';
+import { leaveActivity } from '../../state/learner/learning';
+import { notify } from '../../state/browser/notices';
+import { allStudents, nameOfStudent, student, studentName } from '../../state/learner/student';
 import { continueAs, hasRecords, removeStudent } from '../answers/people';
 import { focusName } from './course-submit';
 

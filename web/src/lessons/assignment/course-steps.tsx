@@ -9,12 +9,12 @@ import { codeAnswer, codeOf, codeTaskOf, statusOfCode, type StepCode } from '../
 import { chooseAnswer } from '../answers/replace';
 import { canRestore, recordOf } from '../answers/store';
 import { SubmittedAnswer } from '../answers/submitted-answer';
-import { LANGUAGES } from '../../state/coding-language';
+import { LANGUAGES } from '../../state/learner/coding-language';
 import { awaitsLanguage, openCodeStep } from '../path/code-steps';
 import { withPoints } from './course-exercise';
 import { TaskStatus } from '../card/task-status';
 import { Unknown } from './unknown-task';
-import { leaveActivity } from '../../state/learning';
+import { leaveActivity } from '../../state/learner/learning';
 
 async function openFile(text: string): Promise<void> {
   const workbench = await programs();

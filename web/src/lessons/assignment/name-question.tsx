@@ -1,7 +1,7 @@
 /** Beside every name field: asks what a new name means, and says if an earlier name has answers of its own. */
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
-import { studentName } from '../../state/student';
+import { studentName } from '../../state/learner/student';
 import { otherNamesIn } from '../answers/other-names';
 import { acceptName, addStudent, mayBeAnotherPerson, pendingName } from '../answers/people';
 import { isSameTag } from '../answers/task';

@@ -1,8 +1,8 @@
 /** Notices when an assignment's answers differ from those in its saved submission. */
 import { signal } from '@preact/signals';
 import { course } from '../../site/assignment';
-import { objectIn, readWork, workKeys } from '../../state/saved-work';
-import { studentName } from '../../state/student';
+import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
+import { studentName } from '../../state/learner/student';
 import { codeOf, digestOfCode } from '../answers/code';
 import { ownerIn, type Owner } from '../answers/owner';
 import { watchSavedFile } from '../answers/saved-files';

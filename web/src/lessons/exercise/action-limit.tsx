@@ -1,7 +1,7 @@
 /** What an exercise's card says at a dead end, or once a practice run has gone past their limit. */
 import { useEffect, useState } from 'preact/hooks';
-import { undo } from '../../state/moment';
-import { changes } from '../../state/run';
+import { undo } from '../../state/run/moment';
+import { changes } from '../../state/run/run';
 import type { CurrentExercise } from '../state/current';
 import { explainRun } from './check';
 import { actsOnRun } from './kinds/all';

@@ -3,8 +3,8 @@
  * its client, and a new leader must still overwrite the entry.
  */
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { goTo } from '../../state/moment';
-import { actions, changes, frame, runsSeen } from '../../state/run';
+import { goTo } from '../../state/run/moment';
+import { actions, changes, frame, runsSeen } from '../../state/run/run';
 import { examine } from './examiner';
 import { timed } from './watch-progress';
 

@@ -1,7 +1,7 @@
 /** Writes the current exercise's submission, and has the core judge it. */
 import { batch } from '@preact/signals';
 import type { AttemptProgress, Judgement } from '../../engine/protocol/exercise-protocol';
-import { actions, frame } from '../../state/run';
+import { actions, frame } from '../../state/run/run';
 import { playOutViolation } from './after-violation';
 import { migrate } from '../answers/migrate';
 import { judgeAnswer, scored } from '../answers/score';

@@ -1,7 +1,7 @@
 /** Asks the core about exercises. Permission checks block the stage, so they get their own worker. */
 import type { ExerciseAnswers, ExerciseQuestion } from '../../engine/protocol/exercise-protocol';
 import { CoreWorker, type ExerciseReply } from '../../engine/jobs/core-client';
-import { notify } from '../../state/notices';
+import { notify } from '../../state/browser/notices';
 
 const workers: Record<'permits' | 'others', CoreWorker | null> = { permits: null, others: null };
 

@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
 import { isFocusFree } from '../../ui/focus';
 import { Select } from '../../ui/select';
-import { frame } from '../../state/run';
+import { frame } from '../../state/run/run';
 import type { CurrentExercise } from '../state/current';
 import { answerError, answers, isAnswered, revealed, TEXT } from './kinds/predict';
 import { reveal } from './open';

@@ -1,9 +1,9 @@
 /** Refuses the actions that the current exercise does not allow. */
 import { computed, effect, signal } from '@preact/signals';
 import type { Action } from '../../engine/protocol/protocol';
-import { guard, keepSecret, type Guard } from '../../state/limits';
-import { forbids } from '../../state/offers';
-import { actions, changes, frame } from '../../state/run';
+import { guard, keepSecret, type Guard } from '../../state/run/limits';
+import { forbids } from '../../state/controls/offers';
+import { actions, changes, frame } from '../../state/run/run';
 import { ms } from '../../ui/format';
 import { ACTIONS } from './actions';
 import { exercise, notifyAboutExercise, type CurrentExercise } from '../state/current';

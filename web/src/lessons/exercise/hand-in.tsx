@@ -1,7 +1,7 @@
 /** The end of an exercise's card: the name, the buttons, the submitted answer and the verdict. */
 import type { Judgement } from '../../engine/protocol/exercise-protocol';
 import { focusRequestField, room } from '../../panels/view';
-import { isStorageRefusing } from '../../state/saved-work';
+import { isStorageRefusing } from '../../state/browser/saved-work';
 import { ms } from '../../ui/format';
 import { EvictionNote } from '../../ui/eviction-note';
 import { StorageWarning } from '../../ui/storage-warning';

@@ -1,8 +1,8 @@
 /** Opens and leaves an exercise. */
 import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { play, transport } from '../../state/run';
-import { OPENING_SPEED } from '../../state/transport';
+import { play, transport } from '../../state/run/run';
+import { OPENING_SPEED } from '../../state/run/transport';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';

@@ -1,5 +1,5 @@
 /** Whose work the current exercise is, and what its assignment changes about it. */
-import { student } from '../../state/student';
+import { student } from '../../state/learner/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
 import { hidesRule, normalizeTag, type Answerable } from '../answers/task';
 import { isInCourse } from '../assignment/course-exercise';

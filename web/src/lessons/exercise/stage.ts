@@ -2,8 +2,8 @@
 import { computed, effect, signal } from '@preact/signals';
 import type { BadInput, Stamped } from '../../engine/protocol/protocol';
 import { openText } from '../../panels/open-text';
-import { actions, frame, play, playing } from '../../state/run';
-import { objectIn } from '../../state/saved-work';
+import { actions, frame, play, playing } from '../../state/run/run';
+import { objectIn } from '../../state/browser/saved-work';
 import type { ExerciseDraft } from '../answers/exercise-draft';
 import { exercise, holdBack, type CurrentExercise } from '../state/current';
 import { isRunOf, stamped } from './watch-progress';

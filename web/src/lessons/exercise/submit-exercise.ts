@@ -1,9 +1,9 @@
 /** Adds the attempt on the stage to the submission, and saves the file. */
 import { course } from '../../panels/course';
 import { download, fileName } from '../../ui/download';
-import { dismissBad } from '../../state/notices';
-import { importOrNotify } from '../../state/parts';
-import { markDownloaded, objectIn } from '../../state/saved-work';
+import { dismissBad } from '../../state/browser/notices';
+import { importOrNotify } from '../../state/browser/parts';
+import { markDownloaded, objectIn } from '../../state/browser/saved-work';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, workIn } from '../answers/exercise-draft';
 import { chooseAnswer, namesOtherRule } from '../answers/replace';

@@ -3,8 +3,8 @@ import { computed, type ReadonlySignal } from '@preact/signals';
 import type { AttemptProgress, ForWhom, TimedAction } from '../../engine/protocol/exercise-protocol';
 import { ownSeed } from '../../files/test-file';
 import type { Action, Stamped } from '../../engine/protocol/protocol';
-import { poll } from '../../state/poll';
-import { actions, frame, runsSeen, scenarioText, settings } from '../../state/run';
+import { poll } from '../../state/run/poll';
+import { actions, frame, runsSeen, scenarioText, settings } from '../../state/run/run';
 import { examine } from './examiner';
 
 /** The interval between checks while the run plays, in ms. */

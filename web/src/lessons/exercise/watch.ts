@@ -1,7 +1,7 @@
 /** Follows the student's work on the current exercise, and notices when it meets the goal. */
 import { computed, effect, type ReadonlySignal } from '@preact/signals';
 import type { AttemptProgress } from '../../engine/protocol/exercise-protocol';
-import { changes, frame, runsSeen } from '../../state/run';
+import { changes, frame, runsSeen } from '../../state/run/run';
 import { playOutViolation } from './after-violation';
 import { submittedDraft, workIn } from '../answers/exercise-draft';
 import { HUNT_SCORES } from '../answers/score';

@@ -5,8 +5,8 @@
 import { computed } from '@preact/signals';
 import type { Action } from '../../engine/protocol/protocol';
 import { runNote } from '../../panels/view';
-import { undo } from '../../state/moment';
-import { act, actions, frame, lastMove, play } from '../../state/run';
+import { undo } from '../../state/run/moment';
+import { act, actions, frame, lastMove, play } from '../../state/run/run';
 import { lesson as openLesson, step } from '../state/current';
 import { departureOf } from './departure';
 import type { Lesson } from './lesson';

@@ -1,7 +1,7 @@
 /** Tracks which of a lesson's tasks are done in the run on the stage. */
 import { signal } from '@preact/signals';
 import type { Stamped } from '../../engine/protocol/protocol';
-import { actions } from '../../state/run';
+import { actions } from '../../state/run/run';
 import { ACTION_NAMES } from '../exercise/actions';
 import { watchProgress } from '../exercise/watch-progress';
 import type { Lesson } from './lesson';

@@ -9,9 +9,18 @@ import {
   repairFocus,
   stepThroughRepair,
 } from '../../stage/view/repair-steps';
-import { goTo } from '../../state/moment';
-import { actions, changes, frame, pause, play, playing, runsSeen, notifyAboutMoment } from '../../state/run';
-import { playTo } from '../../state/tour';
+import { goTo } from '../../state/run/moment';
+import {
+  actions,
+  changes,
+  frame,
+  pause,
+  play,
+  playing,
+  runsSeen,
+  notifyAboutMoment,
+} from '../../state/run/run';
+import { playTo } from '../../state/controls/tour';
 import { lesson as openLesson, step } from '../state/current';
 import { demonstrate, demonstrateAnew, isDoneAt, stopOf, tasksDoneAt, type Position } from './demonstration';
 import { departureOf } from './departure';

@@ -3,7 +3,7 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import { openText } from '../../panels/open-text';
 import { showGuide, turnLesson, wantsGuide } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';
-import { notifyAboutMoment } from '../../state/run';
+import { notifyAboutMoment } from '../../state/run/run';
 import { beginLesson, lesson, step } from '../state/current';
 import { isDoneAt, type Position } from './demonstration';
 import { LESSONS, type Lesson } from './lesson';

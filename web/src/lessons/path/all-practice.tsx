@@ -3,8 +3,8 @@ import { kindNameOf, PRACTICE_VERBS, verbOf, type Activity } from '../../site/ac
 import { Card, CardGroup, Intro } from '../../site/cards';
 import { CORE, practiceOf, shortestFirst } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
-import { chapterNumber } from '../../state/essay';
-import { practiceFilter, type PracticeFilter } from '../../state/practice-filter';
+import { chapterNumber } from '../../state/learner/essay';
+import { practiceFilter, type PracticeFilter } from '../../state/places/practice-filter';
 import { ActivityCards, PracticeList } from './practice-list';
 
 function matching(chapter: Activity, { verb, kindName }: PracticeFilter): Activity[] {

@@ -4,8 +4,14 @@ import { ideasOf } from '../../replica/branches';
 import { casesLeftIn, hasTriedCases, resetIdeas } from '../../replica/progress';
 import type { Activity } from '../../site/activity';
 import { wasAnswered, wasAssisted } from '../../site/position';
-import { answersLeftFor, chapterNumber, isAnsweredRight, resetEssay, wasMissed } from '../../state/essay';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import {
+  answersLeftFor,
+  chapterNumber,
+  isAnsweredRight,
+  resetEssay,
+  wasMissed,
+} from '../../state/learner/essay';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { resetEarlierMarks, wasEarnedEarlier } from './earlier-marks';
 
 export type ChapterTasks = Pick<Activity, 'id' | 'tasks'>;

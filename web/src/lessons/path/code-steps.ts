@@ -3,11 +3,11 @@ import { signal } from '@preact/signals';
 import { STEPS } from '../../grading/steps';
 import type { Language } from '../../files/program';
 import { programs } from '../../panels/programs';
-import { storeCodingLanguage, storedCodingLanguage } from '../../state/coding-language';
-import { readWork, writeWork } from '../../state/saved-work';
+import { storeCodingLanguage, storedCodingLanguage } from '../../state/learner/coding-language';
+import { readWork, writeWork } from '../../state/browser/saved-work';
 import { openDialog } from '../../ui/dialogs';
-import { leaveActivity } from '../../state/learning';
-import { student, studentKey } from '../../state/student';
+import { leaveActivity } from '../../state/learner/learning';
+import { student, studentKey } from '../../state/learner/student';
 
 const solvedKeyOf = (who: string): string => studentKey('steps-solved', who);
 

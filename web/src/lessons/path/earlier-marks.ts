@@ -2,8 +2,8 @@
 import { ideasOf } from '../../replica/branches';
 import { hadLearnedEarlier } from '../../replica/progress';
 import { wasAnswered, wasAssisted } from '../../site/position';
-import { chapterNumber, chaptersRead, isAnsweredRight } from '../../state/essay';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { chapterNumber, chaptersRead, isAnsweredRight } from '../../state/learner/essay';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 
 /** Version 1.4 kept the marks of its predecessors here, as in `{"chapters": ["copies"]}`. */
 const STORAGE_KEY = 'raft-playground.earlier-marks';

@@ -1,6 +1,6 @@
 /** The first coding step asks for a language. */
 import { findActivity } from '../../site/catalog';
-import { LANGUAGES } from '../../state/coding-language';
+import { LANGUAGES } from '../../state/learner/coding-language';
 import { Dialog } from '../../ui/dialog';
 import { ManualLink } from '../../ui/manual-link';
 import { stepToOpen } from '../state/addresses';

@@ -6,7 +6,7 @@ import type { QuestionId } from '../../share/puzzle-questions';
 import { addressOf, type Activity } from '../../site/activity';
 import { ACTIVITIES, CORE, findActivity } from '../../site/catalog';
 import { forgetAnswered, lastActivity, setLastActivity, wasAnswered, wasAssisted } from '../../site/position';
-import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/essay';
+import { chapterNumber, chaptersRead, ESSAY_LINK } from '../../state/learner/essay';
 import {
   anchorOf,
   hasBegunChapter,

@@ -4,8 +4,8 @@ import type { RuleBox, RuleLine } from '../../../build/site/rule-card';
 import { whatIfFragment } from '../../share/what-if-link';
 import { addressOf } from '../../site/activity';
 import { HARMLESS, RULE_COLUMNS, WITHOUT } from '../../site/rule-lines';
-import { CHAPTERS, chaptersRead } from '../../state/essay';
-import { rulesAddress } from '../../state/what-if';
+import { CHAPTERS, chaptersRead } from '../../state/learner/essay';
+import { rulesAddress } from '../../state/places/what-if';
 
 export function LinkedCard() {
   const root = useRef<HTMLDivElement>(null);

@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { CORE } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
-import type { ChapterId } from '../../state/essay';
-import { rulesAddress } from '../../state/what-if';
+import type { ChapterId } from '../../state/learner/essay';
+import { rulesAddress } from '../../state/places/what-if';
 
 /** The new words are between asterisks. */
 const SECTIONS: { title: string; chapters: ChapterId[]; words: string }[] = [

@@ -3,7 +3,7 @@ import { adopt } from '../../adopt';
 import { Card, CardGroup, Intro } from '../../site/cards';
 import { DESTINATIONS } from '../../site/destinations';
 import { RULE_LINES } from '../../site/rule-lines';
-import { chaptersRead } from '../../state/essay';
+import { chaptersRead } from '../../state/learner/essay';
 import { activityToContinue, hasBegunPath } from '../path/path-progress';
 import { PathTotals } from '../path/path-totals';
 import { LinkedCard } from './linked-card';

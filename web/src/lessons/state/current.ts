@@ -5,15 +5,15 @@ import { clearForm } from '../../panels/form';
 import { openText } from '../../panels/open-text';
 import { openDialog } from '../../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
-import { importOrNotify } from '../../state/parts';
-import { ask, frame, pause, playing, settings, notifyAboutRun, transport } from '../../state/run';
+import { importOrNotify } from '../../state/browser/parts';
+import { ask, frame, pause, playing, settings, notifyAboutRun, transport } from '../../state/run/run';
 import { loadLesson, type Lesson } from '../lesson/lesson';
 import { startOver } from './progress';
-import type { Owner } from '../../state/student';
-import { ScopedNotices, type notify } from '../../state/notices';
+import type { Owner } from '../../state/learner/student';
+import { ScopedNotices, type notify } from '../../state/browser/notices';
 import type { Frame, Hold } from '../../engine/protocol/protocol';
 import { course } from '../../site/assignment';
-import { held } from '../../state/limits';
+import { held } from '../../state/run/limits';
 
 export const lesson = signal<Lesson | null>(null);
 export const step = signal(0);
@@ -61,7 +61,7 @@ export function leaveLesson(): void {
 /** The limit of the hand-in format. */
 export const MAX_TAG_LENGTH = 100;
 
-export { studentName } from '../../state/student';
+export { studentName } from '../../state/learner/student';
 
 const exerciseNotices = new ScopedNotices();
 

@@ -1,7 +1,7 @@
 /** Decides how long a run keeps its opening speed in lessons and exercises. */
 import { effect } from '@preact/signals';
 import { ROLE } from '../../engine/protocol/protocol';
-import { runsSeen, transport } from '../../state/run';
+import { runsSeen, transport } from '../../state/run/run';
 import { lesson } from './current';
 import { isOnStage } from '../exercise/stage';
 

@@ -1,9 +1,9 @@
 /** The student's progress in lessons and exercises. It is stored only in the browser. */
 import { computed, untracked } from '@preact/signals';
 import type { ExerciseKind, ForWhom } from '../../engine/protocol/exercise-protocol';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { digest } from '../../share/digest';
-import { student, studentKey } from '../../state/student';
+import { student, studentKey } from '../../state/learner/student';
 import { studentOf, type Owner } from '../answers/owner';
 
 const keyOf = (id: string): string => studentKey('lessons', id);

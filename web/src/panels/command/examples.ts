@@ -1,8 +1,8 @@
 /** The lines that the request field offers. Each one works in the run on the stage. */
 import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/protocol/packed';
 import { ROLE } from '../../engine/protocol/protocol';
-import { frame, settings } from '../../state/run';
-import { hasRunControls } from '../../state/run-controls';
+import { frame, settings } from '../../state/run/run';
+import { hasRunControls } from '../../state/controls/run-controls';
 import { nextPut } from '../quick-request';
 import { typed } from './parse';
 import { nextClient } from './send';

@@ -3,7 +3,7 @@ import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
-import { forbids } from '../../state/offers';
+import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
 import { line, ownKey, useAsked } from '../form';

@@ -1,5 +1,5 @@
 /** After a click on Crash, the next typed line would run shortcuts. So the field gets its focus back. */
-import { actions } from '../../state/run';
+import { actions } from '../../state/run/run';
 
 /** While the focus is in one of these, the person is not done with it. */
 const KEEPS_FOCUS = 'input, textarea, select, [contenteditable], dialog, :popover-open';

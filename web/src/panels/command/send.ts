@@ -1,11 +1,11 @@
 /** Sends a typed line, if the run has its client and its replica. */
 import { clientName, clientNames, replicaNames } from '../../engine/protocol/packed';
 import { isTestFile } from '../../files/test-file';
-import type { Remedy } from '../../state/notices';
-import { importOrNotify } from '../../state/parts';
-import { hidesRules, scenarioText, settings } from '../../state/run';
-import { hasRunControls } from '../../state/run-controls';
-import { embedded } from '../../state/storage';
+import type { Remedy } from '../../state/browser/notices';
+import { importOrNotify } from '../../state/browser/parts';
+import { hidesRules, scenarioText, settings } from '../../state/run/run';
+import { hasRunControls } from '../../state/controls/run-controls';
+import { embedded } from '../../state/browser/storage';
 import { openDialog } from '../../ui/dialogs';
 import { sendRequest, type Request } from '../quick-request';
 import { currentCluster, startOver } from '../settings/start-over';

@@ -12,7 +12,7 @@ import {
 import { BYTE_ORDER_MARK, csvOf } from '../../grading/csv';
 import { compareFragment } from '../../share/compare-link';
 import { MAX_LINK_LENGTH } from '../../share/link';
-import { notify } from '../../state/notices';
+import { notify } from '../../state/browser/notices';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { addColorProbe } from '../../ui/color-probe';
 import { download, fileName, renderPng } from '../../ui/download';

@@ -1,7 +1,7 @@
 /** What varies, over how many seeds, and for how long. A change starts the comparison again. */
 import { useState } from 'preact/hooks';
 import type { CompareOptions, VaryChoice } from '../../engine/pkg/raft_playground.js';
-import { pauseFor } from '../../state/run';
+import { pauseFor } from '../../state/run/run';
 import { plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { RaftSelect } from '../settings/raft-choice';

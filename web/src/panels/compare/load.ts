@@ -1,5 +1,5 @@
 /** Opens and closes Compare, without loading it beforehand. */
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import { workbench } from '../view';
 
 export const comparePanel = () => importOrNotify(() => import('./open'));

@@ -1,11 +1,11 @@
 /** Opens Compare on the stage's run, an experiment or a link, and keeps it in step with the stage and the address. */
 import { computed, effect } from '@preact/signals';
 import { readCompareLink, type SharedComparison } from '../../share/compare-link';
-import { exportRun } from '../../state/export-run';
-import { leaveActivity } from '../../state/learning';
-import { notifyError } from '../../state/notices';
-import { changes, runsSeen } from '../../state/run';
-import type { Experiment } from '../../state/scenario-list';
+import { exportRun } from '../../state/run/export-run';
+import { leaveActivity } from '../../state/learner/learning';
+import { notifyError } from '../../state/browser/notices';
+import { changes, runsSeen } from '../../state/run/run';
+import type { Experiment } from '../../state/run/scenario-list';
 import { openText } from '../open-text';
 import { closeAllPanels, hasTask, room, workbench } from '../view';
 import { fragmentNow } from './export';

@@ -2,8 +2,8 @@
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { caveatOf, metricToShow, raftSentence, shownMetrics } from '../../engine/jobs/compare';
-import { settings } from '../../state/run';
-import { scenarios } from '../../state/scenario-list';
+import { settings } from '../../state/run/run';
+import { scenarios } from '../../state/run/scenario-list';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';

@@ -2,12 +2,12 @@
 import { computed, signal } from '@preact/signals';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparePlan, Metric, RaftChoice } from '../../engine/pkg/raft_playground.js';
-import { exportRun, isSecret } from '../../state/export-run';
-import { guard } from '../../state/limits';
-import { goTo } from '../../state/moment';
-import { prefersStill } from '../../state/motion';
-import { notify } from '../../state/notices';
-import { changes, play, playback, scenarioText } from '../../state/run';
+import { exportRun, isSecret } from '../../state/run/export-run';
+import { guard } from '../../state/run/limits';
+import { goTo } from '../../state/run/moment';
+import { prefersStill } from '../../state/browser/motion';
+import { notify } from '../../state/browser/notices';
+import { changes, play, playback, scenarioText } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
 import { hasOwnSettings } from '../settings/start-over';

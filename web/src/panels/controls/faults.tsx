@@ -1,8 +1,8 @@
 /** The Faults menu: faults that name a role, and may repeat. */
 import { signal } from '@preact/signals';
 import { replicaNames } from '../../engine/protocol/packed';
-import { replicas } from '../../state/paced-frame';
-import { act, notifyAboutRun, play, settings, speed, transport } from '../../state/run';
+import { replicas } from '../../state/run/paced-frame';
+import { act, notifyAboutRun, play, settings, speed, transport } from '../../state/run/run';
 import { NumberField, Segments, Switch } from '../../ui/fields';
 import type { MenuFormProps } from '../../ui/menu';
 import { Select } from '../../ui/select';

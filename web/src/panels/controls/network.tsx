@@ -1,6 +1,6 @@
 /** The Network menu's settings. */
-import { tune } from '../../state/offers';
-import { settings } from '../../state/run';
+import { tune } from '../../state/controls/offers';
+import { settings } from '../../state/run/run';
 import { LatencyField } from '../regions/latency-field';
 import { PresetSelect } from '../regions/preset-select';
 import { DeclaredField } from '../settings/declared';

@@ -1,8 +1,8 @@
 /** Ends every fault that the Faults menu and the editor of regions can cause. */
 import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/protocol/packed';
-import { hasCutLinks } from '../../state/broken';
-import { tune } from '../../state/offers';
-import { act, frame, settings } from '../../state/run';
+import { hasCutLinks } from '../../state/controls/broken';
+import { tune } from '../../state/controls/offers';
+import { act, frame, settings } from '../../state/run/run';
 
 export async function repairEverything(): Promise<void> {
   if (settings.peek()?.faults?.length) await act({ do: 'stop_faults' });

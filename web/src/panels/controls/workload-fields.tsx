@@ -1,7 +1,7 @@
 /** The requests that clients send on their own. */
 import { useSignal } from '@preact/signals';
-import { tune } from '../../state/offers';
-import { settings } from '../../state/run';
+import { tune } from '../../state/controls/offers';
+import { settings } from '../../state/run/run';
 import { NumberField, SliderField, Switch } from '../../ui/fields';
 
 /** Requests per second when the load is first switched on. */

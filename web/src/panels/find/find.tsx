@@ -2,8 +2,18 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
-import { cancel, found, goOn, looking, runUntil, typed, way, wrong, inquire } from '../../state/find';
-import { syncValues, watchExpression } from '../../state/values';
+import {
+  cancel,
+  found,
+  goOn,
+  looking,
+  runUntil,
+  typed,
+  way,
+  wrong,
+  inquire,
+} from '../../state/inquiries/find';
+import { syncValues, watchExpression } from '../../state/inquiries/values';
 import { adopt } from '../../adopt';
 import { Builder } from '../expression/builder';
 import { closeBottomPanel, areBottomPanelsRestored } from '../view';
@@ -11,7 +21,7 @@ import { Segments } from '../../ui/fields';
 import { ms } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { replicas, slowFrame } from '../../state/paced-frame';
+import { replicas, slowFrame } from '../../state/run/paced-frame';
 import css from './find.css?inline';
 import { Moments } from './moments';
 import { Watched } from './watched';

@@ -13,10 +13,10 @@ import {
   typed,
   way,
   wrong,
-} from '../../state/find';
-import { changes, wallClock } from '../../state/run';
+} from '../../state/inquiries/find';
+import { changes, wallClock } from '../../state/run/run';
 import { count, ms, plural } from '../../ui/format';
-import { slowFrame } from '../../state/paced-frame';
+import { slowFrame } from '../../state/run/paced-frame';
 
 /** The max number listed, centred on the current moment. */
 const LISTED = 100;

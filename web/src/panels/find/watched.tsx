@@ -1,5 +1,5 @@
 import { useSignal } from '@preact/signals';
-import { expressions, unwatch, values, watchExpression } from '../../state/values';
+import { expressions, unwatch, values, watchExpression } from '../../state/inquiries/values';
 import { Icon } from '../../ui/icons';
 
 export function Watched() {

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import type { Activity } from '../../site/activity';
 import { ActivityFacts, Card, CardGroup } from '../../site/cards';
-import { scenario, type Bundled } from '../../state/scenario-list';
+import { scenario, type Bundled } from '../../state/run/scenario-list';
 import { close } from '../../ui/dialog';
 import { plural } from '../../ui/format';
 import { COURSE_TESTS, courseTestsMatching, CourseTestList, OwnFile } from '../scenario-list';

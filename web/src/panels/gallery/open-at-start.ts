@@ -1,6 +1,6 @@
-import { importOrNotify } from '../../state/parts';
-import type { Bundled } from '../../state/scenario-list';
-import { embedded } from '../../state/storage';
+import { importOrNotify } from '../../state/browser/parts';
+import type { Bundled } from '../../state/run/scenario-list';
+import { embedded } from '../../state/browser/storage';
 import { closeCompare, comparePanel } from '../compare/load';
 import { openText } from '../open-text';
 import { closeAllPanels } from '../view';

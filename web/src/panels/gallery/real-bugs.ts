@@ -1,6 +1,6 @@
 /** The bugs of real systems, and the story that the tour of each tells. */
 import realBugs from '../../../../crate/scenarios/gallery/real-bugs.json';
-import { scenario, scenarios, type Bundled } from '../../state/scenario-list';
+import { scenario, scenarios, type Bundled } from '../../state/run/scenario-list';
 
 /** What a card adds for a bug of a real system. */
 export interface RealBug {

@@ -1,5 +1,5 @@
 /** The verdicts on narrow screens: one card per test. */
-import { groups, progress, run, tallies, type CourseTest } from '../../state/grader';
+import { groups, progress, run, tallies, type CourseTest } from '../../state/controls/grader';
 import { NOTHING } from '../../grading/tally';
 import { Icon } from '../../ui/icons';
 import {

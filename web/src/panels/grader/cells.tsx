@@ -1,6 +1,6 @@
 /** Cells shared by the table and the cards. */
-import type { CourseTest } from '../../state/grader';
-import { OWN, progress, tallies } from '../../state/grader';
+import type { CourseTest } from '../../state/controls/grader';
+import { OWN, progress, tallies } from '../../state/controls/grader';
 import { MAX_FINDINGS, NOTHING, worstTier, type FigureTally, type Tally } from '../../grading/tally';
 import { count } from '../../ui/format';
 import { Icon } from '../../ui/icons';

@@ -14,9 +14,9 @@ import {
   tests,
   took,
   trouble,
-} from '../../state/grader';
-import { notify } from '../../state/notices';
-import { bundledScenarios } from '../../state/scenarios';
+} from '../../state/controls/grader';
+import { notify } from '../../state/browser/notices';
+import { bundledScenarios } from '../../state/run/scenarios';
 import { adopt } from '../../adopt';
 import { DropHere } from '../../ui/drop-here';
 import { NumberField } from '../../ui/fields';

@@ -1,9 +1,9 @@
 /** Adds the user's test files. Errors appear in the dialog. */
 import { signal } from '@preact/signals';
 import { textOf } from '../../files/decoded';
-import { add, type CourseTest } from '../../state/grader';
-import { ScopedNotices } from '../../state/notices';
-import { storeSharedTest, removeTest } from '../../state/own-tests';
+import { add, type CourseTest } from '../../state/controls/grader';
+import { ScopedNotices } from '../../state/browser/notices';
+import { storeSharedTest, removeTest } from '../../state/learner/own-tests';
 import { LARGEST } from '../open-text';
 
 export const refused = signal<string | null>(null);

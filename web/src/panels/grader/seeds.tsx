@@ -1,5 +1,5 @@
 /** Buttons that open a test's notable seeds. */
-import type { CourseTest } from '../../state/grader';
+import type { CourseTest } from '../../state/controls/grader';
 import type { Tally } from '../../grading/tally';
 import { count } from '../../ui/format';
 import { openFinding } from './stage';

@@ -1,9 +1,9 @@
 /** Opens a test's seed on the stage, shortly before its failure. */
-import { scenarioOf, type CourseTest } from '../../state/grader';
-import { goTo, jump } from '../../state/moment';
-import { frame, notifyAboutRun, transport } from '../../state/run';
+import { scenarioOf, type CourseTest } from '../../state/controls/grader';
+import { goTo, jump } from '../../state/run/moment';
+import { frame, notifyAboutRun, transport } from '../../state/run/run';
 import type { Finding } from '../../grading/tally';
-import { GRADER_SPEED } from '../../state/transport';
+import { GRADER_SPEED } from '../../state/run/transport';
 import { openDialog } from '../../ui/dialogs';
 import { ms } from '../../ui/format';
 import { openText } from '../open-text';

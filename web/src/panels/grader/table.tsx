@@ -1,6 +1,6 @@
 /** The verdicts as a table: one row per test. */
 import { useSignal } from '@preact/signals';
-import { groups, progress, run, tallies, type CourseTest } from '../../state/grader';
+import { groups, progress, run, tallies, type CourseTest } from '../../state/controls/grader';
 import { NOTHING } from '../../grading/tally';
 import { Icon } from '../../ui/icons';
 import { FigureCell, Findings, WarningMark, CheckCells, Remove, VerdictBadge } from './cells';

@@ -1,7 +1,7 @@
 /** Turns faults into labelled time intervals. */
 import { replicaName, rowOf } from '../../engine/protocol/packed';
 import type { Fault } from '../../engine/protocol/protocol';
-import { shownName } from '../../state/run';
+import { shownName } from '../../state/run/run';
 
 export interface Band {
   kind: 'down' | 'cut';

@@ -2,11 +2,11 @@
 import { useComputed, useSignal, useSignalEffect } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { goTo } from '../../state/moment';
-import { past } from '../../state/recording';
-import { hovered } from '../../state/selection';
+import { goTo } from '../../state/run/moment';
+import { past } from '../../state/inquiries/recording';
+import { hovered } from '../../state/run/selection';
 import { ms } from '../../ui/format';
-import { slowFrame } from '../../state/paced-frame';
+import { slowFrame } from '../../state/run/paced-frame';
 import { Gestures } from './gestures';
 import {
   barsWidth,

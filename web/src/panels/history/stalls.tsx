@@ -1,7 +1,7 @@
 /** Tells of the run's longest stall and lasting troubles, beside the verdict: a history in which nothing happens is linearizable too. */
 import { byLength, stallText } from '../../engine/words/stalls';
-import { goTo } from '../../state/moment';
-import { past } from '../../state/recording';
+import { goTo } from '../../state/run/moment';
+import { past } from '../../state/inquiries/recording';
 import { plural, withFreezes } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 

@@ -2,10 +2,10 @@
 import { computed, effect, signal } from '@preact/signals';
 import { clientName, replicaNames } from '../../engine/protocol/packed';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol/protocol';
-import { past } from '../../state/recording';
-import { frame, runsSeen } from '../../state/run';
-import { replicas } from '../../state/paced-frame';
-import { hovered, type Hover } from '../../state/selection';
+import { past } from '../../state/inquiries/recording';
+import { frame, runsSeen } from '../../state/run/run';
+import { replicas } from '../../state/run/paced-frame';
+import { hovered, type Hover } from '../../state/run/selection';
 import { bandsOf, sharedBandsOf } from './bands';
 import { drawnOf, withLabelLines, type Bar, type Drawn } from './marks';
 import { rowsOf } from './rows';

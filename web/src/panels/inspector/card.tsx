@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
-import { changedFrame } from '../../state/paced-frame';
-import { selected } from '../../state/selection';
+import { changedFrame } from '../../state/run/paced-frame';
+import { selected } from '../../state/run/selection';
 import { adopt } from '../../adopt';
 import { Answers } from '../answers';
 import { focusRequestField } from '../view';

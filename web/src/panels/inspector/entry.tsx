@@ -3,10 +3,10 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { commitIndexOf, durableIndexOf, lastAppliedOf, replicaCount } from '../../engine/protocol/packed';
 import { entryText, type EntryView } from '../../engine/protocol/protocol';
-import { entry } from '../../state/moment';
+import { entry } from '../../state/run/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';
-import { changedFrame } from '../../state/paced-frame';
+import { changedFrame } from '../../state/run/paced-frame';
 import { replicaIndex } from '../cluster-status';
 
 export function EntryCard({

@@ -1,5 +1,5 @@
-import { playback } from '../../state/run';
-import { question, selected } from '../../state/selection';
+import { playback } from '../../state/run/run';
+import { question, selected } from '../../state/run/selection';
 import { onDemand } from '../../ui/on-demand';
 import { Overview } from './overview';
 import { adopt } from '../../adopt';

@@ -1,12 +1,12 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
 import { isLeader, membershipOf, replicaNames } from '../../engine/protocol/packed';
-import { memberOf, type Member } from '../../state/roles';
-import { act, frame } from '../../state/run';
+import { memberOf, type Member } from '../../state/controls/roles';
+import { act, frame } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';
-import { replicas } from '../../state/paced-frame';
-import type { Offer } from '../../state/offers';
+import { replicas } from '../../state/run/paced-frame';
+import type { Offer } from '../../state/controls/offers';
 import { Offers } from './parts';
 
 const WORDS: Record<Member, string> = {

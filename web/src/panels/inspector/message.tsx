@@ -2,11 +2,11 @@ import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { type MessageView } from '../../engine/protocol/protocol';
-import { frame } from '../../state/run';
+import { frame } from '../../state/run/run';
 import { AskWhy, Facts, Named, Offers, CardHead } from './parts';
 import { exactMs } from '../../ui/format';
 import { DROPPED_FLIGHT, OUTCOME } from '../../engine/protocol/outcomes';
-import { messageOffers } from '../../state/offers';
+import { messageOffers } from '../../state/controls/offers';
 
 const ENDED: Record<number, string> = {
   [OUTCOME.DELIVERED]: 'Delivered',

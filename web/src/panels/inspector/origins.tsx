@@ -2,7 +2,7 @@
 import { rowOf } from '../../engine/protocol/packed';
 import { historyOfCell, originOfSend, type CellChange, type Origin } from '../../engine/playback/origins';
 import type { Player } from '../../engine/playback/player';
-import { actions, playback } from '../../state/run';
+import { actions, playback } from '../../state/run/run';
 import { exactMs, placeName } from '../../ui/format';
 import { placeLink } from '../view';
 import { recordedCode } from './recorded-code';

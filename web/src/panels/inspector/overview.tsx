@@ -11,14 +11,14 @@ import {
   upRowsOf,
 } from '../../engine/protocol/packed';
 import { MEMBERSHIP, REPLICA, FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { majority } from '../../state/roles';
-import { rulesOff } from '../../state/rules-off';
-import { hidesRules, settings } from '../../state/run';
+import { majority } from '../../state/controls/roles';
+import { rulesOff } from '../../state/controls/rules-off';
+import { hidesRules, settings } from '../../state/run/run';
 import { count, plural } from '../../ui/format';
 import { title } from '../open-text';
-import { changedFrame } from '../../state/paced-frame';
+import { changedFrame } from '../../state/run/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
-import { DEFENCES, defencesOff } from '../../state/defences';
+import { DEFENCES, defencesOff } from '../../state/controls/defences';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 
 /** "3 of 5". In a joint configuration, for both the new and the old voters. */

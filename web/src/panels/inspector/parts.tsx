@@ -1,9 +1,9 @@
 /** Components shared by the inspector's overview and cards. */
 import type { ComponentChildren } from 'preact';
-import { question, selected, type Pick } from '../../state/selection';
+import { question, selected, type Pick } from '../../state/run/selection';
 import type { Question } from '../../engine/protocol/protocol';
-import { isOffered, take, whyNot, type Offer } from '../../state/offers';
-import { can, shownName } from '../../state/run';
+import { isOffered, take, whyNot, type Offer } from '../../state/controls/offers';
+import { can, shownName } from '../../state/run/run';
 import { colours } from '../../ui/format';
 
 /** A list of names and values. A missing value shows as "none". */

@@ -7,9 +7,9 @@ import { originOfChange, originsOfItems, type Origin } from '../../engine/playba
 import type { Player } from '../../engine/playback/player';
 import type { Variable, Variables } from '../../engine/playback/variables';
 import { variablesAt } from '../../engine/playback/views';
-import { changedFrame } from '../../state/paced-frame';
-import { act, can } from '../../state/run';
-import { selected } from '../../state/selection';
+import { changedFrame } from '../../state/run/paced-frame';
+import { act, can } from '../../state/run/run';
+import { selected } from '../../state/run/selection';
 import { count, exactMs, plural } from '../../ui/format';
 import { Card } from './card';
 import { OriginLink, SentBy, WrittenBy } from './origins';

@@ -1,15 +1,15 @@
 import { fieldOf, isDeposed, isUp, membershipOf, termOf } from '../../engine/protocol/packed';
 import { REPLICA, type ReplicaView } from '../../engine/protocol/protocol';
-import { memberOf } from '../../state/roles';
+import { memberOf } from '../../state/controls/roles';
 import { Facts, Named, Offers, CardHead, TermBadge } from './parts';
 import { focusRequestField } from '../view';
 import { count, exactMs, plural } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
-import { changedFrame } from '../../state/paced-frame';
+import { changedFrame } from '../../state/run/paced-frame';
 import { Membership } from './membership';
 import { replicaIndex } from '../cluster-status';
-import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/host-offers';
-import { replicaOffers, replicaQuestions } from '../../state/offers';
+import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/controls/host-offers';
+import { replicaOffers, replicaQuestions } from '../../state/controls/offers';
 
 const ROLES: Record<ReplicaView['role'] | 'down', [string, IconName]> = {
   follower: ['Follower', 'follower'],

@@ -1,7 +1,7 @@
 /** The single panel beside the stage in presenter mode. A lesson appears by itself, the others on request. */
 import { computed, effect, signal } from '@preact/signals';
 import { presenting, shown, view } from '../view';
-import { question, selected } from '../../state/selection';
+import { question, selected } from '../../state/run/selection';
 
 /** Whether the lesson or exercise should show. An answer or the client form may cover it. */
 export const wantsGuide = signal(false);

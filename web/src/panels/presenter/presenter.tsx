@@ -2,11 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { presenting, focusRequestField, closePanel, shown, view } from '../view';
-import { act, playback, speed, notifyAboutMoment, transport } from '../../state/run';
-import { jumpTo } from '../../state/moment';
-import { speedName } from '../../state/transport';
-import { hasLeftStory } from '../../state/story';
-import { captions, toNextStep, turnCaption } from '../../state/tour';
+import { act, playback, speed, notifyAboutMoment, transport } from '../../state/run/run';
+import { jumpTo } from '../../state/run/moment';
+import { speedName } from '../../state/run/transport';
+import { hasLeftStory } from '../../state/controls/story';
+import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
 import { adopt } from '../../adopt';
 import { openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
@@ -14,7 +14,7 @@ import { Buttons, Clock } from '../transport';
 import { turnLesson } from './guide';
 import { PresenterHead } from './head';
 import css from './presenter.css?inline';
-import { neighbouringSpeed } from '../../state/preferences';
+import { neighbouringSpeed } from '../../state/run/preferences';
 
 adopt(css);
 

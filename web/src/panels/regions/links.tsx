@@ -2,8 +2,8 @@
 import { useSignal } from '@preact/signals';
 import { clientNames, replicaNames } from '../../engine/protocol/packed';
 import type { Layout } from '../../engine/protocol/protocol';
-import { editRegions, regionEditor } from '../../state/region-editor';
-import { act, settings } from '../../state/run';
+import { editRegions, regionEditor } from '../../state/places/region-editor';
+import { act, settings } from '../../state/run/run';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
 import { LatencyField, roundTrip } from './latency-field';

@@ -1,5 +1,5 @@
 import { layoutKeys } from '../../engine/protocol/regions';
-import { act, settings } from '../../state/run';
+import { act, settings } from '../../state/run/run';
 import { Select } from '../../ui/select';
 import { NO_LAYOUT } from './layout-edits';
 import { matches, presetsFor } from './presets';

@@ -1,6 +1,6 @@
 /** The editor of regions and links. Each change is an action, so it applies at once and can be undone. */
 import { adopt } from '../../adopt';
-import { settings } from '../../state/run';
+import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { TimingWarning } from '../timing-warning';
 import { settingsOpen } from '../view';

@@ -4,12 +4,12 @@ import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SettingView } from '../../engine/pkg/raft_playground';
 import type { ReadWay, Settings } from '../../engine/protocol/protocol';
-import { inquire } from '../../state/find';
-import { settings } from '../../state/run';
+import { inquire } from '../../state/inquiries/find';
+import { settings } from '../../state/run/run';
 import { NumberField, SliderField, Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';
 import { Select } from '../../ui/select';
-import { tune } from '../../state/offers';
+import { tune } from '../../state/controls/offers';
 import { TimingWarning } from '../timing-warning';
 import { OwnDisks, type SettingProps } from './own-disks';
 

@@ -1,9 +1,9 @@
 /** Repeats a link's actions under other rules, and reports those that cannot happen there. */
 import { actionText } from '../../engine/words/describe-action';
 import type { BadInput } from '../../engine/protocol/protocol';
-import { effectsIn } from '../../state/action-effects';
-import { linkedRun, type LinkedRun } from '../../state/linked-run';
-import { actions, changes, notifyAboutRun, open, settings } from '../../state/run';
+import { effectsIn } from '../../state/inquiries/action-effects';
+import { linkedRun, type LinkedRun } from '../../state/run/linked-run';
+import { actions, changes, notifyAboutRun, open, settings } from '../../state/run/run';
 import { ms, plural } from '../../ui/format';
 import { SETTING_ACTIONS } from './start-over';
 

@@ -1,7 +1,7 @@
 /** The form for a new run: the numbers of replicas and clients, and the seed. */
 import { useSignal } from '@preact/signals';
 import type { Settings } from '../../engine/protocol/protocol';
-import { ask, settings } from '../../state/run';
+import { ask, settings } from '../../state/run/run';
 import { readNumber } from '../../ui/format';
 import type { Cluster } from './rewrite-scenario';
 import { startOver } from './start-over';

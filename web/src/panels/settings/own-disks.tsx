@@ -3,7 +3,7 @@ import type { SettingView } from '../../engine/pkg/raft_playground';
 import type { Settings } from '../../engine/protocol/protocol';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
-import { tune } from '../../state/offers';
+import { tune } from '../../state/controls/offers';
 
 export interface SettingProps {
   setting: SettingView;

@@ -1,9 +1,9 @@
 /** The choice between the paper's Raft and etcd's. It only fills in ordinary settings. */
 import rafts from '../../../../crate/src/compare/rafts.json';
 import type { ModeledRaft, RaftChoice } from '../../engine/pkg/raft_playground.js';
-import { tune } from '../../state/offers';
-import { settings } from '../../state/run';
-import { useInquiry } from '../../state/use-inquiry';
+import { tune } from '../../state/controls/offers';
+import { settings } from '../../state/run/run';
+import { useInquiry } from '../../state/inquiries/use-inquiry';
 import { Select } from '../../ui/select';
 
 const NAMES: Record<RaftChoice, string> = { paper: 'The paper’s', etcd: 'etcd’s' };

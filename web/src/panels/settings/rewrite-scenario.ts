@@ -2,8 +2,8 @@
 import { layoutKeys } from '../../engine/protocol/regions';
 import { clientNames, replicaNames, rowOf } from '../../engine/protocol/packed';
 import type { Settings } from '../../engine/protocol/protocol';
-import { isFreePlay } from '../../state/scenarios';
-import { noteVariation } from '../../state/story';
+import { isFreePlay } from '../../state/run/scenarios';
+import { noteVariation } from '../../state/controls/story';
 import { NO_LAYOUT, withMembers } from '../regions/layout-edits';
 
 export interface Cluster {

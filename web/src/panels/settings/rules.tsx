@@ -1,7 +1,7 @@
 import { useSignal } from '@preact/signals';
 import type { Settings } from '../../engine/protocol/protocol';
-import { DEFENCE_NAMES, DEFENCES, defencesOff } from '../../state/defences';
-import { hidesRules } from '../../state/run';
+import { DEFENCE_NAMES, DEFENCES, defencesOff } from '../../state/controls/defences';
+import { hidesRules } from '../../state/run/run';
 import { Switch } from '../../ui/fields';
 import { onDemand } from '../../ui/on-demand';
 import { switchRule } from './switch-rule';

@@ -1,5 +1,5 @@
 /** The settings sheet. Changing the cluster or the rules restarts the run. Other settings apply at once. */
-import { settings } from '../../state/run';
+import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { Declared } from './declared';
 import { NewRun } from './new-run';

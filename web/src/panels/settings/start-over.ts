@@ -1,7 +1,7 @@
 /** Starts the run over. The reader's settings stay, and the reader's faults and requests go. */
 import type { Action, BadInput } from '../../engine/protocol/protocol';
-import { keepSecret } from '../../state/limits';
-import { dismiss, notices, notify } from '../../state/notices';
+import { keepSecret } from '../../state/run/limits';
+import { dismiss, notices, notify } from '../../state/browser/notices';
 import {
   actions,
   beganAsStory,
@@ -12,8 +12,8 @@ import {
   restart,
   scenarioText,
   settings,
-} from '../../state/run';
-import { embedded } from '../../state/storage';
+} from '../../state/run/run';
+import { embedded } from '../../state/browser/storage';
 import { hasTask } from '../view';
 import { scenarioWith, withoutScript, type Cluster } from './rewrite-scenario';
 

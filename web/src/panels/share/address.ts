@@ -6,16 +6,16 @@
  */
 import { effect } from '@preact/signals';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
-import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../../state/storage';
-import { activityOnStage, leaveActivity } from '../../state/learning';
-import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../../state/loading';
-import { goingTo } from '../../state/moment';
-import { changes, frame, playing, runsSeen } from '../../state/run';
-import { FREE_PLAY } from '../../state/scenarios';
-import { selected } from '../../state/selection';
+import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../../state/browser/storage';
+import { activityOnStage, leaveActivity } from '../../state/learner/learning';
+import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../../state/run/loading';
+import { goingTo } from '../../state/run/moment';
+import { changes, frame, playing, runsSeen } from '../../state/run/run';
+import { FREE_PLAY } from '../../state/run/scenarios';
+import { selected } from '../../state/run/selection';
 import { openDialog, type DialogName } from '../../ui/dialogs';
 import { bottomPanels, view, workbench } from '../view';
-import { chosenView } from '../../state/view-choice';
+import { chosenView } from '../../state/controls/view-choice';
 import { openText } from '../open-text';
 import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';
 import { openShared } from './opening';

@@ -1,7 +1,7 @@
 /** Opens `#scenario.ID`, with which the catalog and the manual link to a bundled scenario. */
-import { leaveActivity } from '../../state/learning';
-import { notify } from '../../state/notices';
-import { scenario } from '../../state/scenario-list';
+import { leaveActivity } from '../../state/learner/learning';
+import { notify } from '../../state/browser/notices';
+import { scenario } from '../../state/run/scenario-list';
 import { openAtStart } from '../gallery/open-at-start';
 
 export async function openBundled(id: string): Promise<void> {

@@ -1,8 +1,8 @@
 /** Shares the current run as a link, or as a file if it is too long for one. */
 import { fragmentOf, MAX_LINK_LENGTH, snippetOf } from '../../share/link';
 import { RUN_FILE, runFileOf, type SharedRun } from '../../share/shared-run';
-import { notify } from '../../state/notices';
-import { pause } from '../../state/run';
+import { notify } from '../../state/browser/notices';
+import { pause } from '../../state/run/run';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { download, fileName } from '../../ui/download';
 import { title } from '../open-text';

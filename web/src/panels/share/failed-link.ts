@@ -1,9 +1,9 @@
 /** Opens a link whose program has failed. `app/failure-line.tsx` shows the result. */
 import { failureOf, type Failure } from '../../share/failure';
 import type { SharedRun } from '../../share/shared-run';
-import { inquire } from '../../state/find';
-import { linkFailure } from '../../state/linked-run';
-import { runsSeen } from '../../state/run';
+import { inquire } from '../../state/inquiries/find';
+import { linkFailure } from '../../state/run/linked-run';
+import { runsSeen } from '../../state/run/run';
 
 /** A test may expect a timeout, and then panic for another reason. */
 const isAboutCall = ({ call, panic }: Failure): boolean => call !== undefined && panic?.isOfCall !== false;

@@ -9,13 +9,13 @@ import {
   type SharedView,
 } from '../../share/shared-run';
 import { GRADER, isTestFile } from '../../files/test-file';
-import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run';
-import { bundledScenarios } from '../../state/scenarios';
-import { selected } from '../../state/selection';
+import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run/run';
+import { bundledScenarios } from '../../state/run/scenarios';
+import { selected } from '../../state/run/selection';
 import { title } from '../open-text';
 import { bottomPanels, view } from '../view';
-import { chosenView } from '../../state/view-choice';
-import { SECRET_RUN_ERROR, isSecret } from '../../state/export-run';
+import { chosenView } from '../../state/controls/view-choice';
+import { SECRET_RUN_ERROR, isSecret } from '../../state/run/export-run';
 
 /** Fields that a later version added to the current run. Sharing it again passes them on. */
 let inherited: { run: number; added: UnknownRunFields } | null = null;

@@ -1,8 +1,8 @@
 /** The run that a visit opens by itself gets no link until the reader acts. So a copied address opens the same first screen. */
 import { effect, signal } from '@preact/signals';
-import { goingTo } from '../../state/moment';
-import { lastMove, playing, runsSeen } from '../../state/run';
-import { selected } from '../../state/selection';
+import { goingTo } from '../../state/run/moment';
+import { lastMove, playing, runsSeen } from '../../state/run/run';
+import { selected } from '../../state/run/selection';
 
 /** Whether the reader has paused, moved, selected or opened anything during this visit. */
 export const hasReaderActed = signal(false);

@@ -1,13 +1,13 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
-import { openCourseTask } from '../../state/course-task';
-import { activities, activityOnStage, leaveActivity } from '../../state/learning';
-import { importOrNotify } from '../../state/parts';
-import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/practice-filter';
-import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/puzzles';
-import { FREE_PLAY } from '../../state/scenarios';
-import { TEACH_PARTS, teachPart } from '../../state/teach-part';
-import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/what-if';
+import { openCourseTask } from '../../state/places/course-task';
+import { activities, activityOnStage, leaveActivity } from '../../state/learner/learning';
+import { importOrNotify } from '../../state/browser/parts';
+import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
+import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/places/puzzles';
+import { FREE_PLAY } from '../../state/run/scenarios';
+import { TEACH_PARTS, teachPart } from '../../state/places/teach-part';
+import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/what-if';
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../compare/load';
 import { LINKED_CHAPTERS, openGallery } from '../gallery/open';

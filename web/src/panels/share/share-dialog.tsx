@@ -1,7 +1,7 @@
 /** The dialog with the ways to share the current run. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { pause, pauseFor } from '../../state/run';
+import { pause, pauseFor } from '../../state/run/run';
 import { close, Dialog } from '../../ui/dialog';
 import { openDialog } from '../../ui/dialogs';
 import { saveRun } from '../save-run';

@@ -1,8 +1,8 @@
 /** Opens `#play.TOOL`, with which the search links to a tool of the current run. */
 import type { StageTool } from '../../site/destinations';
-import { notify } from '../../state/notices';
-import { editRegions } from '../../state/region-editor';
-import { can } from '../../state/run';
+import { notify } from '../../state/browser/notices';
+import { editRegions } from '../../state/places/region-editor';
+import { can } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
 import { focusRequestField, showBottomPanel, showSettings, view } from '../view';
 

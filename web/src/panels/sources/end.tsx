@@ -1,7 +1,7 @@
 /** How things stand at the end of the logs, and why there is no leader. */
-import { PROBLEMS } from '../../sources/logs/advice';
-import type { Problem, Report } from '../../sources/logs/why';
-import { linesOfEnd, linesOfWarnings, titleOfWarnings } from '../../sources/logs/report-text';
+import { PROBLEMS } from '../../sources/logs/advice/advice';
+import type { Problem, Report } from '../../sources/logs/answer/why';
+import { linesOfEnd, linesOfWarnings, titleOfWarnings } from '../../sources/logs/answer/report-text';
 import { Icon } from '../../ui/icons';
 import { Advice, Copy, Evidence, Why } from './evidence';
 

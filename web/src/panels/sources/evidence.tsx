@@ -1,9 +1,9 @@
 /** The parts that every answer has: the lines that show it, what is missing, and a button that copies it. */
-import { messageIn } from '../../sources/logs/errors';
-import type { Quote } from '../../sources/logs/line-index';
-import type { DocLink } from '../../sources/logs/vendor-docs';
-import type { Report } from '../../sources/logs/why';
-import { notify } from '../../state/notices';
+import { messageIn } from '../../sources/logs/facts/errors';
+import type { Quote } from '../../sources/logs/facts/line-index';
+import type { DocLink } from '../../sources/logs/advice/vendor-docs';
+import type { Report } from '../../sources/logs/answer/why';
+import { notify } from '../../state/browser/notices';
 import { copied, copyByHand } from '../../ui/clipboard';
 import { splitWhy } from './heading';
 import { showAt } from './open';

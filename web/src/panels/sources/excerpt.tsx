@@ -1,7 +1,7 @@
 /** The answer on lines that allow no verdict on the cluster: what each of them shows, and what to look at next. */
-import type { Annotation, Excerpt } from '../../sources/logs/excerpt';
-import type { Report } from '../../sources/logs/why';
-import { earlierLines, linesOfEnd, linesOfWarnings, TITLES } from '../../sources/logs/report-text';
+import type { Annotation, Excerpt } from '../../sources/logs/answer/excerpt';
+import type { Report } from '../../sources/logs/answer/why';
+import { earlierLines, linesOfEnd, linesOfWarnings, TITLES } from '../../sources/logs/answer/report-text';
 import { Icon } from '../../ui/icons';
 import { Advice, Copy, Evidence, Why } from './evidence';
 

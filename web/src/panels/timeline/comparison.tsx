@@ -2,11 +2,11 @@
 import { mainFigures, type Figure } from '../../engine/words/measurement';
 import { commitIndexOf, replicaName, rowsOf } from '../../engine/protocol/packed';
 import type { BranchView, Glance } from '../../engine/protocol/protocol';
-import { goTo } from '../../state/moment';
+import { goTo } from '../../state/run/moment';
 import { ms } from '../../ui/format';
-import { slowFrame } from '../../state/paced-frame';
-import { playback, shownName } from '../../state/run';
-import { useInquiry } from '../../state/use-inquiry';
+import { slowFrame } from '../../state/run/paced-frame';
+import { playback, shownName } from '../../state/run/run';
+import { useInquiry } from '../../state/inquiries/use-inquiry';
 import { FigureList } from './figure-list';
 import { nameOf } from './parts';
 import { useGlance } from './preview';

@@ -2,7 +2,7 @@
 import type { CaptionMoment } from '../../engine/protocol/find-protocol';
 import type { BranchView } from '../../engine/protocol/protocol';
 import { ms } from '../../ui/format';
-import { frame, wallClock } from '../../state/run';
+import { frame, wallClock } from '../../state/run/run';
 import { Preview } from './preview';
 import { nearest } from './scale';
 

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Glance } from '../../engine/protocol/protocol';
-import { changes, ask } from '../../state/run';
+import { changes, ask } from '../../state/run/run';
 import { Ring } from './ring';
 
 /** Previews are fetched one at a time. If the pointer moves on, only its last position is fetched. */

@@ -3,7 +3,7 @@ import { replicaName } from '../../engine/protocol/packed';
 import type { Glance } from '../../engine/protocol/protocol';
 import { Shapes } from '../../stage/draw/svg';
 import { sceneOf } from '../../stage/replicas/frame-scene';
-import { shownName } from '../../state/run';
+import { shownName } from '../../state/run/run';
 import { RING_SIZE, ringThumbnail } from '../thumbnail';
 
 const nameOf = (row: number): string => shownName(replicaName(row), 4);

@@ -1,10 +1,10 @@
 /** The answer to "Why?". It follows a paused run step by step, and holds still to be read while the run plays. */
 import { signal } from '@preact/signals';
 import type { Explanation, Question } from '../../engine/protocol/protocol';
-import { poll } from '../../state/poll';
-import { goTo } from '../../state/moment';
-import { ask, changes, frame, playing } from '../../state/run';
-import { question, selected, type Pick } from '../../state/selection';
+import { poll } from '../../state/run/poll';
+import { goTo } from '../../state/run/moment';
+import { ask, changes, frame, playing } from '../../state/run/run';
+import { question, selected, type Pick } from '../../state/run/selection';
 
 /** Whether to fetch an answer even though the run plays. */
 const wanted = signal(false);

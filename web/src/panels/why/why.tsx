@@ -2,8 +2,8 @@
 import { effect, useSignal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Explanation, Question, Reason } from '../../engine/protocol/protocol';
-import { frame, playing } from '../../state/run';
-import { question, selected } from '../../state/selection';
+import { frame, playing } from '../../state/run/run';
+import { question, selected } from '../../state/run/selection';
 import { adopt } from '../../adopt';
 import { count, withFreezes } from '../../ui/format';
 import { room, view } from '../view';
@@ -11,7 +11,7 @@ import { answer, askHere, follow, held, syncAnswer } from './answer';
 import { timesOf, type Times } from './times';
 import css from './why.css?inline';
 import { ruleSentence } from '../../engine/words/rule-sentences';
-import { embedded } from '../../state/storage';
+import { embedded } from '../../state/browser/storage';
 
 adopt(css);
 

@@ -1,5 +1,5 @@
 import type { History, HistoryOperation } from '../../engine/pkg/raft_playground.js';
-import { stampOf } from '../logs/lines';
+import { stampOf } from '../logs/dialects/lines';
 import { Edn } from './edn';
 import { Unreadable } from '../input';
 import { shown, ValueTexts } from './value-texts';

@@ -1,6 +1,6 @@
 /** A playback's time axis, which leaves out the quiet stretches between elections. */
 import type { Header } from '../../engine/playback/events';
-import { indexAt } from './facts';
+import { indexAt } from './facts/facts';
 
 /** Where nothing but warnings happens for longer than `QUIET` ms, all is skipped but `MARGIN` at each end. */
 const QUIET = 20_000;

@@ -1,8 +1,8 @@
 /** The stretches of time that an answer names, for the diagram: without a leader, and waiting for a disk. */
 import type { EventOf } from '../../engine/playback/events';
 import type { Axis } from './axis';
-import type { Loss, Report } from './why';
-import { span } from './words';
+import type { Loss, Report } from './answer/why';
+import { span } from './facts/words';
 
 export function* bandsOf(
   losses: readonly Loss[],

@@ -8,11 +8,11 @@ import {
 import type { EventKind } from '../../engine/protocol/protocol';
 import { Axis } from './axis';
 import { bandsOf } from './bands';
-import { errorIn } from './errors';
-import { NEAR, type Cluster, type Fact, type Kind, type Reason } from './facts';
-import { RECENT } from './members-at-end';
-import type { Loss, Report } from './why';
-import { span } from './words';
+import { errorIn } from './facts/errors';
+import { NEAR, type Cluster, type Fact, type Kind, type Reason } from './facts/facts';
+import { RECENT } from './problems/members-at-end';
+import type { Loss, Report } from './answer/why';
+import { span } from './facts/words';
 
 /** The stage shows this many of the newest lines. The answer rests on all. */
 const MAX_SHOWN = 30_000;

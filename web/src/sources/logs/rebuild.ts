@@ -7,8 +7,8 @@ import { Unreadable } from '../input';
 import type { Traced } from '../own-run';
 import { momentsOf } from './playback';
 import { Axis } from './axis';
-import type { Loss, Report } from './why';
-import { listed, span, wallTime } from './words';
+import type { Loss, Report } from './answer/why';
+import { listed, span, wallTime } from './facts/words';
 
 export interface Rebuilt {
   /** The scenario file. */

@@ -7,7 +7,7 @@
  */
 
 import type { Frame } from '../../engine/protocol/protocol';
-import { settings } from '../../state/run';
+import { settings } from '../../state/run/run';
 import { crossShapes, type Cross } from '../painter/drop-marks';
 import { isInFront, stageCards, stageLabels } from '../labels/stage-labels';
 import { svgGroup } from '../draw/svg';

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
-import { prefersStill } from '../../state/motion';
+import { prefersStill } from '../../state/browser/motion';
 import { Shapes } from '../draw/svg';
 import { forgetWidths } from '../draw/text';
 import { PAGE_THEME, type Theme } from '../draw/theme';

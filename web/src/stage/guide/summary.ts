@@ -3,7 +3,7 @@
 import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '../../engine/protocol/packed';
 import type { Frame } from '../../engine/protocol/protocol';
 import { listed } from '../../engine/words/words';
-import { majority } from '../../state/roles';
+import { majority } from '../../state/controls/roles';
 import { count, lossPercent } from '../../ui/format';
 import { namerOf, type FactOptions, type Namer } from '../labels/facts';
 import { voterSets } from '../labels/side-labels';

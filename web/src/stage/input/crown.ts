@@ -1,7 +1,7 @@
 /** The crown that a person drags from the leader onto another replica, to transfer the leadership. */
 
 import { replicaName } from '../../engine/protocol/packed';
-import { act } from '../../state/run';
+import { act } from '../../state/run/run';
 import { CROWN, type Layout, type Point } from '../layout/geometry';
 import { replicaAt } from './hit';
 import { svg } from '../replicas/nodes';

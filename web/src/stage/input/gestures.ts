@@ -12,12 +12,12 @@
 
 import { flightOf, replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { act, pause, play, playing } from '../../state/run';
-import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/region-editor';
-import { embedded } from '../../state/storage';
-import { importOrNotify } from '../../state/parts';
+import { act, pause, play, playing } from '../../state/run/run';
+import { canEditRegions, editRegions, type RegionEditorTarget } from '../../state/places/region-editor';
+import { embedded } from '../../state/browser/storage';
+import { importOrNotify } from '../../state/browser/parts';
 import { crownAt, entryAt, pointedMessage, linkAt, messageAt, REACH, regionPartAt, replicaAt } from './hit';
-import { hovered, samePick, selected, type Pick } from '../../state/selection';
+import { hovered, samePick, selected, type Pick } from '../../state/run/selection';
 import type { HeldCrown } from './crown';
 import { zoomOf, type Layout, type Point } from '../layout/geometry';
 import type { Links } from '../network/links';
@@ -27,7 +27,7 @@ import { openMenu, tool } from './tool';
 import { heldAt, type Held } from '../messages/held';
 import { linksCrossed } from '../layout/stroke';
 import type { Scene } from '../scene/scene';
-import { scrolledTo } from '../../state/view-choice';
+import { scrolledTo } from '../../state/controls/view-choice';
 
 /** The parts of the stage that gestures work on. */
 export interface GestureTargets {

@@ -12,8 +12,8 @@ import { linkCurve, type Layout, type Point } from '../layout/geometry';
 import { distanceToLane } from '../layout/lane-position';
 import type { LinkTest } from '../network/network';
 import { pathBetween } from '../layout/region-geometry';
-import type { RegionEditorTarget } from '../../state/region-editor';
-import type { Hover, Pick } from '../../state/selection';
+import type { RegionEditorTarget } from '../../state/places/region-editor';
+import type { Hover, Pick } from '../../state/run/selection';
 
 /** How close a pointer must come, in pixels. A finger is less precise than a mouse. */
 export const REACH = { mouse: 11, touch: 22, link: 7 };

@@ -8,9 +8,9 @@ import { computed, signal, useSignalEffect } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { flightOf } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { act, frame, shownName } from '../../state/run';
+import { act, frame, shownName } from '../../state/run/run';
 import { pointedMessage } from './hit';
-import { hovered, samePick, selected } from '../../state/selection';
+import { hovered, samePick, selected } from '../../state/run/selection';
 import { sentenceOf } from '../messages/message-names';
 
 /** How many messages are listed around the active one, the earliest due first. */

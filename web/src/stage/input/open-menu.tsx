@@ -5,9 +5,9 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { replicaName } from '../../engine/protocol/packed';
 import { type Frame } from '../../engine/protocol/protocol';
-import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/host-offers';
-import { canEditRegions, editRegions } from '../../state/region-editor';
-import { frame, shownName } from '../../state/run';
+import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/controls/host-offers';
+import { canEditRegions, editRegions } from '../../state/places/region-editor';
+import { frame, shownName } from '../../state/run/run';
 import { Icon } from '../../ui/icons';
 import { clamp, zoomOf } from '../layout/geometry';
 import { target, type Target } from './tool';
@@ -21,7 +21,7 @@ import {
   take,
   whyNot,
   type Offer,
-} from '../../state/offers';
+} from '../../state/controls/offers';
 
 adopt(css);
 

@@ -1,7 +1,7 @@
 /** What the pointer does on the stage: the active tool, and the open menu. */
 
 import { signal } from '@preact/signals';
-import { can } from '../../state/run';
+import { can } from '../../state/run/run';
 
 /** What dragging on the empty stage does. The toolbar switches it; while Shift is held, a drag cuts. */
 export type Tool = 'select' | 'cut';

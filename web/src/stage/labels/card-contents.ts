@@ -1,7 +1,15 @@
 /** What the cards beside replicas and clients say at one moment. `stage-labels.ts` draws and places them. */
 
 import type { ClientFacts, Commit, Mechanisms, Tally } from '../../engine/protocol/mechanisms';
-import { clientName, isUp, lastIndexOf, replicaCount, roleOf, termOf, voteOf } from '../../engine/protocol/packed';
+import {
+  clientName,
+  isUp,
+  lastIndexOf,
+  replicaCount,
+  roleOf,
+  termOf,
+  voteOf,
+} from '../../engine/protocol/packed';
 import { ROLE } from '../../engine/protocol/protocol';
 import { bubbleLook, spokenRow, type BubbleLook } from './bubble';
 import { type NoteLook, type StoreLook } from './cards';

@@ -1,7 +1,15 @@
 /** Picks the facts of a frame that are worth showing now, and has the words that the stage and the logs share. */
 
 import type { Commit, Count, Denial, Mechanisms, Repair } from '../../engine/protocol/mechanisms';
-import { isUp, lastIndexOf, replicaCount, replicaName, roleOf, termOf, voteOf } from '../../engine/protocol/packed';
+import {
+  isUp,
+  lastIndexOf,
+  replicaCount,
+  replicaName,
+  roleOf,
+  termOf,
+  voteOf,
+} from '../../engine/protocol/packed';
 import { ROLE, type Frame } from '../../engine/protocol/protocol';
 import { NO_OP } from '../replicas/entries';
 import { hasLayer, type Layer, type StageChoice } from './layers';

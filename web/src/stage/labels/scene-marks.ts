@@ -1,9 +1,16 @@
 /** Marks the entries that are compared, hovered or selected, and shows a repair one part at a time. */
 
 import type { Repair } from '../../engine/protocol/mechanisms';
-import { commitIndexOf, flightOf, lastAppliedOf, leaderRow, replicaName, rowOf } from '../../engine/protocol/packed';
+import {
+  commitIndexOf,
+  flightOf,
+  lastAppliedOf,
+  leaderRow,
+  replicaName,
+  rowOf,
+} from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import type { Hover, Pick } from '../../state/selection';
+import type { Hover, Pick } from '../../state/run/selection';
 import type { FactOptions, RepairPart } from './facts';
 import { logNotes } from './log-notes';
 import { commandOf } from '../replicas/entries';

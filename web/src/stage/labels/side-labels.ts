@@ -1,8 +1,16 @@
 /** Says of each side of a partition whether it has a majority. */
 
-import { isFrozen, isLeader, isUp, lastIndexOf, membershipOf, rowsOf, termOf } from '../../engine/protocol/packed';
+import {
+  isFrozen,
+  isLeader,
+  isUp,
+  lastIndexOf,
+  membershipOf,
+  rowsOf,
+  termOf,
+} from '../../engine/protocol/packed';
 import { MEMBERSHIP } from '../../engine/protocol/protocol';
-import { majority } from '../../state/roles';
+import { majority } from '../../state/controls/roles';
 import { sidesOf } from '../layout/partition';
 import type { Tone } from './cards';
 import { namerOf, shareText, type FactFrame, type FactOptions } from './facts';

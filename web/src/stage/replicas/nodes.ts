@@ -6,8 +6,8 @@
 
 import { clientName, replicaName } from '../../engine/protocol/packed';
 import { NOTE, ROLE, type Frame } from '../../engine/protocol/protocol';
-import type { Hover, Pick } from '../../state/selection';
-import { playback, playing, shownName, wallClock } from '../../state/run';
+import type { Hover, Pick } from '../../state/run/selection';
+import { playback, playing, shownName, wallClock } from '../../state/run/run';
 import type { ClientSpot, Layout, ReplicaSpot } from '../layout/geometry';
 import { linksText, regionOf, timerText } from './replica-words';
 import {

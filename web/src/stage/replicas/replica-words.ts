@@ -1,7 +1,7 @@
 /** A replica's region, links and timer in words. The stage only draws them. */
 import { fieldOf, isUp, replicaName, roleOf } from '../../engine/protocol/packed';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol/protocol';
-import { shownName } from '../../state/run';
+import { shownName } from '../../state/run/run';
 
 /** The region of "S1" or "C1", if the run has regions. */
 export const regionOf = (run: Pick<Frame, 'layout'> | null, member: string): string | undefined =>

@@ -11,7 +11,7 @@ import {
   type Packed,
 } from '../../engine/protocol/packed';
 import { MEMBERSHIP, NOTE, REPLICA, ROLE } from '../../engine/protocol/protocol';
-import { memberOf, type Member } from '../../state/roles';
+import { memberOf, type Member } from '../../state/controls/roles';
 import type { Box, Layout } from '../layout/geometry';
 
 /** Indexed by `ROLE`. */

@@ -1,7 +1,7 @@
 /** A step is one thing that is worth a sentence. Every step of a frame is true of that frame. */
 
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { majority } from '../../state/roles';
+import { majority } from '../../state/controls/roles';
 import { namerOf, type FactOptions, type FullSeats } from '../labels/facts';
 import { voterSets } from '../labels/side-labels';
 import { capitalized, share, type Sentence } from './sentence';

@@ -1,10 +1,10 @@
 /** The labels on the stage: stores, answers, votes, regions and links. `nodes.ts` draws the roles. */
 
 import { computed, effect, useSignalEffect } from '@preact/signals';
-import { canEditRegions, editRegions } from '../../state/region-editor';
-import { frame, transport } from '../../state/run';
-import { embedded } from '../../state/storage';
-import { captionAt } from '../../state/tour';
+import { canEditRegions, editRegions } from '../../state/places/region-editor';
+import { frame, transport } from '../../state/run/run';
+import { embedded } from '../../state/browser/storage';
+import { captionAt } from '../../state/controls/tour';
 import { openDialog } from '../../ui/dialogs';
 import { isInFront, stageCards, stageLabels, type Card, type StageCard } from '../labels/stage-labels';
 import { Shapes } from '../draw/svg';

@@ -2,13 +2,13 @@
 
 import { signal } from '@preact/signals';
 import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/protocol/packed';
-import { entry } from '../../state/moment';
-import { frame, shownName } from '../../state/run';
-import { hovered, selected } from '../../state/selection';
+import { entry } from '../../state/run/moment';
+import { frame, shownName } from '../../state/run/run';
+import { hovered, selected } from '../../state/run/selection';
 import { holdersOf, standing } from './entry-tip';
 import { clamp } from '../layout/geometry';
 import { stageLayout } from './stage-view';
-import { scrolledTo } from '../../state/view-choice';
+import { scrolledTo } from '../../state/controls/view-choice';
 
 const LABEL =
   'Log entries. Left and right move along a log, up and down to another replica, and Enter selects.';

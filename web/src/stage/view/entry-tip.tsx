@@ -3,10 +3,10 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import { durableIndexOf, isUp, lastAppliedOf, rowOf } from '../../engine/protocol/packed';
 import type { EntryView, Frame } from '../../engine/protocol/protocol';
-import { entry } from '../../state/moment';
-import { changedFrame } from '../../state/paced-frame';
-import { shownName } from '../../state/run';
-import { hovered } from '../../state/selection';
+import { entry } from '../../state/run/moment';
+import { changedFrame } from '../../state/run/paced-frame';
+import { shownName } from '../../state/run/run';
+import { hovered } from '../../state/run/selection';
 import { shortened } from '../draw/text';
 import { isCommitted } from '../replicas/entries';
 import { clamp } from '../layout/geometry';

@@ -1,7 +1,7 @@
 /** The scrollbar below a table whose logs are longer than its rows. */
 
-import { changedFrame } from '../../state/paced-frame';
-import { scrolledTo } from '../../state/view-choice';
+import { changedFrame } from '../../state/run/paced-frame';
+import { scrolledTo } from '../../state/controls/view-choice';
 import { scrollbarBox, scrolledStart, lastStart } from '../layout/log-window';
 import { stageLayout } from './stage-view';
 

@@ -1,7 +1,7 @@
 /** The stage's overlays: the cards, the list of messages, and the menu of a replica or link. */
 
 import { signal, useSignalEffect } from '@preact/signals';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import { Cards } from './cards';
 import { EntryCursor } from './entry-cursor';
 import { EntryTip } from './entry-tip';

@@ -3,8 +3,8 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { replicaName } from '../../engine/protocol/packed';
-import { changedFrame } from '../../state/paced-frame';
-import { playing, shownName } from '../../state/run';
+import { changedFrame } from '../../state/run/paced-frame';
+import { playing, shownName } from '../../state/run/run';
 import { Select } from '../../ui/select';
 import { hasLayer, stageChoice } from '../labels/layers';
 import {

@@ -7,9 +7,9 @@ import { computed, effect, signal } from '@preact/signals';
 import type { Repair } from '../../engine/protocol/mechanisms';
 import { replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { goTo } from '../../state/moment';
-import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run';
-import { hovered, selected } from '../../state/selection';
+import { goTo } from '../../state/run/moment';
+import { ask, changes, frame, pause, playing, runsSeen, notifyAboutMoment } from '../../state/run/run';
+import { hovered, selected } from '../../state/run/selection';
 import type { RepairPart } from '../labels/facts';
 import { stageLayout } from './stage-view';
 

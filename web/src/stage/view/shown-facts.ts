@@ -2,16 +2,16 @@
 
 import { computed, effect, signal } from '@preact/signals';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { endsAtQuestions, held, lessonHides } from '../../state/limits';
-import { changedFrame, slowFrame } from '../../state/paced-frame';
-import { rulesOff } from '../../state/rules-off';
-import { playback, playing, settings, speed } from '../../state/run';
+import { endsAtQuestions, held, lessonHides } from '../../state/run/limits';
+import { changedFrame, slowFrame } from '../../state/run/paced-frame';
+import { rulesOff } from '../../state/controls/rules-off';
+import { playback, playing, settings, speed } from '../../state/run/run';
 import { lingerAt, type FactOptions, type FullSeats } from '../labels/facts';
 import { logNotes, type LogNotes } from '../labels/log-notes';
 import { stageChoice } from '../labels/layers';
 import { repairFocus } from './repair-steps';
 import { hasTypeface } from './typeface';
-import { comparedIndex, showsMarkers, wantedView } from '../../state/view-choice';
+import { comparedIndex, showsMarkers, wantedView } from '../../state/controls/view-choice';
 
 /** The seats of the commit or the win that is being told. */
 export const fullSeats = signal<FullSeats | undefined>(undefined);

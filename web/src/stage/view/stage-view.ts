@@ -7,8 +7,8 @@
 import { computed, effect, signal } from '@preact/signals';
 import { carries, replicaName } from '../../engine/protocol/packed';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
-import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run';
-import { hovered, selected, trayWindow, type Hover } from '../../state/selection';
+import { frame, onceRunning, playback, playing, settings, shownName } from '../../state/run/run';
+import { hovered, selected, trayWindow, type Hover } from '../../state/run/selection';
 import type { PlacedLabels, ShownStage } from '../labels/stage-labels';
 import type { FactOptions } from '../labels/facts';
 import { sceneOf } from '../replicas/frame-scene';
@@ -40,7 +40,7 @@ import {
   scrolledTo,
   showsMarkers,
   wantedView,
-} from '../../state/view-choice';
+} from '../../state/controls/view-choice';
 
 export interface Parts {
   root: HTMLElement;

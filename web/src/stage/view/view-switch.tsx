@@ -1,11 +1,11 @@
 /** Switches the stage between Ring and Table. */
 
-import { notifyAboutMoment } from '../../state/run';
+import { notifyAboutMoment } from '../../state/run/run';
 import type { Item } from '../../ui/menu';
 import { endRepairSteps } from './repair-steps';
 import type { View } from '../layout/trays';
 import { stageLayout } from './stage-view';
-import { chosenView, showsMarkers } from '../../state/view-choice';
+import { chosenView, showsMarkers } from '../../state/controls/view-choice';
 
 const VIEWS = {
   ring: { name: 'Ring', icon: 'M8 2 14 6.5 11.7 13.5H4.3L2 6.5z' },

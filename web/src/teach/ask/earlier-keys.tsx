@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
 import { withoutTables } from '../../share/text-blocks';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { correctEarlierKey, earlierQuestions, type EarlierQuestion } from '../assignment/earlier-tasks';
 import { keysOf } from '../assignment/keys';
 import { useId } from '../../ui/use-id';

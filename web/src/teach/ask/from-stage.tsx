@@ -1,8 +1,8 @@
 /** "Take from the stage": fills in a question's key from the moment on screen. */
 import { fieldOf, replicaName, rowsOf, termOf, upRowsOf } from '../../engine/protocol/packed';
 import { REPLICA, ROLE, type Frame } from '../../engine/protocol/protocol';
-import { slowFrame } from '../../state/paced-frame';
-import { pause } from '../../state/run';
+import { slowFrame } from '../../state/run/paced-frame';
+import { pause } from '../../state/run/run';
 import { ms } from '../../ui/format';
 import { Menu, type Item } from '../../ui/menu';
 import { editItem } from '../own-task/drafts';

@@ -2,9 +2,9 @@
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { randomId } from '../../share/assignment-id';
-import { poll } from '../../state/poll';
-import { markDownloaded } from '../../state/saved-work';
-import { teachPart } from '../../state/teach-part';
+import { poll } from '../../state/run/poll';
+import { markDownloaded } from '../../state/browser/saved-work';
+import { teachPart } from '../../state/places/teach-part';
 import { openDialog } from '../../ui/dialogs';
 import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';

@@ -10,9 +10,9 @@ import {
 } from '../../engine/protocol/packed';
 import { REPLICA, type Frame } from '../../engine/protocol/protocol';
 import { inquire as askGrader } from '../../lessons/exercise/examiner';
-import { inquire } from '../../state/find';
-import { entry } from '../../state/moment';
-import { frame } from '../../state/run';
+import { inquire } from '../../state/inquiries/find';
+import { entry } from '../../state/run/moment';
+import { frame } from '../../state/run/run';
 import { plural } from '../../ui/format';
 import { editItem, task } from '../own-task/drafts';
 import { momentOf, movesOnStage, settle } from '../own-task/stage';

@@ -1,7 +1,7 @@
 /** Where students start: choosing that moment, and what the editor says while the stage shows another. */
-import { slowFrame } from '../../state/paced-frame';
-import { goTo } from '../../state/moment';
-import { actions, notifyAboutRun } from '../../state/run';
+import { slowFrame } from '../../state/run/paced-frame';
+import { goTo } from '../../state/run/moment';
+import { actions, notifyAboutRun } from '../../state/run/run';
 import { AskFirst } from '../../ui/fields';
 import { ms } from '../../ui/format';
 import { edit, task } from '../own-task/drafts';

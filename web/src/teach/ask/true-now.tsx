@@ -2,10 +2,10 @@
 import { useComputed, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
-import { slowFrame } from '../../state/paced-frame';
-import { poll } from '../../state/poll';
-import { frame, notifyAboutMoment, pause, playing } from '../../state/run';
-import { selected } from '../../state/selection';
+import { slowFrame } from '../../state/run/paced-frame';
+import { poll } from '../../state/run/poll';
+import { frame, notifyAboutMoment, pause, playing } from '../../state/run/run';
+import { selected } from '../../state/run/selection';
 import { Segments } from '../../ui/fields';
 import { editItem } from '../own-task/drafts';
 import { tick, trueSentences, type Subject } from './sentences';

@@ -2,9 +2,9 @@
 import { batch, computed } from '@preact/signals';
 import { identityOf, randomId } from '../../share/assignment-id';
 import { COURSE_LIMITS, readCourse, type Course } from '../../share/course';
-import { notify } from '../../state/notices';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
-import { canStore } from '../../state/storage';
+import { notify } from '../../state/browser/notices';
+import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { canStore } from '../../state/browser/storage';
 import {
   fillIn,
   formNow,

@@ -3,7 +3,7 @@ import { readStepFile, stepVersionOf } from '../../grading/steps';
 import { isSameJson } from '../../lessons/answers/same-json';
 import type { BundledExercise } from '../../lessons/exercise/bundled-exercises';
 import { nameOf, pointsOf } from '../../share/course';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { idsInForm, type CourseForm } from './course-form';
 import { hasKeys, keysOf } from './keys';
 import { knownSalts } from '../salts/salts';

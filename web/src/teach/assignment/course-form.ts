@@ -11,7 +11,7 @@ import {
   type Points,
 } from '../../share/course';
 import type { UnknownFields } from '../../share/untrusted';
-import { markDownloaded, objectIn, readWork, writeWork } from '../../state/saved-work';
+import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 
 const STORAGE_KEY = 'raft-playground.set-up';
 

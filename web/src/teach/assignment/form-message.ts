@@ -1,6 +1,6 @@
 /** The message below the assignment's form, which says how the last command went. */
 import { computed, signal } from '@preact/signals';
-import type { Remedy } from '../../state/notices';
+import type { Remedy } from '../../state/browser/notices';
 import { formNow } from './course-form';
 import { formSalt } from '../salts/salts';
 

@@ -6,7 +6,7 @@ import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { examine } from '../../lessons/exercise/examiner';
 import { nameOf } from '../../share/course';
 import { spellingsOf } from '../../share/salt-spellings';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { otherAssignments, storedAssignment } from './assignments';
 import { formNow } from './course-form';
 import { linkedExercises, rememberLinked } from './linked-exercises';

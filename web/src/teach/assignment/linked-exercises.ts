@@ -1,5 +1,5 @@
 /** Exercises that the teacher shared by their own link or file. The browser keeps them, so that it can grade them. */
-import { readWork, workKeys, writeWork } from '../../state/saved-work';
+import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 
 const PREFIX = 'raft-playground.linked-exercise ';
 

@@ -19,7 +19,7 @@ import {
   type Course,
 } from '../../share/course';
 import { kindOf } from '../../share/format';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import {
   earlier,
   exercises,

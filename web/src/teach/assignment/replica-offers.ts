@@ -1,6 +1,6 @@
 /** The sets of "You are the replica" that a teacher can assign. */
 import type { ReplicaTopic } from '../../share/replica-set';
-import type { ChapterId } from '../../state/essay';
+import type { ChapterId } from '../../state/learner/essay';
 
 /** A topic is listed under the last chapter that it needs. A smaller count leaves out the rarer branches. */
 export const REPLICA_OFFERS: { chapter: ChapterId; topic: ReplicaTopic; count: number; about: string }[] = [

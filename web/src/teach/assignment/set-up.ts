@@ -17,7 +17,7 @@ import {
   type CourseExercise,
 } from '../../share/course';
 import { questionIn } from '../../share/single-question';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import {
   added,
   budgets,

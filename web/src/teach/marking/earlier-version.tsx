@@ -1,6 +1,6 @@
 /** Says that an answer was graded by an earlier version of its task, and shows that version's text if it differs. */
 import type { Item } from '../../grading/class/items';
-import { objectIn } from '../../state/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { earlierTexts } from '../assignment/graded-assignment';
 import { textOfExercise } from '../submissions/sheet-state';
 

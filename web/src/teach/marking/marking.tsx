@@ -14,7 +14,7 @@ import {
   type Item,
 } from '../../grading/class/items';
 import type { Cell, Column } from '../../grading/class/sheet';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import { judgedWith } from '../submissions/hand-ins';
 import { keysOf } from '../assignment/keys';
 import { textOfExercise } from '../submissions/sheet-state';

@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import { scopeOfMatch } from '../../grading/class/hand-matches';
 import { assignmentOf } from '../../grading/class/marks';
 import { marksFileOf } from '../../grading/class/marks-file';
-import { isStorageRefusing } from '../../state/saved-work';
+import { isStorageRefusing } from '../../state/browser/saved-work';
 import { download, fileName } from '../../ui/download';
 import { EvictionNote } from '../../ui/eviction-note';
 import { AskFirst } from '../../ui/fields';

@@ -3,8 +3,8 @@ import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import type { Stamped } from '../../engine/protocol/protocol';
 import { examine } from '../../lessons/exercise/examiner';
 import { openText } from '../../panels/open-text';
-import { notify } from '../../state/notices';
-import { play } from '../../state/run';
+import { notify } from '../../state/browser/notices';
+import { play } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
 import { textOfHandIn } from '../submissions/hand-ins';
 

@@ -1,8 +1,8 @@
 /** The teacher's drafts. Each is stored under its own key after every edit, so starting a task never replaces another. */
 import { batch, computed, signal } from '@preact/signals';
 import { workbench } from '../../panels/view';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
-import { readStorageOnReload, writeStorage } from '../../state/storage';
+import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { readStorageOnReload, writeStorage } from '../../state/browser/storage';
 import { wellFormed } from '../../ui/format';
 import { newItem, newTask, type Item, type Task } from './task';
 

@@ -3,8 +3,8 @@
  * A teacher can therefore keep her salts in files only. They then stay in this tab's memory, until it closes.
  */
 import { batch, computed, signal } from '@preact/signals';
-import { askForPersistence } from '../../state/persistence';
-import { readWork, workKeys, writeWork } from '../../state/saved-work';
+import { askForPersistence } from '../../state/browser/persistence';
+import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';

@@ -6,7 +6,7 @@ import { computed, effect, signal, untracked } from '@preact/signals';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Course } from '../../share/course';
 import { spellingFor } from '../../share/salt-spellings';
-import { markDownloaded } from '../../state/saved-work';
+import { markDownloaded } from '../../state/browser/saved-work';
 import { isFilesOnly, readSalt, SALT_PREFIX, saltKeys, writeSalt } from './salt-storage';
 import { sharedVersion } from './shared-version';
 

@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { identityOf } from '../../share/assignment-id';
 import type { Course } from '../../share/course';
 import { courseFileOf, readCourseFile } from '../../share/course-link';
-import { writeStorage, readStorage } from '../../state/storage';
+import { writeStorage, readStorage } from '../../state/browser/storage';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 

@@ -7,7 +7,7 @@ import type { ColumnChoice } from '../../grading/class/roster-layout';
 import { uploadersOf } from '../../grading/class/uploaders';
 import type { Dropped } from '../../panels/dropped';
 import { digest } from '../../share/digest';
-import { objectIn, readWork, writeWork } from '../../state/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { forgetChoices } from '../assignment/grading-choices';
 
 /** The file's name is null for a pasted list. */

@@ -12,7 +12,7 @@ import {
   type MarkId,
 } from '../../grading/class/marks';
 import { fieldsOfMark, markAt } from '../../grading/class/marks-file';
-import { markDownloaded, objectIn, readWork, workKeys, writeWork } from '../../state/saved-work';
+import { markDownloaded, objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 
 const PREFIX = 'raft-playground.marks ';
 

@@ -8,7 +8,7 @@ import {
   replicaSetOf,
   type ReplicaSet,
 } from '../../share/replica-set';
-import type { ChapterId } from '../../state/essay';
+import type { ChapterId } from '../../state/learner/essay';
 import { Select } from '../../ui/select';
 import { exercises, replaceExercise } from '../assignment/course-form';
 import { REPLICA_OFFERS } from '../assignment/replica-offers';

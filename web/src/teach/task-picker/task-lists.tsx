@@ -32,7 +32,7 @@ import {
   factsOfPuzzles,
   factsOfStep,
 } from '../assignment/task-facts';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import { hasKeys } from '../assignment/keys';
 import { TaskRow } from './task-row';
 

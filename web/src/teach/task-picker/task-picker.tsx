@@ -4,7 +4,7 @@ import { useLayoutEffect } from 'preact/hooks';
 import type { Activity, ActivityKind } from '../../site/activity';
 import { KindFilter } from '../../site/cards';
 import { ACTIVITIES } from '../../site/catalog';
-import { CHAPTERS, type ChapterId } from '../../state/essay';
+import { CHAPTERS, type ChapterId } from '../../state/learner/essay';
 import { plural } from '../../ui/format';
 import { exercises, lessons, ownTasks, steps } from '../assignment/course-form';
 import { taskFor, WhatIfRow } from './question-lists';

@@ -9,7 +9,7 @@ import { Prose } from '../../lessons/card/prose';
 import { TextWithTables } from '../../lessons/sheet/tables';
 import { TaskText } from '../../lessons/sheet/task-text';
 import { PuzzleQuestionView } from '../../puzzles/question';
-import { importOrNotify } from '../../state/parts';
+import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
 import { caseBlocks } from '../../grading/feedback/cases';
 import { Blocks } from '../feedback/blocks';

@@ -1,5 +1,5 @@
 /** The form's section for the rules that may be missing. */
-import { settings } from '../../state/run';
+import { settings } from '../../state/run/run';
 import { at, write } from './draft';
 import { Group } from './draft-fields';
 

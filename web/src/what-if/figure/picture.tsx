@@ -3,7 +3,7 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import type { WhatIfRun } from '../../engine/pkg/raft_playground';
 import { FIGURE_WIDTH, layOutFigure, type FigureLayout } from '../../stage/figure/layout';
 import { SceneShapes, useIsNarrow } from '../../stage/figure/view';
-import { prefersStill } from '../../state/motion';
+import { prefersStill } from '../../state/browser/motion';
 import { filled } from '../../ui/filled';
 import { DragArrow, useDrag, type DragHandlers } from './drag';
 import { hasMotion } from './flights';

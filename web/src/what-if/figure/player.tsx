@@ -10,7 +10,7 @@ import { momentAt } from './moment';
 import { Picture } from './picture';
 import { Result, type Level } from './result';
 import { useWords } from './words';
-import { prefersStill } from '../../state/motion';
+import { prefersStill } from '../../state/browser/motion';
 import { useId } from '../../ui/use-id';
 
 interface Props {

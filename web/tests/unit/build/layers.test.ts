@@ -67,10 +67,26 @@ test('a folder of the stage only reaches the folders before it', () => {
 test('a folder of the engine only reaches the folders before it, and only three files stand above them', () => {
   expect(lint('src/engine/simulator.ts', './run/queue')).toEqual([]);
   expect(lint('src/engine/run/any.ts', '../pkg/raft_playground.js')).toEqual([]);
-  expect(lint('src/engine/protocol/any.ts', '../run/queue')).toEqual(['engine/protocol must not import engine/run.']);
-  expect(lint('src/engine/run/any.ts', '../simulator')).toEqual(['engine/run must not import src/engine/simulator.']);
-  expect(lint('src/engine/another.ts', './run/queue')).toEqual([expect.stringMatching(/^Add engine\/another/)]);
+  expect(lint('src/engine/protocol/any.ts', '../run/queue')).toEqual([
+    'engine/protocol must not import engine/run.',
+  ]);
+  expect(lint('src/engine/run/any.ts', '../simulator')).toEqual([
+    'engine/run must not import src/engine/simulator.',
+  ]);
+  expect(lint('src/engine/another.ts', './run/queue')).toEqual([
+    expect.stringMatching(/^Add engine\/another/),
+  ]);
   expect(lint('src/files/any.ts', '../engine/run/queue')).toEqual(['files must not import engine.']);
+});
+
+test('the folders of the state and of the log reader only reach those before them', () => {
+  expect(lint('src/state/browser/any.ts', '../run/run')).toEqual([
+    'state/browser must not import state/run.',
+  ]);
+  expect(lint('src/sources/logs/playback.ts', './answer/why')).toEqual([]);
+  expect(lint('src/sources/logs/facts/any.ts', '../answer/why')).toEqual([
+    'sources/logs/facts must not import sources/logs/answer.',
+  ]);
 });
 
 test('an unknown folder is an error', () => {

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { essayFiles } from '../../../build/essay/pages.ts';
 import { manualFiles } from '../../../build/manual/pages';
 import { WORDS } from '../../../src/essay/words';
-import { CHINESE, preferredLanguage } from '../../../src/state/language';
+import { CHINESE, preferredLanguage } from '../../../src/state/browser/language';
 import { linkIn, readText, TRANSLATED } from '../../../translations/pages';
 import chineseScene from '../../../translations/zh/scene.json';
 import chineseWords from '../../../translations/zh/words.json';

@@ -3,7 +3,7 @@ import type { Instance } from '../../../src/engine/core/core';
 import { REPLICA, ROLE } from '../../../src/engine/protocol/protocol';
 import type { Action } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
-import { FIRST_SCENARIO } from '../../../src/state/scenarios';
+import { FIRST_SCENARIO } from '../../../src/state/run/scenarios';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 

@@ -22,7 +22,7 @@ import {
   isAnsweredRight,
   markChapterRead,
   recordAnswer,
-} from '../../../src/state/essay';
+} from '../../../src/state/learner/essay';
 import { randomBelow, seeds } from '../random';
 
 const storage = new Map<string, string>();

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readGlossary } from '../../../build/essay/text.ts';
-import { CHINESE } from '../../../src/state/language';
+import { CHINESE } from '../../../src/state/browser/language';
 
 test.for([
   ['read-index', /must have committed an entry of its own term/, /提交过一个自己任期的条目/],

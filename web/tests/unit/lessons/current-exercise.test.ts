@@ -70,7 +70,7 @@ test('a numeric question needs a number as its answer', async () => {
 async function begins(id: string, given: object): Promise<CurrentExercise> {
   const { stage } = await import('../exercise-modules');
   const { exercise } = await import('../../../src/lessons/state/current');
-  const run = await import('../../../src/state/run');
+  const run = await import('../../../src/state/run/run');
   const at = { id, title: id, kind: 'schedule', scenario: '{}', of: { exercise: id, tag: 'ada' }, ...given };
   exercise.value = at as unknown as CurrentExercise;
   run.scenarioText.value = stage.value;
@@ -79,7 +79,7 @@ async function begins(id: string, given: object): Promise<CurrentExercise> {
 }
 
 test('a secret rule is hidden in its run, but not in the next exercise’s', async () => {
-  const run = await import('../../../src/state/run');
+  const run = await import('../../../src/state/run/run');
   await begins('bug', { kind: 'bug' });
   expect(run.hidesRules.value).toBe(true);
   await begins('next', {});

@@ -9,7 +9,7 @@ import { LECTURE_HOMEWORK } from '../../../src/grading/ready-homework';
 import { puzzleSetOf } from '../../../src/share/puzzle-set';
 import { idOfExercise, idsOfTasks, pointsOf } from '../../../src/share/course';
 import { readCourseFile, readCourseLink } from '../../../src/share/course-link';
-import { CHAPTERS } from '../../../src/state/essay';
+import { CHAPTERS } from '../../../src/state/learner/essay';
 
 const essay = readDocument('essay');
 const source = readSource('essay/text/essay.md');

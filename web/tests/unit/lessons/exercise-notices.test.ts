@@ -28,7 +28,7 @@ test('the next exercise dismisses "nothing to undo"', async () => {
 });
 
 test('the next exercise dismisses "nothing to jump to"', async () => {
-  const { jumpTo } = await import('../../../src/state/moment');
+  const { jumpTo } = await import('../../../src/state/run/moment');
   await jumpTo(true);
   expect(page.noticeText()).toBe('There is no election before this moment.');
   await opens('figure-8');

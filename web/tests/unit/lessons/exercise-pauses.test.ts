@@ -33,7 +33,7 @@ const SOLUTIONS = readdirSync(EXERCISES)
 
 const { run, moment } = await realPage();
 const { exercise } = await import('../../../src/lessons/state/current');
-const { renameStudent } = await import('../../../src/state/student');
+const { renameStudent } = await import('../../../src/state/learner/student');
 const work = await import('../exercise-modules');
 
 /** These break a lesser invariant halfway, while the student still has to act. Check follows their last action. */

@@ -29,7 +29,7 @@ async function standAt(now_ms: number, actions: { at_ms: number; do: string }[])
 
 async function opens(id: string): Promise<void> {
   const { beginExercise } = await import('../exercise-modules');
-  const { renameStudent } = await import('../../../src/state/student');
+  const { renameStudent } = await import('../../../src/state/learner/student');
   renameStudent('student-0');
   await beginExercise({ exercise: id });
   expect(page.run.actions.value).toEqual([]);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { openLessonBefore, storeOpenLesson } from '../../../src/state/learning';
+import { openLessonBefore, storeOpenLesson } from '../../../src/state/learner/learning';
 import { stubStorage } from '../stored';
 
 beforeEach(() => {

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
-import { FIRST_SCENARIO } from '../../../src/state/scenarios';
+import { FIRST_SCENARIO } from '../../../src/state/run/scenarios';
 import { realPage } from '../real-page';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => ({

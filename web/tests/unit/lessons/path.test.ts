@@ -10,8 +10,8 @@ import type { Activity } from '../../../src/site/activity';
 import { activityAfter, ACTIVITIES, CORE, practiceOf } from '../../../src/site/catalog';
 import { HARMLESS, linesOfChapter, RULE_COLUMNS, RULE_LINES, WITHOUT } from '../../../src/site/rule-lines';
 import { termOf, wordsOf } from '../../../src/site/search-terms';
-import { CHAPTERS } from '../../../src/state/essay';
-import type { Language } from '../../../src/state/language';
+import { CHAPTERS } from '../../../src/state/learner/essay';
+import type { Language } from '../../../src/state/browser/language';
 import { realCore } from '../real-core';
 
 const idsOf = (all: readonly { id: string }[]): string[] => all.map(({ id }) => id);

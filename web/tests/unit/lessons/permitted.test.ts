@@ -203,7 +203,7 @@ test('the engine reports an action that is invalid in itself', async () => {
 
 test('forbidden and used-up actions are disabled in advance, with the reason', async () => {
   await begins({ do: 'crash', most: 1, replicas: ['S1', 'S2'] });
-  const { forbids, replicaOffers, whyNot } = await import('../../../src/state/offers');
+  const { forbids, replicaOffers, whyNot } = await import('../../../src/state/controls/offers');
   const crash = (name: string) => whyNot(replicaOffers(page.run.frame.value!, name).power);
   await expect
     .poll(() => [crash('S2'), crash('S3')])

@@ -14,7 +14,7 @@ import { recordResult, startSeries, withNextCase } from '../../../src/replica/se
 import { storyOf } from '../../../src/replica/story';
 import english from '../../../src/replica/words.json';
 import { RULE_LINES } from '../../../src/site/rule-lines';
-import { writeWork } from '../../../src/state/saved-work';
+import { writeWork } from '../../../src/state/browser/saved-work';
 import { momentAt } from '../../../src/what-if/figure/moment';
 import { lossNote } from '../../../src/what-if/figure/notes';
 import figureWords from '../../../src/what-if/figure/words.json';

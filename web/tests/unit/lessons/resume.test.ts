@@ -74,7 +74,7 @@ describe('an exercise', () => {
   });
 
   test('starts a different run under another student name', async () => {
-    const { renameStudent } = await import('../../../src/state/student');
+    const { renameStudent } = await import('../../../src/state/learner/student');
     const bug = { exercise: 'find-the-bug' };
     renameStudent('ada');
     await list.goToExercise(bug);

@@ -1,7 +1,7 @@
 /** Keys that are pressed before the cluster runs. */
 import { expect, test, vi } from 'vitest';
 import { bufferKeys, takeBufferedKeys } from '../../../src/app/early-keys';
-import { playing } from '../../../src/state/run';
+import { playing } from '../../../src/state/run/run';
 
 test('keys are replayed once each, in the order of their last press', () => {
   let press: (event: Partial<KeyboardEvent>) => void = () => undefined;

@@ -10,8 +10,8 @@ import {
   type FaultKind,
 } from '../../../src/panels/controls/fault-choice';
 import { matches, presetsFor } from '../../../src/panels/regions/presets';
-import { memberOf } from '../../../src/state/roles';
-import { FREE_PLAY, isFreePlay } from '../../../src/state/scenarios';
+import { memberOf } from '../../../src/state/controls/roles';
+import { FREE_PLAY, isFreePlay } from '../../../src/state/run/scenarios';
 import { randomBelow, seeds } from '../random';
 import { realPage } from '../real-page';
 
@@ -21,7 +21,7 @@ const { addSpare } = await import('../../../src/panels/add-member');
 const { repairEverything } = await import('../../../src/panels/controls/repair');
 const { startOver } = await import('../../../src/panels/settings/start-over');
 const { switchRule } = await import('../../../src/panels/settings/switch-rule');
-const { replicaOffers } = await import('../../../src/state/offers');
+const { replicaOffers } = await import('../../../src/state/controls/offers');
 
 const frame = () => run.frame.value!;
 const settings = () => run.settings.value!;

@@ -3,7 +3,7 @@ import { cutsAt, pictureOf, sceneAt, sectionsMatching } from '../../../src/panel
 import { REAL_BUGS } from '../../../src/panels/gallery/open';
 import { realBugOf, storyOf, type RealStory } from '../../../src/panels/gallery/real-bugs';
 import { neighbour } from '../../../src/panels/gallery/navigation';
-import { scenario as bundled, scenarios, type Bundled } from '../../../src/state/scenario-list';
+import { scenario as bundled, scenarios, type Bundled } from '../../../src/state/run/scenario-list';
 
 const SECTIONS = sectionsMatching('');
 const TOURS = SECTIONS.flatMap(({ activities }) => activities);

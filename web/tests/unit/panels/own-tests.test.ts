@@ -1,7 +1,7 @@
 /** The user's own test files appear in the list of course tests, wherever they were opened. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import type * as grader from '../../../src/state/grader';
-import type * as ownTests from '../../../src/state/own-tests';
+import type * as grader from '../../../src/state/controls/grader';
+import type * as ownTests from '../../../src/state/learner/own-tests';
 import { NOTHING } from '../../../src/grading/tally';
 import { stubStorage } from '../stored';
 
@@ -12,8 +12,8 @@ beforeEach(async () => {
   vi.resetModules();
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
-  own = await import('../../../src/state/own-tests');
-  list = await import('../../../src/state/grader');
+  own = await import('../../../src/state/learner/own-tests');
+  list = await import('../../../src/state/controls/grader');
 });
 
 const names = () => list.tests.value.map(({ name }) => name);
@@ -43,7 +43,7 @@ test('a pasted test gets a name, and is recognised when pasted again', () => {
 
 test('a removed test can be restored until the list closes, and replaces no other', async () => {
   const { remove, dismissUndo } = await import('../../../src/panels/grader/own-files');
-  const { notices } = await import('../../../src/state/notices');
+  const { notices } = await import('../../../src/state/browser/notices');
   own.storeTest('mine', '{"lifetime":5}');
   remove(list.tests.value[0]!);
   expect(names()).toEqual([]);
@@ -67,7 +67,7 @@ describe('in the browser', () => {
   async function loads(text?: string): Promise<void> {
     if (text !== undefined) stored.set(STORAGE_KEY, text);
     vi.resetModules();
-    own = await import('../../../src/state/own-tests');
+    own = await import('../../../src/state/learner/own-tests');
   }
 
   const storedTests = () => own.ownTests.value.map(({ name, text }) => [name, text]);

@@ -8,7 +8,7 @@ import { scenarioWith, withoutScript, withRules } from '../../../src/panels/sett
 import { realCore } from '../real-core';
 import { eventsAbout } from '../../../src/panels/highlight';
 import { replicaIndex } from '../../../src/panels/cluster-status';
-import { replicaOffers } from '../../../src/state/offers';
+import { replicaOffers } from '../../../src/state/controls/offers';
 
 const USUAL_SETTINGS = (await realCore())().open('{}', 1).settings();
 

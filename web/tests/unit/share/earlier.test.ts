@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { earlierTexts } from '../../../src/share/earlier';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 
 /** Keys that do not affect the run. The list is the core's, because any other key changes an exercise's version. */
 const core = readFileSync(new URL('../../../../crate/src/exercise/named.rs', import.meta.url), 'utf8');

@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Action, Stamped } from '../../../src/engine/protocol/protocol';
 import { crossing } from '../../../src/panels/crossing';
 import { messagesOf } from '../../../src/stage/steps/step';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { guidedPage } from '../guided-page';
 
 // There is no document to style here.
@@ -39,8 +39,8 @@ async function openLink(keys: object, actions: Stamped[], to: number, isNew = tr
 
   const { canWatchFromStart, watchFromStart } = await import('../../../src/app/link-buttons');
   const { switchRule } = await import('../../../src/panels/settings/switch-rule');
-  const { goTo } = await import('../../../src/state/moment');
-  const { notices } = await import('../../../src/state/notices');
+  const { goTo } = await import('../../../src/state/run/moment');
+  const { notices } = await import('../../../src/state/browser/notices');
   return { ...page, linked, canWatchFromStart, watchFromStart, switchRule, goTo, notices };
 }
 

@@ -3,7 +3,7 @@ import { beforeEach, describe, expect, test } from 'vitest';
 import type { Action } from '../../../src/engine/protocol/protocol';
 import { fragmentOf, MAX_LINK_LENGTH, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf } from '../../../src/share/shared-run';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 import { randomBelow, seeds } from '../random';
 import { realPage, type RealPage } from '../real-page';
 
@@ -96,7 +96,7 @@ describe('a shared run is the same run when opened', () => {
     const other = await realPage();
     await other.opening.openShared(await readLink(await fragmentOf({ ...shared!, view })));
     expect((await import('../../../src/panels/view')).bottomPanels.value).toEqual(panels);
-    expect((await import('../../../src/state/view-choice')).wantedView.value).toBe('table');
+    expect((await import('../../../src/state/controls/view-choice')).wantedView.value).toBe('table');
   });
 
   test('by a file too', async () => {

@@ -1,7 +1,7 @@
 /** The page's language and the coding language once shared a key. */
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { storeCodingLanguage, storedCodingLanguage } from '../../../src/state/coding-language';
-import { CHINESE, storePageLanguage, storedPageLanguage } from '../../../src/state/language';
+import { storeCodingLanguage, storedCodingLanguage } from '../../../src/state/learner/coding-language';
+import { CHINESE, storePageLanguage, storedPageLanguage } from '../../../src/state/browser/language';
 
 const OLD_KEY = 'raft-playground.language';
 const stored = new Map<string, string>();

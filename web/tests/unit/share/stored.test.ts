@@ -240,7 +240,7 @@ describe('browser storage', () => {
 
   test('restores what is left after a missed question, puzzle and case', async () => {
     comesBack('learner-1.6');
-    const { answersLeftFor, choicesToShow } = await import('../../../src/state/essay');
+    const { answersLeftFor, choicesToShow } = await import('../../../src/state/learner/essay');
     const { puzzlesLeftIn } = await import('../../../src/puzzles/closing');
     const { neededFor } = await import('../../../src/replica/progress');
 
@@ -267,7 +267,7 @@ describe('browser storage', () => {
     browser.set(
       ...(Object.entries(JSON.parse(stored('browser-with-tests.json')) as object)[0] as [string, string]),
     );
-    const { ownTests } = await import('../../../src/state/own-tests');
+    const { ownTests } = await import('../../../src/state/learner/own-tests');
     expect(ownTests.value.map(({ name }) => name)).toEqual(['my-test']);
   });
 
@@ -292,12 +292,12 @@ describe('browser storage', () => {
     comesBack('student');
     browser.set('raft-playground.version', '2');
     const before = new Map(browser);
-    const { isStoredByNewerVersion, writeStorage } = await import('../../../src/state/storage');
+    const { isStoredByNewerVersion, writeStorage } = await import('../../../src/state/browser/storage');
     const { doneIn, finish } = await import('../../../src/lessons/state/progress');
     const { studentName } = await import('../../../src/lessons/state/current');
     expect([isStoredByNewerVersion(), studentName.value]).toEqual([true, '']);
     finish('01-one-server', 0);
-    (await import('../../../src/state/student')).renameStudent('ada');
+    (await import('../../../src/state/learner/student')).renameStudent('ada');
     writeStorage('raft-playground.salts', null);
     expect(doneIn('01-one-server'), 'it is known as long as the page is open').toEqual([0]);
     expect(browser).toEqual(before);

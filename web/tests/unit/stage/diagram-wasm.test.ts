@@ -1,7 +1,14 @@
 /** The real core's diagram data, through the session. */
 import { expect, test } from 'vitest';
 import faults from '../../../../crate/tests/scenarios/faults.json';
-import { ARROW, CELLS, SHADE, SPAN, STATE, type Stretch } from '../../../src/engine/protocol/diagram-protocol';
+import {
+  ARROW,
+  CELLS,
+  SHADE,
+  SPAN,
+  STATE,
+  type Stretch,
+} from '../../../src/engine/protocol/diagram-protocol';
 import { CLIENT_BASE, FLIGHT, isClients } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { frameOf } from '../replies';

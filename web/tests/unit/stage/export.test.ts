@@ -7,7 +7,7 @@ import { sceneOf } from '../../../src/stage/replicas/frame-scene';
 import { exportedMoment, movingShapes } from '../../../src/stage/export/moving-shapes';
 import { documentOf } from '../../../src/panels/history/file';
 import { escaped } from '../../../src/files/xml';
-import { FIRST_SCENARIO } from '../../../src/state/scenarios';
+import { FIRST_SCENARIO } from '../../../src/state/run/scenarios';
 import { client, frameOf, type FlightLike } from '../frames';
 import { realCore } from '../real-core';
 import { stageOf } from '../stage-of';

@@ -6,7 +6,7 @@ import { Tape } from '../../../src/engine/playback/tape';
 import { Queue } from '../../../src/engine/run/queue';
 import { Simulator } from '../../../src/engine/simulator';
 import { playbackOfRun } from '../../../src/sources/own-run';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 import { realCore } from '../real-core';
 import { frameOf } from '../replies';
 

@@ -4,7 +4,7 @@ import { leaderRow } from '../../../src/engine/protocol/packed';
 import replacingAReplica from '../../../../crate/scenarios/replacing-a-replica.json';
 import type { Action } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { ORDERLY } from '../../clusters';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
 import { randomBelow, sampleSize, seeds } from '../random';
@@ -345,7 +345,7 @@ test.for(['a rule is off', 'the rules are hidden'])('no sentence states a rule w
   const isOff = when === 'a rule is off';
   const scenario = { ...EVENTFUL, ...(isOff && { rules_off: ['ApplyOnce'] }) };
   const page = await guidedPage(scenario);
-  if (!isOff) (await import('../../../src/state/limits')).keepSecret(JSON.stringify(scenario));
+  if (!isOff) (await import('../../../src/state/run/limits')).keepSecret(JSON.stringify(scenario));
   await page.watch(LONG);
 
   expect(textsOf(page.pictures).length).toBeGreaterThan(8);
@@ -355,7 +355,7 @@ test.for(['a rule is off', 'the rules are hidden'])('no sentence states a rule w
 
 test('while a prediction is open, neither the summary nor the seats tell what will happen', async () => {
   const page = await settled();
-  (await import('../../../src/state/limits')).held.value = { seed: 1, last: Infinity };
+  (await import('../../../src/state/run/limits')).held.value = { seed: 1, last: Infinity };
   await watchPut(page, 1);
   for (const replica of ['S1', 'S2', 'S4']) await page.run.act({ do: 'crash', replica });
 
@@ -366,7 +366,7 @@ test('while a prediction is open, neither the summary nor the seats tell what wi
 
 test('an action clears the notices that take room from its sentence, but no error and no offer', async () => {
   const page = await settled();
-  const { notices, notify } = await import('../../../src/state/notices');
+  const { notices, notify } = await import('../../../src/state/browser/notices');
   notify('Opened a file.', 'good');
   notify('An error.', 'bad');
   notify('An offer.', 'info', { text: 'Undo', press: () => undefined });
@@ -423,7 +423,7 @@ test('a scripted fault appears together with its sentence', async () => {
 test('between two captions, "Watch again" repeats that stretch, even after a double click', async () => {
   const captions = [100, 400].map((at_ms) => ({ at_ms, text: `At ${at_ms}.` }));
   const page = await guidedPage({ ...ORDERLY, captions });
-  const tour = await import('../../../src/state/tour');
+  const tour = await import('../../../src/state/controls/tour');
   const stop = tour.syncTour();
   await page.watch(LONG, () => tour.captions.value.length > 0);
   await page.watch(LONG, ({ frame }) => frame.now > 200_000);

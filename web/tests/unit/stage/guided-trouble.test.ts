@@ -8,7 +8,7 @@ import { sideLabels } from '../../../src/stage/labels/side-labels';
 import { reasonOf } from '../../../src/stage/steps/sentence';
 import { isSummary } from '../../../src/stage/steps/step';
 import { stepsAt } from '../../../src/stage/steps/steps';
-import { FREE_PLAY, newRun } from '../../../src/state/scenarios';
+import { FREE_PLAY, newRun } from '../../../src/state/run/scenarios';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
 import { randomBelow, sampleSize, seeds } from '../random';
 
@@ -415,7 +415,7 @@ test('while a prediction is open, the status does not tell who has a majority', 
   const page = await after([{ do: 'isolate', replica: 'S3' }]);
   expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads, but has no majority.');
 
-  (await import('../../../src/state/limits')).held.value = { seed: 1, last: Infinity };
+  (await import('../../../src/state/run/limits')).held.value = { seed: 1, last: Infinity };
   expect(page.narration.clusterStatus(page.look().frame)).toBe('S3 leads term 1.');
   expect(page.narration.standIn.value).toBe('S3 leads term 1.');
 });

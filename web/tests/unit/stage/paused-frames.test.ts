@@ -22,7 +22,7 @@ import { restingShapes } from '../../../src/stage/scene/resting';
 import { tileBox } from '../../../src/stage/layout/trays';
 import { layOutStage } from '../../../src/stage/layout/stage-layout';
 import { crosses } from '../../../src/stage/layout/stroke';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 import { distance } from '../labeled-stage';
 import { PausedRun, predictions } from '../paused-frames';
 import { randomBelow, sampleSize, seeds } from '../random';

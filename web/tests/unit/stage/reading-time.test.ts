@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { leaderRow } from '../../../src/engine/protocol/packed';
 import { REPLICA, type Action } from '../../../src/engine/protocol/protocol';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { eventText, withFreezes } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '../guided-page';
 import { randomBelow, sampleSize, seeds } from '../random';

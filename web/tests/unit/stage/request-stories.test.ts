@@ -14,7 +14,7 @@ import { rowsOf } from '../../../src/panels/history/rows';
 import { termBands } from '../../../src/panels/timeline/scale';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { messagesOf } from '../../../src/stage/steps/step';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { duration, ms } from '../../../src/ui/format';
 import { guidedPage, sentencesOf, type GuidedPage, type Picture } from '../guided-page';
 import { labelProblems, labelsOf } from '../labeled-stage';
@@ -271,7 +271,7 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
     const page = await guidedPage({ ...newRun('Play', [12, 22]), seed, clients: 2 }, false, () =>
       loadNoting(deliveries),
     );
-    const { goTo } = await import('../../../src/state/moment');
+    const { goTo } = await import('../../../src/state/run/moment');
     await playStory(page, seed);
 
     page.run.pause();
@@ -288,7 +288,7 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
 
     expectTrueHistory(reply.past, page.run.actions.value, deliveries);
 
-    const { inquire } = await import('../../../src/state/find');
+    const { inquire } = await import('../../../src/state/inquiries/find');
     const { events } = page.look().frame;
     const trace = await inquire({ ask: 'events', before: events, count: events });
     const line = await page.run.ask({ type: 'timeline' });

@@ -16,7 +16,7 @@ import { layOutScene } from '../../../src/stage/layout/layout';
 import { trayShapes } from '../../../src/stage/scene/replica';
 import { WORDS } from '../../../src/stage/scene/scene';
 import { tileBox } from '../../../src/stage/layout/trays';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 import { ORDERLY } from '../../clusters';
 import { frameOf as sketched } from '../frames';
 import { distance, labelProblems, labelsOf } from '../labeled-stage';

@@ -9,7 +9,7 @@ import { NOTE, REPLICA, type Frame, type Settings } from '../../../src/engine/pr
 import { Simulator } from '../../../src/engine/simulator';
 import { cardContents } from '../../../src/stage/labels/card-contents';
 import { logNotes } from '../../../src/stage/labels/log-notes';
-import { scenarios } from '../../../src/state/scenario-list';
+import { scenarios } from '../../../src/state/run/scenario-list';
 import { randomBelow, sampleSize } from '../random';
 import { randomAction } from '../random-action';
 import { realCore } from '../real-core';

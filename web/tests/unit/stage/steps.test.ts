@@ -5,7 +5,7 @@ import { textOf } from '../../../src/stage/steps/sentence';
 import { LONG_AGO } from '../../../src/stage/steps/step';
 import { stepsAt } from '../../../src/stage/steps/steps';
 import { summaryOf } from '../../../src/stage/guide/summary';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { randomBelow, seeds } from '../random';
 import { randomAction } from '../random-action';
 import { realCore } from '../real-core';

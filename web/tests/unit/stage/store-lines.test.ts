@@ -6,7 +6,7 @@ import { replicaName } from '../../../src/engine/protocol/packed';
 import type { Action, Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import type { Shape } from '../../../src/stage/draw/shapes';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { labelProblems, labelsOf } from '../labeled-stage';
 import { randomBelow, sampleSize, seeds } from '../random';
 import { realCore } from '../real-core';

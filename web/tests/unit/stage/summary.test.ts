@@ -6,7 +6,7 @@ import { Simulator } from '../../../src/engine/simulator';
 import { NOTES } from '../../../src/stage/replicas/role-label';
 import { textOf } from '../../../src/stage/steps/sentence';
 import { summaryOf } from '../../../src/stage/guide/summary';
-import { newRun } from '../../../src/state/scenarios';
+import { newRun } from '../../../src/state/run/scenarios';
 import { randomBelow, seeds } from '../random';
 import { randomAction } from '../random-action';
 import { realCore } from '../real-core';

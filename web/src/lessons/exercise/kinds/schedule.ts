@@ -1,6 +1,6 @@
 /** The student acts on a run until its goal is met, or answers a teacher's questions about it. */
 import type { OpenExercise } from '../../../engine/protocol/exercise-protocol';
-import { actions, frame } from '../../../state/run';
+import { actions, frame } from '../../../state/run/run';
 import { timed } from '../watch-progress';
 import { startOf } from '../scenario';
 import type { ExerciseKind } from './kind';

@@ -1,6 +1,6 @@
 /** Folds and unfolds the chart. This is its only part that a first visit loads. */
 import { computed, signal, useSignalEffect } from '@preact/signals';
-import { actions, playback, settings } from '../../../state/run';
+import { actions, playback, settings } from '../../../state/run/run';
 import { onDemand } from '../../../ui/on-demand';
 import { bottomPanels, isGuided, room } from '../../view';
 import { Glyph } from '../parts';

@@ -11,7 +11,7 @@ import {
   type Measurement,
   type RequestDot,
 } from '../../../engine/words/measurement';
-import { slowFrame } from '../../../state/paced-frame';
+import { slowFrame } from '../../../state/run/paced-frame';
 import { colours } from '../../../ui/format';
 import { trackDuration } from '../line';
 import { raftName } from '../../settings/raft-choice';

@@ -1,7 +1,7 @@
 /** Shows where the time of the selected request went. */
 import type { RequestParts } from '../../../engine/words/measurement';
-import { frame } from '../../../state/run';
-import { useInquiry } from '../../../state/use-inquiry';
+import { frame } from '../../../state/run/run';
+import { useInquiry } from '../../../state/inquiries/use-inquiry';
 import { ms } from '../../../ui/format';
 import { Icon } from '../../../ui/icons';
 import { askAt, branchEnd, selectedRequest } from './selection';

@@ -2,10 +2,10 @@
 import { computed, signal } from '@preact/signals';
 import type { MeasuredOutage } from '../../../engine/words/measurement';
 import type { Question } from '../../../engine/protocol/protocol';
-import { goTo } from '../../../state/moment';
-import { slowFrame } from '../../../state/paced-frame';
-import { runsSeen } from '../../../state/run';
-import { question } from '../../../state/selection';
+import { goTo } from '../../../state/run/moment';
+import { slowFrame } from '../../../state/run/paced-frame';
+import { runsSeen } from '../../../state/run/run';
+import { question } from '../../../state/run/selection';
 
 /** The selected request, by its place among all requests of the run. */
 export const selectedRequest = signal<number | null>(null);

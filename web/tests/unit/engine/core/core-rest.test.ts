@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { Simulator } from '../../../../src/engine/simulator';
-import { scenario } from '../../../../src/state/scenario-list';
-import { FREE_PLAY } from '../../../../src/state/scenarios';
+import { scenario } from '../../../../src/state/run/scenario-list';
+import { FREE_PLAY } from '../../../../src/state/run/scenarios';
 import { firstFile, secondFile } from '../../real-core';
 
 // Each test begins with a core that has loaded nothing.

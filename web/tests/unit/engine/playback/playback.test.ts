@@ -123,7 +123,10 @@ test('files of version 1 are read whole, and written as version 2', () => {
 });
 
 test('a stored failure of the Rust lab names its moment and the student’s replica', () => {
-  const text = readFileSync(new URL('../../../stored/programs/playback-of-lab.jsonl', import.meta.url), 'utf8');
+  const text = readFileSync(
+    new URL('../../../stored/programs/playback-of-lab.jsonl', import.meta.url),
+    'utf8',
+  );
   const { header, events } = readPlayback(text) as Playback;
 
   expect(header.yours).toEqual(['0000']);

@@ -25,9 +25,9 @@ vi.mock('../../../../src/engine/jobs/core-client', () => ({
 const storage = stubStorage('localStorage');
 const { run, moment, hash } = await realPage();
 const { ACTIONS } = await import('../../../../src/lessons/exercise/actions');
-const { FREE_PLAY } = await import('../../../../src/state/scenarios');
-const { scenarios } = await import('../../../../src/state/scenario-list');
-const { selected } = await import('../../../../src/state/selection');
+const { FREE_PLAY } = await import('../../../../src/state/run/scenarios');
+const { scenarios } = await import('../../../../src/state/run/scenario-list');
+const { selected } = await import('../../../../src/state/run/selection');
 const { edit, editItem, openDraft, storageKeyOf, storedDraft, task } =
   await import('../../../../src/teach/own-task/drafts');
 const { taskFromLogs } = await import('../../../../src/teach/ask/drawn-logs');

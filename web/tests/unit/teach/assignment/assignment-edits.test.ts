@@ -6,7 +6,7 @@ import { STEPS } from '../../../../src/grading/steps';
 import { isSameJson } from '../../../../src/lessons/answers/same-json';
 import { randomId } from '../../../../src/share/assignment-id';
 import { ownTexts } from '../../../../src/share/course';
-import { objectIn } from '../../../../src/state/saved-work';
+import { objectIn } from '../../../../src/state/browser/saved-work';
 import { newAssignment, switchTo } from '../../../../src/teach/assignment/assignments';
 import * as form from '../../../../src/teach/assignment/course-form';
 import { toggleStep } from '../../../../src/teach/assignment/course-steps';

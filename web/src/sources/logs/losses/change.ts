@@ -1,0 +1,73 @@
+/** The end of a leadership, and the questions that its causes ask of the lines around it. */
+import type { Advice, Cause } from '../advice/advice';
+import type { Cluster, Fact, Kind, NEAR } from '../facts/facts';
+import type { Leadership } from '../facts/leaders';
+import type { LineIndex } from '../facts/line-index';
+import { listed } from '../facts/words';
+
+export interface Finding {
+  cause: Cause;
+  /** One sentence. */
+  why: string;
+  evidence: (Fact | undefined)[];
+  missing?: string | undefined;
+  /** In place of the cause's usual advice. */
+  help?: Advice | undefined;
+  /** The fault began at `fault.from` or at any time after it. */
+  isStartUnknown?: boolean;
+  /** Who had the fault, and when, as far as the lines show. */
+  fault?: { members: string[]; from: number; to?: number | undefined };
+  /** The members that were down before this fault, and since when. */
+  earlier?: { member: string; at: number }[];
+}
+
+/** The end of a leadership. */
+export interface Change extends Leadership, LineIndex {
+  next: Leadership | undefined;
+  /** The line at which the cluster was without this leader. */
+  noticed: Fact;
+}
+
+/** How long before an election its cause may lie: Consul and Vault wait for up to 15 s. */
+export const BEFORE = 20_000;
+
+export const around = (change: Change, kind: Kind, before = NEAR, after = NEAR) =>
+  change.lines(kind, change.noticed.at - before, change.noticed.at + after);
+export const by = (member: string | undefined) => (fact: Fact) => fact.self === member;
+export const about = (member: string) => (fact: Fact) => fact.peer === member;
+export const othersOf = ({ cluster, leader }: Change) =>
+  cluster.members.filter((member) => member !== leader);
+
+/** The leader's own lines at the moment at which it stepped down. */
+export const atEnd = ({ ended, leader, lines }: Change, kind: Kind) =>
+  ended ? lines(kind, ended.at - NEAR, ended.at + NEAR).filter(by(leader)) : [];
+
+/** Whether the leader gave up before another was elected. */
+export const endedFirst = ({ ended, next }: Change) =>
+  ended !== undefined && ended.at <= (next?.began?.at ?? Infinity);
+
+export function missingLogs({ logged }: Cluster, members: string[]): string | undefined {
+  const absent = members.filter((member) => !logged.includes(member));
+  if (absent.length === 0) return undefined;
+  return `the ${absent.length === 1 ? 'log' : 'logs'} of ${listed(absent)}.`;
+}
+
+/** Members are down until the first of them starts again. */
+export function outage({ first }: Change, members: string[], from: number): NonNullable<Finding['fault']> {
+  const starts = members.flatMap((member) => first('starts', member, from)?.at ?? []);
+  return { members, from, to: starts.length > 0 ? Math.min(...starts) : undefined };
+}
+
+/** The first of the lines that show a member's connections closed, unless they worked again before the loss. */
+export function closed(change: Change, member: string, since = BEFORE): Fact | undefined {
+  const back = around(change, 'peer-back', since, 0).findLast(about(member))?.at ?? -Infinity;
+  return around(change, 'peer-closed', since).find((fact) => fact.peer === member && fact.at > back);
+}
+
+/** Whether a member's log goes on after a time, without a new start. */
+export function outlived({ first }: LineIndex, member: string, at: number): boolean {
+  const start = first('starts', member, at - NEAR)?.at ?? Infinity;
+  return (['ends', 'follower', 'candidate', 'pre-candidate'] as const).some(
+    (kind) => (first(kind, member, at + NEAR)?.at ?? Infinity) < start - NEAR,
+  );
+}

@@ -1,0 +1,197 @@
+/** Runs the tests of the course: which ones, over how many seeds, and with what results. */
+import { batch, computed, effect, signal } from '@preact/signals';
+import { CoreWorker } from '../../engine/jobs/core-client';
+import type { Profile } from '../../engine/jobs/course-tests';
+import { ownSeed } from '../../files/test-file';
+import type { BadInput } from '../../engine/protocol/protocol';
+import { Pool } from '../../workers/pool';
+import { storeTest, ownTests } from '../learner/own-tests';
+import type { Bundled } from '../run/scenario-list';
+import { pauseFor } from '../run/run';
+import { NOTHING, withReport, type Tally } from '../../grading/tally';
+
+export interface CourseTest {
+  id: string;
+  name: string;
+  /** "simple", "unreliable" … or "own files". */
+  group: string;
+  text: string;
+}
+
+/** The group of the user's own tests. */
+export const OWN = 'own files';
+
+export const MAX_SEEDS = 1000;
+
+/** More workers than this take memory and gain little. */
+const MAX_WORKERS = 8;
+
+/** New results are shown at most this often, in ms: nobody can read a table that changes faster. */
+const PACE = 100;
+
+/** The tests that come with the page, once they are loaded. */
+export const bundledTests = signal<readonly CourseTest[]>([]);
+
+export const tests = computed<readonly CourseTest[]>(() => [
+  ...bundledTests.value,
+  ...ownTests.value.map((test) => ({ ...test, group: OWN })),
+]);
+
+/** The groups in order, each with its tests. */
+export const groups = computed(() => {
+  const names = [...new Set(tests.value.map(({ group }) => group))];
+  return names.map((name) => ({ name, tests: tests.value.filter(({ group }) => group === name) }));
+});
+
+export const profile = signal<Profile>('course');
+
+/** How many seeds to run, counting from the seed of the file, or from 1. */
+export const seeds = signal(1);
+
+export const tallies = signal<ReadonlyMap<string, Tally>>(new Map());
+
+// Drop the results of a file when another one of the same name replaces it.
+effect(() => {
+  tallies.value = ofListed(tests.value, tallies.peek());
+});
+
+function ofListed(
+  all: readonly CourseTest[],
+  byTest: ReadonlyMap<string, Tally>,
+): ReadonlyMap<string, Tally> {
+  const listed = new Set(all.map(({ id }) => id));
+  return new Map([...byTest].filter(([id]) => listed.has(id)));
+}
+
+/** The progress of the tests; null if none are running. */
+export const progress = signal<{ done: number; all: number } | null>(null);
+
+/** How long the last tests took, in ms of real time, and how many runs there were. */
+export const took = signal<{ ms: number; runs: number } | null>(null);
+
+/** A problem that no row of the table shows. */
+export const trouble = signal<string | null>(null);
+
+let pool: Pool<CoreWorker> | undefined;
+const workers = (): Pool<CoreWorker> => (pool ??= new Pool(() => new CoreWorker(), MAX_WORKERS));
+
+/** Starts the long-lived workers and loads the list of tests. */
+export async function prepare(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
+  workers();
+  await loadTests(bundled);
+}
+
+export async function loadTests(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
+  if (bundledTests.peek().length > 0) return;
+  const course = (await bundled()).filter(({ group }) => group === 'Course tests');
+  bundledTests.value = await Promise.all(
+    course.map(async ({ id, title, load }) => ({
+      id,
+      name: title,
+      group: title.replace(/-\d+$/, ''),
+      text: await load(),
+    })),
+  );
+}
+
+/** Resumes the stage if it was playing before the tests. */
+let resume = (): void => undefined;
+
+/** Runs tests over all seeds. Cancels earlier ones first, and pauses the stage to leave them the processor. */
+export async function run(which: readonly CourseTest[]): Promise<void> {
+  cancel();
+  if (which.length === 0) return;
+  resume = pauseFor();
+  const mine = workers();
+  const began = performance.now();
+  const fresh = new Map<string, Tally>(which.map(({ id }) => [id, NOTHING]));
+  const all = which.length * seeds.value;
+  let done = 0;
+  let shown = -Infinity;
+  const show = (): void => {
+    shown = performance.now();
+    batch(() => {
+      tallies.value = ofListed(tests.peek(), new Map([...tallies.peek(), ...fresh]));
+      progress.value = { done, all };
+    });
+  };
+  batch(() => {
+    trouble.value = null;
+    took.value = null;
+    show();
+  });
+  const own = profile.value;
+  await mine.each(runsOf(which, seeds.value), async (worker, { test, seed }) => {
+    const reply = await worker
+      .call('gradeTest', [test.text, seed, own])
+      .catch((why: unknown) => why as Error);
+    if (pool !== mine) return;
+    const tally = fresh.get(test.id)!;
+    if ('answer' in reply) fresh.set(test.id, withReport(tally, reply.answer));
+    else if ('refused' in reply)
+      trouble.value = `${test.name}: ${reply.refused.place}: ${reply.refused.message}`;
+    else {
+      trouble.value = `A worker stopped at ${test.name}, seed ${seed}: ${reply.message}. The others are still running.`;
+      fresh.set(test.id, { ...tally, lost: tally.lost + 1 });
+    }
+    done += 1;
+    if (performance.now() - shown >= PACE) show();
+  });
+  if (pool !== mine) return;
+  batch(() => {
+    show();
+    progress.value = null;
+    took.value = { ms: performance.now() - began, runs: all };
+  });
+  resume();
+}
+
+/** Seed by seed, so that every test soon has a result. */
+export function* runsOf(
+  which: readonly CourseTest[],
+  count: number,
+): Iterable<{ test: CourseTest; seed: number }> {
+  const all = which.map((test) => ({ test, first: ownSeed(test.text) }));
+  for (let nth = 0; nth < count; nth++) for (const { test, first } of all) yield { test, seed: first + nth };
+}
+
+/** Stops the tests. Results so far stay. */
+export function cancel(): void {
+  // A running test may take long, so its worker is ended.
+  if (progress.peek() !== null) {
+    pool?.close();
+    pool = undefined;
+  }
+  progress.value = null;
+  resume();
+}
+
+/** Changes the settings of the replicas. Results with the old ones no longer count. */
+export function choose(other: Profile): void {
+  cancel();
+  batch(() => {
+    profile.value = other;
+    tallies.value = new Map();
+    took.value = null;
+  });
+}
+
+/** Adds a file to the list. If it is refused, the list stays as it is. */
+export async function add(name: string, text: string): Promise<BadInput | null> {
+  const answer = await asScenario(text, 1);
+  if (!answer) return { place: 'file', message: 'no worker could read it' };
+  if ('refused' in answer) return answer.refused;
+  storeTest(name, text);
+  return null;
+}
+
+/** The graded run, as the text of a scenario; null if the worker failed. */
+export async function scenarioOf({ text }: CourseTest, seed: number): Promise<string | null> {
+  const reply = await asScenario(text, seed);
+  return reply && 'answer' in reply ? reply.answer : null;
+}
+
+const asScenario = (text: string, seed: number) =>
+  workers()
+    .run((worker) => worker.call('courseScenario', [text, seed, profile.value]))
+    .catch(() => null);

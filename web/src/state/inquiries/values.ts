@@ -1,0 +1,62 @@
+/** Watch expressions and their values at the current moment. */
+import { effect, signal, type ReadonlySignal } from '@preact/signals';
+import type { Valued } from '../../engine/protocol/find-protocol';
+import type { Frame } from '../../engine/protocol/protocol';
+import { inquire } from './find';
+import { writeStorage, readStorage } from '../browser/storage';
+
+const STORAGE_KEY = 'raft-playground.watched';
+const MAX_WATCHED = 20;
+
+/** The expressions, as they were typed. */
+export const expressions = signal<readonly string[]>(before());
+/** The value of each. */
+export const values = signal<ReadonlyMap<string, Valued>>(new Map());
+
+export function watchExpression(text: string): void {
+  const now = expressions.value;
+  if (text !== '' && !now.includes(text) && now.length < MAX_WATCHED) set([...now, text]);
+}
+
+export function unwatch(text: string): void {
+  set(expressions.value.filter((other) => other !== text));
+}
+
+function set(texts: readonly string[]): void {
+  expressions.value = texts;
+  writeStorage(STORAGE_KEY, JSON.stringify(texts));
+}
+
+function before(): string[] {
+  try {
+    const read = JSON.parse(readStorage(STORAGE_KEY) ?? '[]') as unknown;
+    return Array.isArray(read) ? read.filter((text) => typeof text === 'string').slice(0, MAX_WATCHED) : [];
+  } catch {
+    return [];
+  }
+}
+
+/** Asks for the values at each frame, one question at a time. Returns a function that stops it. */
+export function syncValues(frames: ReadonlySignal<Frame | null>): () => void {
+  let asking = false;
+  let again = false;
+  /** The expressions that crashed the core. Asking again after the run is restored would crash it again. */
+  let failed: readonly string[] | null = null;
+
+  const look = async (texts: readonly string[]): Promise<void> => {
+    asking = true;
+    const answer = await inquire({ ask: 'values', of: [...texts] });
+    asking = false;
+    if (answer === null) failed = texts;
+    if (answer?.ask === 'values') values.value = new Map(answer.values.map((value, i) => [texts[i]!, value]));
+    if (again && expressions.peek() !== failed) void look(expressions.peek());
+    again = false;
+  };
+
+  return effect(() => {
+    const texts = expressions.value;
+    if (frames.value === null || texts.length === 0 || texts === failed) return;
+    if (asking) again = true;
+    else void look(texts);
+  });
+}

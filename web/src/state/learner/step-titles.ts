@@ -1,0 +1,26 @@
+/**
+ * Recognizes a teacher's coding step under a new title. Its ID is not enough, because teachers reuse the form's
+ * default. So work is stored under the first title that this browser saw with the same ID and starter code.
+ */
+import { fingerprintOf } from '../../files/program';
+import { readWork, writeWork } from '../browser/saved-work';
+
+interface StepName {
+  id: string;
+  title: string;
+}
+
+const titleKey = ({ id, title }: StepName): string => `raft-playground.step-title ${id} ${title}`;
+
+export const firstTitleOf = (step: StepName): string => readWork(titleKey(step)) ?? step.title;
+
+/** A known title is never reassigned, because work may be stored under it. */
+export function rememberStep(step: StepName, starterFiles: Readonly<Record<string, string>>): void {
+  const starter = fingerprintOf(starterFiles);
+  const starterKey = `raft-playground.step-starter ${step.id} ${starter}`;
+  const firstTitle = readWork(titleKey(step)) ?? readWork(starterKey) ?? step.title;
+
+  for (const key of [titleKey(step), starterKey]) {
+    if (readWork(key) === null) writeWork(key, firstTitle, { asksBeforeClosing: false });
+  }
+}

@@ -1,0 +1,28 @@
+/** What the place of log puzzles should show next. Links and lessons ask for it before the place has loaded. */
+import { signal } from '@preact/signals';
+import type { Puzzle, PuzzleRun } from '../../engine/pkg/raft_playground';
+
+export type PuzzleRequest =
+  | { show: 'drawing' }
+  | { show: 'stage' }
+  | { show: 'exam' }
+  | { show: 'repair' }
+  | { show: 'practice'; question?: 'possible' | 'winners' | 'safe' | undefined }
+  | { show: 'link'; fragment: string };
+
+/** The place resets it once it has followed the request. */
+export const puzzleRequest = signal<PuzzleRequest | null>(null);
+
+/** The fragment that opens the place as it is now. */
+export const puzzleAddress = signal('#puzzles');
+
+export interface DrawnLogs {
+  puzzle: Puzzle;
+  /** Null if no run is known that has these logs. */
+  run: PuzzleRun | null;
+  /** Whether students have to reach the logs. Otherwise they start with them. */
+  isGoal: boolean;
+}
+
+/** Setting it opens the teacher's editor, which is a layer above the puzzles. */
+export const logsForTask = signal<DrawnLogs | null>(null);

@@ -1,0 +1,44 @@
+/** Choices that the browser remembers: the speed, and single-key shortcuts. */
+import { signal } from '@preact/signals';
+import { writeStorage, readStorage, SHORTCUTS_OFF_KEY, readStorageOnReload } from '../browser/storage';
+import { transport } from './run';
+import { SPEEDS } from './transport';
+
+const SPEED_KEY = 'raft-playground.speed';
+
+/** Set in a tab whose reader has left guided pace. */
+const UNGUIDED_KEY = 'raft-playground.unguided';
+
+/** The tab keeps the reader's own choice of pace, and the speed for when the page is reloaded. */
+export function syncSpeedToStorage(): void {
+  if (readStorage(UNGUIDED_KEY, 'sessionStorage')) transport.wantsGuide.value = false;
+  transport.wantsGuide.subscribe((wants) =>
+    writeStorage(UNGUIDED_KEY, wants ? null : 'yes', 'sessionStorage'),
+  );
+
+  const before = Number(readStorageOnReload(SPEED_KEY));
+  if (SPEEDS.includes(before)) transport.choose(before);
+  addEventListener('pagehide', () => {
+    const isReaders = transport.chosen === transport.readersSpeed;
+    writeStorage(SPEED_KEY, isReaders ? (transport.chosen?.toString() ?? null) : null, 'sessionStorage');
+  });
+}
+
+/** The next faster or slower speed, for keys and buttons. */
+export function neighbouringSpeed(speed: number, direction: 1 | -1): number {
+  const found =
+    direction === 1
+      ? SPEEDS.find((step) => step > speed * 1.0001)
+      : SPEEDS.findLast((step) => step < speed * 0.9999);
+  return found ?? (direction === 1 ? SPEEDS.at(-1) : SPEEDS[0]) ?? speed;
+}
+
+// Whether single letters, digits and signs are shortcuts. People who use speech input, or often hit keys by mistake,
+// can switch that off (WCAG 2.1.4).
+
+export const singleKeys = signal(readStorage(SHORTCUTS_OFF_KEY) === null);
+
+export function setSingleKeys(on: boolean): void {
+  singleKeys.value = on;
+  writeStorage(SHORTCUTS_OFF_KEY, on ? null : 'true');
+}
