@@ -275,6 +275,16 @@ const EXAMPLES: Record<string, Example> = {
     says: "The request waited in LEADER's queue behind other entries.",
     button: 'Allow larger batches',
   },
+  'repeated crashes': {
+    scenario: { replicas: 3, seed: 30 },
+    program: async ({ cluster, client }) => {
+      cluster.act({ do: 'fault', kind: 'crash', target: 'leader', every_ms: 40, for_ms: 30 });
+      await cluster.sleep(50);
+      return client.put('x', '2', { timeout_ms: 5000 });
+    },
+    says: 'after 5,000 ms. The leader crashed 18 times',
+    button: 'Stop the faults',
+  },
   'a redirect': {
     scenario: {},
     program: ({ client, others }) => client.get('x', { to: others[0]! }),
