@@ -138,6 +138,19 @@ fn wait_for_names_its_expression_and_refuses_a_number() {
     });
 }
 
+#[test]
+fn wait_for_refuses_to_look_back() {
+    Cluster::test(|cluster| {
+        cluster.elect("S1");
+
+        for expression in ["never(leader = S1)", "ever(leader = S1)", "always(up = 5)", "up = 5 then up = 5"]
+        {
+            let reason = failure_of(|| cluster.wait_for(expression));
+            assert!(reason.contains("have no value at a single moment"), "{expression}: {reason}");
+        }
+    });
+}
+
 /// A stale read after many needless requests.
 fn stale_read(cluster: &Cluster) {
     let [client] = cluster.clients();
