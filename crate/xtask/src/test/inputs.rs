@@ -39,8 +39,9 @@ pub const RUST_TESTS: Inputs = Inputs { unread: &[&["web"]], shared: &["crate", 
 
 pub const WASM: Inputs = Inputs { shared: &["wasm-tests"], tools: chromium, ..RUST };
 
-/// A type that changes in one module can break any other.
-pub const TYPES: Inputs = Inputs { unread: &[&["*.md", ".github"], OTHER_RUST], ..EVERYTHING };
+/// A type that changes in one module can break any other. So can a JSON file that a module imports from a crate.
+pub const TYPES: Inputs =
+    Inputs { unread: &[&["*.md", ".github"], OTHER_RUST], shared: &["web/src"], ..EVERYTHING };
 
 /// The debugger's Python and Go.
 pub const RUNTIMES: Inputs =
@@ -72,7 +73,7 @@ pub const PROGRAMS: Inputs =
 /// These take longest, so a file runs only if what it imports has changed, or how the site is built.
 pub const END_TO_END: Inputs = Inputs {
     unread: &[TEXTS, TESTS, PLAYGROUND, &["crate", "wasm-tests", "web/debugger"]],
-    shared: &["web/tests/e2e/site.ts"],
+    shared: &["web/tests/e2e/site.ts", "web/debugger/build"],
     tools: || Ok(chromium()? + &go()?),
 };
 

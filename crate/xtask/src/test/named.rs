@@ -15,6 +15,9 @@ const BUILT_FILES: &str = "web/tests/built-files.ts";
 /// What tests use of the built site, apart from the page and the manual.
 const BUILT_PROGRAMS: [&str; 3] = ["web/cli/start.ts", "web/cli/main.ts", "web/src/library/index.ts"];
 
+/// Imports all that writes the site's HTML files.
+const SITE_BUILD: &str = "web/vite.config.ts";
+
 pub fn is_script(file: &str) -> bool {
     SCRIPT_ENDINGS.iter().any(|ending| file.ends_with(ending))
 }
@@ -28,6 +31,10 @@ pub fn paths_in(file: &str, text: &str) -> BTreeSet<String> {
     let folder = file.rsplit_once('/').map_or("", |(folder, _)| folder);
     let is_test = file.contains("/tests/");
     let mut paths = BTreeSet::new();
+
+    // The suites that run the page have all of its code as inputs anyway.
+    let is_of_modules = file.contains("/tests/unit/") || file.contains("/tests/cli/");
+    let reads_built_files = is_of_modules && text.contains("/built-files");
 
     for name in quoted_names(text) {
         if file.ends_with(".rs") {
@@ -48,6 +55,9 @@ pub fn paths_in(file: &str, text: &str) -> BTreeSet<String> {
         }
         if is_test && name.contains("manual/") {
             paths.insert("web/docs".to_owned());
+        }
+        if reads_built_files && name.ends_with(".html") {
+            paths.insert(SITE_BUILD.to_owned());
         }
     }
 

@@ -51,6 +51,9 @@ fn each_kind_of_input_runs_a_test_that_reads_it() {
         ("web/src/panels/help.tsx", "page (main flows)", Some("requests")),
         ("web/src/panels/help.tsx", "e2e (first visit)", Some("loads")),
         ("web/src/engine/run/queue.ts", "build", Some("core-rest")),
+        ("crate/cluster/src/new-run.json", "lint of the page", None),
+        ("web/src/site/sections.ts", "web", Some("build/about")),
+        ("web/debugger/build/runtime-files.ts", "e2e (other flows)", Some("offline")),
         ("web/debugger/runtimes/go/go.mod", "go", None),
         ("crate/xtask/src/test/suites.rs", "e2e (other flows)", Some("keyboard")),
     ];
