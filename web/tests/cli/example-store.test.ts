@@ -210,6 +210,12 @@ test('a folder keeps the number of sessions with which it was created, also in a
   expect(stderr).toContain('keeps 64 sessions, and that can never change');
 });
 
+test('an empty --port opens no port', () => {
+  const { stderr, status } = type([], { args: [folder, '--port', ''] });
+  expect(stderr).toContain('The port must be a whole number');
+  expect(status).toBe(1);
+});
+
 test('the cluster runs with one missing file, but not with two', () => {
   rmSync(join(folder, 'S2.jsonl'));
   const withTwo = type(['get gate']);
