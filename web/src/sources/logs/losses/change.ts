@@ -1,6 +1,6 @@
 /** The end of a leadership, and the questions that its causes ask of the lines around it. */
 import type { Advice, Cause } from '../advice/advice';
-import type { Cluster, Fact, Kind, NEAR } from '../facts/facts';
+import { NEAR, type Cluster, type Fact, type Kind } from '../facts/facts';
 import type { Leadership } from '../facts/leaders';
 import type { LineIndex } from '../facts/line-index';
 import { listed } from '../facts/words';
