@@ -87,7 +87,7 @@ function put(now: Frame, up: number[], leader: number): Beat {
   return {
     chapter: 3,
     lead: 'Every log has color=red.',
-    rest: `Now crash the leader, ${name}.`,
+    rest: `Each tile was dashed until its replica knew that the entry was committed. Now crash the leader, ${name}.`,
     speed,
     next: leader,
   };

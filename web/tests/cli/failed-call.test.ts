@@ -327,3 +327,13 @@ test.for(Object.entries(EXAMPLES))('the words for %s', async ([, { scenario, pro
   expect(advice?.label).toBe(button);
   if (advice) followAdvice(opened);
 });
+
+test.for([
+  ['an expired session', true],
+  ['a redirect', false],
+] as const)('after %s, sending again warns of an earlier effect: %s', async ([name, warns]) => {
+  const { scenario, program } = EXAMPLES[name]!;
+  const { story } = await open((await run(scenario, program)).link);
+
+  expect(story.advice!.delay.includes('may have taken effect already')).toBe(warns);
+});

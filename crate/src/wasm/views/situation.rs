@@ -96,7 +96,7 @@ pub struct WaitView {
     opens_session: bool,
     kind: WaitKind,
     replica: f64,
-    /// When its client sends it again.
+    /// When its client sends it again. `None` while an attempt is on its way.
     retry_at: Option<f64>,
 }
 
@@ -250,7 +250,16 @@ impl WaitView {
         newest.into_iter().chain(diagnosis.oldest_requests().filter(is_old)).find_map(|(number, exchange)| {
             let (kind, replica) = diagnosis.wait(exchange)?;
             let opens_session = matches!(*exchange.op, Op::OpenSession { .. });
-            let retry = exchange.last_request().and_then(|(id, _)| cluster.clients().asks_again_at(id));
+
+            // While an attempt is on its way, its timer only says what happens if that attempt fails too.
+            let is_in_flight = |request| {
+                cluster.post().in_flight().any(|envelope| {
+                    let is_own = matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == request);
+                    is_own && envelope.doom.is_none()
+                })
+            };
+            let idle = exchange.last_request().filter(|&(id, _)| !is_in_flight(id));
+            let retry = idle.and_then(|(id, _)| cluster.clients().asks_again_at(id));
             let retry_at = retry.map(|at| at.0 as f64);
             Some(Self { number, opens_session, kind, replica: replica.0.into(), retry_at })
         })

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { replicaNames } from '../../engine/protocol/packed';
 import { replicas } from '../../state/run/paced-frame';
-import { act, notifyAboutRun, play, settings, speed, transport } from '../../state/run/run';
+import { act, notifyAboutRun, settings, speed } from '../../state/run/run';
 import { NumberField, Segments, Switch } from '../../ui/fields';
 import type { MenuFormProps } from '../../ui/menu';
 import { Select } from '../../ui/select';
@@ -17,7 +17,7 @@ import {
   type FaultKind,
 } from './fault-choice';
 import { MenuForm } from './form';
-import { repairEverything } from './repair';
+import { FULL_SPEED, repairEverything } from './repair';
 
 const TIMINGS: [FaultChoice['timing'], string][] = [
   ['lasting', 'Until repaired'],
@@ -82,13 +82,7 @@ export function FaultsForm({ close }: MenuFormProps) {
 function offerFullSpeed(): void {
   if (speed.peek() >= 1 || !settings.peek()?.faults?.length) return;
 
-  notifyAboutRun('The run plays in slow motion, so these faults take a while.', {
-    text: 'Play at 1× speed',
-    press() {
-      transport.choose(1);
-      play();
-    },
-  });
+  notifyAboutRun('The run plays in slow motion, so these faults take a while.', FULL_SPEED);
 }
 
 function Details() {

@@ -2,7 +2,15 @@
 import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/protocol/packed';
 import { hasCutLinks } from '../../state/controls/broken';
 import { tune } from '../../state/controls/offers';
-import { act, frame, settings } from '../../state/run/run';
+import { act, frame, notifyAboutRun, play, settings, transport } from '../../state/run/run';
+
+export const FULL_SPEED = {
+  text: 'Play at 1× speed',
+  press(): void {
+    transport.choose(1);
+    play();
+  },
+};
 
 export async function repairEverything(): Promise<void> {
   if (settings.peek()?.faults?.length) await act({ do: 'stop_faults' });
@@ -14,6 +22,7 @@ export async function repairEverything(): Promise<void> {
   // A write that is shorter than a heartbeat interval is a setting, and no fault. The common time resets every disk.
   if (disk.sync_ms >= raft.heartbeat_ms) {
     await tune({ disk: { sync_ms: 0 } });
+    notifyAboutRun('A write that has already begun stays slow.', FULL_SPEED);
   } else if (own_disks.length > 0) {
     await tune({ disk: { sync_ms_of: Object.fromEntries(own_disks.map(([name]) => [name, null])) } });
   }

@@ -244,7 +244,7 @@ export class Guide {
 
     // A client doubles its wait with each retry, so after a long outage the next one is seconds away.
     const { now, situation } = newest.frame;
-    const left = situation?.wait?.kind === 'retry' ? situation.wait.retryAt! - now : 0;
+    const left = situation?.wait?.kind === 'retry' ? (situation.wait.retryAt ?? now) - now : 0;
     return Math.max(this.#narrator.speed() * RETRY_SPEEDUP, left / RETRY_APPROACH);
   }
 

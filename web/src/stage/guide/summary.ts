@@ -95,7 +95,8 @@ function waitText(
     case 'cut-off':
       return `${waits}, because ${client} is cut off from ${replica}.`;
     case 'retry':
-      return `${isUnanswered}, so ${client} will try again at ${count(Math.round(wait.retryAt! / 1000))} ms.`;
+      if (typeof wait.retryAt !== 'number') return `${isUnanswered}, and ${client} is still trying.`;
+      return `${isUnanswered}, so ${client} will try again at ${count(Math.round(wait.retryAt / 1000))} ms.`;
     case 'no-retry':
       return `${waits}, because it went to a replica that cannot reach ${replica}, and ${client} does not try again.`;
     case 'former-leader':
