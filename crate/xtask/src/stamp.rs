@@ -64,10 +64,14 @@ pub fn files_in(folder: &Path, unread: &[PathBuf]) -> io::Result<Vec<PathBuf>> {
 
     let mut files = Vec::new();
     for path in paths {
-        if path.is_dir() {
-            files.extend(files_in(&path, unread)?);
-        } else {
+        if !path.is_dir() {
             files.push(path);
+            continue;
+        }
+        match files_in(&path, unread) {
+            // A tool that runs beside us has removed its temporary folder.
+            Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+            below => files.extend(below?),
         }
     }
     Ok(files)

@@ -42,7 +42,13 @@ impl Snapshot {
         let mut snapshot = Self::default();
         for file in stamp::files_in(&root, &generated)? {
             let path = file.strip_prefix(&root).unwrap_or(&file).to_string_lossy().replace('\\', "/");
-            snapshot.insert(&path, modified(&file)?, &fs::read(&file)?);
+
+            match modified(&file).and_then(|modified| Ok((modified, fs::read(&file)?))) {
+                Ok((modified, content)) => snapshot.insert(&path, modified, &content),
+                // An editor or a bundler has removed its temporary file since it was listed.
+                Err(error) if error.kind() == io::ErrorKind::NotFound => {}
+                Err(error) => return Err(error),
+            }
         }
 
         snapshot.forget_missing_paths();
