@@ -66,7 +66,7 @@ test('a folder of the stage only reaches the folders before it', () => {
 
 test('a folder of the engine only reaches the folders before it, and only three files stand above them', () => {
   expect(lint('src/engine/simulator.ts', './run/queue')).toEqual([]);
-  expect(lint('src/engine/run/any.ts', '../pkg/raft_playground.js')).toEqual([]);
+  expect(lint('src/engine/run/any.ts', '../pkg/any.js')).toEqual([]);
   expect(lint('src/engine/protocol/any.ts', '../run/queue')).toEqual([
     'engine/protocol must not import engine/run.',
   ]);
