@@ -85,6 +85,6 @@ test('after a repair by hand, the sentence says when the client retries', async 
 
   await she.page.keyboard.press('h');
   await she.play();
-  await reads(she, /C1 will try again at 19,2\d\d ms/);
+  await reads(she, /C1 will try again by 19,2\d\d ms/);
   await she.untilClock(19_300);
 });

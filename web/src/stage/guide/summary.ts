@@ -96,7 +96,8 @@ function waitText(
       return `${waits}, because ${client} is cut off from ${replica}.`;
     case 'retry':
       if (typeof wait.retryAt !== 'number') return `${isUnanswered}, and ${client} is still trying.`;
-      return `${isUnanswered}, so ${client} will try again at ${count(Math.round(wait.retryAt / 1000))} ms.`;
+      // A redirect makes the client ask before its timer fires.
+      return `${isUnanswered}, so ${client} will try again by ${count(Math.round(wait.retryAt / 1000))} ms.`;
     case 'no-retry':
       return `${waits}, because it went to a replica that cannot reach ${replica}, and ${client} does not try again.`;
     case 'former-leader':
