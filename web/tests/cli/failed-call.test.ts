@@ -337,3 +337,27 @@ test.for([
 
   expect(story.advice!.delay.includes('may have taken effect already')).toBe(warns);
 });
+
+test('after a repair, no retry is announced for a time after the answer', async () => {
+  const regions = { Phone: ['C1'], Center: ['S1', 'S2', 'S3'] };
+  const { link } = await run({ replicas: 3, seed: 37, regions }, ({ cluster, client }) => {
+    cluster.act({ do: 'isolate_region', region: 'Phone' });
+    return client.put('x', '2');
+  });
+  const { story, frameAfter } = await open(link);
+  const { from, actions, until } = story.advice!;
+
+  let frame = frameAfter({ type: 'go', to: from });
+  for (const action of actions) frame = frameAfter({ type: 'act', action: JSON.parse(action) as Action });
+
+  // The retry goes to a follower, which keeps it until the next heartbeat.
+  const announced = new Set<number>();
+  while (frame.now < until) {
+    const wait = frame.situation!.wait;
+    if (wait?.kind === 'retry' && typeof wait.retryAt === 'number') announced.add(wait.retryAt);
+    frame = frameAfter({ type: 'step' });
+  }
+
+  expect(announced.size).toBe(1);
+  expect(Math.max(...announced)).toBeLessThan(until);
+});

@@ -11,7 +11,7 @@ use crate::explain::trouble::Diagnosis;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
-use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, What};
+use crate::sim::{Address, Body, Cluster, Exchange, Record, Reply, Trace, Wait, What};
 use crate::wasm::convert::shown;
 use crate::wasm::packed::number;
 use crate::wasm::simulation::Simulation;
@@ -258,7 +258,13 @@ impl WaitView {
                     is_own && envelope.doom.is_none()
                 })
             };
-            let idle = exchange.last_request().filter(|&(id, _)| !is_in_flight(id));
+            // A follower keeps it only until the next heartbeat, and then redirects the client.
+            let is_deferred = |request, to| {
+                let wait = cluster.replica(to).and_then(|replica| replica.waits_for(request));
+                matches!(wait, Some(Wait::OtherLeader)) && diagnosis.links.running.contains(to)
+            };
+
+            let idle = exchange.last_request().filter(|&(id, to)| !is_in_flight(id) && !is_deferred(id, to));
             let retry = idle.and_then(|(id, _)| cluster.clients().asks_again_at(id));
             let retry_at = retry.map(|at| at.0 as f64);
             Some(Self { number, opens_session, kind, replica: replica.0.into(), retry_at })
