@@ -52,5 +52,5 @@ fn the_reference_lists_every_rule_and_targeted_schedule() {
     let page = with_rows(&page, ["Built-in rule", "Section", "Why it matters"], built_in);
 
     let invariants = Invariant::ALL.iter().map(|one| [format!("`{}`", one.name()), one.statement().into()]);
-    hold("checks.md", &with_rows(&page, ["Invariant", "Statement"], invariants));
+    hold("web/docs/checks.md", &with_rows(&page, ["Invariant", "Statement"], invariants));
 }

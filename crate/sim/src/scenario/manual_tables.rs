@@ -3,9 +3,10 @@
 use std::fs;
 use std::path::Path;
 
-/// Compares a file with its expected content, or records it.
+/// Compares a file with its expected content, or records it. With its whole path from the project's root,
+/// `cargo xtask test --changed` sees which page is read.
 pub fn hold(file: &str, expected: &str) {
-    let path = Path::new("../../web/docs").join(file);
+    let path = Path::new("../..").join(file);
     if std::env::var_os("RECORD").is_some() {
         fs::write(&path, expected).expect("the file can be written");
     }
@@ -13,7 +14,7 @@ pub fn hold(file: &str, expected: &str) {
     let differs = found.lines().zip(expected.lines()).find(|(found, expected)| found != expected);
     assert!(
         found == expected,
-        "web/docs/{file} is not as it is declared: run `RECORD=1 cargo test --lib reference` and review what it writes. \
+        "{file} is not as it is declared: run `RECORD=1 cargo test --lib reference` and review what it writes. \
          The first difference: {differs:#?}"
     );
 }
