@@ -201,8 +201,16 @@ test('a line of the rules has an address, and leads to what breaks without it', 
 
 // Each experiment starts hundreds of runs. `cli/experiments.test.ts` runs them all, with either size of sample.
 const EXPERIMENTS = ACTIVITIES.filter(({ isExperiment }) => isExperiment);
+const OTHERS = ACTIVITIES.filter(({ kind, isExperiment }) => kind !== 'code' && !isExperiment);
+
+/** Each activity but a chapter opens a new page, so the small sample has only the first few of each kind. */
+function isInSample(activity: Activity): boolean {
+  const sameKind = OTHERS.filter(({ kind }) => kind === activity.kind);
+  return activity.kind === 'read' || sameKind.indexOf(activity) < sampleSize(sameKind.length, 3);
+}
+
 const WITHOUT_CODE = [
-  ...ACTIVITIES.filter(({ kind, isExperiment }) => kind !== 'code' && !isExperiment),
+  ...OTHERS.filter(isInSample),
   ...EXPERIMENTS.slice(0, sampleSize(EXPERIMENTS.length, 1)),
 ];
 
