@@ -21,7 +21,7 @@ import { Failure, FOUND, OK } from '../status';
 /** The output options that `verify` and `merge` share. */
 export const resultOptions = {
   ...gradeOptions,
-  marks: inputs('your marks, overrides and accepted answers, from "Save marks" on the page'),
+  marks: inputs('your marks, overrides, accepted answers and matches, from "Save marks" on the page'),
   csv: output('table', 'write the results as a CSV table; - prints it instead'),
   gradescope: output('grades', 'write a results.json for Gradescope; - prints it instead'),
   json: flag('print one JSON object per line, which merge reads'),
