@@ -222,7 +222,9 @@ function holdUntilExit(lock) {
   function unlock() {
     process.off('exit', unlock);
     ownFiles.delete(lock);
-    fs.rmSync(lock, { force: true });
+
+    // The folder may have been replaced by one that another cluster now uses.
+    if (Number(readIfPresent(lock)) === process.pid) fs.rmSync(lock, { force: true });
   }
 
   ownFiles.add(lock);

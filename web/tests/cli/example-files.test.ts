@@ -13,10 +13,12 @@ interface Owner {
 interface State {
   kept: Write[];
   keep: (writes: unknown[]) => void;
+  check: () => void;
   sessions_kept: number;
   join: Invitation;
 }
 interface StateFile {
+  ChangedFile: new () => Error;
   DamagedFile: new () => Error;
   createState: (file: string, owner: Owner, lines?: Buffer) => void;
   openState: (file: string, owner: Owner) => State;
@@ -24,13 +26,13 @@ interface StateFile {
 interface ClusterFolder {
   REPLICAS: string[];
   fileOf: (folder: string, replica: string) => string;
-  lockFolder: (folder: string) => void;
+  lockFolder: (folder: string) => () => void;
   prepareFiles: (folder: string) => string;
 }
 
 const example = (name: string): Promise<unknown> =>
   import(new URL(`../../examples/${name}`, import.meta.url).href);
-const { DamagedFile, createState, openState } = (await example('state-file.mjs')) as StateFile;
+const { ChangedFile, DamagedFile, createState, openState } = (await example('state-file.mjs')) as StateFile;
 const { REPLICAS, fileOf, lockFolder, prepareFiles } = (await example('cluster-folder.mjs')) as ClusterFolder;
 
 /** Written by release 1.1.0. */
@@ -109,6 +111,68 @@ test.skipIf(process.platform === 'win32')('a restart syncs the file and its fold
 
   openState(file, OWNER);
   expect(synced).toEqual([fs.statSync(file).ino, fs.statSync(top).ino]);
+});
+
+/** From now on, syncing a file, or a folder, fails with this code. */
+function failToSync(what: 'isFile' | 'isDirectory', code: string): void {
+  vi.spyOn(fs, 'fsyncSync').mockImplementation((descriptor) => {
+    if (fs.fstatSync(descriptor)[what]()) throw Object.assign(new Error(code), { code });
+  });
+}
+
+test.each(['EINVAL', 'EBADF'])("%s is ignored for a folder's sync, but not for a file's", (code) => {
+  failToSync('isDirectory', code);
+  const owner = { cluster: prepareFiles(top), replica: '0001' };
+  const { keep } = openState(fileOf(top, '0001'), owner);
+  keep([{ ...NEXT_WRITE, whole: true }]);
+  expect(openState(fileOf(top, '0001'), owner).kept).toHaveLength(1);
+
+  failToSync('isFile', code);
+  expect(() => keep([NEXT_WRITE])).toThrow(code);
+});
+
+test.skipIf(process.platform === 'win32')("another error of a folder's sync is not ignored", () => {
+  failToSync('isDirectory', 'EIO');
+  expect(() => openState(file, OWNER)).toThrow('EIO');
+});
+
+const contentOf = (path: string) => (fs.existsSync(path) ? fs.readFileSync(path, 'utf8') : undefined);
+
+test.each<[string, () => void]>([
+  ['overwritten by a backup', () => fs.writeFileSync(file, whole)],
+  ["replaced by a new cluster's", () => createState(file, { ...OWNER, cluster: 'b' })],
+  ['shortened', () => fs.truncateSync(file, whole.length)],
+  ['deleted', () => fs.rmSync(file)],
+])('a file that is %s while it is in use gets no write', (_, change) => {
+  const { keep, check } = openState(file, OWNER);
+  keep([NEXT_WRITE]);
+  check();
+
+  change();
+  const changed = contentOf(file);
+  expect(check).toThrow(ChangedFile);
+  expect(() => keep([NEXT_WRITE])).toThrow(ChangedFile);
+  expect(() => keep([{ ...NEXT_WRITE, whole: true }])).toThrow(ChangedFile);
+  expect(contentOf(file)).toBe(changed);
+});
+
+test.each([false, true])('a restore during the sync of a write stays intact (whole: %s)', (isWhole) => {
+  const { keep } = openState(file, OWNER);
+  keep([NEXT_WRITE]);
+
+  vi.spyOn(fs, 'fsyncSync').mockImplementationOnce(() => fs.writeFileSync(file, whole));
+  expect(() => keep([{ ...NEXT_WRITE, whole: isWhole }])).toThrow(ChangedFile);
+  expect(contentOf(file)).toBe(whole.toString());
+  expect(fs.readdirSync(top)).toEqual(['state']);
+});
+
+test("a cluster whose folder was replaced leaves the next cluster's lock", () => {
+  const unlock = lockFolder(top);
+  const lock = join(top, 'raft-example.lock');
+  fs.writeFileSync(lock, String(process.ppid));
+
+  unlock();
+  expect(contentOf(lock)).toBe(String(process.ppid));
 });
 
 test('a file of another replica or cluster is refused', () => {
