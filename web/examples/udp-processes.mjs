@@ -85,7 +85,7 @@ export function replicaNamed(name) {
   return id;
 }
 
-/** The replicas' processes. Emits `leader`, and `answer REQUEST` for a membership change. */
+/** The replicas' processes. Emits `leader`, `down` with a replica's ID, and `answer REQUEST` for a membership change. */
 class Processes extends EventEmitter {
   relay = new Relay();
   #folder;
@@ -190,6 +190,7 @@ class Processes extends EventEmitter {
 
       // The term is forgotten too, because the replicas may restart from a backup with an earlier one.
       if (!this.hasMajority()) this.#leader = { id: undefined, term: 0 };
+      this.emit('down', id);
     });
     this.#running.set(id, { child, exited });
     this.relay.add(id);

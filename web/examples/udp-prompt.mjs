@@ -160,6 +160,7 @@ async function execute(processes, ask, line) {
   throw new UserError(`There is no command "${word}". The commands are:\n${HELP}`);
 }
 
+/** Runs the typed commands. Returns why they ended: 'quit' or 'end of input'. */
 export async function readCommands(processes) {
   const ask = connect(processes);
   const isTerminal = process.stdin.isTTY;
@@ -174,7 +175,7 @@ export async function readCommands(processes) {
 
   for await (const text of lines) {
     const line = text.trim();
-    if (['quit', 'exit'].includes(line.toLowerCase())) break;
+    if (['quit', 'exit'].includes(line.toLowerCase())) return 'quit';
 
     try {
       if (line !== '') console.log(await execute(processes, ask, line));
@@ -183,4 +184,5 @@ export async function readCommands(processes) {
     }
     if (isOpen) lines.prompt();
   }
+  return 'end of input';
 }

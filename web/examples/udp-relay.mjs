@@ -15,6 +15,7 @@ export const LOOPBACK = '127.0.0.1';
 const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024, recvBufferSize: 2 * 1024 * 1024 };
 
 const ID = /^[\dA-F]{4}$/;
+const NOBODY = 'FFFF';
 const REQUEST_TYPES = ['get', 'put', 'delete', 'compare_and_set', 'open_session'];
 
 /** Emits `hello ID` when a replica is ready, and `message` for everything else that a replica sends. */
@@ -36,7 +37,10 @@ export class Relay extends EventEmitter {
   /** Lets every program on this machine send requests to a port. With 0, the system chooses a free one. */
   async listenForClients(port) {
     this.#clientSocket = createSocket(SOCKET_OPTIONS);
-    this.#clientSocket.on('message', (datagram, sender) => this.#receiveRequest(datagram, sender));
+    this.#clientSocket.on('message', (datagram, sender) => {
+      // A request that is nested too deeply to encode must not stop the store.
+      this.#receiveRequest(datagram, sender).catch(() => {});
+    });
     this.#clientSocket.bind(port, LOOPBACK);
     await once(this.#clientSocket, 'listening');
   }
@@ -82,16 +86,32 @@ export class Relay extends EventEmitter {
     else this.#clientSocket.send(datagram, client.port, client.address, () => {});
   }
 
-  #receiveRequest(datagram, sender) {
+  async #receiveRequest(datagram, sender) {
     const request = parse(datagram);
 
-    // A client must not speak for a replica, or get its messages.
-    const isFromClient =
-      typeof request?.src === 'string' && ID.test(request.src) && !REPLICAS.includes(request.src);
-    if (!isFromClient || !REQUEST_TYPES.includes(request.type)) return;
+    const problem = whyUndeliverable(request);
+    if (problem !== undefined) {
+      this.#reject(request, problem, sender);
+      return;
+    }
 
     this.#clients.set(request.src, sender);
-    this.send(request).catch(() => {});
+    try {
+      await this.send(request);
+    } catch (error) {
+      // The request can grow when we encode it again. Any other error counts as a lost message.
+      if (error.code === 'EMSGSIZE')
+        this.#reject(request, 'The request is too large for a datagram.', sender);
+    }
+  }
+
+  /** Answers a request that cannot reach a replica, in the same form as a replica answers an invalid one. */
+  #reject(request, error, { port, address }) {
+    if (request?.MID === undefined) return;
+
+    const src = REPLICAS.includes(request.dst) ? request.dst : NOBODY;
+    const answer = { src, dst: request.src ?? NOBODY, leader: NOBODY, type: 'fail', MID: request.MID, error };
+    this.#clientSocket.send(JSON.stringify(answer), port, address, () => {});
   }
 
   /** Sends a message to a replica. It is lost if the replica is down. Rejects if the socket refuses it. */
@@ -107,6 +127,20 @@ export class Relay extends EventEmitter {
     this.#socket.close();
     this.#clientSocket?.close();
   }
+}
+
+/** Why we cannot pass a client's request on, if we cannot. The replica checks its other fields. */
+function whyUndeliverable(request) {
+  const { src, dst, type } = request ?? {};
+
+  // A client must not speak for a replica, or get its messages.
+  const reserved = [...REPLICAS, NOBODY];
+  if (typeof src !== 'string' || !ID.test(src) || reserved.includes(src)) {
+    return `message.src: use four uppercase hex digits other than ${reserved.join(', ')}`;
+  }
+  if (!REPLICAS.includes(dst)) return `message.dst: use one of ${REPLICAS.join(', ')}`;
+  if (!REQUEST_TYPES.includes(type)) return `message.type: use one of ${REQUEST_TYPES.join(', ')}`;
+  return undefined;
 }
 
 function parse(datagram) {

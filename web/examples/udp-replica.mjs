@@ -9,7 +9,7 @@ import { createSocket } from 'node:dgram';
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { InvitationRequest, Replica } from '../dist/raft-playground.mjs';
-import { DamagedFile, openState, reasonOf, streamState } from './state-file.mjs';
+import { ChangedFile, DamagedFile, openState, reasonOf, streamState } from './state-file.mjs';
 
 export { openState };
 
@@ -39,9 +39,9 @@ export const COURSE_SETTINGS = {
 
 /**
  * Runs a replica until `stop` is called. `kept` are the writes from before a restart; `keep` must make new writes
- * durable before it returns. If it throws, the replica stops and calls `failed`. `sessions_kept` and `join` are the
- * options of `Replica`. With `size`, which returns the number of stored bytes, the replica compacts its log and gives
- * `keep` a `whole` write.
+ * durable before it returns, and `check` must throw if the earlier ones are gone. If either throws, the replica stops
+ * and calls `failed`. `sessions_kept` and `join` are the options of `Replica`. With `size`, which returns the number of
+ * stored bytes, the replica compacts its log and gives `keep` a `whole` write.
  */
 export async function host({
   port,
@@ -50,6 +50,7 @@ export async function host({
   raft = COURSE_SETTINGS,
   kept = [],
   keep = () => {},
+  check = () => {},
   size,
   sessions_kept,
   join,
@@ -85,6 +86,9 @@ export async function host({
 
     try {
       store(outputs.flatMap(({ writes }) => writes));
+
+      // A message that needs no new write still relies on the earlier ones.
+      check();
       compactIfDue();
     } catch (error) {
       // The replica's memory is now ahead of its disk, so it must not send anything again.
@@ -129,10 +133,13 @@ export async function host({
     socket.send(JSON.stringify(message), port, '127.0.0.1', lost);
   }
 
-  /** Tells a client why its request was rejected. Returns false if the text is not a client's request to this replica. */
+  /** Tells a client why its request was rejected. Returns false if the text is not a client's request. */
   function reject(text, error) {
-    const { src, dst, MID, key } = parseObject(text);
-    if (dst !== id || typeof src !== 'string' || MID === undefined || key === undefined) return false;
+    const { src, MID } = parseObject(text);
+
+    // Two replicas would reject each other's rejections forever.
+    const isFromClient = typeof src === 'string' && src !== id && !peers.includes(src);
+    if (!isFromClient || MID === undefined) return false;
 
     send({ src: id, dst: src, leader: replica.status().leader ?? 'FFFF', type: 'fail', MID, error });
     return true;
@@ -212,6 +219,15 @@ function changeVoters({ replica, configure, requestInvitation }, { request, vote
   else configure(voters);
 }
 
+function whyStopped(file, error) {
+  if (!(error instanceof ChangedFile)) return `it cannot write to ${file}: ${reasonOf(error)}`;
+
+  return (
+    `${error.message} while it was running. If you have restored the whole folder, start the store again. ` +
+    'Never restart one replica from an older copy of its file: replace that replica instead.'
+  );
+}
+
 async function main([port, id, ...peers]) {
   if (id === undefined) {
     console.error('usage: node udp-replica.mjs PORT ID OTHER_ID…');
@@ -222,6 +238,9 @@ async function main([port, id, ...peers]) {
   process.on('disconnect', () => process.exit());
   const hasLauncher = process.send !== undefined;
   if (hasLauncher && !process.connected) process.exit();
+
+  // A closed terminal sends this signal to all our processes. The launcher decides whether the store goes on.
+  if (hasLauncher) process.on('SIGHUP', () => {});
 
   const { STATE: file, RAFT: settings, RAFT_CLUSTER: cluster } = process.env;
 
@@ -245,8 +264,7 @@ async function main([port, id, ...peers]) {
   try {
     const state = file === undefined ? {} : streamState(file, { cluster, replica: id });
     const raft = settings === undefined ? COURSE_SETTINGS : JSON.parse(settings);
-    const failed = (error) =>
-      exitWith(`has stopped, because it cannot write to ${file}: ${reasonOf(error)}`, false);
+    const failed = (error) => exitWith(`has stopped, because ${whyStopped(file, error)}`, false);
 
     const hosted = await host({ port: Number(port), id, peers, raft, failed, ...state });
     if (cluster !== undefined) process.on('message', (change) => changeVoters(hosted, change));

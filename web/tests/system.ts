@@ -24,6 +24,7 @@ const HAS = {
     canCreate((path) => mkdirSync(Buffer.concat([Buffer.from(path), Buffer.from([0xe9])]))),
   'device that is always full': () => existsSync('/dev/full'),
   'way to send Ctrl+C from Node': () => !IS_WINDOWS,
+  'signals that a process can handle': () => !IS_WINDOWS,
   'way to sync a folder': () => !IS_WINDOWS,
   'permission to execute a file': () => !IS_WINDOWS,
   'Unix shell': () => !IS_WINDOWS,

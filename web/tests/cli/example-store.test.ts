@@ -1,10 +1,23 @@
 /** The example store as real processes, starting from the files of release 1.1.0. S1 lacks the last put there. */
-import { spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { spawn, spawnSync } from 'node:child_process';
+import { createSocket } from 'node:dgram';
+import { on, once } from 'node:events';
+import {
+  cpSync,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
-import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { BUILT } from '../built-files';
 import { skipWithout } from '../system';
 
@@ -246,7 +259,8 @@ test('a put on a full disk is not acknowledged, and harms no earlier one', () =>
   expect(stdout).toMatch(/No answer.*Restarted.*"B"/s);
 });
 
-test("a replica is replaced under macOS's limit on datagrams", () => {
+/** Writes a file to preload, with which a datagram must fit into the send buffer, as on macOS. */
+function limitDatagrams(): string {
   const limit = join(folder, 'limit.cjs');
   writeFileSync(
     limit,
@@ -254,13 +268,151 @@ test("a replica is replaced under macOS's limit on datagrams", () => {
      const { createSocket, Socket } = dgram;
      dgram.createSocket = (options) => Object.assign(createSocket(options), {
        send(text, ...rest) {
-         if (text.length <= (options.sendBufferSize ?? 9216)) Socket.prototype.send.call(this, text, ...rest);
+         // Every system refuses 70,000 bytes.
+         const fits = text.length <= (options.sendBufferSize ?? 9216);
+         Socket.prototype.send.call(this, fits ? text : Buffer.alloc(70_000), ...rest);
        },
      });`,
   );
+  return limit;
+}
 
+test("a replica is replaced under macOS's limit on datagrams", () => {
   const puts = Array.from({ length: 20 }, (_, key) => `put ${key} ${'x'.repeat(900)}`);
-  expect(type([...puts, 'replace S2'], { preloaded: limit }).stdout).toContain('Replaced S2');
+  expect(type([...puts, 'replace S2'], { preloaded: limitDatagrams() }).stdout).toContain('Replaced S2');
+});
+
+/** Starts the store as a server without input, in its own process group, and waits until it is ready. */
+async function serve(home = folder) {
+  const args = [join(folder, 'examples/udp-cluster.mjs'), home, '--serve', '--port', '0'];
+  const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
+
+  // The replicas share the server's standard error, so this waits for them too.
+  const ended = Promise.all([once(server, 'close'), text(server.stderr)]).then(([, stderr]) => ({
+    status: server.exitCode,
+    stderr,
+  }));
+  onTestFinished(() => void server.kill('SIGKILL'));
+
+  let greeting = '';
+  for await (const line of createInterface(server.stdout)) {
+    greeting += line;
+    if (line.includes('To stop it')) break;
+  }
+  server.stdout.resume();
+  return { pid: server.pid!, port: Number(/UDP port (\d+)/.exec(greeting)![1]), ended };
+}
+
+/** Runs the manual's client, after this edit of its source. */
+function runClient(port: number, edit = (source: string) => source) {
+  const client = join(folder, 'examples/edited-client.mjs');
+  writeFileSync(client, PATIENCE + edit(readFileSync('examples/udp-client.mjs', 'utf8')));
+  const args = ['--require', limitDatagrams(), client, String(port)];
+  return spawnSync(process.execPath, args, { encoding: 'utf8' });
+}
+
+test.for([
+  ['SIGTERM', 'the server'],
+  ['SIGINT', 'all its processes'],
+])(
+  '--serve outlives its input and its terminal, and ends after %s to %s',
+  async ([signal, whom], { skip }) => {
+    skipWithout('signals that a process can handle', skip);
+    const { pid, port, ended } = await serve();
+
+    process.kill(-pid, 'SIGHUP');
+    expect(runClient(port).stdout).toBe('green\n');
+
+    process.kill(whom === 'the server' ? pid : -pid, signal);
+    expect(await ended).toEqual({ status: 0, stderr: '' });
+    expect(existsSync(join(folder, 'raft-example.lock'))).toBe(false);
+  },
+);
+
+test('--serve needs a port, and is suggested only if the input ends while one is open', () => {
+  const withoutPort = type([], { args: [folder, '--serve'] });
+  expect([withoutPort.status, withoutPort.stderr]).toEqual([2, expect.stringContaining('needs --port')]);
+
+  const args = [join(folder, 'examples/udp-cluster.mjs'), folder];
+  const withoutInput = (...options: string[]) =>
+    spawnSync(process.execPath, [...args, ...options], { encoding: 'utf8' });
+  expect(withoutInput('--port', '0')).toMatchObject({
+    status: 0,
+    stderr: expect.stringContaining('--serve') as string,
+  });
+  expect(withoutInput()).toMatchObject({ status: 0, stderr: '' });
+  expect(type([], { args: [folder, '--port', '0'] })).toMatchObject({ status: 0, stderr: '' });
+});
+
+test('a restore under running replicas stops them and the server, and the restored files stay whole', async () => {
+  const [home, backup] = [join(folder, 'home'), join(folder, 'backup')];
+  type(['put color red'], { args: [home] });
+  cpSync(home, backup, { recursive: true });
+
+  const { port, ended } = await serve(home);
+  expect(runClient(port).stdout).toBe('green\n');
+
+  // On a busy machine, one replica may not have written anything yet.
+  const names = ['S1.jsonl', 'S2.jsonl', 'S3.jsonl'];
+  const isRestored = (name: string) =>
+    readFileSync(join(home, name)).equals(readFileSync(join(backup, name)));
+  await expect.poll(() => names.some(isRestored), { timeout: 300_000 }).toBe(false);
+
+  cpSync(backup, home, { recursive: true });
+  const { status, stderr } = await ended;
+  expect(stderr.match(/has stopped, because .* while it was running/g)).toHaveLength(3);
+  expect(stderr).toContain('All replicas have stopped');
+  expect(status).toBe(1);
+
+  expect(names.every(isRestored)).toBe(true);
+  expect(type(['get color'], { args: [home] }).stdout).toMatch(/^Three.*"red"/s);
+});
+
+test("the manual's client sends the longest value under macOS's limit, and reports a send's error", async () => {
+  const { pid, port, ended } = await serve();
+  const withLongValue = (source: string) => source.replace("'green'", "'g'.repeat(10_000)");
+  expect(runClient(port, withLongValue).stdout).toBe(`${'g'.repeat(10_000)}\n`);
+
+  const withSmallBuffer = (source: string) => withLongValue(source).replace('256 * 1024', '9216');
+  expect(runClient(port, withSmallBuffer).stderr).toContain('EMSGSIZE');
+
+  process.kill(pid);
+  await ended;
+});
+
+test('every invalid request with a MID gets a fail that says what is wrong', async () => {
+  const { pid, port, ended } = await serve();
+  const socket = createSocket({ type: 'udp4', sendBufferSize: 65_536 });
+  onTestFinished(() => void socket.close());
+  const answers = on(socket, 'message');
+
+  const invalid: [string, object][] = [
+    ['src', { src: undefined }],
+    ['src', { src: '00d1' }],
+    ['src', { src: '0002' }],
+    ['dst', { dst: 'S1' }],
+    ['dst', { dst: 'FFFF' }],
+    ['type', { type: 'cas' }],
+    ['type', { type: undefined }],
+    ['leader', { leader: undefined }],
+    ['MID', { MID: null }],
+    ['key', { type: 'get' }],
+    ['value', { type: 'put', key: 'x', value: 1 }],
+    ['expect', { type: 'compare_and_set', key: 'x', expect: null, value: '1' }],
+    ['sequence', { type: 'delete', key: 'x', session: 1 }],
+    ['too large', { padding: 'x'.repeat(64_000) }],
+  ];
+  for (const [nth, [cause, fields]] of invalid.entries()) {
+    const request = { src: '00D1', dst: '0001', leader: 'FFFF', MID: nth, type: 'open_session', ...fields };
+    socket.send(JSON.stringify(request), port, '127.0.0.1');
+
+    const [datagram] = (await answers.next()).value as [Buffer];
+    const error = expect.stringContaining(cause) as string;
+    expect(JSON.parse(datagram.toString())).toMatchObject({ type: 'fail', MID: request.MID, error });
+  }
+
+  process.kill(pid);
+  await ended;
 });
 
 test('a long log of one key shrinks to a snapshot, from which replicas restart and are replaced', () => {
