@@ -121,7 +121,7 @@ impl Simulation {
 }
 
 impl Simulation {
-    const fn sight<'a>(&'a self, records: &'a [Record]) -> Sight<'a> {
+    pub(super) const fn sight<'a>(&'a self, records: &'a [Record]) -> Sight<'a> {
         Sight { cluster: &self.moment.cluster, checker: &self.moment.checker, records }
     }
 
@@ -138,7 +138,7 @@ impl Simulation {
     }
 
     /// All records with the time of the last event.
-    fn records_of_now(&self) -> Vec<Record> {
+    pub(super) fn records_of_now(&self) -> Vec<Record> {
         let now = self.moment.cluster.now();
         let back = (0..self.trace.len()).rev().filter_map(|number| self.trace.get(number));
         let mut records: Vec<Record> = back.take_while(|record| record.at == now).collect();

@@ -5,16 +5,9 @@ import type { Action } from '../engine/protocol/protocol';
 import type { Failure } from '../share/failure';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
-import {
-  checkDuration,
-  checkedBoolean,
-  checkReplica,
-  checkReplicas,
-  checkText,
-  isObject,
-  jsonCopy,
-} from './arguments';
+import { checkDuration, checkReplica, checkReplicas, checkText, isObject, jsonCopy } from './arguments';
 import { clientOf, DEFAULT_TIMEOUT_MS, type Call, type CallResult, type ClusterClient } from './client';
+import { waitFor, waitUntil } from './conditions';
 import { configure } from './configure';
 import { Driver } from './driver';
 import { elect } from './elect';
@@ -68,7 +61,7 @@ export class Cluster {
 
   /**
    * Fires a replica's election timer, again if needed, and resolves at the event that makes it the leader. Does nothing
-   * if it is the newest leader already. If it cannot win, rejects with an `Unavailable` that says why.
+   * if it leads already, and has not been replaced. If it cannot win, rejects with an `Unavailable` that says why.
    *
    * With `pre_vote`, `check_quorum` or leases, voters refuse candidates for one election timeout after they heard a
    * leader. This call waits that out if the leader is gone, and rejects if it is alive.
@@ -168,7 +161,7 @@ export class Cluster {
     if (typeof given !== 'function')
       throw new Refused({ place: 'condition', message: 'expected a function' });
 
-    await this.#waitForCondition('the condition', condition);
+    await waitUntil(this.#driver, condition);
   }
 
   /**
@@ -176,24 +169,8 @@ export class Cluster {
    * with an `Unavailable`.
    */
   async waitFor(expression: string): Promise<void> {
-    const value = this.evaluate(expression);
-    if (value !== 'true' && value !== 'false') {
-      throw new Refused({ place: 'expression', message: `expected true or false, but it is ${value}` });
-    }
-
-    await this.#waitForCondition(`\`${expression}\``, () => this.evaluate(expression) === 'true');
-  }
-
-  async #waitForCondition(name: string, condition: () => boolean): Promise<void> {
-    let hasHeld = false;
-    const isReached = () => (hasHeld ||= checkedBoolean(this.#driver.onlyLooking(condition), 'condition'));
-    await this.#driver.wait(DEFAULT_TIMEOUT_MS, { isReached });
-
-    // Time may have passed since the last event, and the condition may depend on it.
-    if (!isReached()) {
-      throw this.#driver.giveUp(`${name} is still false after ${DEFAULT_TIMEOUT_MS} ms`, 'unknown');
-    }
-    this.#driver.lastCall.endWait();
+    checkText(expression, 'expression', 'pass one such as "S1.term = 2"');
+    await waitFor(this.#driver, expression);
   }
 
   /**

@@ -147,10 +147,10 @@ export class Driver {
     });
   }
 
-  /** The error of a wait such as `leader` that has timed out. A link quotes its message. */
-  giveUp(message: string, outcome: Unavailable['outcome']): Unavailable {
+  /** The error of a wait such as `leader` that has timed out. A link quotes its message, without the details. */
+  giveUp(message: string, outcome: Unavailable['outcome'], details?: string): Unavailable {
     this.lastCall.fail({ kind: 'wait', text: message, at: this.now });
-    return new Unavailable(message, outcome);
+    return new Unavailable(details === undefined ? message : `${message}\n${details}`, outcome);
   }
 
   /** Calls a program's condition. That happens in the middle of a step, so it must not start another. */

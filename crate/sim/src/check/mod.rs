@@ -312,6 +312,14 @@ impl Checker {
         self.ledgers.committed_at(index).map(|committed| committed.term)
     }
 
+    /// The entry that was committed first at `index`, unless the checker has forgotten it since a snapshot.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn committed_entry(&self, index: LogIndex) -> Option<&Entry> {
+        let written = self.ledgers.written_at(index, self.committed_term(index)?)?;
+        Some(&written.entry)
+    }
+
     /// The first violation of each violated invariant, in order of occurrence.
     #[must_use]
     pub fn violations(&self) -> &[Violation] {

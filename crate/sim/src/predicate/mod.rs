@@ -9,6 +9,8 @@
 //! To add a field of a replica, add a line to `OfHost` in `field.rs` (the other lists are released),
 //! its value to `evaluate.rs`, and a line to `web/docs/predicates.md`. The compiler and a test ask for whatever is missing.
 
+#[doc(hidden)]
+pub mod awaited;
 mod captions;
 mod client;
 mod evaluate;

@@ -7,7 +7,7 @@ use serde::Serialize;
 use crate::raft::{Message, Micros, Node, NodeId, NodeSet, ReadWay, Role, Term};
 use crate::words::list;
 
-use super::{Address, Body, Cluster};
+use super::{Address, Body, Cluster, Replica};
 
 /// Like the other waits of a test. Waiting for voters to forget a leader comes on top of this.
 const TIMEOUT: Micros = Micros(10_000_000);
@@ -88,10 +88,12 @@ impl Campaign {
         }
     }
 
-    /// Whether the candidate is the newest leader.
+    /// Whether the candidate is the newest leader, and has not been replaced.
     #[must_use]
     pub fn has_won(&self, cluster: &Cluster) -> bool {
-        cluster.newest_leader().is_some_and(|leader| leader.id() == self.candidate)
+        cluster
+            .newest_leader()
+            .is_some_and(|leader| leader.id() == self.candidate && !is_replaced(cluster, leader))
     }
 
     /// What to do now, if the candidate has not won.
@@ -167,6 +169,27 @@ impl Campaign {
     fn give_up(&self, reason: &str) -> Step {
         Step::GiveUp { reason: format!("{} cannot be elected: {reason}", self.candidate) }
     }
+}
+
+/// Whether a leader only believes that it leads. Its successor may have crashed, so no other leader need be up.
+fn is_replaced(cluster: &Cluster, leader: &Node) -> bool {
+    let term_of = |replica: &Replica| replica.node().map_or(replica.disk().durable().0.term, Node::term);
+    let in_later_terms: NodeSet = cluster
+        .replicas()
+        .iter()
+        .filter(|replica| term_of(replica) > leader.term())
+        .map(Replica::id)
+        .collect();
+    if in_later_terms.is_empty() {
+        return false;
+    }
+
+    // The next answer of such a member makes the leader step down (§5.1).
+    let members = leader.configuration().members();
+    let will_step_down = !reached_by(cluster, leader).within(members).within(in_later_terms).is_empty();
+
+    let can_still_commit = leader.is_quorum(members.without(in_later_terms));
+    will_step_down || !can_still_commit
 }
 
 /// The setting with which voters refuse candidates after they have heard from a leader.

@@ -1,0 +1,56 @@
+//! What a test's `wait_for` waits for. The `Cluster`s of Rust and JavaScript share it, so they accept the same
+//! expressions and fail with the same words.
+
+use crate::raft::Micros;
+use crate::scenario::{BadInput, Cast};
+use crate::sim::{Cluster, Replica};
+
+use super::{Expression, Predicate, Sight};
+
+/// A predicate about a single moment.
+#[derive(Debug)]
+pub struct Awaited(Predicate);
+
+impl Awaited {
+    /// Parses it for a cluster with this cast.
+    ///
+    /// # Errors
+    /// What is wrong at which column.
+    pub fn parse(text: &str, cast: Cast) -> Result<Self, BadInput> {
+        // This refuses `ever` and `never`, which a predicate allows. A test's cluster keeps no record of its past.
+        Expression::parse(text, cast)?;
+        Predicate::parse(text, cast).map(Self)
+    }
+
+    /// Whether it holds after the last event.
+    #[must_use]
+    pub fn holds(&self, sight: &Sight<'_>) -> bool {
+        self.0.holds(sight)
+    }
+
+    /// Whether it holds at the end of a wait. A cluster's `time` is that of its last event, which may be long ago.
+    #[must_use]
+    pub fn holds_at(&self, sight: &Sight<'_>, now: Micros) -> bool {
+        self.holds(&Sight { cluster: &sight.cluster.idle_until(now), ..*sight })
+    }
+}
+
+/// One line for each replica, which a wait that has timed out adds to its message.
+#[must_use]
+pub fn replica_states(cluster: &Cluster) -> String {
+    let lines: Vec<String> = cluster.replicas().iter().map(state_of).collect();
+    lines.join("\n")
+}
+
+fn state_of(replica: &Replica) -> String {
+    let (name, last_index) = (replica.id(), replica.log().last_index());
+
+    let Some(node) = replica.node() else {
+        let term = replica.disk().durable().0.term;
+        return format!("{name}: down, with term {term} and lastIndex {last_index} on its disk");
+    };
+
+    let paused = if replica.is_paused() { "paused, " } else { "" };
+    let (role, term, commit_index) = (node.role().name(), node.term(), node.commit_index());
+    format!("{name}: {paused}{role}, term {term}, lastIndex {last_index}, commitIndex {commit_index}")
+}
