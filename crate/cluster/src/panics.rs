@@ -7,9 +7,41 @@ use std::sync::Once;
 use std::thread;
 
 use crate::Unavailable;
-use crate::last_call::{Call, FailedCall};
+use crate::failed_calls::{Call, FailedCall};
 
-thread_local!(static LAST: RefCell<Option<Panic>> = const { RefCell::new(None) });
+thread_local! {
+    static LAST: RefCell<Option<Panic>> = const { RefCell::new(None) };
+    /// The message with which this crate last failed a test. The line cannot tell, because we name the caller's.
+    static LAST_OF_CRATE: RefCell<Option<String>> = const { RefCell::new(None) };
+}
+
+/// Like `panic!`, but a link can tell it from the test's own panics.
+macro_rules! fail {
+    ($($message:tt)+) => {
+        $crate::panics::fail_with(format!($($message)+))
+    };
+}
+
+/// Like `assert!`, with [`fail`].
+macro_rules! ensure {
+    ($condition:expr, $($message:tt)+) => {
+        if !$condition {
+            $crate::panics::fail!($($message)+);
+        }
+    };
+}
+
+pub(crate) use {ensure, fail};
+
+#[track_caller]
+pub(crate) fn fail_with(message: String) -> ! {
+    note_as_of_crate(&message);
+    panic::panic_any(message);
+}
+
+pub(crate) fn note_as_of_crate(message: &str) {
+    LAST_OF_CRATE.set(Some(message.to_owned()));
+}
 
 #[derive(Clone, Debug)]
 pub(crate) struct Panic {
@@ -25,14 +57,22 @@ impl Panic {
             return true;
         }
 
-        // Only a request returns its error, which `unwrap`, `expect` and `assert_eq!` print on any later line.
+        matches!(failed.call, Call::Request(_)) && self.prints_a_requests_error()
+    }
+
+    /// Only a request returns its error, which `unwrap`, `expect` and `assert_eq!` print on any later line.
+    pub(crate) fn prints_a_requests_error(&self) -> bool {
         let is_printed = |error: Unavailable| {
             self.message.ends_with(&format!(": {error:?}"))
                 || self.message.contains(&format!("Err({error:?})"))
                 || self.message.contains(&error.to_string())
         };
-        matches!(failed.call, Call::Request(_))
-            && (is_printed(Unavailable::Unknown) || is_printed(Unavailable::Fail))
+        is_printed(Unavailable::Unknown) || is_printed(Unavailable::Fail)
+    }
+
+    /// Whether this crate has failed the test, for example for an invalid argument.
+    pub(crate) fn is_of_crate(&self) -> bool {
+        LAST_OF_CRATE.with_borrow(|message| message.as_ref() == Some(&self.message))
     }
 }
 
@@ -51,6 +91,7 @@ pub(crate) fn watch() {
         });
     }
     LAST.set(None);
+    LAST_OF_CRATE.set(None);
 }
 
 /// This thread's last panic since [`watch`], if the hook saw one.
@@ -72,6 +113,6 @@ fn remember(panic: &PanicHookInfo<'_>) {
     let _ = LAST.try_with(|last| last.replace(Some(Panic { message, place })));
 }
 
-fn place_of(location: &panic::Location<'_>) -> String {
+pub(crate) fn place_of(location: &panic::Location<'_>) -> String {
     format!("{}:{}", location.file(), location.line())
 }

@@ -1,10 +1,14 @@
-//! Looks for fewer of a test's actions that still break the same invariant.
+//! Looks for fewer of a test's actions that still break the same invariant, with as much harm.
 
 use playground_raft::raft::Micros;
 use playground_sim::search::renumber::Gone;
 use playground_sim::search::shrink::{Pass, Shrinkable, Shrinker};
 
 use crate::driver::Driver;
+use crate::harm::Harm;
+
+/// A reader can follow this many actions as they are, and a second link would only distract.
+const FEW_ACTIONS: usize = 8;
 
 /// The limit on all tries together. It counts events and not time, so that every machine prints the same link.
 const MAX_EVENTS: u64 = 1_000_000;
@@ -37,11 +41,15 @@ impl Shrinkable for Kept {
     }
 }
 
-/// The run with the fewest actions that was found, at its violation. `None` if the test broke no invariant, or if no
-/// run is shorter.
+/// The run with the fewest actions that was found, at its violation. `None` if the test broke no invariant, has only
+/// a few actions, or if no run is shorter.
 pub(crate) fn shortest(test: &Driver) -> Option<Driver> {
     let invariant = test.violated.get()?;
     let (scenario, all) = (&test.scenario, test.actions.borrow());
+    if all.len() <= FEW_ACTIONS {
+        return None;
+    }
+    let harm = test.look(Harm::of);
 
     let whole = Kept(all.iter().map(|(action, _)| action.at()).enumerate().collect());
     let mut shrinker = Shrinker::new(whole, test.now());
@@ -62,7 +70,7 @@ pub(crate) fn shortest(test: &Driver) -> Option<Driver> {
         let run = Driver::replay(scenario, actions, test.now().after(SLACK), events_left);
         events_left = events_left.saturating_sub(run.moment().processed + kept.len() as u64 + 1);
 
-        if is_valid && run.violated.get() == Some(invariant) {
+        if is_valid && run.violated.get() == Some(invariant) && run.look(Harm::of) >= harm {
             shrinker.record(Some((0, run.now())));
             shortest = Some(run);
         } else {

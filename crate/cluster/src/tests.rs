@@ -1,6 +1,7 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
 mod scripts;
+mod tasks;
 
 use std::panic::{self, AssertUnwindSafe};
 use std::process::Command;
@@ -15,9 +16,17 @@ fn assert_fails<T>(words: &str, body: impl Fn(&Cluster) -> T) {
     let test = || Cluster::test(|cluster| drop(body(cluster)));
     assert!(panic::catch_unwind(AssertUnwindSafe(test)).is_err(), "nothing failed");
 
-    let Panic { message, place } = panics::last().unwrap();
+    let panic = panics::last().unwrap();
+    assert!(panic.is_of_crate(), "{panic:?}");
+
+    let Panic { message, place } = panic;
     assert!(message.contains(words), "{message}");
     assert_eq!(place, Some(format!("{}:{}", file!(), panic::Location::caller().line())), "{message}");
+}
+
+fn failure_of(call: impl FnOnce()) -> String {
+    let payload = panic::catch_unwind(AssertUnwindSafe(call)).expect_err("the call fails");
+    panics::message_of(&*payload).unwrap()
 }
 
 fn with(scenario: &str) -> Builder {
@@ -40,6 +49,7 @@ fn invalid_input_is_named_at_the_callers_line() {
     assert_fails("value: ", |cluster| cluster.clients::<1>()[0].put("x", &"x".repeat(10_001)));
     assert_fails("explode", |cluster| cluster.act(r#"{ "do": "explode" }"#));
     assert_fails("middle of the JSON", |cluster| cluster.act("{"));
+    assert_fails("random_below: ", |cluster| cluster.random_below(0));
     assert_fails("column", |cluster| cluster.evaluate("S1.trem"));
 
     assert_fails("scenario: line 1", |_| Cluster::builder().scenario("{ loss: 1 }"));

@@ -1,7 +1,9 @@
 //! Seeded programs give the same answers, hash and link natively and in WebAssembly.
 //!
 //! Each line of `programs.jsonl` is one program. `web/tests/cli/cluster-in-rust.test.ts` repeats them in JavaScript.
-//! To write the file again, with ten programs, run `RECORD=10 cargo test -p wasm-tests same_runs`.
+//! To write that file and `tasks.jsonl` again, with ten programs each, run `RECORD=10 cargo test -p wasm-tests same_runs`.
+
+mod tasks;
 
 use oorandom::Rand32;
 use playground_cluster::{Cluster, Pending, Unavailable, test};
@@ -130,7 +132,11 @@ impl Program<'_> {
 }
 
 fn answer<T: Into<Value>>(request: &Pending<'_, T>, ms: u64) -> Value {
-    match request.wait_ms(ms) {
+    outcome_of(request.wait_ms(ms))
+}
+
+fn outcome_of(result: Result<impl Into<Value>, Unavailable>) -> Value {
+    match result {
         Ok(answer) => answer.into(),
         Err(Unavailable::Fail) => json!({ "outcome": "fail" }),
         Err(_) => json!({ "outcome": "unknown" }),
@@ -151,27 +157,36 @@ fn line_of(seed: u64) -> String {
         }
         cluster.assert_linearizable();
 
-        let link = cluster.link().unwrap();
-        let fragment = &link[link.find('#').unwrap()..];
-        let (calls, hash) = (program.calls, cluster.hash());
+        let (calls, hash, fragment) = (program.calls, cluster.hash(), fragment_of(cluster));
         line =
             json!({ "scenario": scenario, "calls": calls, "hash": hash, "fragment": fragment }).to_string();
     });
     line
 }
 
+fn fragment_of(cluster: &Cluster) -> String {
+    let link = cluster.link().unwrap();
+    link[link.find('#').unwrap()..].to_owned()
+}
+
 #[test]
 fn seeded_programs_give_the_recorded_runs() {
+    check_recorded("programs.jsonl", include_str!("programs.jsonl"), &[], line_of);
+}
+
+/// The file has a line for each seed in `first_seeds`, and then for the seeds from 1 on.
+fn check_recorded(file: &str, recorded: &str, first_seeds: &[u64], line_of: fn(u64) -> String) {
+    let seeds = first_seeds.iter().copied().chain(1..);
+
     if let Ok(count) = std::env::var("RECORD") {
-        let seeds = 1..=count.parse().unwrap_or(0).max(10);
+        let seeds = seeds.take(count.parse().unwrap_or(0).max(10));
         let lines: String = seeds.map(|seed| line_of(seed) + "\n").collect();
-        std::fs::write("tests/same_runs/programs.jsonl", lines).unwrap();
+        std::fs::write(format!("tests/same_runs/{file}"), lines).unwrap();
         return;
     }
 
-    let recorded = include_str!("programs.jsonl");
     assert!(recorded.lines().count() >= 10);
-    for (seed, line) in (1..).zip(recorded.lines()) {
+    for (seed, line) in seeds.zip(recorded.lines()) {
         assert_eq!(
             line_of(seed),
             line,

@@ -1,9 +1,8 @@
 //! The hard cases of `elect` and `wait_for`, and the shorter run of a failure.
 
-use std::panic::{AssertUnwindSafe, catch_unwind};
-
-use super::with;
-use crate::{Builder, Cluster, Rule, failure, panics, shrink};
+use super::{failure_of, with};
+use crate::harm::Harm;
+use crate::{Builder, Cluster, Rule, failure, shrink};
 
 const QUIET: &str = r#"{ "raft": { "election_timeout_ms": [60000, 90000] } }"#;
 
@@ -12,11 +11,6 @@ const PROTECTING: [(&str, &str); 3] = [
     (r#"{ "raft": { "check_quorum": true } }"#, "`check_quorum`"),
     (r#"{ "raft": { "reads": "lease" } }"#, "leases"),
 ];
-
-fn failure_of(call: impl FnOnce()) -> String {
-    let payload = catch_unwind(AssertUnwindSafe(call)).expect_err("the call fails");
-    panics::message_of(&*payload).unwrap()
-}
 
 /// Checks that the call returns at the very event of the win: no voter has heard of it yet.
 fn elect(cluster: &Cluster, replica: &str) {
@@ -123,12 +117,70 @@ fn elect_says_why_a_replica_cannot_win() {
     });
 }
 
+/// S1 still believes that it leads, although S2 has been elected and has crashed since.
+fn replace_s1(cluster: &Cluster) {
+    cluster.elect("S1");
+    cluster.partition(&["S1"]);
+    cluster.elect("S2");
+    cluster.crash("S2");
+}
+
 #[test]
-fn wait_for_names_its_expression_and_refuses_a_number() {
-    Cluster::test(|cluster| {
+fn a_leader_that_was_replaced_is_elected_for_a_new_term_or_the_call_says_why_not() {
+    let builder = with(QUIET).scenario(r#"{ "raft": { "no_op": false } }"#).seeds(1..=20);
+
+    builder.clone().test(|cluster| {
+        replace_s1(cluster);
+        cluster.heal();
+        cluster.elect("S1");
+
+        assert_eq!(cluster.evaluate("S1.term"), "3");
+        cluster.clients::<1>()[0].to("S1").put("x", "1");
+    });
+
+    builder.test(|cluster| {
+        replace_s1(cluster);
+        let reason = failure_of(|| cluster.elect("S1"));
+        assert!(reason.contains("it reaches no majority"), "{reason}");
+    });
+}
+
+#[test]
+fn a_later_term_that_cannot_reach_the_leader_does_not_replace_it() {
+    with(QUIET).test(|cluster| {
+        cluster.elect("S1");
+        cluster.partition(&["S5"]);
+        cluster.act(r#"{ "do": "time_out", "replica": "S5" }"#).unwrap();
+        cluster.act(r#"{ "do": "time_out", "replica": "S5" }"#).unwrap();
+
+        let hash = cluster.hash();
+        cluster.elect("S1");
+        assert_eq!((cluster.evaluate("S5.term > S1.term"), cluster.hash()), ("true".into(), hash));
+    });
+}
+
+#[test]
+fn wait_for_looks_at_the_tests_clock_at_its_deadline() {
+    with(QUIET).test(|cluster| {
+        cluster.wait_for("time >= 500");
+        assert_eq!(cluster.now_ms(), 10_000.0);
+    });
+}
+
+#[test]
+fn wait_for_names_its_expression_with_each_replicas_state_and_refuses_a_number() {
+    with(QUIET).replicas(3).test(|cluster| {
+        cluster.elect("S1");
+        cluster.wait_for("all S: S.commitIndex = 1");
+        cluster.pause("S2");
+        cluster.crash("S3");
+
         assert_eq!(
             failure_of(|| cluster.wait_for("S1.term = 9")),
-            "`S1.term = 9` is still false after 10000 ms"
+            "`S1.term = 9` is still false after 10000 ms\n\
+             S1: leader, term 1, lastIndex 1, commitIndex 1\n\
+             S2: paused, follower, term 1, lastIndex 1, commitIndex 1\n\
+             S3: down, with term 1 and lastIndex 1 on its disk"
         );
 
         let before = cluster.now_ms();
@@ -177,10 +229,65 @@ fn a_broken_invariant_gets_a_shorter_run_with_the_same_violation() {
         let shorter = shrink::shortest(&cluster.driver).unwrap();
         let count = shorter.actions.borrow().len();
         assert_eq!(shorter.violated.get(), cluster.driver.violated.get());
-        assert!(count <= 5 && shorter.last_call.failed().is_none(), "{count} actions");
+        assert!(count <= 5 && shorter.failed_calls.last().is_none(), "{count} actions");
 
         let report = failure::shorter_run(&cluster.driver).unwrap();
         assert!(report.contains(&format!("with {count} actions instead of 24:\nhttp")), "{report}");
+    });
+}
+
+#[test]
+fn the_shorter_run_of_a_stale_read_keeps_the_write_that_the_get_misses() {
+    unsafe_reads().seeds(1..=10).test(|cluster| {
+        cluster.sleep_ms(1000);
+        failure_of(|| stale_read(cluster));
+
+        let shorter = shrink::shortest(&cluster.driver).unwrap();
+        assert_eq!(shorter.look(Harm::of), Harm::StaleValue);
+
+        // The leader that answers has not applied the last put of x.
+        let values = shorter.look(|sight| {
+            let leaders = sight
+                .cluster
+                .replicas()
+                .iter()
+                .filter(|replica| replica.node().is_some_and(|node| node.role().name() == "leader"));
+            leaders.map(|leader| leader.store().get(&"x".into())).collect::<Vec<_>>()
+        });
+        assert!(values.len() == 2 && values[0] != values[1], "seed {}: {values:?}", cluster.seed());
+    });
+}
+
+#[test]
+fn the_shorter_run_of_a_lost_put_keeps_a_put() {
+    Cluster::builder().rule_off(Rule::CandidateLogUpToDate).seeds(1..=10).test(|cluster| {
+        let [client] = cluster.clients();
+        let behind = if cluster.leader() == "S1" { "S2" } else { "S1" };
+        cluster.partition(&[behind]);
+        for round in 0..10 {
+            client.put("x", &round.to_string());
+            client.get("x");
+        }
+        cluster.heal();
+        assert!(failure_of(|| cluster.elect(behind)).contains("LeaderCompleteness"));
+
+        let shorter = shrink::shortest(&cluster.driver).unwrap();
+        let actions = shorter.actions.borrow();
+        assert!(actions.iter().any(|(_, json)| json.contains(r#""op":"put""#)), "seed {}", cluster.seed());
+    });
+}
+
+#[test]
+fn a_test_of_a_few_actions_gets_no_shorter_run() {
+    unsafe_reads().test(|cluster| {
+        let [client] = cluster.clients();
+        client.put("needless", "1");
+        let old_leader = cluster.leader();
+        cluster.partition(&[old_leader]);
+        client.put("x", "new");
+
+        assert!(failure_of(|| drop(client.to(old_leader).get("x"))).contains("ReadFresh"));
+        assert_eq!(failure::shorter_run(&cluster.driver), None);
     });
 }
 

@@ -1,0 +1,119 @@
+//! What the test can do with a client's program.
+
+use std::cell::RefCell;
+use std::panic::Location;
+use std::rc::Rc;
+
+use crate::client::Client;
+use crate::driver::Driver;
+use crate::random::Random;
+
+use super::async_client::AsyncClient;
+use super::executor::{TaskId, TaskName};
+
+/// Longer than a request's limit, so that a program sees its own timeouts.
+const TASK_TIMEOUT_MS: u64 = 60_000;
+
+const AWAITS_SOMETHING_ELSE: &str = ", and it awaits neither a request nor sleep_ms. Real timers, files and threads \
+    do not work in a task. If it waits for another task, that one has not woken it";
+
+impl<'a> Client<'a> {
+    /// Starts a program as this client. It runs up to its first `await` now, and then whenever the test waits.
+    ///
+    /// ```
+    /// use playground_cluster::{AsyncClient, Cluster, Task, Unavailable};
+    ///
+    /// async fn take_lock(client: AsyncClient<'_>) -> Result<bool, Unavailable> {
+    ///     client.compare_and_set("lock", None, Some(&client.name())).await
+    /// }
+    ///
+    /// Cluster::builder().clients(2).seeds(1..=20).test(|cluster| {
+    ///     let [ann, bob] = cluster.clients();
+    ///     let tasks = [ann.spawn(take_lock), bob.spawn(take_lock)];
+    ///     cluster.crash(cluster.leader());
+    ///
+    ///     let [ann_has_it, bob_has_it] = tasks.map(Task::wait);
+    ///     assert_ne!(ann_has_it.unwrap(), bob_has_it.unwrap());
+    /// });
+    /// ```
+    ///
+    /// Spawn all tasks before you wait for one. An iterator is lazy, so with `.iter().map(spawn).for_each(wait)` the
+    /// clients take turns, and nothing races.
+    ///
+    /// Like a thread, a task cannot borrow from the test. Share values with `Rc`, or return them. So a task cannot use
+    /// the cluster or a blocking [`Client`] either, and the test injects the faults:
+    ///
+    /// ```compile_fail,E0521
+    /// playground_cluster::Cluster::test(|cluster| {
+    ///     let [ann] = cluster.clients();
+    ///     ann.spawn(async move |_| ann.put("x", "1")).wait();
+    /// });
+    /// ```
+    #[track_caller]
+    pub fn spawn<T: 'static>(self, program: impl AsyncFnOnce(AsyncClient<'_>) -> T + 'static) -> Task<'a, T> {
+        let Self { driver, number, to } = self;
+        let random = Random::new(driver.scenario.base.seed, driver.executor.count() as u64 + 1);
+        let output = Rc::new(RefCell::new(None));
+
+        let (own_driver, own_output) = (Rc::clone(driver), Rc::clone(&output));
+        let future = Box::pin(async move {
+            let client = AsyncClient::new(Client { driver: &own_driver, number, to }, &random);
+            own_output.replace(Some(program(client).await));
+        });
+
+        let name = TaskName { client: number, spawned_at: Location::caller() };
+        Task { driver, id: driver.executor.spawn(name, future), output }
+    }
+}
+
+/// A program that [`Client::spawn`] has started. If it panics, the test fails at once.
+///
+/// Call [`wait`](Self::wait) or [`crash`](Self::crash) for every task, even for one that has finished. Otherwise the test
+/// fails at its end, because nobody has seen the program's result.
+#[derive(Debug)]
+#[must_use = "call `wait` or `crash`"]
+pub struct Task<'a, T> {
+    driver: &'a Driver,
+    id: TaskId,
+    output: Rc<RefCell<Option<T>>>,
+}
+
+impl<T> Task<'_, T> {
+    /// Waits for the program's result, while all other tasks go on. Panics after 60 s.
+    #[track_caller]
+    pub fn wait(self) -> T {
+        self.finish_within_ms(TASK_TIMEOUT_MS)
+    }
+
+    /// Like [`wait`](Self::wait), but panics after this limit.
+    #[track_caller]
+    pub fn finish_within_ms(self, ms: u64) -> T {
+        let Self { driver, id, output } = self;
+        driver.executor.mark_handled(id);
+
+        let Some(output) = driver.wait(driver.after(ms), || output.take()) else {
+            // The task's own wait may have ended together with ours.
+            let can_go_on = driver.waits.has_any_of(id) || driver.executor.is_ready(id);
+            let hint = if can_go_on { "" } else { AWAITS_SOMETHING_ELSE };
+            driver.give_up(&format!("{} has not finished after {ms} ms{hint}", driver.executor.name(id)));
+        };
+
+        driver.failed_calls.end_wait();
+        output
+    }
+
+    /// Whether the program has returned.
+    #[track_caller]
+    pub fn is_finished(&self) -> bool {
+        self.driver.count_look();
+        self.output.borrow().is_some()
+    }
+
+    /// Ends the program at its current `await`, as if its process had died. No destructor runs until the test ends.
+    ///
+    /// Its open requests are still sent again until they are answered: see [`AsyncClient`].
+    pub fn crash(self) {
+        self.driver.executor.mark_handled(self.id);
+        self.driver.executor.crash(self.id);
+    }
+}
