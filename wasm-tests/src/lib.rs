@@ -1,8 +1,9 @@
-//! This library is empty, but wasm-pack requires one. The tests are in three folders of `tests`:
+//! This library is empty, but wasm-pack requires one. The tests are in four folders of `tests`:
 //!
 //! - `store` says what the key-value store promises. Start there.
 //! - `same_runs` checks that a program gives the same run natively, in WebAssembly and in JavaScript.
 //! - `facade` checks the boundary between JavaScript and Rust.
+//! - `exercise_answers` checks the exercises in `exercises`, which is a crate of its own.
 //!
-//! `tests/node.rs` runs them in Node, and `tests/chromium.rs` in Chromium. `cargo xtask test` runs only these two files
+//! `tests/node.rs` runs the first three in Node, and `tests/chromium.rs` in Chromium. `cargo xtask test` runs only these two files
 //! in WebAssembly.

@@ -1,0 +1,50 @@
+//! Two or three clients vote, while the leader crashes, and then the first voter's program.
+
+use playground_cluster::{AsyncClient, Cluster, test};
+use store_exercises::votes::{total, vote};
+
+/// A voter tries again after each error.
+async fn keep_voting(client: AsyncClient<'_>) {
+    while vote(client.timeout_ms(200), &client.name()).await.is_err() {}
+}
+
+#[test]
+fn each_vote_counts_once() {
+    Cluster::builder().clients(3).seeds(1..=200).test(|cluster| {
+        let [first, second, third] = cluster.clients();
+        let leader = cluster.leader();
+
+        let mut first_task = first.spawn(keep_voting);
+        let mut other_tasks = vec![second.spawn(keep_voting)];
+        if cluster.seed() % 4 != 0 {
+            other_tasks.push(third.spawn(keep_voting));
+        }
+        let voters = 1 + other_tasks.len();
+
+        cluster.sleep_ms(cluster.random_below(300));
+        cluster.crash(leader);
+
+        // The first voter's program crashes, and starts again without its memory.
+        cluster.sleep_ms(cluster.random_below(700));
+        if !first_task.is_finished() {
+            first_task.crash();
+            first_task = first.spawn(keep_voting);
+        }
+
+        first_task.wait();
+        for task in other_tasks {
+            task.wait();
+        }
+
+        // A write that has timed out may still be on its way.
+        cluster.wait_for("C1.open = 0 and C2.open = 0 and C3.open = 0");
+
+        let total =
+            second.spawn(total).wait().expect("total returned an error, although the cluster is healthy");
+        assert!(
+            total <= voters,
+            "{voters} clients voted, but the total is {total}: a vote was counted twice"
+        );
+        assert!(total >= voters, "{voters} clients voted, but the total is {total}: a vote was lost");
+    });
+}

@@ -1,0 +1,38 @@
+/** The exercises work in a teacher's own repository, under `cargo test` and under `wasm-pack test`. */
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { folder, ROOT, run, TARGET } from './installed';
+import { commitWorkingTree } from './repository';
+
+const EXERCISES = join(ROOT, 'wasm-tests/exercises');
+const ENV = { CARGO_TARGET_DIR: join(TARGET, 'install/rust-exercises') };
+
+const linkIn = (output: string) => /^\s*(http:\S+#1\.\S+)/m.exec(output)?.[1];
+
+test('each starter fails with a sentence, and both runners print the same link', async () => {
+  const url = await commitWorkingTree('rust-exercises');
+  const manifest = readFileSync(join(EXERCISES, 'Cargo.toml'), 'utf8');
+  writeFileSync(join(folder, 'Cargo.toml'), manifest.replace(/path = "[^"]*"/, `git = "${url}"`));
+
+  // With the project's versions, our test runner fits, and no newly published crate can fail this test.
+  cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
+  for (const part of ['src', 'tests']) cpSync(join(EXERCISES, part), join(folder, part), { recursive: true });
+
+  const sentences = {
+    tickets: /C\d drew ticket \d, which C\d had already drawn/,
+    votes: /a vote was counted twice/,
+    lease: /C\d waited \d+ ms for C\d/,
+  };
+  for (const [exercise, sentence] of Object.entries(sentences)) {
+    const native = await run('cargo', ['test', '--test', exercise], ENV).catch(String);
+    const wasmPack = ['test', '--mode', 'no-install', '--node', '--test', exercise];
+    const wasm = await run('wasm-pack', wasmPack, ENV).catch(String);
+
+    expect(native).not.toContain('warning');
+    expect(native).toMatch(sentence);
+    expect(wasm).toMatch(sentence);
+    expect(linkIn(native)).toBeDefined();
+    expect(linkIn(wasm)).toBe(linkIn(native));
+  }
+});
