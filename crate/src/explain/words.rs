@@ -10,6 +10,29 @@ const MAX_KEY_LETTERS: usize = 12;
 /// The store treats a missing key and an empty value alike.
 const NOT_SET: &str = "not set";
 
+/// Whether a sentence is about the present, or about a wait that is over.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Tense {
+    Present,
+    Past,
+}
+
+impl Tense {
+    /// Chooses between two forms of a verb.
+    pub(super) const fn of(self, present: &'static str, past: &'static str) -> &'static str {
+        match self {
+            Self::Present => present,
+            Self::Past => past,
+        }
+    }
+}
+
+/// A clause with a capital letter and a period.
+pub(super) fn sentence(clause: &str) -> String {
+    let (first, rest) = clause.split_at_checked(1).unwrap_or_default();
+    format!("{}{rest}.", first.to_ascii_uppercase())
+}
+
 /// A key or a value, in quotes if it would otherwise read as another one.
 pub(crate) fn label(text: &str) -> String {
     let has_outer_space = text.starts_with(char::is_whitespace) || text.ends_with(char::is_whitespace);

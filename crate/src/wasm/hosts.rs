@@ -3,7 +3,7 @@
 use serde::Serialize;
 use tsify::Tsify;
 
-use crate::explain::timing::has_slow_disk;
+use crate::explain::evidence::timing::has_slow_disk;
 use crate::raft::Micros;
 use crate::scenario::millis;
 use crate::sim::faults::{Damage, Happened, Incident, Rate};

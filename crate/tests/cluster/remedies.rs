@@ -123,7 +123,7 @@ fn no_majority() {
 
     Trouble { settings: &[LOAD], faults: &faults }
         .says("S2 is down, and S3 is frozen, and S4 is cut off, so S1 has no majority.")
-        .says("To end this, restart S2 or resume S3.")
+        .says("To end this, restart S2 or unfreeze S3.")
         .ends_with(&[r#""do": "restart", "replica": "S2""#])
         .ends_with(&[r#""do": "resume", "replica": "S3""#]);
 }
@@ -152,7 +152,7 @@ fn a_leader_whose_last_follower_blocks_every_election() {
 #[test]
 fn heavy_loss() {
     Trouble { settings: &[LOAD], faults: &[r#""do": "tune", "network": { "loss": 0.9 }"#] }
-        .says("loses 90% of the messages, so elections and commits often fail. To end this, lower the loss.")
+        .says("loses 90% of the messages, so elections and commits often fail. To end this, end the message loss.")
         .ends_with(&[r#""do": "tune", "network": { "loss": 0 }"#]);
 }
 
@@ -161,7 +161,7 @@ fn slow_disks() {
     let fault = r#""do": "tune", "disk": { "sync_ms_of": { "S2": 3000, "S3": 3000 } }"#;
 
     Trouble { settings: &[LOAD, r#""replicas": 3"#], faults: &[fault] }
-        .says("give S2 and S3 faster disks")
+        .says("make the disks fast")
         .ends_with(&[r#""do": "tune", "disk": { "sync_ms": 1 }"#]);
 }
 
@@ -219,7 +219,7 @@ fn messages_that_overtake_each_other_or_get_lost() {
         .ends_with(&[r#""do": "tune", "network": { "ordered": true }"#]);
 
     Trouble { settings: &[settings, r#""network": { "ordered": true, "loss": 0.2 }"#], faults: &[] }
-        .says("To end this, lower the loss.")
+        .says("To end this, end the message loss.")
         .ends_with(&[r#""do": "tune", "network": { "loss": 0 }"#]);
 }
 

@@ -157,7 +157,7 @@ fn ways_to(part: &str, outage: &Outage) -> Vec<Vec<String>> {
 
     let start = |replica: usize| {
         let is_down = outage.actions.iter().any(|(_, action)| *action == on(replica, "crash"));
-        let restarts = part.contains("restart") && (!part.contains("resume") || is_down);
+        let restarts = part.contains("restart") && (!part.contains("unfreeze") || is_down);
         on(replica, if restarts { "restart" } else { "resume" })
     };
 

@@ -1,4 +1,4 @@
-/** Warns about settings whose timing cannot work. The core finds them (`crate/src/explain/timing.rs`). */
+/** Warns about settings whose timing cannot work. The core finds them (`crate/src/explain/evidence/timing.rs`). */
 import { adopt } from '../adopt';
 import { settings } from '../state/run/run';
 import { useInquiry } from '../state/inquiries/use-inquiry';

@@ -66,7 +66,6 @@ export const withFreezes = (text: string): string =>
   text
     .replace(/\b(is|is not|was|been|be|a) paused\b/g, '$1 frozen')
     .replace(/\b(A|a|the) pause\b/g, '$1 freeze')
-    .replace(/\b(To end this, |, and |or )resume (?=S\d|any )/g, '$1unfreeze ')
     .replace(/^Pause /, 'Freeze ');
 
 /** An event in the page's words. Only a fault is reworded, since other events quote keys and values. */

@@ -2,13 +2,13 @@
 //!
 //! A request that was retried can be in several places at once. The attempt that has come furthest counts.
 
-use crate::explain::case::{Case, names};
-use crate::explain::cause::CauseKind;
-use crate::explain::lasting::sentence;
-use crate::explain::leadership::ends_leadership;
-use crate::explain::timing::{Timing, ms};
-use crate::explain::trouble::Diagnosis;
-use crate::explain::{Moment, past};
+use crate::explain::answer::Moment;
+use crate::explain::evidence::case::{Case, names};
+use crate::explain::evidence::leadership::ends_leadership;
+use crate::explain::evidence::timing::{Timing, ms};
+use crate::explain::trouble::cause::CauseKind;
+use crate::explain::trouble::diagnosis::Diagnosis;
+use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
 use crate::sim::{Address, Body, Envelope, Exchange, Kind, Outcome, Record, Reply, Wait, What};
 
@@ -524,7 +524,7 @@ impl Scene<'_> {
     /// The cluster's cause in sentences, if it will not end by itself.
     fn cause(&self) -> Option<String> {
         let Diagnosis { cause, links, .. } = &self.diagnosis;
-        let text = cause.is_lasting().then(|| sentence(&past::clause(&self.diagnosis.clause())))?;
+        let text = cause.is_lasting().then(|| sentence(&self.diagnosis.clause(Tense::Past)))?;
 
         let timing = Timing { cluster: self.case.cluster, replicas: links.running };
         let trip = cause.replicas.iter().filter_map(|id| timing.majority_trip(id)).min();
@@ -535,8 +535,8 @@ impl Scene<'_> {
     }
 
     fn fault_sentence(&self) -> Option<String> {
-        let faults = self.diagnosis.fault_words();
-        (!faults.is_empty()).then(|| sentence(&past::clause(&faults)))
+        let faults = self.diagnosis.fault_words(self.diagnosis.cause.faults, Tense::Past);
+        (!faults.is_empty()).then(|| sentence(&faults))
     }
 
     /// The crashes, freezes and cuts that are in force.

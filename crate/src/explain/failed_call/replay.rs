@@ -1,7 +1,7 @@
 //! Runs a call again, and follows its attempts. The trace alone does not link a retry to its operation.
 
 use crate::check::Checker;
-use crate::explain::case::Case;
+use crate::explain::evidence::case::Case;
 use crate::kv::Op;
 use crate::raft::{Micros, NodeId};
 use crate::sim::{

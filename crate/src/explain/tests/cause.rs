@@ -6,10 +6,11 @@ use std::collections::BTreeMap;
 
 use serde_json::{Value, json};
 
-use crate::explain::cause::CauseKind::{self, *};
-use crate::explain::cause::CauseRank::{self, Impossible, Slow, Tolerated, UnderWay, Unknown};
-use crate::explain::cause::{Cause, CutShape, Faults};
-use crate::explain::trouble::Diagnosis;
+use crate::explain::evidence::faults::{CutShape, Faults};
+use crate::explain::trouble::cause::Cause;
+use crate::explain::trouble::cause::CauseKind::{self, *};
+use crate::explain::trouble::cause::CauseRank::{self, Impossible, Slow, Tolerated, UnderWay, Unknown};
+use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::{Answer, Question, explain, explain_outage};
 use crate::kv::Op;
 use crate::measure::Meter;

@@ -382,7 +382,7 @@ fn followers_disk_waits_explain_why_nobody_answered_the_leader() {
     let run = with_slow_followers(1200, 2100, "");
     run.says(r#"{ "about": "leader" }"#, &[
         "There is no leader: S2 and S3 have slow disks, so elections and commits are slow.",
-        "To end this, give S2 and S3 faster disks.",
+        "To end this, make the disks fast.",
         "Earlier, S1 was the leader, but S2 did not answer it: S2 waits for its disk until 2,216.290 ms and cannot send or receive. <- 1,016.290 S2 waits for its disk until 2,216.290 ms and cannot send or receive",
         "Earlier, S1 was the leader, but S3 did not answer it: S3 waits for its disk until 2,210.036 ms and cannot send or receive. <- 1,010.036 S3 waits for its disk until 2,210.036 ms and cannot send or receive",
         "S1 stepped down in term 1, because no majority answered it in time. <- 2,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
@@ -400,7 +400,7 @@ fn disk_waits_that_left_time_to_answer_do_not_explain_silence() {
     let run = with_slow_followers(300, 3600, r#", { "at_ms": 2000, "do": "isolate", "replica": "S1" }"#);
     run.says(r#"{ "about": "leader" }"#, &[
         "There is no leader: S2 and S3 have slow disks, so elections and commits are slow.",
-        "To end this, give S2 and S3 faster disks.",
+        "To end this, make the disks fast.",
         "S1 stepped down in term 1, because no majority answered it in time. <- 3,078.588 S1 steps down in term 1: no majority answered within an election timeout, only S1",
         "S2's election timer runs out at 3,937.926 ms, unless it is reset. [RandomizedTimeouts, §5.2]",
     ]);

@@ -1,6 +1,6 @@
 //! Tells an action that changes several links as one event. The trace has a record for each link or group.
 
-use crate::explain::{group_names, names};
+use crate::explain::evidence::case::{group_names, names};
 use crate::raft::{NodeId, NodeSet};
 use crate::sim::{Record, What};
 

@@ -6,8 +6,9 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::explain::Law;
-use crate::explain::cause::{Cause, CauseKind, CauseRank, CutShape, WaitKind};
-use crate::explain::trouble::Diagnosis;
+use crate::explain::evidence::faults::CutShape;
+use crate::explain::trouble::cause::{Cause, CauseKind, CauseRank, WaitKind};
+use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::words::request_text;
 use crate::kv::{Command, Op};
 use crate::raft::{Event, Log, LogIndex, Message, Node, NodeId, NodeSet, Payload, Role};
