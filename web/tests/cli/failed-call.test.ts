@@ -194,6 +194,35 @@ function expectNamesAreTrue(reason: string, frames: Frame[]): void {
   }
 }
 
+/** Each step of a repair, and the words with which a reason can name its fault. */
+const FAULTS: [step: RegExp, fault: RegExp][] = [
+  [/stop the faults/, /faults ke\w+ repeating|leader crashed \d+ times/],
+  [/heal the links/, /cut|split into/],
+  [/end the message loss/, /lost|losing|dropped/],
+  [/make the disks fast/, /disk/],
+  [/allow larger batches/, /backlog|queue/],
+  [/raise the election timeout/, /election timeout|gave up before its votes/],
+];
+
+/** The law is about what the reader sees. A long repair has a general label, so "Why?" supplies its steps. */
+function expectReasonNamesFaults({ reason, advice, explanation }: FailedCallView): void {
+  if (!advice) return;
+  const repair = `${advice.label}. ${explanation.reasons[0]!.text}`;
+  const said = `${reason} [${repair}]`;
+
+  for (const [step, fault] of FAULTS) {
+    if (new RegExp(step, 'i').test(repair)) expect(reason, said).toMatch(fault);
+  }
+
+  for (const [, verb, names] of repair.matchAll(/(restart|unfreeze) ((?:S\d(?:, | and )?)+)/gi)) {
+    const state = /restart/i.test(verb!) ? 'down|crashed' : 'frozen';
+    for (const name of names!.match(/S\d/g)!) {
+      const fault = `(?:${name}|Every replica)(?:(?:, | and )S\\d)*,? (?:which |had |is |are |was |were )*(?:${state})`;
+      expect(reason, said).toMatch(new RegExp(fault));
+    }
+  }
+}
+
 /** These seeds have failed before: their links are too slow for any election, or are cut under a message. */
 const KNOWN_SEEDS = [262327, 396950, 420707];
 const SEEDS = [...new Set([...seeds(sampleSize(200, 12)), ...KNOWN_SEEDS])];
@@ -207,6 +236,7 @@ test.for(SEEDS)('a failed put’s reason and advice are true (seed %i)', async (
   const { story, call } = opened;
   const said = `${story.outcome} ${story.reason}`;
 
+  expectReasonNamesFaults(story);
   if (story.advice) {
     expect(
       followAdvice(opened)
@@ -234,6 +264,24 @@ test.for(SEEDS)('a failed put’s reason and advice are true (seed %i)', async (
     const percent = (100 * (account.times.get(place) ?? 0)) / (call.at - asked);
     expect(Math.abs((shares.get(place) ?? 0) - percent), `${place}: ${said}`).toBeLessThanOrEqual(TOLERANCE);
   }
+});
+
+test.for([60, 100, 150])('under message loss, a timeout of %i ms blames the loss', async (timeout) => {
+  let failures = 0;
+
+  for (const seed of seeds(sampleSize(16, 4))) {
+    const { link, hasFailed } = await run({ replicas: 3, seed }, ({ cluster, client }) => {
+      cluster.act({ do: 'tune', network: { loss: 0.6 } });
+      return client.put('x', '2', { timeout_ms: timeout });
+    });
+    if (!hasFailed) continue;
+    failures++;
+
+    const { story } = await open(link);
+    expect(story.advice?.label, `seed ${seed}`).toMatch(/message loss/);
+    expectReasonNamesFaults(story);
+  }
+  expect(failures).toBeGreaterThan(0);
 });
 
 const PATIENT = { election_timeout_ms: [1000, 2000], heartbeat_ms: 100 };
@@ -305,6 +353,31 @@ const EXAMPLES: Record<string, Example> = {
     },
     says: 'The change to LEADER, S4 and S5 timed out after 10,000 ms. The new voters S4 and S5 were down.',
     button: 'Restart S4 and S5',
+  },
+  'a client that is cut off with its followers': {
+    scenario: { regions: { West: ['S1', 'S2', 'C1'], East: ['S3', 'S4', 'S5'] } },
+    program: ({ cluster, client }) => {
+      cluster.act({ do: 'isolate_region', region: 'West' });
+      return client.get('x');
+    },
+    says: 'after 10,000 ms. C1 was cut off from LEADER, the leader.',
+    button: 'Heal the links',
+  },
+  'lossy links': {
+    scenario: { replicas: 3, seed: 2 },
+    program: ({ cluster, client, leader, others }) => {
+      for (const other of others) cluster.act({ do: 'link', between: [leader, other], loss: 0.9 });
+      return client.put('x', '2', { timeout_ms: 100 });
+    },
+    says: 'messages were lost, and LEADER had to send them again. Some links lost messages.',
+    button: 'End the message loss',
+  },
+  'crashes after the timeout': {
+    scenario: { replicas: 3 },
+    program: ({ cluster, client, others }) =>
+      client.put('x', '2', { timeout_ms: 5 }).finally(() => others.forEach((other) => cluster.crash(other))),
+    says: 'to cross. Now S1 and S2 are down.',
+    button: 'Restart S1',
   },
   'the only replica, which is down': {
     scenario: { replicas: 1 },

@@ -8,6 +8,7 @@ use crate::explain::evidence::leadership::ends_leadership;
 use crate::explain::evidence::timing::{Timing, ms};
 use crate::explain::trouble::cause::CauseKind;
 use crate::explain::trouble::diagnosis::Diagnosis;
+use crate::explain::trouble::part::Part;
 use crate::explain::words::{Tense, sentence};
 use crate::raft::{Event, LogIndex, Micros, Node, NodeId, NodeSet, Pace, Role};
 use crate::sim::{Address, Body, Envelope, Exchange, Kind, Outcome, Record, Reply, Wait, What};
@@ -51,20 +52,64 @@ impl Place {
     }
 }
 
+/// Whole sentences, in the past tense.
+#[derive(Clone)]
+pub(super) struct Remark {
+    pub text: String,
+    /// The faults that the text names, each as the part of a repair that ends it.
+    pub named: Vec<Part>,
+}
+
+impl Remark {
+    pub(super) fn new(text: String, named: impl IntoIterator<Item = Part>) -> Self {
+        Self { text, named: named.into_iter().collect() }
+    }
+
+    pub(super) fn and(mut self, other: Self) -> Self {
+        self.named.extend(other.named);
+        Self { text: format!("{} {}", self.text, other.text), ..self }
+    }
+}
+
+/// How far a leader's wait for its followers has come.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum RoundTrip {
+    /// The replies are not due yet.
+    First,
+    /// They are overdue, because messages were lost or delayed.
+    Overdue,
+}
+
 /// A place, and why the call is there.
 pub(super) struct Stay {
     pub place: Place,
-    /// Whole sentences, in the past tense.
-    pub text: String,
+    pub why: Remark,
     pub moments: Vec<Moment>,
     /// What led to an ordinary election: "S1 had crashed". How that election ended is known only later.
     pub before_election: Option<String>,
     pub has_split_vote: bool,
+    pub round_trip: Option<RoundTrip>,
 }
 
 impl Stay {
-    const fn new(place: Place, text: String) -> Self {
-        Self { place, text, moments: Vec::new(), before_election: None, has_split_vote: false }
+    fn new(place: Place, text: String) -> Self {
+        Self::with(place, Remark::new(text, None))
+    }
+
+    const fn with(place: Place, why: Remark) -> Self {
+        Self {
+            place,
+            why,
+            moments: Vec::new(),
+            before_election: None,
+            has_split_vote: false,
+            round_trip: None,
+        }
+    }
+
+    fn naming(mut self, parts: impl IntoIterator<Item = Part>) -> Self {
+        self.why.named.extend(parts);
+        self
     }
 
     fn since(mut self, moments: impl IntoIterator<Item = Moment>) -> Self {
@@ -72,9 +117,9 @@ impl Stay {
         self
     }
 
-    fn and(self, sentence: Option<String>) -> Self {
-        let Some(sentence) = sentence else { return self };
-        Self { text: format!("{} {sentence}", self.text), before_election: None, ..self }
+    fn and(self, remark: Option<Remark>) -> Self {
+        let Some(remark) = remark else { return self };
+        Self { why: self.why.and(remark), before_election: None, ..self }
     }
 }
 
@@ -140,7 +185,7 @@ impl Scene<'_> {
             (Some(wait), _) => self.at_replica(attempt.to, Some(wait))?,
             (None, Some(message)) if cluster.is_unread(message.id) => self.at_replica(attempt.to, None)?,
             (None, Some(message)) => match self.obstacle(message) {
-                Some(how) => self.lost(exchange, attempt, &stopped_by(how, exchange, attempt)),
+                Some(how) => self.lost(exchange, attempt, stopped_by(how, exchange, attempt)),
                 None => {
                     self.on_link(message).and(self.diagnosis.leader.is_none().then(|| self.cause()).flatten())
                 }
@@ -156,9 +201,13 @@ impl Scene<'_> {
             .leader
             .map(Node::id)
             .filter(|&leader| cluster.post().network.separates(client.into(), leader.into()));
-        Some(match out_of_reach.map(|leader| format!("{client} was cut off from {leader}, the leader.")) {
-            Some(text) if stay.place == Place::Lost => Stay { text, ..stay },
-            cut_off => stay.and(cut_off),
+        let Some(leader) = out_of_reach else { return Some(stay) };
+        let cut_off = Remark::new(format!("{client} was cut off from {leader}, the leader."), [Part::Heal]);
+
+        // At these places, the stay's own sentence would tell of the same cut.
+        Some(match stay.place {
+            Place::Lost | Place::NoLeader => Stay { why: cut_off, ..stay },
+            _ => stay.and(Some(cut_off)),
         })
     }
 
@@ -210,32 +259,36 @@ impl Scene<'_> {
         let forgotten = || {
             later().find_map(|(number, record)| match record.what {
                 _ if record.subject != Some(to.into()) => None,
-                What::Crashed { .. } => Some((number, format!("{to} crashed before it answered"))),
+                What::Crashed { .. } => {
+                    Some((number, (format!("{to} crashed before it answered"), Some(Part::Restart(to)))))
+                }
                 What::Node(Event::Installed { .. }) => {
-                    Some((number, format!("{to} dropped the request when it installed a snapshot")))
+                    Some((number, (format!("{to} dropped the request when it installed a snapshot"), None)))
                 }
                 _ => None,
             })
         };
 
         match lost_message.or_else(forgotten) {
-            Some((number, end)) => self.lost(exchange, attempt, &end).since(case.moment(number)),
-            None => self.lost(exchange, attempt, &format!("{to} did not answer")),
+            Some((number, end)) => self.lost(exchange, attempt, end).since(case.moment(number)),
+            None => self.lost(exchange, attempt, (format!("{to} did not answer"), None)),
         }
     }
 
     /// The wait for a retry counts toward whatever ended the attempt.
-    fn lost(&self, exchange: &Exchange, attempt: &Attempt, end: &str) -> Stay {
+    fn lost(&self, exchange: &Exchange, attempt: &Attempt, (end, named): End) -> Stay {
         // No other attempt could have succeeded either.
         if self.diagnosis.cause.lacks_majority()
             && let Some(cause) = self.cause()
         {
-            return Stay::new(Place::Lost, cause).since(self.faults());
+            return Stay::with(Place::Lost, cause).since(self.faults());
         }
 
         let will_retry = self.case.cluster.clients().asks_again_at(attempt.id).is_some();
         let then = if will_retry { "was waiting to retry" } else { "did not retry" };
-        Stay::new(Place::Lost, format!("{end}, and {} {then}.", exchange.client)).and(self.cause())
+        Stay::new(Place::Lost, format!("{end}, and {} {then}.", exchange.client))
+            .naming(named)
+            .and(self.cause())
     }
 
     /// `wait` is `None` if the replica has yet to read the request.
@@ -268,7 +321,7 @@ impl Scene<'_> {
     fn blocked(&self, id: NodeId) -> Option<Stay> {
         if let Some(pause) = self.case.paused(id) {
             let text = format!("{} waited at {id}, which was frozen.", self.subject);
-            return Some(Stay::new(Place::Paused, text).since(pause.moments));
+            return Some(Stay::new(Place::Paused, text).naming([Part::Resume(id)]).since(pause.moments));
         }
         self.case.cluster.is_blocked_by_disk(id).then(|| self.at_disks(NodeSet::only(id)))
     }
@@ -292,6 +345,7 @@ impl Scene<'_> {
             Place::Disk,
             format!("{} waited for the {disks} of {}{took}.", self.subject, names(replicas)),
         )
+        .naming([Part::FastDisks])
     }
 
     /// The replica knows no leader to which it could redirect the client.
@@ -302,35 +356,39 @@ impl Scene<'_> {
         let how = if is_cut { "was cut off from" } else { "had not heard from" };
         let text = format!("{} waited at {id}, which {how} {leader}, the leader.", self.subject);
         let cut = is_cut.then(|| self.case.cut(leader, id).moments);
-        Stay::new(Place::NoLeader, text).since(cut.into_iter().flatten()).and(self.cause())
+        let stay = Stay::new(Place::NoLeader, text).naming(is_cut.then_some(Part::Heal));
+        stay.since(cut.into_iter().flatten()).and(self.cause())
     }
 
     fn without_leader(&self) -> Stay {
         if let Some(cause) = self.cause() {
-            return Stay::new(Place::NoLeader, cause).since(self.faults());
+            return Stay::with(Place::NoLeader, cause).since(self.faults());
         }
 
-        let (before, moment) = self.last_leader();
-        let mut stay = Stay::new(Place::NoLeader, format!("{before}.")).since(moment);
+        let ((before, named), moment) = self.last_leader();
+        let mut stay = Stay::new(Place::NoLeader, format!("{before}.")).naming(named).since(moment);
         stay.before_election = Some(before);
         stay.has_split_vote = self.diagnosis.cause.kind == CauseKind::SplitVote;
         stay
     }
 
     /// What became of the last leader.
-    fn last_leader(&self) -> (String, Vec<Moment>) {
+    fn last_leader(&self) -> (End, Vec<Moment>) {
         let case = self.case;
         let won = case.last(|record| matches!(record.what, What::Node(Event::BecameLeader { .. })));
         let Some((won, id)) = won.and_then(|won| Some((won, case.subject(won)?))) else {
-            return ("The cluster had yet to elect its first leader".into(), Vec::new());
+            return (("The cluster had yet to elect its first leader".into(), None), Vec::new());
         };
 
         let end = case.first_between(case.since(won), |record| {
             record.subject == Some(id.into()) && ends_leadership(record)
         });
         let Some(end) = end else {
-            let state = if case.is_paused(id) { "was frozen" } else { "was cut off from the majority" };
-            return (format!("The leader {id} {state}"), self.faults());
+            let (state, named) = match case.is_paused(id) {
+                true => ("was frozen", Part::Resume(id)),
+                false => ("was cut off from the majority", Part::Heal),
+            };
+            return ((format!("The leader {id} {state}"), Some(named)), self.faults());
         };
 
         let how = match case.what(end) {
@@ -339,7 +397,8 @@ impl Scene<'_> {
             Some(What::Node(Event::Resigned { .. })) => "had stepped down",
             _ => "had stepped down for a later term",
         };
-        (format!("{id} {how}"), case.moment(end).into_iter().collect())
+        let named = matches!(case.what(end), Some(What::Crashed { .. })).then_some(Part::Restart(id));
+        ((format!("{id} {how}"), named), case.moment(end).into_iter().collect())
     }
 
     /// The call waits for the entry at `index`, or else for a round of heartbeats.
@@ -352,7 +411,7 @@ impl Scene<'_> {
             let trouble = self.diagnosis.cause;
             let says_it_all = trouble.lacks_majority() || trouble.kind == CauseKind::BlockingLeader;
             let stay = match self.cause() {
-                Some(cause) if says_it_all => Stay::new(Place::Majority, cause),
+                Some(cause) if says_it_all => Stay::with(Place::Majority, cause),
                 cause => Stay::new(Place::Majority, own).and(cause.or_else(|| self.fault_sentence())),
             };
             return stay.since(self.faults());
@@ -418,7 +477,11 @@ impl Scene<'_> {
 
         // The other causes explain why the queue moves slowly.
         let is_backlog = self.diagnosis.cause.kind == CauseKind::Backlog;
-        Some(Stay::new(Place::Queue, text).and(self.cause().filter(|_| !is_backlog)))
+        Some(
+            Stay::new(Place::Queue, text)
+                .naming([Part::LargeBatches])
+                .and(self.cause().filter(|_| !is_backlog)),
+        )
     }
 
     /// A leader that reaches a majority waits for its replies.
@@ -431,12 +494,15 @@ impl Scene<'_> {
         let Some(trip) = trip_among(reached) else { return waited(&format!("{id} had yet to commit it")) };
 
         if self.now > self.since.after(trip.most) {
+            let overdue = |why: &str| Stay { round_trip: Some(RoundTrip::Overdue), ..waited(why) };
+
             if let Some(lost) = self.last_loss(id, reached) {
-                let stay = waited(&format!("messages were lost, and {id} had to send them again"));
-                return stay.since(case.moment(lost)).and(self.fault_sentence().or_else(|| self.cause()));
+                let stay = overdue(&format!("messages were lost, and {id} had to send them again"));
+                let stay = stay.naming([Part::EndLoss]).since(case.moment(lost));
+                return stay.and(self.fault_sentence().or_else(|| self.cause()));
             }
             if let Some(took) = self.longest_delay(id, reached) {
-                return waited(&format!("a message between {id} and a follower took {}", ms(took)));
+                return overdue(&format!("a message between {id} and a follower took {}", ms(took)));
             }
         }
 
@@ -447,10 +513,12 @@ impl Scene<'_> {
             "a round trip from {id} to its followers{writes} took about {}",
             ms(trip.mean())
         ));
+        let stay = Stay { round_trip: Some(RoundTrip::First), ..stay };
 
-        // A fault matters if it has taken a quicker follower away.
+        // A fault matters if it has taken a quicker follower away, or if the first round trip will probably fail.
         let is_slower = trip_among(leader.configuration().members()).is_some_and(|best| best < trip);
-        stay.and(is_slower.then(|| self.fault_sentence()).flatten())
+        let has_fault = is_slower || self.diagnosis.cause.kind == CauseKind::Loss;
+        stay.and(has_fault.then(|| self.fault_sentence()).flatten())
     }
 
     /// The record of the last message between a leader and these followers that was lost while the call waited.
@@ -506,37 +574,47 @@ impl Scene<'_> {
             |&one: &NodeId| leader.progress(one).is_none_or(|one| one.matched < leader.commit_index());
 
         let states = [
-            (down, "down".to_owned()),
-            (frozen, "frozen".to_owned()),
-            (new.without(reached), format!("cut off from {id}, the leader")),
-            (new.iter().filter(is_behind).collect(), "still catching up".to_owned()),
-            (new, "catching up too slowly".to_owned()),
+            (down, "down".to_owned(), down.iter().map(Part::Restart).collect()),
+            (frozen, "frozen".to_owned(), frozen.iter().map(Part::Resume).collect()),
+            (new.without(reached), format!("cut off from {id}, the leader"), vec![Part::Heal]),
+            (new.iter().filter(is_behind).collect(), "still catching up".to_owned(), Vec::new()),
+            (new, "catching up too slowly".to_owned(), Vec::new()),
         ];
-        let Some((late, state)) = states.into_iter().find(|(late, _)| !late.is_empty()) else {
+        let Some((late, state, named)) = states.into_iter().find(|(late, ..)| !late.is_empty()) else {
             return Stay::new(Place::Queue, format!("{id} led, but had not started this change."));
         };
 
         let (noun, verb) = if late.len() == 1 { ("voter", "was") } else { ("voters", "were") };
+        let text = format!("The new {noun} {} {verb} {state}.", names(late));
         let crashes = down.iter().flat_map(|one| case.down(one).moments);
-        Stay::new(Place::NewVoters, format!("The new {noun} {} {verb} {state}.", names(late))).since(crashes)
+        Stay::new(Place::NewVoters, text).naming(named).since(crashes)
     }
 
-    /// The cluster's cause in sentences, if it will not end by itself.
-    fn cause(&self) -> Option<String> {
+    /// The cluster's cause, if it will not end by itself.
+    fn cause(&self) -> Option<Remark> {
         let Diagnosis { cause, links, .. } = &self.diagnosis;
-        let text = cause.is_lasting().then(|| sentence(&self.diagnosis.clause(Tense::Past)))?;
+        let mut text = cause.is_lasting().then(|| sentence(&self.diagnosis.clause(Tense::Past)))?;
 
         let timing = Timing { cluster: self.case.cluster, replicas: links.running };
         let trip = cause.replicas.iter().filter_map(|id| timing.majority_trip(id)).min();
-        Some(match trip.filter(|_| cause.kind == CauseKind::SlowVotes) {
-            Some(trip) => format!("{text} A round trip to a majority took about {}.", ms(trip.mean())),
-            None => text,
-        })
+        if let Some(trip) = trip.filter(|_| cause.kind == CauseKind::SlowVotes) {
+            text = format!("{text} A round trip to a majority took about {}.", ms(trip.mean()));
+        }
+
+        let setting = match cause.kind {
+            CauseKind::SlowVotes | CauseKind::SimilarTimeouts | CauseKind::Latency => {
+                Some(Part::ElectionTimeout(self.diagnosis.timeout().0))
+            }
+            CauseKind::Backlog => Some(Part::LargeBatches),
+            _ => None,
+        };
+        Some(Remark::new(text, Part::ending(cause.faults).into_iter().chain(setting)))
     }
 
-    fn fault_sentence(&self) -> Option<String> {
-        let faults = self.diagnosis.fault_words(self.diagnosis.cause.faults, Tense::Past);
-        (!faults.is_empty()).then(|| sentence(&faults))
+    fn fault_sentence(&self) -> Option<Remark> {
+        let faults = self.diagnosis.cause.faults;
+        let words = self.diagnosis.fault_words(faults, Tense::Past);
+        (!words.is_empty()).then(|| Remark::new(sentence(&words), Part::ending(faults)))
     }
 
     /// The crashes, freezes and cuts that are in force.
@@ -554,13 +632,16 @@ impl Scene<'_> {
     }
 }
 
+/// The clause for what has ended an attempt or a leadership, and the repair of the fault that it names.
+pub(super) type End = (String, Option<Part>);
+
 /// Why a message of this attempt did not arrive.
-fn stopped_by(how: Outcome, exchange: &Exchange, Attempt { to, .. }: &Attempt) -> String {
+fn stopped_by(how: Outcome, exchange: &Exchange, &Attempt { to, .. }: &Attempt) -> End {
     let client = exchange.client;
     match how {
-        Outcome::Down => format!("The request went to {to}, which was down"),
-        Outcome::Cut => format!("{client} was cut off from {to}"),
-        _ => format!("A message between {client} and {to} was dropped"),
+        Outcome::Down => (format!("The request went to {to}, which was down"), Some(Part::Restart(to))),
+        Outcome::Cut => (format!("{client} was cut off from {to}"), Some(Part::Heal)),
+        _ => (format!("A message between {client} and {to} was dropped"), Some(Part::EndLoss)),
     }
 }
 

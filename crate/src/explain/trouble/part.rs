@@ -2,10 +2,11 @@
 
 use crate::explain::evidence::case::names;
 use crate::explain::evidence::faults::{CutShape, Faults};
+use crate::explain::words::Tense;
 use crate::raft::{Micros, NodeId, NodeSet};
 
 /// One part of a repair, in the order in which they are carried out.
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Part {
     StopFaults,
     Restart(NodeId),
@@ -32,6 +33,14 @@ impl Part {
         }
     }
 
+    /// Whether one of these parts ends the same fault.
+    pub(crate) fn is_among(self, parts: &[Self]) -> bool {
+        parts.iter().any(|&other| match (self, other) {
+            (Self::ElectionTimeout(_), Self::ElectionTimeout(_)) => true,
+            _ => self == other,
+        })
+    }
+
     /// The parts that end all of these faults.
     pub(crate) fn ending(faults: Faults) -> Vec<Self> {
         let mut parts: Vec<Self> = faults.down.iter().map(Self::Restart).collect();
@@ -48,6 +57,37 @@ pub(super) const UNFREEZE: &str = "unfreeze";
 
 /// "restart S1 and S2", "heal the links".
 pub(crate) fn steps(parts: &[Part]) -> Vec<String> {
+    let word = |(part, replicas): (Part, NodeSet)| match replicas.is_empty() {
+        true => part.words().to_owned(),
+        false => format!("{} {}", part.words(), names(replicas)),
+    };
+    grouped(parts).into_iter().map(word).collect()
+}
+
+/// The faults that these parts end: "S1 and S2 were down, and some links were cut".
+pub(crate) fn faults(parts: &[Part], tense: Tense) -> String {
+    let (is, are) = (tense.of("is", "was"), tense.of("are", "were"));
+
+    let word = |(part, replicas): (Part, NodeSet)| {
+        let (who, verb) = (names(replicas), if replicas.len() == 1 { is } else { are });
+        match part {
+            Part::StopFaults => format!("faults {} repeating", tense.of("keep", "kept")),
+            Part::Restart(_) => format!("{who} {verb} down"),
+            Part::Resume(_) => format!("{who} {verb} frozen"),
+            Part::Heal => format!("some links {are} cut"),
+            Part::EndLoss => format!("the network {is} losing messages"),
+            Part::FastDisks => format!("disk writes {are} slow"),
+            Part::LargeBatches => format!("the leader {} a backlog", tense.of("has", "had")),
+            Part::ElectionTimeout(_) => {
+                format!("the election timeout {} elections unreliable", tense.of("makes", "made"))
+            }
+        }
+    };
+    grouped(parts).into_iter().map(word).collect::<Vec<_>>().join(", and ")
+}
+
+/// One part for all restarts, one for all frozen replicas, each with its replicas, and then the other parts.
+fn grouped(parts: &[Part]) -> Vec<(Part, NodeSet)> {
     let (mut restarted, mut resumed) = (NodeSet::default(), NodeSet::default());
     let mut others = Vec::new();
 
@@ -55,13 +95,13 @@ pub(crate) fn steps(parts: &[Part]) -> Vec<String> {
         match part {
             Part::Restart(id) => drop(restarted.insert(id)),
             Part::Resume(id) => drop(resumed.insert(id)),
-            _ => others.push(part.words().to_owned()),
+            _ => others.push((part, NodeSet::default())),
         }
     }
 
-    let starts = [(RESTART, restarted), (UNFREEZE, resumed)];
-    let starts = starts.into_iter().filter(|(_, replicas)| !replicas.is_empty());
-    starts.map(|(verb, replicas)| format!("{verb} {}", names(replicas))).chain(others).collect()
+    let restarts = restarted.iter().next().map(|first| (Part::Restart(first), restarted));
+    let resumes = resumed.iter().next().map(|first| (Part::Resume(first), resumed));
+    restarts.into_iter().chain(resumes).chain(others).collect()
 }
 
 /// "To end this, restart S1, and heal the links."
