@@ -4,7 +4,7 @@ use serde::{Deserialize, Serialize};
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::explain::failed_call::{Advice, Call, explain};
+use crate::explain::failed_call::{Advice, Call, explain, explain_earlier};
 use crate::raft::Micros;
 
 use super::convert::{internal, shown};
@@ -49,7 +49,8 @@ pub struct AdviceView {
 
 #[wasm_bindgen]
 impl Simulation {
-    /// Explains a failed call, as seen at `now`. Nothing if that call did not fail in this run.
+    /// Explains a failed call, as seen at `now`. Nothing if that call did not fail in this run. An earlier call, after
+    /// which the program went on, gets no advice.
     ///
     /// # Errors
     /// A `BadInput` if `call` has another shape.
@@ -57,6 +58,7 @@ impl Simulation {
         &self,
         call: &Ts<FailedCallInput>,
         now: f64,
+        is_earlier: bool,
     ) -> Result<Option<Ts<FailedCallView>>, JsValue> {
         let FailedCallInput { request, voters, from, at } = internal(call)?;
         let cluster = &self.moment.cluster;
@@ -77,6 +79,7 @@ impl Simulation {
         let mut scenario = self.scenario.clone();
         scenario.script = script.all().cloned().collect();
 
+        let explain = if is_earlier { explain_earlier } else { explain };
         let Some(story) = explain(&scenario, call, Micros(at as u64), Micros(now as u64)) else {
             return Ok(None);
         };

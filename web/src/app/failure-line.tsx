@@ -1,30 +1,21 @@
-/** Takes the place of the sentence at the moment of a link whose program has failed, and while its advice plays. */
+/** Shows what went wrong at the moment of a link whose program has failed, and how its advice plays. */
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { adopt } from '../adopt';
-import type { AdviceView, FailedCallView } from '../engine/pkg/raft_playground';
 import { announce } from '../panels/announcer';
-import { useVisibleLine } from '../stage/guide/caption';
-import { hidesAnswers } from '../stage/guide/narration';
+import { Caption, useVisibleLine } from '../stage/guide/caption';
+import { hidesAnswers, line } from '../stage/guide/narration';
+import { textOf } from '../stage/steps/sentence';
 import { guard } from '../state/run/limits';
-import { linkFailure, type LinkFailure } from '../state/run/linked-run';
+import { linkFailure } from '../state/run/linked-run';
 import { frame, playing } from '../state/run/run';
 import { question } from '../state/run/selection';
 import css from './failure-line.css?inline';
+import { failureWords, panicText, type Aside, type FailureWords, type Why } from './failure-words';
 import { isTrying, triedAdvice, tryAdvice } from './try-advice';
 
 adopt(css);
-
-interface Line {
-  bold: string;
-  rest: string;
-  /** A third sentence, in small print. */
-  aside?: string | undefined;
-  /** What "Why?" tells. */
-  story?: FailedCallView | undefined;
-  advice?: AdviceView | undefined;
-}
 
 const isAt = (hash: string, now: number): boolean =>
   !playing.value && frame.value?.hash === hash && frame.value.now === now;
@@ -41,84 +32,90 @@ const phase = computed(() => {
   return frame.value?.violation ? 'violation' : 'failed';
 });
 
-function currentLine(): Line | undefined {
+const only = (bold: string, rest: string): FailureWords => ({ headline: { bold, rest }, asides: [] });
+
+function currentWords(): FailureWords | undefined {
   const [failure, advice] = [linkFailure.value!, triedAdvice.value!];
 
   switch (phase.value) {
     case 'none':
       return undefined;
     case 'trying':
-      return { bold: 'Playing on to the answer…', rest: '' };
+      return only('Playing on to the answer…', '');
     case 'answered':
-      return { bold: advice.outcome, rest: advice.delay };
+      return only(advice.outcome, advice.delay);
     case 'violation':
-      return failure.panic && { bold: '', rest: `${panicked(failure.panic)} “${failure.panic.message}”` };
+      return failure.panic && only('', panicText(failure.panic));
     case 'failed':
-      return failure.isLoading ? { bold: '', rest: '' } : failedLine(failure);
+      if (!failure.isLoading) return failureWords(failure, frame.value!);
+      return failure.isAboutCall || failure.panic ? only('', '') : undefined;
   }
-}
-
-function failedLine({ panic, story, waitError, isAboutCall }: LinkFailure): Line {
-  const quotation = panic?.message ? `“${panic.message}”` : '';
-
-  if (story && isAboutCall) {
-    const aside = panic && `${panicked(panic)} ${quotation}`;
-    return { bold: story.outcome, rest: story.reason, aside, story, advice: story.advice };
-  }
-  if (!panic) return { bold: 'The program stopped waiting:', rest: `“${waitError}”` };
-
-  const earlier = story?.outcome ?? (isAboutCall || waitError === undefined ? undefined : `“${waitError}”`);
-  return { bold: panicked(panic), rest: quotation, aside: earlier && `Its last call: ${earlier}`, story };
-}
-
-function panicked({ place, message }: NonNullable<LinkFailure['panic']>): string {
-  return `The test panicked${place ? ` at ${place}` : ''}${message ? ':' : '.'}`;
 }
 
 /** `children` are the usual sentence. */
 export function FailureLine({ children }: { children: ComponentChildren }) {
-  const line = currentLine();
-  return line ? <Shown {...line} /> : <>{children}</>;
-}
+  const words = currentWords();
 
-function Shown({ bold, rest, aside, story, advice }: Line) {
-  const element = useRef<HTMLParagraphElement>(null);
-  useVisibleLine(element);
-
-  const spoken = [bold, rest, aside].filter(Boolean).join(' ');
+  const spoken = words && spokenOf(words);
   useEffect(() => {
     if (spoken) announce(spoken);
   }, [spoken]);
 
-  const why = story && (
-    <button
-      class="go"
-      aria-label="Why is that?"
-      onClick={() =>
-        (question.value = { about: 'call', at: frame.peek()!.now, explanation: story.explanation })
-      }
-    >
-      Why?
-    </button>
-  );
+  if (!words) return <>{children}</>;
 
-  // The button follows the sentence that it explains.
-  const isAsideExplained = story !== undefined && story.outcome !== bold;
+  const { headline, advice } = words;
+  const asides = words.asides.map((aside) => <SmallLine key={aside.text} {...aside} />);
+  if (!headline) return <Caption>{asides}</Caption>;
+
   return (
     <>
-      <p ref={element} class="scene-caption failure-line" data-plays={false}>
-        <span class="scene-words">
-          <b>{bold}</b> {rest}
-        </span>
-        {!isAsideExplained && why}
-        {aside && <span class="failure-aside">{aside}</span>}
-        {isAsideExplained && why}
-      </p>
+      <Headline {...headline}>{asides}</Headline>
       {advice && (
         <button class="primary advice" onClick={() => void tryAdvice(advice)}>
           {advice.label}
         </button>
       )}
     </>
+  );
+}
+
+function spokenOf({ headline, asides }: FailureWords): string {
+  const first = headline ? [headline.bold, headline.rest] : [line.value && textOf(line.value)];
+  return [...first, ...asides.map(({ text }) => text)].filter(Boolean).join(' ');
+}
+
+type HeadlineProps = NonNullable<FailureWords['headline']> & { children: ComponentChildren };
+
+function Headline({ bold, rest, why, children }: HeadlineProps) {
+  const element = useRef<HTMLParagraphElement>(null);
+  useVisibleLine(element);
+
+  return (
+    <p ref={element} class="scene-caption failure-line" data-plays={false}>
+      <span class="scene-words">
+        <b>{bold}</b> {rest}
+      </span>
+      {why && <WhyButton why={why} label="Why is that?" />}
+      {children}
+    </p>
+  );
+}
+
+function SmallLine({ text, why }: Aside) {
+  return (
+    <span class="failure-aside">
+      {text}
+      {why && (
+        <WhyButton why={why} label={why.about === 'call' ? 'Why did that call fail?' : 'Why is that?'} />
+      )}
+    </span>
+  );
+}
+
+function WhyButton({ why, label }: { why: Why; label: string }) {
+  return (
+    <button class="go" aria-label={label} onClick={() => (question.value = { ...why })}>
+      Why?
+    </button>
   );
 }

@@ -2,7 +2,6 @@ import { newRun } from '../engine/run/new-run';
 import { leaderRow } from '../engine/protocol/packed';
 import type { History } from '../engine/pkg/raft_playground.js';
 import type { Action } from '../engine/protocol/protocol';
-import type { Failure } from '../share/failure';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
 import { checkDuration, checkReplica, checkReplicas, checkText, isObject, jsonCopy } from './arguments';
@@ -236,7 +235,7 @@ export class Cluster {
   }
 
   /**
-   * An address that opens this run, at this moment, in the playground at `site`. If the last call failed, the page
+   * An address that opens this run, at this moment, in the playground at `site`. If a call has failed, the page
    * says why. Rejects with a `Refused` if the run is too long for a link, which holds 2 million events and about 4,000
    * short requests (under 1,000 with UUIDs).
    */
@@ -255,8 +254,8 @@ export class Cluster {
       view: violation ? {} : { foot: 'history' },
     };
 
-    const call = this.#driver.lastCall.failed;
-    if (call) shared.failure = { hash: this.hash, call } satisfies Failure;
+    const failure = this.#driver.lastCall.failureAt(this.hash);
+    if (failure) shared.failure = failure;
 
     const fragment = await withTimeStopped(() => checkedFragmentOf(shared));
     return new URL(fragment, page).href;

@@ -5,13 +5,17 @@
 import { RUN_LIMITS, type SharedRun } from './shared-run';
 import { integerAt, objectAt, textAt, ValidationError } from './untrusted';
 
-/** The last call that ended, if it failed. Times are in µs, and `at` is when the program gave up. */
-export type FailedCall =
+/** A request or a membership change that has failed. Times are in µs, and `at` is when the program gave up. */
+export type EarlierCall =
   /** `request` is its place among all requests of the run. */
   | { kind: 'request'; request: number; at: number }
-  | { kind: 'configure'; voters: string[]; from: number; at: number }
-  /** Any other wait, such as `leader`. The page only quotes its error. */
-  | { kind: 'wait'; text: string; at: number };
+  | { kind: 'configure'; voters: string[]; from: number; at: number };
+
+/** Any other wait, such as `leader`, has only its error, which the page quotes. */
+export type FailedCall = EarlierCall | { kind: 'wait'; text: string; at: number };
+
+/** A link keeps this many earlier failures. */
+export const MAX_EARLIER = 20;
 
 /** The panic of a Rust test. */
 export interface Panic {
@@ -25,7 +29,12 @@ export interface Panic {
 export interface Failure {
   /** The hash of the link's moment. A page that shares the run again keeps this field, even if the run has changed. */
   hash: string;
+  /** The last call that ended, if it failed. */
   call?: FailedCall;
+  /** The last of the other failed requests and changes, oldest first. */
+  earlier?: EarlierCall[];
+  /** How many of those there were in all. */
+  earlierCount?: number;
   panic?: Panic;
 }
 
@@ -36,8 +45,26 @@ export function failureOf({ failure, moment }: SharedRun): Failure | null {
 
   const call = unlessInvalid(() => callOf(read['call'], moment.now));
   const panic = unlessInvalid(() => panicOf(read['panic']));
-  if (!call && !panic) return null;
-  return { hash: moment.hash, ...(call && { call }), ...(panic && { panic }) };
+  const earlier = unlessInvalid(() => earlierOf(read, moment.now));
+  if (!call && !panic && !earlier) return null;
+  return { hash: moment.hash, ...(call && { call }), ...earlier, ...(panic && { panic }) };
+}
+
+function earlierOf(
+  { earlier: list, earlierCount }: Record<string, unknown>,
+  now: number,
+): Pick<Failure, 'earlier' | 'earlierCount'> | undefined {
+  if (!Array.isArray(list) || list.length === 0) return undefined;
+
+  const earlier: EarlierCall[] = [];
+  for (const value of list.slice(-MAX_EARLIER)) {
+    const call = callOf(value, now);
+    if (!call || call.kind === 'wait') return undefined;
+    earlier.push(call);
+  }
+
+  const count = integerAt(earlierCount, 'earlierCount', RUN_LIMITS.processed);
+  return count < list.length ? undefined : { earlier, earlierCount: count };
 }
 
 function callOf(value: unknown, now: number): FailedCall | undefined {

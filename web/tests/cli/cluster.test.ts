@@ -359,3 +359,41 @@ test('a link carries the last call that ended, if that call failed', async () =>
   await client.get('x');
   expect(await failedCall()).toBeUndefined();
 });
+
+test('a link keeps the last 20 failed requests and changes before its last call, and counts them all', async () => {
+  const { cluster, client } = start({ replicas: 3 });
+  const failure = async () => (await failureOfLink(await cluster.link(SITE)))!;
+  const now = () => Math.round(cluster.now * 1000);
+
+  for (const replica of cluster.replicas) cluster.crash(replica);
+  const requests: object[] = [];
+  for (let request = 0; request < 23; request++) {
+    await expect(client.put('x', '1', { timeout_ms: 10 })).rejects.toThrow(Unavailable);
+    requests.push({ kind: 'request', request, at: now() });
+  }
+  expect(await failure()).toMatchObject({
+    call: requests[22],
+    earlier: requests.slice(2, 22),
+    earlierCount: 22,
+  });
+
+  // A failed wait erases no request, and is never an earlier failure itself.
+  await expect(cluster.leader()).rejects.toThrow(Unavailable);
+  expect(await failure()).toMatchObject({
+    call: { kind: 'wait' },
+    earlier: requests.slice(3),
+    earlierCount: 23,
+  });
+
+  const from = now();
+  await expect(cluster.configure(['S1'])).rejects.toThrow(Unavailable);
+  const change = { kind: 'configure', voters: ['S1'], from, at: now() };
+
+  for (const replica of cluster.replicas) cluster.restart(replica);
+  await client.get('x');
+  expect(await failure()).toEqual({
+    hash: cluster.hash,
+    earlier: [...requests.slice(4), change],
+    earlierCount: 24,
+  });
+});

@@ -19,6 +19,7 @@ const LOOK_BACK: usize = 512;
 /// A request, and what its client knows of the outcome.
 #[derive(Serialize, Tsify)]
 pub struct RequestRowView {
+    number: f64,
     op: String,
     #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired'")]
     outcome: &'static str,
@@ -30,7 +31,7 @@ pub struct RequestRowView {
 }
 
 impl RequestRowView {
-    fn new(exchange: &Exchange, moment: &Moment) -> Self {
+    fn new(number: usize, exchange: &Exchange, moment: &Moment) -> Self {
         let reply = exchange.answer.as_ref().map(|(_, _, reply)| reply);
         let stale = reply.and_then(|reply| stale(exchange, reply, moment));
 
@@ -40,6 +41,7 @@ impl RequestRowView {
             _ => exchange.last_request().map(|(_, to)| to),
         };
         Self {
+            number: number as f64,
             op: request_text(&exchange.op),
             outcome: reply.map_or("", Reply::name),
             result: outcome_text(exchange, &moment.cluster),
@@ -75,7 +77,7 @@ impl ClientView {
 fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
     let clients = moment.cluster.clients();
     let inbox = clients.inbox(client)?;
-    let row = |index: usize| Some(RequestRowView::new(clients.history().get(index)?, moment));
+    let row = |index: usize| Some(RequestRowView::new(index, clients.history().get(index)?, moment));
 
     // A stale answer stays until the next answer comes.
     if moment.checker.violation().is_some()
@@ -89,12 +91,15 @@ fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
 
 fn recent_rows(client: ClientId, moment: &Moment) -> Vec<RequestRowView> {
     let history = moment.cluster.clients().history();
-    let newest_first = (0..history.len()).rev().take(LOOK_BACK).filter_map(|index| history.get(index));
+    let newest_first =
+        (0..history.len()).rev().take(LOOK_BACK).filter_map(|index| Some((index, history.get(index)?)));
 
     // A client opens its session by itself, so that is no request of the reader's.
-    let own = newest_first.filter(|one| one.client == client && !matches!(*one.op, Op::OpenSession { .. }));
+    let own =
+        newest_first.filter(|(_, one)| one.client == client && !matches!(*one.op, Op::OpenSession { .. }));
 
-    let mut rows: Vec<_> = own.take(MAX_ROWS).map(|exchange| RequestRowView::new(exchange, moment)).collect();
+    let mut rows: Vec<_> =
+        own.take(MAX_ROWS).map(|(index, exchange)| RequestRowView::new(index, exchange, moment)).collect();
     rows.reverse();
     rows
 }

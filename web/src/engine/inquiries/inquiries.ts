@@ -125,7 +125,10 @@ export class Inquiries {
       case 'parts':
         return { ask: 'parts', found: readAt(on, () => on.core.request_parts(inquiry.request) ?? null) };
       case 'failed call':
-        return { ask: 'failed call', story: on.core.failed_call(inquiry.call, inquiry.now) };
+        return {
+          ask: 'failed call',
+          story: on.core.failed_call(inquiry.call, inquiry.now, inquiry.isEarlier ?? false),
+        };
       case 'timing':
         return { ask: 'timing', warnings: on.core.timing_warnings() };
       case 'raft':

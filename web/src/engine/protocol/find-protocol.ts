@@ -57,8 +57,13 @@ export type ReplayInquiry = { ask: 'replay'; text: string };
 /** Asks what each action of this branch would do in a scenario. Ask again until `done`. */
 export type EffectsInquiry = { ask: 'effects'; text: string };
 
-/** Asks why a link's call failed, as seen at the time `now`. */
-export type FailedCallInquiry = { ask: 'failed call'; call: FailedCallInput; now: number };
+/** Asks why a link's call failed, as seen at the time `now`. An earlier call gets no advice. */
+export type FailedCallInquiry = {
+  ask: 'failed call';
+  call: FailedCallInput;
+  now: number;
+  isEarlier?: boolean;
+};
 
 /** Null if an action does nothing. Otherwise it describes the message that the action hits, or is empty. */
 export type ActionEffect = string | null;

@@ -43,6 +43,8 @@ export interface StoreFacts {
 
 /** A request, and what its client knows of the outcome. */
 export interface RequestRow {
+  /** Its place among all requests of the run. A playback has none. */
+  number?: number;
   /** "put x=1". */
   op: string;
   /** Empty until the answer has reached the client. */

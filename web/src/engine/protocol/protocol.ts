@@ -263,8 +263,12 @@ export type { History, HistoryOperation, KeyReport, LinearizabilityReport } from
 export type Fault = FaultView;
 export type Linearizability = LinearizabilityReport['verdict'];
 
-/** To the checker, a redirect or an expired session is only "fail" or "unknown". `rejection` is the real answer. */
-export type PastOperation = HistoryOperation & { rejection?: Pick<AnswerView, 'outcome' | 'result'> };
+export type PastOperation = HistoryOperation & {
+  /** To the checker, a redirect or an expired session is only "fail" or "unknown". This is the real answer. */
+  rejection?: Pick<AnswerView, 'outcome' | 'result'>;
+  /** A link's program stopped waiting for it. Only the page knows that. */
+  hasTimedOut?: boolean;
+};
 
 /** Everything that the history view draws of a run, up to a time. */
 export interface Past {

@@ -3,6 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { clientName, replicaNames } from '../../engine/protocol/packed';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol/protocol';
 import { past } from '../../state/inquiries/recording';
+import { linkTimeouts } from '../../state/run/linked-run';
 import { frame, runsSeen } from '../../state/run/run';
 import { replicas } from '../../state/run/paced-frame';
 import { hovered, type Hover } from '../../state/run/selection';
@@ -10,6 +11,7 @@ import { bandsOf, sharedBandsOf } from './bands';
 import { drawnOf, withLabelLines, type Bar, type Drawn } from './marks';
 import { rowsOf } from './rows';
 import { isShort } from './size';
+import { withTimeouts } from './timeouts';
 import { panned, showing, whole, zoomed, type Span } from './span';
 
 /** The length of an empty history, in µs. */
@@ -20,7 +22,8 @@ const recorded = computed<Drawn | null>(() => {
   if (!now) return null;
 
   const bands = isShort.value ? sharedBandsOf(now.faults) : bandsOf(now.faults);
-  return drawnOf(now.operations, rowsOf(now.operations, isShort.value), bands, now.report);
+  const operations = withTimeouts(now.operations, linkTimeouts.value);
+  return drawnOf(operations, rowsOf(operations, isShort.value), bands, now.report);
 });
 
 export const limits = computed<Span>(() => whole(Math.max(past.value?.at ?? 0, MIN_LENGTH_US)));

@@ -1,8 +1,9 @@
 /** Opens a link whose program has failed. `app/failure-line.tsx` shows the result. */
-import { failureOf, type Failure } from '../../share/failure';
+import type { FailedCallView } from '../../engine/pkg/raft_playground';
+import { failureOf, type EarlierCall, type Failure } from '../../share/failure';
 import type { SharedRun } from '../../share/shared-run';
 import { inquire } from '../../state/inquiries/find';
-import { linkFailure } from '../../state/run/linked-run';
+import { linkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
 import { runsSeen } from '../../state/run/run';
 
 /** A test may expect a timeout, and then panic for another reason. */
@@ -22,18 +23,55 @@ export async function explainFailure(run: SharedRun): Promise<void> {
   const failure = failureOf(run);
   if (!failure) return;
 
-  const { call, panic, hash } = failure;
-  const known = { now: run.moment.now, hash, panic, isAboutCall: isAboutCall(failure) };
-  if (!call || call.kind === 'wait') {
-    linkFailure.value = { ...known, waitError: call?.text };
-    return;
-  }
+  const { call, panic, hash, earlier = [] } = failure;
+  const { now } = run.moment;
+  const waitError = call?.kind === 'wait' ? call.text : undefined;
+  const last = call?.kind === 'wait' ? undefined : call;
+  const known = { now, hash, panic, waitError, isAboutCall: isAboutCall(failure) };
 
   const opened = runsSeen.peek();
   linkFailure.value = { ...known, isLoading: true };
-  const answer = await inquire({ ask: 'failed call', call, now: known.now });
+
+  const timeouts = await timeoutsOf(last ? [...earlier, last] : earlier);
+  const story = last && (await storyOf(last, now, false));
+  const before = await earlierOf(failure, now);
   if (runsSeen.peek() !== opened) return;
 
-  const story = answer?.ask === 'failed call' ? answer.story : undefined;
-  linkFailure.value = story || panic ? { ...known, story } : null;
+  const hasFailed = story || before || panic || waitError !== undefined;
+  linkFailure.value = hasFailed ? { ...known, story, earlier: before, timeouts } : null;
+}
+
+async function storyOf(
+  call: EarlierCall,
+  now: number,
+  isEarlier: boolean,
+): Promise<FailedCallView | undefined> {
+  const answer = await inquire({ ask: 'failed call', call, now, isEarlier });
+  return answer?.ask === 'failed call' ? answer.story : undefined;
+}
+
+async function earlierOf(
+  { earlier, earlierCount = 1 }: Failure,
+  now: number,
+): Promise<LinkFailure['earlier']> {
+  const latest = earlier?.at(-1);
+  const story = latest && (await storyOf(latest, now, true));
+  return story && { story, count: earlierCount };
+}
+
+/** The requests that had no answer when the program gave up. A redirect is a failure too, but shows as one anyway. */
+async function timeoutsOf(calls: EarlierCall[]): Promise<Timeout[]> {
+  const timeouts: Timeout[] = [];
+
+  for (const call of calls) {
+    if (call.kind !== 'request') continue;
+
+    const answer = await inquire({ ask: 'answer', request: call.request });
+    if (answer?.ask !== 'answer' || !answer.found) continue;
+
+    const { client, asked, answered } = answer.found;
+    const wasOpen = asked <= call.at && call.at < (answered ?? Infinity);
+    if (wasOpen) timeouts.push({ request: call.request, client, asked, at: call.at });
+  }
+  return timeouts.sort((a, b) => a.at - b.at);
 }

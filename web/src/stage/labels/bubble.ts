@@ -25,6 +25,7 @@ export interface BubbleLook {
 const STATES = {
   waiting: { icon: 'clock', signInk: 'ink-2', ink: 'ink-2' },
   ok: { icon: 'check', signInk: 'ok', ink: 'ink' },
+  late: { icon: 'clock', signInk: 'warn', ink: 'warn' },
   redirect: { icon: 'arrow', signInk: 'warn', ink: 'warn' },
   fail: { icon: 'cross', signInk: 'bad', ink: 'bad' },
   expired: { icon: 'cross', signInk: 'bad', ink: 'bad' },
@@ -37,7 +38,25 @@ const SIGN = 14;
 const COLUMN_GAP = 10;
 
 /** No bubble has room for more, and a value may have thousands of characters. */
-const MAX_LETTERS = { seen: 48, spoken: 100 };
+const MAX_LETTERS = { seen: 48, spoken: 100, late: 10 };
+
+type Row = RequestRow & { hasTimedOut?: boolean };
+
+/** Marks the requests for which a link's program has stopped waiting. A redirect shows as a failure anyway. */
+export function withTimeouts(facts: ClientFacts, timedOut: readonly number[] = []): ClientFacts {
+  if (timedOut.length === 0) return facts;
+
+  function marked(row: RequestRow): Row {
+    const { number = -1, outcome, result } = row;
+    if (!timedOut.includes(number) || outcome === 'redirect' || outcome === 'expired') return row;
+    if (outcome === '') return { ...row, result: 'timed out', hasTimedOut: true };
+
+    // The mark comes last, so a long value or a failure's reason must not push it out.
+    const answer = outcome === 'fail' ? 'failed' : shortened(result, MAX_LETTERS.late);
+    return { ...row, result: `${answer}, too late`, hasTimedOut: true };
+  }
+  return { ...facts, current: marked(facts.current), recent: facts.recent?.map(marked) ?? [] };
+}
 
 export function bubbleLook(
   { current, recent = [] }: ClientFacts,
@@ -50,12 +69,13 @@ export function bubbleLook(
   return { recent: rows.map((row) => rowOf(row, name)), current: rowOf(current, name) };
 }
 
-function rowOf({ op, outcome, result, to, stale }: RequestRow, name: Namer): BubbleRow {
+function rowOf({ op, outcome, result, to, stale, hasTimedOut }: Row, name: Namer): BubbleRow {
   const asked = {
     prefix: to === undefined ? '' : `to ${name(to)}: `,
     request: shortened(op, MAX_LETTERS.seen),
   };
-  if (!stale) return { ...asked, result: shortened(result, MAX_LETTERS.seen), state: outcome || 'waiting' };
+  const state = hasTimedOut ? 'late' : outcome || 'waiting';
+  if (!stale) return { ...asked, result: shortened(result, MAX_LETTERS.seen), state };
 
   const correction = `stale: should be ${pairText(stale.key, stale.value)}`;
   return { ...asked, result: `${shortened(result, 10)} (${correction})`, state: 'stale' };
@@ -91,6 +111,9 @@ const STACKS = [
 /** The room at the left of a table is narrow, but has the height for several requests. */
 const TALL_STACK = { width: 150, request: 2, result: 2 };
 
+/** A client in the corner of a phone has only its own width for its bubble. */
+const NARROW_WIDTH = 33;
+
 /** From the most detail to the least. A form is drawn only if those before it have found no place. */
 export function* drawBubbles({ recent, current }: BubbleLook, mayBeTall: boolean): Generator<Drawing> {
   if (recent.length > 1) {
@@ -107,6 +130,23 @@ export function* drawBubbles({ recent, current }: BubbleLook, mayBeTall: boolean
     if (next.width !== last?.width || next.height !== last.height) yield next;
     last = next;
   }
+
+  const lines = wrapped(current.result, RESULT, NARROW_WIDTH);
+  const isShort = lines.length <= 2 && lines.join(' ') === current.result;
+  if (isShort && widthOf(lines, RESULT) <= NARROW_WIDTH) yield narrow(current, lines);
+  yield narrow(current, []);
+}
+
+/** The operation's name above its sign, and these lines of its result. */
+function narrow(row: BubbleRow, result: string[]): Drawing {
+  const [name = ''] = row.request.split(' ');
+  const shapes = [
+    textAt(0, 0, name, REQUEST, 'ink'),
+    ...resultShapes(row, [], 0, 1),
+    ...result.map((text, nth) => textAt(0, 2 + nth, text, RESULT, STATES[row.state].ink)),
+  ];
+  const width = Math.max(textWidth(name, REQUEST), SIGN, widthOf(result, RESULT));
+  return framed(width, 2 + result.length, toneOf([row]), shapes);
 }
 
 function sideBySide(rows: BubbleRow[], widest: (typeof COLUMNS)[number]): Drawing {

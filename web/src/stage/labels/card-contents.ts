@@ -11,7 +11,7 @@ import {
   voteOf,
 } from '../../engine/protocol/packed';
 import { ROLE } from '../../engine/protocol/protocol';
-import { bubbleLook, spokenRow, type BubbleLook } from './bubble';
+import { bubbleLook, spokenRow, withTimeouts, type BubbleLook } from './bubble';
 import { type NoteLook, type StoreLook } from './cards';
 import {
   copies,
@@ -41,6 +41,8 @@ export type CardContent = {
   isWrong: boolean;
   /** It shows a request without an answer, which matters more than any store. */
   isWaiting?: boolean;
+  /** It shows the last request for which a link's program stopped waiting. */
+  hasTimedOutLast?: boolean;
   /** Only screen readers get it. */
   isUnseen?: boolean;
 } & (
@@ -76,7 +78,8 @@ export function cardContents(
     const sentence = `${name(row)}: ${full.lines.join('; ')}.`;
     cards.push({ kind: 'note', owner: row, look: look ?? full, sentence, isWrong: false, isUnseen: !look });
   }
-  for (const client of facts.clients) cards.push(clientCard(client, room, options));
+  for (const client of facts.clients)
+    cards.push(clientCard(withTimeouts(client, options.timedOut), room, options));
   // Last, since a side's label has the most places to choose from.
   for (const { members, up, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
@@ -213,6 +216,7 @@ function clientCard(facts: ClientFacts, room: Room, options: FactOptions): CardC
   const { client, current, recent = [] } = facts;
   const { hidesEarlierRequests = false } = options;
   const key = clientName(client);
+  const hasTimedOutLast = current.number !== undefined && current.number === options.timedOut?.at(-1);
 
   const spoken = hidesEarlierRequests || recent.length === 0 || current.stale ? [current] : recent;
   return {
@@ -222,6 +226,7 @@ function clientCard(facts: ClientFacts, room: Room, options: FactOptions): CardC
     sentence: `${options.nameOf?.(key) ?? key}: ${spoken.map(spokenRow).join('; ')}.`,
     isWrong: current.stale !== undefined,
     isWaiting: current.outcome === '',
-    isUnseen: room === 'crowded' && !current.stale,
+    hasTimedOutLast,
+    isUnseen: room === 'crowded' && !current.stale && !hasTimedOutLast,
   };
 }

@@ -41,6 +41,8 @@ export interface FactOptions {
   showsMarkers?: boolean;
   /** Each client's bubble has one row. */
   hidesEarlierRequests?: boolean;
+  /** The numbers of the requests for which a link's program has stopped waiting. */
+  timedOut?: readonly number[];
   fullSeats?: FullSeats | undefined;
 }
 

@@ -12,6 +12,8 @@ export const IMPORTANCE = {
   /** Any role but that of an ordinary follower. */
   role: 10,
   link: 9,
+  /** The request whose timeout a link's sentence tells. */
+  timeout: 8.5,
   /** A request without an answer. */
   waiting: 8,
   comparison: 7,

@@ -325,6 +325,7 @@ function hasOwners(card: CardContent, { replicas, clients }: Layout): boolean {
 
 function importanceOf(card: CardContent): number {
   if (card.isWrong) return IMPORTANCE.wrong;
+  if (card.hasTimedOutLast) return IMPORTANCE.timeout;
   if (card.kind === 'client') return card.isWaiting ? IMPORTANCE.waiting : IMPORTANCE.answer;
   return IMPORTANCE[card.kind];
 }
@@ -556,7 +557,10 @@ function clientPlaces(slot: number, size: Drawing, layout: Layout): Box[] {
   const x = isBesideRing ? outline.x - size.width : outline.x + outline.width;
   const wanted = { x, y: centerOf(outline).y - size.height / 2 };
 
-  return nearestFirst(placesAround(outline, size, [6], layout), wanted);
+  // A narrow bubble may have to pass a tray, and must still be nearer to its client.
+  const gaps = size.width < outline.width + 12 ? [4] : [6];
+
+  return nearestFirst(placesAround(outline, size, gaps, layout), wanted);
 }
 
 /** Around the members of a side, as far as possible from everyone else. */

@@ -28,14 +28,55 @@ export interface LinkFailure {
   panic: { message: string; place?: string } | undefined;
   /** False if the test has panicked for another reason than a failed call. */
   isAboutCall: boolean;
-  /** Whether the core is still working on the story. */
+  /** Whether the core is still working on the stories. */
   isLoading?: boolean;
   story?: FailedCallView | undefined;
   /** The error of a wait such as `leader`, which has no story. */
   waitError?: string | undefined;
+  /** The story of the latest other failed call, and how many there are. */
+  earlier?: { story: FailedCallView; count: number } | undefined;
+  /** In the order in which the program gave up. */
+  timeouts?: Timeout[];
+}
+
+/** A request for which the link's program stopped waiting at `at`. Times are in µs. */
+export interface Timeout {
+  /** Its place among all requests of the run. */
+  request: number;
+  client: string;
+  asked: number;
+  at: number;
 }
 
 export const linkFailure = signal<LinkFailure | null>(null);
+
+/** The program's timeouts that belong to the branch on screen. After the reader's first change, they prove nothing. */
+export const linkTimeouts = computed(() => {
+  const timeouts = linkFailure.value?.timeouts;
+  if (!timeouts) return [];
+
+  const changedAt = firstDifference(linkedRun.value?.actions ?? [], actions.value);
+  return timeouts.filter(({ at }) => at < changedAt);
+});
+
+/** The time of the first action that only one of two branches has. */
+function firstDifference(one: readonly Stamped[], other: readonly Stamped[]): number {
+  const isSame = ({ at, action }: Stamped, nth: number): boolean =>
+    at === other[nth]?.at && JSON.stringify(action) === JSON.stringify(other[nth].action);
+
+  const first = one.findIndex((stamped, nth) => !isSame(stamped, nth));
+  const common = first < 0 ? one.length : first;
+  return Math.min(one[common]?.at ?? Infinity, other[common]?.at ?? Infinity);
+}
+
+const timeoutsSoFar = computed(
+  () => linkTimeouts.value.filter(({ at }) => at <= (frame.value?.now ?? 0)).length,
+);
+
+/** The numbers of the requests that have timed out by the moment on screen. */
+export const timedOutRequests = computed(() =>
+  linkTimeouts.value.slice(0, timeoutsSoFar.value).map(({ request }) => request),
+);
 
 runsSeen.subscribe(() => {
   linkFailure.value = null;

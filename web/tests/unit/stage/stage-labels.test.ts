@@ -99,6 +99,32 @@ test('a small cluster has all of its roles, even beside a lesson on a phone', ()
   }
 });
 
+test.each([400, 440, 480])(
+  'on a phone, the client whose timeout a link tells has a bubble, at a height of %i',
+  (height) => {
+    const simulator = new Simulator(
+      () => instance,
+      () => 0,
+    );
+    let frame = frameOf(
+      simulator.answer({ type: 'open', text: '{ "replicas": 5, "clients": 3 }', to: 400_000 }),
+    );
+    for (const client of ['C1', 'C2', 'C3']) {
+      const action = { do: 'request', client, to: 'leader', op: 'put', key: 'lock', value: client } as const;
+      frame = frameOf(simulator.answer({ type: 'act', action }));
+    }
+
+    for (const request of [0, 1, 2]) {
+      const stage = labelsOf(frame, { width: 390, height }, {}, undefined, { timedOut: [request] });
+      expect(
+        stage.cards.flatMap(({ owners = [] }) => owners),
+        `C${request + 1}`,
+      ).toContain(5 + request);
+      expect(labelProblems(stage)).toEqual([]);
+    }
+  },
+);
+
 function rolesOnLinks({ layout, roles }: ReturnType<typeof labelsOf>): unknown[] {
   const links = layout.order.flatMap((a) => layout.order.slice(0, a).map((b) => linkCurve(layout, a, b)));
   const points = links.flatMap((link) => Array.from({ length: 21 }, (_, nth) => alongLane(link, nth / 20)));
