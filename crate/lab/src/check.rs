@@ -37,8 +37,8 @@ pub fn check<R: Replica>(step: Step) {
 }
 
 fn save_example(step: Step, start: Start<'_>, file: &str) {
-    let Some(run) = example::of(step, start) else { return };
-    let text = playback::of_example(step, &Recording::of(&run, None));
+    let Some(example) = example::of(step, start) else { return };
+    let text = playback::of_example(step, &example);
     platform::warn(&report::of_pass(step, platform::write(file, &text)));
 }
 

@@ -13,6 +13,8 @@ use crate::{Step, background};
 const MAX_EFFECTS: usize = 7;
 
 pub(crate) struct Evidence {
+    /// The mistake's text, after its cause if that is known.
+    pub text: String,
     /// Which of the run's calls it shows.
     pub call: usize,
     /// The sentences before the call, and those after it.
@@ -41,7 +43,15 @@ impl Evidence {
         let call = &run.calls[nth];
         let earlier = Vec::from_iter(run.calls[..nth].iter().filter(|other| other.replica == call.replica));
 
-        let mut before = if mistake.needs_background { background::of(&earlier, call) } else { Vec::new() };
+        let mut text = mistake.text.clone();
+        let mut before = Vec::new();
+        if mistake.needs_background {
+            match background::answer_for_overwritten_entry(&earlier, call) {
+                Some(cause) => text = format!("{cause} {text}"),
+                None => before.extend(background::last_restart(&earlier)),
+            }
+        }
+
         let mut after = Vec::new();
         let (replica, fails_at) = (name(call.replica), seconds(mistake.at));
 
@@ -59,6 +69,7 @@ impl Evidence {
         }
 
         Self {
+            text,
             call: nth,
             before,
             after,

@@ -30,15 +30,21 @@ const PAUSE: u64 = 320_000;
 /// In µs. This is enough for two elections with the longest timeout that the task allows.
 const LONGEST_WAIT: u64 = 4_500_000;
 
+pub(crate) struct Example {
+    pub run: Run,
+    /// What the run shows, for its title.
+    pub summary: &'static str,
+}
+
 /// None if the replica makes a mistake even in these runs. That does not change the step's result.
-pub(crate) fn of(step: Step, start: Start<'_>) -> Option<Run> {
-    let (story, seeds): (Story, _) = match step {
-        Step::Vote => (votes, SEEDS_OF_QUICK_PEERS),
-        Step::Append => (follows, SEEDS_OF_QUICK_PEERS),
-        Step::Election => (wins, SEEDS_OF_SLOW_PEERS),
-        Step::Commit => (serves, SEEDS_OF_SLOW_PEERS),
-        Step::Crash => (restarts, SEEDS_OF_SLOW_PEERS),
-        Step::Cluster => (replaces_leader, SEEDS_OF_SLOW_PEERS),
+pub(crate) fn of(step: Step, start: Start<'_>) -> Option<Example> {
+    let (story, seeds, summary): (Story, _, _) = match step {
+        Step::Vote => (votes, SEEDS_OF_QUICK_PEERS, "your replica votes"),
+        Step::Append => (follows, SEEDS_OF_QUICK_PEERS, "your replica commits a put"),
+        Step::Election => (wins, SEEDS_OF_SLOW_PEERS, "your replica wins an election"),
+        Step::Commit => (serves, SEEDS_OF_SLOW_PEERS, "your replica answers clients"),
+        Step::Crash => (restarts, SEEDS_OF_SLOW_PEERS, "your replica survives a crash"),
+        Step::Cluster => (replaces_leader, SEEDS_OF_SLOW_PEERS, "your cluster replaces its leader"),
     };
 
     let try_story = |story: Story, seed| {
@@ -46,8 +52,12 @@ pub(crate) fn of(step: Step, start: Start<'_>) -> Option<Run> {
         story(&mut script)?;
         script.play(script.now + PAUSE, &|_| false)
     };
+    if let Some(run) = seeds.into_iter().find_map(|seed| try_story(story, seed)) {
+        return Some(Example { run, summary });
+    }
+
     // With an unusual timeout, the replica may never get the role that the step is about.
-    seeds.into_iter().find_map(|seed| try_story(story, seed)).or_else(|| try_story(takes_part, seeds[0]))
+    Some(Example { run: try_story(takes_part, seeds[0])?, summary: "a run with one put" })
 }
 
 /// Returns none if a call that it waits for does not come.

@@ -5,12 +5,15 @@ use serde_json::{Value, json};
 
 use crate::Step;
 use crate::evidence::Evidence;
+use crate::example::Example;
 use crate::recording::Recording;
 use crate::search::Failure;
 
 /// The file plays from its start.
-pub(crate) fn of_example(step: Step, recording: &Recording) -> String {
-    text_of(&header(step, recording), &events(recording))
+pub(crate) fn of_example(step: Step, example: &Example) -> String {
+    let recording = Recording::of(&example.run, None);
+    let title = format!("Step {} passed: {}", step.number(), example.summary);
+    text_of(&header(step, &title, &recording), &events(&recording))
 }
 
 /// The file opens at the call that the report shows.
@@ -21,7 +24,7 @@ pub(crate) fn of_failure(
     evidence: &Evidence,
 ) -> String {
     let Failure { mistake, run } = failure;
-    let Evidence { call: nth, before, after, heading, had, got, did } = evidence;
+    let Evidence { text, call: nth, before, after, heading, had, got, did } = evidence;
     let at = run.calls[*nth].at;
 
     let mut call = json!({ "at": at, "heading": heading, "had": had, "got": got, "did": did });
@@ -29,12 +32,12 @@ pub(crate) fn of_failure(
         call["message"] = id.into();
     }
 
-    let mut header = header(step, recording);
+    let mut header = header(step, &format!("Your Raft in step {}", step.number()), recording);
     header["opensAt"] = at.into();
     // Keys are written in alphabetical order, and this long value has to follow the key that names the format.
     header["rustLab"] = json!({
         "title": mistake.heading(),
-        "text": mistake.text,
+        "text": text,
         "failsAt": mistake.at,
         "before": before,
         "after": after,
@@ -45,7 +48,7 @@ pub(crate) fn of_failure(
         at: mistake.at,
         name: mistake.heading(),
         members: Vec::from_iter(mistake.replica.clone()),
-        text: mistake.text.clone(),
+        text: text.clone(),
         place: None,
     };
     let mut events = events(recording);
@@ -55,7 +58,7 @@ pub(crate) fn of_failure(
     text_of(&header, &events)
 }
 
-fn header(step: Step, Recording { names, events, .. }: &Recording) -> Value {
+fn header(step: Step, title: &str, Recording { names, events, .. }: &Recording) -> Value {
     let has_asked = |client: &&String| {
         events.iter().any(|event| matches!(event, ProgramEvent::Send { from, .. } if from == *client))
     };
@@ -63,7 +66,7 @@ fn header(step: Step, Recording { names, events, .. }: &Recording) -> Value {
 
     json!({
         "raft_playground_playback": 1,
-        "title": format!("Your Raft in step {}", step.number()),
+        "title": title,
         "members": names.replicas,
         "clients": Vec::from_iter(names.clients.iter().filter(has_asked)),
         "yours": yours,

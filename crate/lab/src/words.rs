@@ -81,16 +81,28 @@ pub(crate) fn panic(call: &Call, panic: &Panic) -> String {
         method empty instead of writing todo!().";
 
     let what = format!("{} panics in {}", name(call.replica), method(&call.input));
+    let place = panic.line.as_deref().map(place_of_panic).unwrap_or_default();
     match panic.message.as_deref().and_then(|message| message.lines().next()) {
         Some(message)
             if message.starts_with("not yet implemented") || message.starts_with("not implemented") =>
         {
-            format!("{what}: {message}. {ON_TODO}")
+            format!("{what}: {message}{place}. {ON_TODO}")
         }
-        Some(message) => format!("{what}: {}.", message.trim_end_matches('.')),
+        Some(message) => format!("{what}: {}{place}.", message.trim_end_matches('.')),
         None => format!(
-            "{what}. The test's output has the panic's message and line. If that is a todo!() in a later step's method, leave the method empty."
+            "{what}{place}. The test's output has the panic's message. If that is a todo!() in a later step's method, leave the method empty."
         ),
+    }
+}
+
+/// A few functions of Rust's library, such as `Vec::drain`, report their own line in place of their caller's.
+fn place_of_panic(line: &str) -> String {
+    let is_in_library = line.starts_with("/rustc/") || line.contains("rustlib");
+    match line.split_once("library") {
+        Some((_, rest)) if is_in_library => {
+            format!(" (in Rust's library{rest}; RUST_BACKTRACE=1 shows which of your functions called it)")
+        }
+        _ => format!(" ({line})"),
     }
 }
 

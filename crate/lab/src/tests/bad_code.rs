@@ -2,7 +2,7 @@
 
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use super::{assert_fails, run};
+use super::{assert_fails, failure, run};
 use crate::process::Input;
 use crate::search::Verdict;
 use crate::{Message, RequestVoteResponse, Step, println};
@@ -19,6 +19,16 @@ fn a_panic_keeps_the_message_and_the_prints_of_its_call() {
         }
         Some(input)
     });
+}
+
+#[test]
+fn a_panic_has_its_line_in_the_report_and_in_the_file() {
+    let line = format!("oops ({}:{}).", file!(), line!() + 1);
+    let (report, file) = failure(Step::Vote, |_, _| panic!("oops")).unwrap();
+
+    let header: serde_json::Value = serde_json::from_str(file.lines().next().unwrap()).unwrap();
+    assert!(report.contains(&line), "{report}");
+    assert!(header["rustLab"]["text"].as_str().unwrap().contains(&line));
 }
 
 #[test]

@@ -5,17 +5,18 @@ use serde_json::Value;
 use super::{Change, deliver, start_with};
 use crate::host::{EFFECTS, Effect};
 use crate::process::{Call, Input};
-use crate::recording::Recording;
 use crate::{Role, Step, example, playback};
 
 const SOLUTION: Change = |_, input| Some(input);
 
 /// The calls of the student's replicas. Also checks the file.
 fn calls_of(step: Step, change: Change) -> Vec<Call> {
-    let run = example::of(step, &start_with(change)).unwrap();
-    let file = playback::of_example(step, &Recording::of(&run, None));
+    let example = example::of(step, &start_with(change)).unwrap();
+    let file = playback::of_example(step, &example);
+    let run = example.run;
     let lines: Vec<Value> = file.lines().map(|line| serde_json::from_str(line).unwrap()).collect();
 
+    assert!(lines[0]["title"].as_str().unwrap().starts_with(&format!("Step {} passed: ", step.number())));
     assert_eq!(lines[0]["members"].as_array().unwrap().len(), 5);
     assert!(lines[0]["opensAt"].is_null() && lines.iter().all(|line| line["type"] != "violation"));
     assert!(lines.last().unwrap()["at"].as_u64() >= Some(run.calls.last().unwrap().at));
@@ -79,6 +80,11 @@ fn five_replicas_elect_commit_lose_their_leader_and_recover() {
 
 #[test]
 fn a_replica_that_never_gets_its_role_still_has_a_run() {
-    let calls = calls_of(Step::Commit, |_, input| (!matches!(input, Input::Timeout)).then_some(input));
+    let never_times_out: Change = |_, input| (!matches!(input, Input::Timeout)).then_some(input);
+    let calls = calls_of(Step::Commit, never_times_out);
     assert_eq!(calls.last().unwrap().after.store.len(), 1);
+    assert_eq!(
+        example::of(Step::Commit, &start_with(never_times_out)).unwrap().summary,
+        "a run with one put"
+    );
 }

@@ -70,7 +70,7 @@ test('a panic in WebAssembly gets its report and its playback', async () => {
   const output = await wasmPack('step_1').catch(String);
 
   expect(output).toContain('my own words');
-  expect(output).toContain('Panic: 0000 panics in on_message');
+  expect(output).toMatch(/Panic: 0000 panics in on_message \(src.lib\.rs:\d+\)/);
   expect(existsSync(join(folder, 'failed-step-1.jsonl'))).toBe(true);
 });
 
@@ -79,11 +79,13 @@ test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our 
   const files = {
     '=ann/src/lib.rs': 'mod raft;\npub use raft::Raft;',
     '=ann/src/raft.rs': SOLUTION,
-    'bo/src/lib.rs': STARTER,
+    'bo/src/lib.rs': `// Begun.\n${STARTER}`,
     'bo/tests/steps.rs': '#[test]\nfn step_1_vote() {}',
     'cy.rs': 'pub struct Raft(Missing);',
     'di.rs': inAdoptTerm('std::process::exit(0);'),
     'ed.zip': '',
+    'Fay_7_assignsubmission_file/lib.rs': STARTER,
+    'gil.rs': inAdoptTerm('std::hint::black_box(vec![1_u8; 1 << 60]);'),
   };
   const grade = async (name: string, sources: Record<string, string>, seconds: string) => {
     for (const [file, text] of Object.entries(sources)) {
@@ -110,15 +112,17 @@ test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our 
   };
 
   expect(await grade('class', files, '600')).toEqual([
-    expect.stringContaining(`"'=ann",${'passed,'.repeat(6)}"",""`),
-    expect.stringContaining(`"bo",${'failed,'.repeat(6)}"No response"`),
-    expect.stringContaining(`"cy",${'not run,'.repeat(6)}"Does not compile","src/lib.rs:1: `),
+    expect.stringContaining(`"'=ann",${'passed,'.repeat(6)}"","","'=ann/src/lib.rs",6,""`),
+    expect.stringMatching(`^"Fay",${'not run,'.repeat(6)}"No source",.*untouched starter.*,,"7"$`),
+    expect.stringMatching(`^"bo",${'failed,'.repeat(6)}"No response".*,0,""$`),
+    expect.stringMatching(`^"cy",${'not run,'.repeat(6)}"Does not compile","src/lib.rs:1: .*,,""$`),
     expect.stringContaining(`"di",${'failed,'.repeat(6)}"No report"`),
-    expect.stringContaining(`"ed.zip",${'not run,'.repeat(6)}"No source"`),
+    expect.stringMatching(`^"ed",${'not run,'.repeat(6)}"No source","Unpack ed.zip.*,,""$`),
+    expect.stringMatching(`^"gil",${'failed,'.repeat(6)}"Out of memory".*,0,""$`),
   ]);
 
   expect(await grade('endless', { 'flo.rs': inAdoptTerm('loop {}'), 'gus.rs': '' }, '1')).toEqual([
-    expect.stringContaining(`"flo",timed out,${'not run,'.repeat(5)}"Time limit"`),
+    expect.stringMatching(`^"flo",timed out,${'not run,'.repeat(5)}"Time limit".*,0,""$`),
     expect.stringContaining(`"gus",${'not run,'.repeat(6)}"Does not compile"`),
   ]);
 });

@@ -2,7 +2,9 @@
 
 mod class;
 mod project;
+mod source;
 mod table;
+mod uploads;
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -17,7 +19,8 @@ use table::Row;
 const USAGE: &str = "\
 Usage: cargo run -p playground-lab --bin grade -- FOLDER GRADES.csv [--time-limit SECONDS]
 
-FOLDER has one subfolder or one .rs file for each student. Each step may take 120 seconds, unless you set another limit.";
+FOLDER is the unpacked download from Moodle or Canvas, or has one subfolder or one .rs file for each student.
+Each step may take 120 seconds, unless you set another limit.";
 
 const NO_SANDBOX: &str = "There is no sandbox: each student's code runs with your rights, and can read or change your \
     files. Use a container or a virtual machine for code that you do not trust.";
@@ -60,7 +63,7 @@ fn read_options(arguments: &[PathBuf]) -> Result<Options, String> {
 
     // The file is overwritten, so it must not be a student's source that the shell has put there for a `*`.
     match <[PathBuf; 2]>::try_from(paths) {
-        Ok([folder, csv]) if class::has_extension(&csv, "csv") => Ok(Options { folder, csv, time_limit }),
+        Ok([folder, csv]) if uploads::has_extension(&csv, "csv") => Ok(Options { folder, csv, time_limit }),
         _ => Err(format!("{USAGE}\n\n{NO_SANDBOX}")),
     }
 }

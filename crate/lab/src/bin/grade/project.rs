@@ -16,6 +16,24 @@ const LAB: &str = env!("CARGO_MANIFEST_DIR");
 const TESTS: &str = include_str!("../../../starter/tests/steps.rs");
 const STARTER_MANIFEST: &str = include_str!("../../../starter/Cargo.toml");
 
+/// Follows our tests, which then call `watched_check`. The grader holds the other end of standard input, so the tests
+/// end even if somebody kills only the grader.
+const WATCHED_CHECK: &str = "
+fn watched_check<R: playground_lab::Replica>(step: Step) {
+    std::thread::spawn(|| {
+        let _ = std::io::copy(&mut std::io::stdin(), &mut std::io::sink());
+        std::process::exit(1);
+    });
+    check::<R>(step);
+}
+";
+
+/// SIGHUP, SIGINT and SIGTERM come from a person or from a shutdown, and never from a student's mistake.
+const INTERRUPTIONS: [i32; 3] = [1, 2, 15];
+
+/// Linux sends this when the machine or the container has no memory left.
+const SIGKILL: i32 = 9;
+
 /// Compiling takes seconds, but a macro or a constant can keep the compiler busy forever.
 const COMPILE_LIMIT: Duration = Duration::from_secs(300);
 
@@ -60,15 +78,16 @@ impl Grader {
         let mut row = Row::not_graded(student);
         row.problem = None;
 
-        if let Err(problem) = self.fill(&mut row, nth, student) {
-            row.problem = Some(problem);
+        match self.fill(&mut row, nth, student) {
+            Ok(()) => row.is_graded = true,
+            Err(problem) => row.problem = Some(problem),
         }
         row
     }
 
     /// Returns the problem that keeps the student from being graded. It takes the place of any report.
     fn fill(&self, row: &mut Row, nth: usize, student: &Student) -> Result<(), Problem> {
-        let source = student.source.as_ref().map_err(|reason| Problem::new("No source", reason))?;
+        let source = student.source.as_ref().map_err(Problem::clone)?;
         let project = Project::create(self, &nth.to_string())?;
         source.copy_to(&project.folder.join("src"))?;
         let tests = project.compile()?;
@@ -78,7 +97,7 @@ impl Grader {
             let mut command = Command::new(&tests);
             command.args([&format!("step_{step}_"), "--nocapture"]).current_dir(&project.folder);
 
-            let Some((status, output)) = run(&mut command, self.time_limit)? else {
+            let Some(ended) = run(&mut command, self.time_limit)? else {
                 // The later steps would run the same loop.
                 row.steps[step - 1] = StepResult::TimedOut;
                 let seconds = self.time_limit.as_secs();
@@ -87,12 +106,19 @@ impl Grader {
                 break;
             };
 
+            if ended.signal().is_some_and(|signal| INTERRUPTIONS.contains(&signal)) {
+                return Err(Problem::new(
+                    "Not graded",
+                    format!("Step {step} was interrupted ({}).", ended.status),
+                ));
+            }
+
             // Code that calls `process::exit(0)` ends with success too.
-            if status.success() && output.contains("test result: ok. 1 passed") {
+            if ended.status.success() && ended.output.contains("test result: ok. 1 passed") {
                 row.steps[step - 1] = StepResult::Passed;
             } else {
                 row.steps[step - 1] = StepResult::Failed;
-                row.problem.get_or_insert_with(|| project.report(step, status));
+                row.problem.get_or_insert_with(|| project.report(step, &ended));
             }
         }
         Ok(())
@@ -122,7 +148,10 @@ impl<'a> Project<'a> {
         fs::create_dir_all(folder.join("tests"))?;
 
         fs::write(folder.join("Cargo.toml"), manifest(&name))?;
-        fs::write(folder.join("tests/steps.rs"), TESTS)?;
+        fs::write(
+            folder.join("tests/steps.rs"),
+            TESTS.replace("check::<", "watched_check::<") + WATCHED_CHECK,
+        )?;
         fs::copy(Path::new(LAB).join("../../Cargo.lock"), folder.join("Cargo.lock"))?;
         Ok(Self { grader, name, folder })
     }
@@ -139,7 +168,7 @@ impl<'a> Project<'a> {
         let mut command = self.cargo("test");
         command.args(["--no-run", "--test", &self.name, "--message-format", "json"]);
 
-        let Some((status, output)) = run(&mut command, COMPILE_LIMIT)? else {
+        let Some(Ended { status, output, .. }) = run(&mut command, COMPILE_LIMIT)? else {
             return Err(Problem::new("Does not compile", "The compiler did not finish."));
         };
         let messages =
@@ -158,19 +187,34 @@ impl<'a> Project<'a> {
     }
 
     /// The report is in the header of the failure's file.
-    fn report(&self, step: usize, status: ExitStatus) -> Problem {
+    fn report(&self, step: usize, ended: &Ended) -> Problem {
         let file =
             fs::read_to_string(self.folder.join(format!("failed-step-{step}.jsonl"))).unwrap_or_default();
         let header: Value = serde_json::from_str(file.lines().next().unwrap_or_default()).unwrap_or_default();
 
         match (header["rustLab"]["title"].as_str(), header["rustLab"]["text"].as_str()) {
             (Some(title), Some(text)) => Problem::new(title, text),
-            _ => Problem::new(
-                "No report",
-                format!("Step {step} ended without a report ({status}). An endless recursion can do that."),
-            ),
+            _ => why_no_report(step, ended),
         }
     }
+}
+
+/// Rust names the cause on standard error before it aborts.
+fn why_no_report(step: usize, ended: &Ended) -> Problem {
+    if let Some(line) = ended.errors.lines().rfind(|line| line.starts_with("memory allocation of ")) {
+        let details =
+            format!("Step {step} ran out of memory: {line}. A loop that keeps adding to a list can do that.");
+        return Problem::new("Out of memory", details);
+    }
+
+    let cause = if ended.errors.contains("has overflowed its stack") {
+        "Its stack overflowed, which an endless recursion can do."
+    } else if ended.signal() == Some(SIGKILL) {
+        "The system ends a program in this way when it runs out of memory."
+    } else {
+        "An endless recursion, a lack of memory or a call of process::exit can do that."
+    };
+    Problem::new("No report", format!("Step {step} ended without a report ({}). {cause}", ended.status))
 }
 
 impl Drop for Project<'_> {
@@ -209,15 +253,37 @@ fn describe_error(error: &Value) -> String {
     }
 }
 
-/// Returns the command's status and its standard output, or none if the limit has ended it.
-fn run(command: &mut Command, limit: Duration) -> io::Result<Option<(ExitStatus, String)>> {
-    let mut child = command.stdin(Stdio::null()).stdout(Stdio::piped()).stderr(Stdio::null()).spawn()?;
+/// A command that has ended within its limit.
+struct Ended {
+    status: ExitStatus,
+    output: String,
+    errors: String,
+}
+
+impl Ended {
+    #[cfg(unix)]
+    fn signal(&self) -> Option<i32> {
+        std::os::unix::process::ExitStatusExt::signal(&self.status)
+    }
+
+    #[cfg(not(unix))]
+    fn signal(&self) -> Option<i32> {
+        None
+    }
+}
+
+/// Returns none if the limit has ended the command.
+fn run(command: &mut Command, limit: Duration) -> io::Result<Option<Ended>> {
+    let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
     let stdout = child.stdout.take().expect("the output is piped");
-    let reader = thread::spawn(move || start_and_end_of(stdout));
+    let stderr = child.stderr.take().expect("the errors are piped");
+    let output = thread::spawn(move || start_and_end_of(stdout));
+    let errors = thread::spawn(move || start_and_end_of(stderr));
 
     let Some(status) = wait(&mut child, limit)? else { return Ok(None) };
-    let output = reader.join().expect("reading does not panic")?;
-    Ok(Some((status, String::from_utf8_lossy(&output).into())))
+    let output = output.join().expect("reading does not panic")?;
+    let errors = errors.join().expect("reading does not panic")?;
+    Ok(Some(Ended { status, output, errors }))
 }
 
 fn wait(child: &mut Child, limit: Duration) -> io::Result<Option<ExitStatus>> {
@@ -234,12 +300,12 @@ fn wait(child: &mut Child, limit: Duration) -> io::Result<Option<ExitStatus>> {
     Ok(None)
 }
 
-fn start_and_end_of(mut output: impl Read) -> io::Result<Vec<u8>> {
+fn start_and_end_of(mut output: impl Read) -> io::Result<String> {
     let mut kept = Vec::new();
     while output.by_ref().take(KEPT_BYTES as u64).read_to_end(&mut kept)? > 0 {
         if kept.len() > 2 * KEPT_BYTES {
             kept.drain(KEPT_BYTES..kept.len() - KEPT_BYTES);
         }
     }
-    Ok(kept)
+    Ok(String::from_utf8_lossy(&kept).into())
 }

@@ -1,6 +1,7 @@
 //! One student's results, and the CSV file of them all.
 
 use crate::class::Student;
+use crate::uploads::Owner;
 
 pub const STEPS: usize = 6;
 
@@ -30,6 +31,7 @@ impl StepResult {
 }
 
 /// The first thing that went wrong.
+#[derive(Clone)]
 pub struct Problem {
     pub title: String,
     pub details: String,
@@ -42,40 +44,56 @@ impl Problem {
 }
 
 pub struct Row {
-    name: String,
+    owner: Owner,
     source: String,
     pub steps: [StepResult; STEPS],
     pub problem: Option<Problem>,
+    /// Whether the steps' results say what the code can do.
+    pub is_graded: bool,
 }
 
 impl Row {
     pub fn not_graded(student: &Student) -> Self {
         Self {
-            name: student.name.clone(),
+            owner: student.owner.clone(),
             source: student.source.as_ref().map(|source| source.shown.clone()).unwrap_or_default(),
             steps: [StepResult::NotRun; STEPS],
             problem: Some(Problem::new("Not graded", "The command ended before this student's turn.")),
+            is_graded: false,
         }
+    }
+
+    /// None for code that was not graded, which must not get a zero.
+    fn passed(&self) -> Option<usize> {
+        self.is_graded.then(|| self.steps.iter().filter(|&&result| result == StepResult::Passed).count())
     }
 
     /// One line for the terminal.
     pub fn summary(&self) -> String {
-        let passed = self.steps.iter().filter(|&&result| result == StepResult::Passed).count();
-        let title = self.problem.as_ref().map(|problem| format!(" ({})", problem.title)).unwrap_or_default();
-        format!("{}: {passed} of {STEPS} steps passed{title}", self.name).replace(char::is_control, " ")
+        let outcome = match (self.passed(), &self.problem) {
+            (Some(passed), None) => format!("{passed} of {STEPS} steps passed"),
+            (Some(passed), Some(problem)) => format!("{passed} of {STEPS} steps passed ({})", problem.title),
+            (None, Some(problem)) => format!("{}: {}", problem.title, problem.details),
+            (None, None) => "Not graded".into(),
+        };
+        format!("{}: {outcome}", self.owner.name).replace(char::is_control, " ")
     }
 }
 
 pub fn csv(rows: &[Row]) -> String {
     let steps = String::from_iter((1..=STEPS).map(|step| format!("step {step},")));
-    let mut text = format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source\r\n");
+    let mut text =
+        format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id\r\n");
 
-    for Row { name, source, steps, problem } in rows {
+    for row in rows {
+        let Row { owner, source, steps, problem, .. } = row;
         let (title, details) =
             problem.as_ref().map_or(("", ""), |problem| (&problem.title, &problem.details));
-        let mut cells = vec![cell(name)];
+        let mut cells = vec![cell(&owner.name)];
         cells.extend(steps.map(|result| result.text().into()));
         cells.extend([title, details, source].map(cell));
+        cells.push(row.passed().map(|passed| passed.to_string()).unwrap_or_default());
+        cells.push(cell(&owner.platform_id));
         text += &(cells.join(",") + "\r\n");
     }
     text
