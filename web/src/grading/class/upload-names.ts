@@ -1,4 +1,5 @@
 /** Reads the names that learning platforms give to the files and folders in an export. */
+import { isZipName } from '../../files/decoded';
 import { idsIn, keyOfName, type Person } from './names';
 
 /** The name is empty if the export leaves it out. */
@@ -15,6 +16,8 @@ export interface Upload extends Person {
   isLate?: true;
   /** False for a pattern that people also use for their own files, such as `ds_3700_5_all.zip`. */
   isCertain: boolean;
+  /** The path under which the platform imports this student's feedback from a zip, if it can. */
+  feedbackPath?: string;
 }
 
 const uploadBy = (id: string, name = ''): Upload => ({ id, key: id, ids: [id], name, isCertain: true });
@@ -29,6 +32,16 @@ function personIn(text: string): Person {
 /** A folder, or the start of a file's name (Moodle's mod/assign/classes/downloader.php). The default group has no number. */
 const MOODLE = /^(.*?)(?:_(\d+))?_assignsubmission_/;
 
+/**
+ * The importer reads the participant and the plugin from the download's own prefix. Before Moodle 4.1, it also needs the
+ * underscore that ended a folder's name then (mod/assign/feedback/file/importziplib.php).
+ */
+function moodleFeedbackPath(file: string): string {
+  const [prefix] = /^.*?_assignsubmission_[^_]*_?/.exec(file)!;
+  const isFolder = prefix === file;
+  return isFolder ? `${prefix}/feedback.html` : `${prefix}feedback.html`;
+}
+
 export function moodleUpload(file: string): Upload | null {
   const [, prefix, number] = MOODLE.exec(file) ?? [];
   if (prefix === undefined) return null;
@@ -41,6 +54,7 @@ export function moodleUpload(file: string): Upload | null {
     // Stored marks name an uploader by this key.
     key: number ?? prefix,
     ids: [...new Set([id, ...ids])],
+    feedbackPath: moodleFeedbackPath(file),
     ...(number === undefined && ids.length > 0 && { hasSchoolId: true }),
   };
 }
@@ -76,6 +90,14 @@ export function canvasUploads(files: readonly string[]): (Upload | null)[] {
   });
 }
 
+/**
+ * The importer reads the user and the attachment from the prefix. It hands the feedback out under that attachment's name,
+ * so the feedback on a zip opens only if it is a zip too (`infer_comment_context_from_filename` in
+ * app/models/abstract_assignment.rb).
+ */
+const canvasFeedbackPath = (prefix: string, file: string): string =>
+  `${prefix}feedback.${isZipName(file) ? 'zip' : 'html'}`;
+
 /** Canvas numbers attachments as they arrive. */
 function canvasUpload(file: string): Upload | null {
   const anonymous = CANVAS_ANONYMOUS.exec(file);
@@ -83,6 +105,7 @@ function canvasUpload(file: string): Upload | null {
     return {
       ...uploadBy(anonymous[1]!),
       order: Number(anonymous[2]),
+      feedbackPath: canvasFeedbackPath(anonymous[0], file),
       ...(file.startsWith('LATE_') && { isLate: true }),
     };
 
@@ -100,6 +123,7 @@ function canvasUpload(file: string): Upload | null {
     ...uploadBy(id, name),
     key,
     order: Number(attachment),
+    feedbackPath: canvasFeedbackPath(prefix, file),
     isCertain: false,
     ...(late && { isLate: true }),
   };

@@ -1,7 +1,8 @@
 /** Saves a zip with a page of feedback for each student who submitted something. */
-import { strToU8, Zip, ZipDeflate } from 'fflate';
+import { strToU8, Zip, ZipDeflate, zipSync } from 'fflate';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
+import { isZipName } from '../../files/decoded';
 import { feedbackWriter } from '../../grading/feedback/feedback';
 import type { Core, Sources } from '../../grading/feedback/sources';
 import { examine } from '../../lessons/exercise/examiner';
@@ -17,9 +18,7 @@ import { judgedWith, linked, textOfHandIn } from '../submissions/hand-ins';
 import { linkOf } from '../assignment/share-course';
 import { assignmentTitle, sheet, textOfExercise } from '../submissions/sheet-state';
 import { feedbackPage } from './page';
-
-/** File systems allow 255 bytes, and a character takes up to four. */
-const LONGEST_NAME = 60;
+import { feedbackPaths } from './paths';
 
 type OnProgress = (done: number, all: number) => void;
 
@@ -40,17 +39,14 @@ async function zippedPages(sources: Sources, onProgress: OnProgress): Promise<Bl
 
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   const zip = new Zip((_, chunk) => void chunks.push(new Uint8Array(chunk)));
-  const taken = new Set<string>();
+  const paths = feedbackPaths(students);
   for (const [done, student] of students.entries()) {
     onProgress(done, students.length);
-    const stem = fileName(`${student.name} ${student.id}`.slice(0, LONGEST_NAME), 'student');
-    let name = stem;
-    for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}`;
-    taken.add(name);
+    const page = strToU8(feedbackPage(await feedbackFor(student)));
 
-    const file = new ZipDeflate(`${name}.html`);
+    const file = new ZipDeflate(paths[done]!);
     zip.add(file);
-    file.push(strToU8(feedbackPage(await feedbackFor(student))), true);
+    file.push(isZipName(file.filename) ? zipSync({ 'feedback.html': page }) : page, true);
   }
   zip.end();
   return new Blob(chunks);
