@@ -38,7 +38,8 @@ export async function reading<T>(name: string, work: () => Promise<T>): Promise<
 export const readText = (name: string, most = MAX_FILE_BYTES, decode = decoded): Promise<string> =>
   reading(name, async () => decode(await bytesOf(name, most)));
 
-async function bytesOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {
+/** Like `readText`, for a caller that decodes the bytes itself within `reading`. */
+export async function bytesOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {
   const refused = new NoText(`it ${tooLarge(most)}`);
   if (name !== '-' && (await stat(name)).size > most) throw refused;
   // A pipe has no size in advance.

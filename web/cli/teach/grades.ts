@@ -10,15 +10,9 @@ import {
 import { rounded } from '../../src/grading/class/counting';
 import type { Marks } from '../../src/grading/class/marks';
 import { keyOfName } from '../../src/grading/class/names';
-import {
-  decodeRoster,
-  MAX_ROSTER_BYTES,
-  readRoster,
-  rosterIn,
-  withClues,
-  type Roster,
-} from '../../src/grading/class/roster';
+import { MAX_ROSTER_BYTES, rosterIn, withClues, type Roster } from '../../src/grading/class/roster';
 import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/roster-cells';
+import { rosterInFile } from '../../src/grading/class/roster-file';
 import type { ColumnChoice } from '../../src/grading/class/roster-layout';
 import {
   hasOrderedConflict,
@@ -33,7 +27,7 @@ import {
 import { BYTE_ORDER_MARK } from '../../src/grading/csv';
 import type { AssignmentSummary, Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/course';
-import { readText, writeText } from '../files';
+import { bytesOf, reading, writeText } from '../files';
 import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
@@ -42,7 +36,7 @@ import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } f
 
 export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),
-  roster: input('a gradebook or class list as CSV, which --grades writes back filled in'),
+  roster: input('a gradebook or class list as CSV or .xlsx, which --grades writes back as a filled-in CSV'),
   'student-column': list(
     'NAME',
     "a column of the roster with the students' own names or IDs, by its heading or number",
@@ -105,6 +99,23 @@ function choiceIn({ rows, header: known }: Roster, names: readonly string[], fil
   return { header, columns: [...new Set(columns)].sort((one, other) => one - other) };
 }
 
+async function readRosterFile(file: string, gradesFile: string): Promise<Roster> {
+  const { roster, sheet } = await reading(file, async () =>
+    rosterInFile(await bytesOf(file, MAX_ROSTER_BYTES)),
+  );
+  if ('place' in roster) throw new Failure(plain(`${file}: ${roster.place}: ${roster.message}`));
+  if (sheet === undefined) return roster;
+
+  if (/\.xls\w?$/i.test(gradesFile))
+    throw new Failure('the filled gradebook is a CSV file, so give --grades a name that ends in .csv');
+  warn(
+    plain(
+      `${file}: reading the sheet “${sheet}”, the first that has rows. The filled gradebook is a CSV file`,
+    ),
+  );
+  return roster;
+}
+
 /** Reads the roster and chooses its column, so that a mistake shows before any grading. */
 export async function gradeOutputOf(
   values: Values<typeof gradeOptions>,
@@ -132,10 +143,9 @@ export async function gradeOutputOf(
   }
   if (file === undefined) throw new Failure('--roster needs --grades FILE, for the copy with the grades');
 
-  let roster = readRoster(await readText(rosterFile, MAX_ROSTER_BYTES, decodeRoster));
-  const choice =
-    studentColumns && 'rows' in roster ? choiceIn(roster, studentColumns, rosterFile) : undefined;
-  if (choice && 'rows' in roster) roster = rosterIn(roster, cluesOf([], ''), choice);
+  const read = await readRosterFile(rosterFile, file);
+  const choice = studentColumns && choiceIn(read, studentColumns, rosterFile);
+  const roster = choice ? rosterIn(read, cluesOf([], ''), choice) : read;
   if ('place' in roster) throw new Failure(`${rosterFile}: ${roster.place}: ${roster.message}`);
   const column = columnIn(roster, name, assignment);
 

@@ -3,6 +3,9 @@
 /** Why a file cannot be read as text, and what to do about it. */
 export class NoText extends Error {}
 
+/** The file is text, but neither UTF-8 nor UTF-16. */
+export class UnknownEncoding extends NoText {}
+
 /**
  * Decodes a file as UTF-8, or as UTF-16, which Windows PowerShell writes. Any other encoding throws a `NoText` that
  * shows the first wrong word. The encoding is never guessed: nothing in the file names it, and a student's name decoded
@@ -14,9 +17,9 @@ export function decoded(bytes: Uint8Array<ArrayBuffer>, isCut = false): string {
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(bytes, { stream: isCut });
   } catch {
-    throw new NoText(
-      encoding === 'utf-8' ? wrongIn(bytes) : 'this looks like UTF-16, but is not valid: save it as UTF-8',
-    );
+    if (encoding !== 'utf-8') throw new NoText('this looks like UTF-16, but is not valid: save it as UTF-8');
+    if (bytes.includes(0)) throw new NoText('this is not a text file');
+    throw new UnknownEncoding(wrongIn(bytes));
   }
 }
 
@@ -52,7 +55,6 @@ const SHOWN = 20;
 
 /** Names the first word that is not UTF-8, as it reads in Windows-1252, the older Windows encoding. */
 function wrongIn(bytes: Uint8Array<ArrayBuffer>): string {
-  if (bytes.includes(0)) return 'this is not a text file';
   const at = firstBroken(bytes);
   const letters = (from: number, to: number): string => windows1252(bytes.subarray(Math.max(0, from), to));
   const [before] = /[^\s"]*$/.exec(letters(at - SHOWN, at))!;

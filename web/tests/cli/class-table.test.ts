@@ -31,8 +31,14 @@ import { addFiles, addOwn } from '../../src/teach/assignment/read-files';
 import { copyLink, saveCourse } from '../../src/teach/assignment/share-course';
 import { courseSetUp } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
-import { confirmColumns } from '../../src/teach/submissions/roster-state';
-import { awaitsColumns, canExport, exportGradebook, sheet } from '../../src/teach/submissions/sheet-state';
+import { confirmColumns, draftColumns, setRoster } from '../../src/teach/submissions/roster-state';
+import {
+  awaitsColumns,
+  canExport,
+  exportGradebook,
+  roster,
+  sheet,
+} from '../../src/teach/submissions/sheet-state';
 import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { randomBelow, seeds } from '../unit/random';
@@ -565,10 +571,37 @@ test('a goal that was added later is not met by an earlier version', async () =>
   expect(sheet.value.students[0]).toMatchObject({ total: null, earned: 1 });
 });
 
+function confirmFirstColumns(): void {
+  draftColumns.value = { header: 0, columns: [0, 1] };
+  confirmColumns(roster.value!);
+}
+
+test('pasted cells are saved with commas and a byte order mark', async () => {
+  await upload('Ana', { when: '7' }, {});
+  setRoster('ID\tName\tGrade\n101\tAna\t\n102\tWu, Bo\t');
+  confirmFirstColumns();
+  exportGradebook();
+  expect(outputs.splice(0).at(-1)).toBe('\ufeffID,Name,Grade\r\n101,Ana,1\r\n102,"Wu, Bo",\r\n');
+});
+
+test('remembered columns are used without a question, unless the list raises a doubt', async () => {
+  await upload('Ana', { when: '7' }, {});
+  await drop('one.csv', 'ID,Name,Partner\n101,Ana,Di\n102,Bo,Ed\n');
+  confirmFirstColumns();
+
+  await drop('two.csv', 'ID,Name,Partner\n201,Ana,Flo\n202,Cy,Gus\n');
+  expect(awaitsColumns.value).toBe(false);
+
+  await drop('three.csv', 'ID,Name,Partner\n301,Ana,Bo\n302,Bo,Ana\n');
+  expect(awaitsColumns.value).toBe(true);
+  confirmColumns(roster.value!);
+  expect(awaitsColumns.value).toBe(false);
+});
+
 test('a column that has one assignment’s grades is not suggested for another', async () => {
   await drop('grades.csv', 'ID,Name,Grade\n101,Ana,\n');
   await upload('Ana', { when: '7' }, {});
-  confirmColumns(0, [0, 1]);
+  confirmFirstColumns();
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toContain('101,Ana,1');
 
@@ -892,7 +925,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
     const { column } = graded.model;
     outputs.length = 0;
     // The page asks if only single files have arrived.
-    if (awaitsColumns.value) confirmColumns(0, [0, 1]);
+    if (awaitsColumns.value) confirmFirstColumns();
     exportGradebook();
     expect(outputs.map(gradesIn), `gradebook in round ${round}`).toEqual(
       column ? [expectedGrades(column)] : [],

@@ -9,6 +9,7 @@ import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
 import { courseFileOf } from '../../src/share/course-link';
 import { call } from '../command-line';
 import { randomBelow, seeds } from '../unit/random';
+import { workbookOf } from '../workbooks';
 import { zipOf } from '../zips';
 
 const SET = 'puzzles-v1-winners-easy-3';
@@ -123,6 +124,29 @@ test('a row of unknown headings is pointed out, and --student-column settles it'
   expect(stdout).toMatch(/^FAMILY,GIVEN,.+\nLee,Ann,3\n$/);
   expect(stderr).toContain('1 of 1 students');
   expect(stderr).not.toContain('counts as a student');
+});
+
+test('a workbook comes back as a CSV file, and another encoding is refused', async () => {
+  const upload = await write('workbook/a.json', answered('Bob Müller', [true, true, false]));
+  const verify = ['verify', upload, '--exercise', course, '--roster'];
+  const list = await write(
+    'workbook/list.xlsx',
+    workbookOf({
+      Notes: [],
+      'Class A': [
+        ['Name', 'ID'],
+        ['Müller, Bob', '007'],
+      ],
+    }),
+  );
+  const filled = join(folder, 'workbook/filled.csv');
+
+  expect((await call([...verify, list, '--grades', filled])).stderr).toContain('the sheet “Class A”');
+  expect(await readFile(filled, 'utf8')).toBe('\ufeffName,ID,Week 5\r\n"Müller, Bob",007,2\r\n');
+  expect((await call([...verify, list, '--grades', `${filled}.xlsx`])).stderr).toContain('ends in .csv');
+
+  const old = await write('workbook/old.csv', Buffer.from('Name\nBob Müller\n', 'latin1'));
+  expect((await call([...verify, old, '--grades', '-'])).stderr).toContain('would have “Müller”');
 });
 
 test('--student-column chooses among columns that disagree, and a match by hand counts', async () => {

@@ -1,10 +1,12 @@
-/** Marking written answers, which needs a real keyboard focus. */
+/** Marking written answers, which needs a real keyboard focus, and filling in a class list. */
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import { beforeAll, expect } from 'vitest';
 import { dialogOf, saved } from '../parts/teach';
 import { assignmentFile, RIGHT, SALT, sealed, submission } from '../straggler';
 import { realCore } from '../unit/real-core';
+import { workbookOf } from '../workbooks';
+import { violations } from './axe';
 import { test } from './browser';
 
 type Page = Parameters<typeof dialogOf>[0];
@@ -19,7 +21,7 @@ const classFiles = (bensText = 'No idea.') => ({
   'cy.json': submission(RIGHT, { tag: 'Cy' }),
 });
 
-async function drop(page: Page, texts: Record<string, string>): Promise<void> {
+async function drop(page: Page, texts: Record<string, string | Buffer>): Promise<void> {
   await (await dialogOf(page)).getByRole('radio', { name: 'Submissions' }).check();
   const files = Object.entries(texts).map(([name, text]) => ({
     name,
@@ -131,4 +133,48 @@ test('the teacher overrules the grader, and releases her answers and reasons', a
   await page.getByRole('switch', { name: 'With answers and reasons' }).check();
   const explained = await feedback();
   expect(explained).toMatch(/S2, S3.*1165 ± 5 ms.*At 1,100 ms: restart S1.*Voters compare logs/);
+});
+
+test('a class list is decoded, confirmed, matched by hand and saved', async ({ open }) => {
+  const page = await open({ at: '#teach' });
+  const expectAccessible = async () => {
+    const found = await violations(page, true);
+    expect(found).toEqual([]);
+  };
+  const gradebook = async () => readFile(await saved(page, () => press(page, 'Save gradebook')), 'utf8');
+  await grade(page, {
+    'jo.json': submission(RIGHT, { tag: 'Jörg Şahin' }),
+    'peggy.json': submission(RIGHT, { tag: 'Peggy' }),
+  });
+  await expect.poll(totals(page)).toEqual(['6', '6']);
+
+  await drop(page, {
+    'class.csv': Buffer.from('Name;ID\nJ\xf6rg \xdeahin;007\nMargaret Lee;008\n', 'latin1'),
+  });
+  await page.getByRole('button', { name: 'Western European (Windows-1252) Jörg, Þahin' }).waitFor();
+  await expectAccessible();
+  await press(page, 'Turkish (Windows-1254) Jörg, Şahin');
+
+  await page.getByText('Students are matched by “Name”, “ID”.').waitFor();
+  await expect.poll(() => page.getByRole('button', { name: 'Save gradebook' }).isDisabled()).toBe(true);
+  await expectAccessible();
+  await press(page, 'Use these columns');
+
+  await press(page, 'Choose the student…');
+  await page.getByLabel('Who is Peggy?').selectOption({ label: 'Margaret Lee (row 3)' });
+  await expectAccessible();
+  await press(page, 'Match');
+  const fromText = await gradebook();
+  expect(fromText).toBe('\ufeffName;ID;Homework 3\r\nJörg Şahin;007;6\r\nMargaret Lee;008;6\r\n');
+
+  // With a part this large, the library would unpack in a worker, which the page's security policy forbids.
+  const rows = [
+    ['Name', 'ID'],
+    ['Jörg Şahin', '007'],
+    ['Margaret Lee', '008'],
+  ];
+  await drop(page, { 'class.xlsx': workbookOf({ 'Class A': rows, Notes: [['long '.repeat(200_000)]] }) });
+  await page.getByText(/sheet “Class A”.*saved as a CSV file/).waitFor();
+  const fromWorkbook = await gradebook();
+  expect(fromWorkbook).toBe('\ufeffName,ID,Homework 3\r\nJörg Şahin,007,6\r\nMargaret Lee,008,6\r\n');
 });

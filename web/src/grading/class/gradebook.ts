@@ -182,7 +182,9 @@ function endRowsWith({ heading, cell }: { heading: string; cell: string }, rows:
   }
 }
 
-function fileOf({ platform, header, delimiter, lineEnd, hasByteOrderMark }: Roster, all: string[][]): string {
+function fileOf(roster: Roster, all: string[][]): string {
+  const { platform, header, lineEnd, hasByteOrderMark } = roster;
+  const delimiter = roster.savedDelimiter ?? roster.delimiter;
   const { delimiters = [delimiter], needsQuotes, lastColumn } = formatOf(platform);
   const separator = delimiters.includes(delimiter) ? delimiter : delimiters[0]!;
   const written = (cell: string): string => (needsQuotes ? inQuotes(cell) : quoted(cell, separator));

@@ -26,6 +26,8 @@ interface RosterFile {
   /** Every row of the file, also titles and empty ones. */
   rows: string[][];
   delimiter: string;
+  /** The delimiter for the filled gradebook, if it differs. */
+  savedDelimiter?: string;
   lineEnd: string;
   hasByteOrderMark: boolean;
 }
@@ -34,13 +36,19 @@ export interface Roster extends RosterFile, Layout {
   entries: RosterEntry[];
 }
 
+const startOf = (bytes: Uint8Array): string => String.fromCharCode(...bytes.subarray(0, 4));
+
+/** An .xlsx or .ods workbook is a zip. An .xls workbook is binary, and so is any workbook with a password. */
+export function workbookKindOf(bytes: Uint8Array): 'zip' | 'binary' | null {
+  if (startOf(bytes) === 'PK\x03\x04') return 'zip';
+  return startOf(bytes) === '\xd0\xcf\x11\xe0' ? 'binary' : null;
+}
+
 /** Keeps the byte order mark, which Excel needs to read the file again. Throws a `NoText`. */
 export function decodeRoster(bytes: Uint8Array<ArrayBuffer>): string {
-  const start = String.fromCharCode(...bytes.subarray(0, 4));
-  if (start === 'PK\x03\x04' || start === '\xd0\xcf\x11\xe0') {
-    throw new NoText('this is a workbook: save it as “CSV UTF-8” first');
-  }
-  const isMarked = start.startsWith('\xef\xbb\xbf') || encodingOf(bytes) !== 'utf-8';
+  if (workbookKindOf(bytes) !== null) throw new NoText('this is a workbook: save it as “CSV UTF-8” first');
+
+  const isMarked = startOf(bytes).startsWith('\xef\xbb\xbf') || encodingOf(bytes) !== 'utf-8';
   return (isMarked ? BYTE_ORDER_MARK : '') + decoded(bytes);
 }
 
@@ -87,6 +95,8 @@ function teamColumnIn(platform: PlatformName | null, table: Table): number {
   return table.head.findIndex((_, column) => formatOf(platform).takesGrades(column, table)) - 1;
 }
 
+const NO_CLUES: Clues = { submitters: [], platforms: [], title: '' };
+
 export function readRoster(file: string): Roster | BadInput {
   const hasByteOrderMark = file.startsWith(BYTE_ORDER_MARK);
   const lineEnd = /^[^\n]*\r/.test(file) ? '\r\n' : '\n';
@@ -105,10 +115,26 @@ export function readRoster(file: string): Roster | BadInput {
   // In a single column, a comma is part of a name.
   if (rows[headerIn(rows).header]?.length === 1) rows = rows.map((row) => [row.join(delimiter)]);
 
-  return rosterIn(
-    { rows, delimiter, lineEnd, hasByteOrderMark },
-    { submitters: [], platforms: [], title: '' },
-  );
+  return rosterIn({ rows, delimiter, lineEnd, hasByteOrderMark }, NO_CLUES);
+}
+
+/** How a gradebook is saved if it cannot keep the form in which it came. */
+const FOR_EXCEL = { savedDelimiter: ',', lineEnd: '\r\n', hasByteOrderMark: true };
+
+export const rosterOfCells = (rows: string[][]): Roster | BadInput =>
+  rosterIn({ rows, delimiter: ',', ...FOR_EXCEL }, NO_CLUES);
+
+export function readPastedRoster(text: string): Roster | BadInput {
+  const roster = readRoster(text);
+  return 'place' in roster ? roster : { ...roster, ...FOR_EXCEL };
+}
+
+/** For the text of a file that was not in Unicode. */
+export function readConvertedRoster(text: string): Roster | BadInput {
+  const roster = readPastedRoster(text);
+
+  // An Excel that writes semicolons also expects them.
+  return 'rows' in roster && roster.delimiter === ';' ? { ...roster, savedDelimiter: ';' } : roster;
 }
 
 /** Reads a roster again once the submissions are known, and with the teacher's choice if she has made one. */

@@ -64,7 +64,7 @@ export function CheckedWarning({ check }: { check: () => Promise<string | null> 
 const JSON_OR_ZIP = '.json,.zip,application/json,application/zip';
 
 /** Submissions, gradebooks, salts, and Gradescope's list of submitters. */
-export const GRADING_FILES = '.json,.zip,.csv,.tsv,.xls,.yml,.txt';
+export const GRADING_FILES = '.json,.zip,.csv,.tsv,.xls,.xlsx,.yml,.txt';
 
 interface PickProps {
   label: string;

@@ -1,4 +1,6 @@
 /** The roster above the sheet: how to add one, which column gets the grades, and its download. */
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { labelOfEncoding } from '../../files/encodings';
 import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook';
 import { formatOf } from '../../grading/class/platforms';
 import type { Roster } from '../../grading/class/roster';
@@ -10,7 +12,14 @@ import { results } from '../assignment/graded-assignment';
 import { choose } from '../assignment/grading-choices';
 import { wrong } from '../submissions/hand-ins';
 import { FilePicker } from '../assignment/parts';
-import { rosterError, rosterSource, setRoster, takeRoster } from '../submissions/roster-state';
+import {
+  pastedRoster,
+  rosterError,
+  rosterFile,
+  setRoster,
+  takeRoster,
+  undecodedRoster,
+} from '../submissions/roster-state';
 import {
   assignmentTitle,
   canSaveTotals,
@@ -19,12 +28,14 @@ import {
   gradeColumn,
   roster,
 } from '../submissions/sheet-state';
+import { EncodingChoice } from './encoding-choice';
 import { StudentColumns } from './student-columns';
 
 export function RosterPart() {
-  const canAdd = rosterSource.value.file === null && results.value.length > 0;
+  const canAdd = rosterFile.value === null && results.value.length > 0;
   return (
     <>
+      {undecodedRoster.value ? <EncodingChoice of={undecodedRoster.value} /> : null}
       {canAdd ? <AddRoster /> : null}
       {roster.value ? <Gradebook of={roster.value} /> : null}
     </>
@@ -41,12 +52,12 @@ function AddRoster() {
     <details class="class-list">
       <summary>Add your gradebook or class list, and get it back with the grades filled in</summary>
       <p class="quiet-text">
-        Drop a gradebook from Canvas, Blackboard or Brightspace, Moodle’s grading worksheet, or any CSV with
-        names or IDs.
+        Drop a gradebook from Canvas, Blackboard or Brightspace, Moodle’s grading worksheet, or any CSV or
+        .xlsx file with names or IDs.
       </p>
       <FilePicker
         label="Choose a roster…"
-        accept=".csv,.tsv,.txt,.xls"
+        accept=".csv,.tsv,.txt,.xls,.xlsx"
         picked={(input) => void takePicked(input)}
       />
       <div class="field">
@@ -55,7 +66,7 @@ function AddRoster() {
           id="class-list"
           rows={4}
           spellcheck={false}
-          value={rosterSource.value.text}
+          value={pastedRoster.value}
           onInput={(e) => setRoster(e.currentTarget.value)}
         />
       </div>
@@ -74,7 +85,7 @@ function Gradebook({ of }: { of: Roster }) {
   return (
     <section class="roster" aria-label="Roster">
       <p>
-        <b>{rosterSource.value.file ?? 'Pasted list'}</b>{' '}
+        <b>{rosterFile.value?.name ?? 'Pasted list'}</b>{' '}
         <span class="quiet-text">
           {formatOf(of.platform).label} ·{' '}
           {filled ? `${count(filled.filled)} of ${students} graded` : students}
@@ -88,6 +99,7 @@ function Gradebook({ of }: { of: Roster }) {
       <button class="quiet" onClick={() => setRoster('')}>
         Remove
       </button>
+      <FileNote />
       {of.isSettled || results.value.length === 0 ? null : <StudentColumns of={of} />}
       {filled && filled.warnings.length > 0 ? (
         <ul aria-label="Before you import" tabIndex={0}>
@@ -97,6 +109,34 @@ function Gradebook({ of }: { of: Roster }) {
         </ul>
       ) : null}
     </section>
+  );
+}
+
+/** Says how the file was read, if the gradebook cannot be saved in the same form. */
+function FileNote() {
+  const { sheet, converted } = rosterFile.value ?? {};
+
+  // The button with which the teacher chose the encoding is gone.
+  const button = useRef<HTMLButtonElement>(null);
+  useLayoutEffect(() => button.current?.focus(), [converted]);
+
+  if (sheet !== undefined) {
+    return (
+      <p class="roster-note">
+        This is the sheet “{sheet}”, the first that has rows. The gradebook is saved as a CSV file, without
+        formatting, formulas or other sheets.
+      </p>
+    );
+  }
+  if (!converted) return null;
+
+  return (
+    <p class="roster-note">
+      The file is read as {labelOfEncoding(converted.encoding)}, and the gradebook is saved as UTF-8.{' '}
+      <button class="go" ref={button} onClick={() => (undecodedRoster.value = converted.from)}>
+        Change encoding
+      </button>
+    </p>
   );
 }
 

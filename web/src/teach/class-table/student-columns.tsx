@@ -12,7 +12,7 @@ import {
 import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
-import { confirmColumns, draftColumns, hasJustConfirmed } from '../submissions/roster-state';
+import { confirmColumns, draftColumns } from '../submissions/roster-state';
 import { awaitsColumns, clues } from '../submissions/sheet-state';
 
 const SHOWN_ROWS = 3;
@@ -38,9 +38,11 @@ export function StudentColumns({ of }: { of: Roster }) {
 
   const press = (): void => {
     wasPressed.current = true;
-    if (asks) confirmColumns(header, studentColumns);
+    if (asks) confirmColumns(of);
     else draftColumns.value = { header, columns: studentColumns };
   };
+
+  const matchedBy = `Students are matched by ${nameOfColumns(rows[header] ?? [], studentColumns, ', ')}.`;
 
   return (
     <div class="student-columns" role="group" aria-label="The student’s columns" ref={box}>
@@ -51,16 +53,17 @@ export function StudentColumns({ of }: { of: Roster }) {
             confirmed them.
           </p>
           <FirstRows of={of} />
+          <p role="status">{studentColumns.length > 0 ? matchedBy : 'No column is ticked.'}</p>
         </>
       ) : (
         <p>
-          Students are matched by {nameOfColumns(rows[header] ?? [], studentColumns, ', ')}.{' '}
+          {matchedBy}{' '}
           <button class="go" onClick={press}>
             Change columns
           </button>
         </p>
       )}
-      {doubts.length > 0 && (asks || !hasJustConfirmed.value) ? (
+      {asks && doubts.length > 0 ? (
         <ul aria-label="Doubts about the columns">
           {doubts.map((doubt) => (
             <li key={doubt}>{doubt}</li>

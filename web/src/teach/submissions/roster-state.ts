@@ -1,7 +1,15 @@
 /** The roster on the page. Only the teacher's choice of columns is stored. */
 import { batch, computed, signal } from '@preact/signals';
-import { tooLarge } from '../../files/decoded';
-import { decodeRoster, MAX_ROSTER_BYTES, readRoster } from '../../grading/class/roster';
+import type { BadInput } from '../../engine/protocol/protocol';
+import { tooLarge, UnknownEncoding } from '../../files/decoded';
+import { decodedAs, readingsOf, type Encoding, type Reading } from '../../files/encodings';
+import {
+  MAX_ROSTER_BYTES,
+  readConvertedRoster,
+  readPastedRoster,
+  type Roster,
+} from '../../grading/class/roster';
+import { rosterInFile } from '../../grading/class/roster-file';
 import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
 import type { ColumnChoice } from '../../grading/class/roster-layout';
 import { uploadersOf } from '../../grading/class/uploaders';
@@ -10,22 +18,45 @@ import { digest } from '../../share/digest';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { forgetChoices } from '../assignment/grading-choices';
 
-/** The file's name is null for a pasted list. */
-export const rosterSource = signal<{ file: string | null; text: string }>({ file: null, text: '' });
+/** A file that is not in Unicode. */
+export interface UndecodedRoster {
+  name: string;
+  bytes: Uint8Array<ArrayBuffer>;
+  readings: Reading[];
+}
 
-const read = computed(() =>
-  rosterSource.value.text.trim() === '' ? null : readRoster(rosterSource.value.text),
-);
+interface RosterFile {
+  name: string;
+  roster: Roster;
+  /** The sheet's name, for a workbook. */
+  sheet?: string | undefined;
+  /** Set if the teacher chose the encoding. */
+  converted?: { from: UndecodedRoster; encoding: Encoding };
+}
+
+/** At most one of these two is in use. */
+export const rosterFile = signal<RosterFile | null>(null);
+export const pastedRoster = signal('');
+
+/** The file whose encoding the page is asking for. Meanwhile, the previous roster stays. */
+export const undecodedRoster = signal<UndecodedRoster | null>(null);
+
+const read = computed(() => {
+  if (rosterFile.value) return rosterFile.value.roster;
+  return pastedRoster.value.trim() === '' ? null : readPastedRoster(pastedRoster.value);
+});
 
 /** The roster as it reads without the submissions. */
 export const rosterAlone = computed(() => (read.value && 'rows' in read.value ? read.value : null));
 export const rosterError = computed(() => (read.value && 'place' in read.value ? read.value : null));
 
-export function setRoster(text: string, file: string | null = null): void {
+export function setRoster(pasted: string, file: RosterFile | null = null): void {
   batch(() => {
-    rosterSource.value = { file, text };
+    pastedRoster.value = pasted;
+    rosterFile.value = file;
+    undecodedRoster.value = null;
     draftColumns.value = null;
-    hasJustConfirmed.value = false;
+    confirmedDoubts.value = [];
     forgetChoices('column');
   });
 }
@@ -33,8 +64,8 @@ export function setRoster(text: string, file: string | null = null): void {
 /** The columns while the teacher changes them. */
 export const draftColumns = signal<ColumnChoice | null>(null);
 
-/** False if the columns are remembered from another list, whose submissions may have raised no doubt. */
-export const hasJustConfirmed = signal(false);
+/** The doubts that the teacher saw when she confirmed this roster's columns. Remembered columns come with none. */
+export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** A record is named after the header, or else after the first row. */
 const recordKeys = computed(() =>
@@ -52,8 +83,8 @@ export const confirmedColumns = computed((): ColumnChoice | undefined => {
   return undefined;
 });
 
-export function confirmColumns(header: number, columns: readonly number[]): void {
-  const [rows, keys] = [rosterAlone.value?.rows ?? [], recordKeys.value];
+export function confirmColumns({ rows, header, studentColumns: columns, doubts }: Roster): void {
+  const keys = recordKeys.value;
   const firstFilled = rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row));
   const own = Math.max(header, firstFilled, 0);
   const record = JSON.stringify({ columns, hasHeadings: header >= 0 });
@@ -62,7 +93,7 @@ export function confirmColumns(header: number, columns: readonly number[]): void
     for (const key of keys.filter((one) => readWork(one) !== null)) writeWork(key, null);
     writeWork(keys[own]!, record, { asksBeforeClosing: false });
     draftColumns.value = null;
-    hasJustConfirmed.value = true;
+    confirmedDoubts.value = doubts;
   });
 }
 
@@ -82,13 +113,35 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
   const file = files[0]?.file;
   if (!file) return [];
   if (file.size > MAX_ROSTER_BYTES) return [`${file.name} ${tooLarge(MAX_ROSTER_BYTES)}.`];
+
+  const { name } = file;
+  const buffer = await file.arrayBuffer().catch(() => null);
+  if (buffer === null) return [`${name}: it cannot be read.`];
+
+  const bytes = new Uint8Array(buffer);
   try {
-    const text = decodeRoster(new Uint8Array(await file.arrayBuffer()));
-    const tried = readRoster(text);
-    if ('place' in tried) return [`${file.name}: ${tried.place}: ${tried.message}.`];
-    setRoster(text, file.name);
-    return [];
+    const { roster, sheet } = await rosterInFile(bytes);
+    return takeIfValid(roster, { name, sheet });
   } catch (failure) {
-    return [`${file.name}: ${(failure as Error).message}.`];
+    if (!(failure instanceof UnknownEncoding))
+      return [`${name}: ${(failure as Error).message}. ${PASTE_INSTEAD}`];
+
+    undecodedRoster.value = { name, bytes, readings: readingsOf(bytes) };
+    return [];
   }
+}
+
+const PASTE_INSTEAD = 'You can also copy its cells, and paste them as your class list.';
+
+/** Returns the errors. The encoding must be one that has a reading. */
+export function chooseEncoding(from: UndecodedRoster, encoding: Encoding): string[] {
+  const roster = readConvertedRoster(decodedAs(from.bytes, encoding)!);
+  return takeIfValid(roster, { name: from.name, converted: { from, encoding } });
+}
+
+function takeIfValid(roster: Roster | BadInput, file: Omit<RosterFile, 'roster'>): string[] {
+  if ('place' in roster) return [`${file.name}: ${roster.place}: ${roster.message}.`];
+
+  setRoster('', { ...file, roster });
+  return [];
 }

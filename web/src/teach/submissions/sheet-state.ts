@@ -25,7 +25,7 @@ import {
   gradingSalt,
   skippedFiles,
 } from './hand-ins';
-import { confirmedColumns, draftColumns, rosterAlone, rosterSource } from './roster-state';
+import { confirmedColumns, confirmedDoubts, draftColumns, rosterAlone, rosterFile } from './roster-state';
 import { bundled, tasksSetUp } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
@@ -96,6 +96,9 @@ export const roster = computed(() => {
 export const awaitsColumns = computed(() => {
   if (roster.value === null || roster.value.isSettled) return false;
 
+  // Columns that were right for another class may be wrong for these submissions.
+  if (roster.value.doubts.some((doubt) => !confirmedDoubts.value.includes(doubt))) return true;
+
   // The proposal also stays if the remembered choice does not fit this file.
   return draftColumns.value !== null || roster.value === proposedRoster.value;
 });
@@ -145,7 +148,7 @@ export const gradebook = computed(() => {
 export function exportGradebook(): void {
   if (!gradebook.value || !canSaveTotals.value) return;
 
-  const stem = rosterSource.value.file?.replace(/\.\w+$/, '') ?? 'roster';
+  const stem = rosterFile.value?.name.replace(/\.\w+$/, '') ?? 'roster';
   download(`${stem}-graded.csv`, 'text/csv', gradebook.value.text);
   if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
 }
