@@ -24,6 +24,8 @@ export interface Panic {
   place?: string;
   /** Whether the failed call caused it. */
   isOfCall: boolean;
+  /** Whether it is the program's own, such as a failed assertion: neither a failed call nor our crate caused it. */
+  isOfProgram?: true;
 }
 
 export interface Failure {
@@ -94,8 +96,9 @@ function votersOf(value: unknown): string[] {
 }
 
 function panicOf(value: unknown): Panic {
-  const { message, place, isOfCall } = objectAt(value, 'panic');
+  const { message, place, isOfCall, isOfProgram } = objectAt(value, 'panic');
   const panic: Panic = { message: quotationOf(message), isOfCall: isOfCall === true };
+  if (isOfProgram === true) panic.isOfProgram = true;
   if (place !== undefined) panic.place = quotationOf(place);
   return panic;
 }

@@ -7,6 +7,7 @@ import { past } from '../../state/inquiries/recording';
 import { hovered } from '../../state/run/selection';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/run/paced-frame';
+import { barHeight, SMALLEST } from './bar-size';
 import { Gestures } from './gestures';
 import {
   barsWidth,
@@ -17,6 +18,7 @@ import {
   linked,
   pointed,
   pointedAt,
+  rowsRoom,
   setSpan,
   span,
   moveCursor,
@@ -24,7 +26,7 @@ import {
 } from './view-state';
 import { barAt, marksIn, type Marks } from './marks';
 import { AXIS, BandNames, Bands, Bars, Clients, Grid, GUTTER, Times } from './picture';
-import { BAR, barTop, LANE } from './rows';
+import { barTop, LANE } from './rows';
 import { panned, ticks, timeAt, xOf, zoomed } from './span';
 import { isNavigationKey, stepFrom } from './navigation';
 
@@ -48,7 +50,9 @@ export function Chart({ axis, rows }: ChartParts) {
   const full = useSignal(0);
   const width = useComputed(() => Math.max(full.value - GUTTER, 50));
   const marks = useComputed<Marks>(() =>
-    drawn.value ? marksIn(drawn.value, span.value, width.value) : { bars: [], points: [], bands: [] },
+    drawn.value
+      ? marksIn(drawn.value, span.value, width.value)
+      : { size: SMALLEST, bars: [], points: [], bands: [] },
   );
 
   useSignalEffect(() => void (barsWidth.value = full.value > 0 ? width.value : null));
@@ -60,12 +64,19 @@ export function Chart({ axis, rows }: ChartParts) {
     if (!place || !list) return;
     const row = drawn.value!.rows.rows[place.row]!;
     const top = row.y + row.lanes[place.lane]!.top;
-    list.scrollTop = Math.min(Math.max(list.scrollTop, top + 2 * LANE - list.clientHeight), top);
+    list.scrollTop = Math.min(
+      Math.max(list.scrollTop, top + 2 * drawn.value!.rows.laneHeight - list.clientHeight),
+      top,
+    );
   });
 
   useEffect(() => {
     const chart = box.current!;
-    const observer = new ResizeObserver(() => (full.value = scroller.current?.clientWidth ?? 0));
+    const observer = new ResizeObserver(() => {
+      full.value = scroller.current?.clientWidth ?? 0;
+      // Unlike the width above, this does not change when the rows get a scrollbar.
+      rowsRoom.value = { width: chart.clientWidth, height: chart.clientHeight - AXIS.height - 1 };
+    });
     observer.observe(chart);
     const barOf = (event: PointerEvent) => {
       const { left, top } = rows.current!.getBoundingClientRect();
@@ -149,7 +160,7 @@ function RowsPicture({ parts, marks, full, width }: PictureProps & { parts: Char
   const height = Math.max(now?.rows.height ?? 0, MIN_HEIGHT);
   return (
     <svg ref={parts} width={full} height={height} aria-hidden="true">
-      <Clients rows={now?.rows.rows ?? []} />
+      <Clients rows={now?.rows.rows ?? []} laneHeight={now?.rows.laneHeight ?? LANE} />
       <svg x={GUTTER} width={width} height={height} overflow="hidden">
         <Grid ticks={ticks(span.value, width)} span={span.value} width={width} height={height} />
         <Bands bands={marks.bands} height={height} />
@@ -177,7 +188,7 @@ function Outline({ of: at, look, width }: { of: number | null; look: string; wid
       x={x - 3}
       y={y - 3}
       width={Math.min(Math.max(end - x, 2), 2 * width) + 6}
-      height={BAR + 6}
+      height={barHeight(now.rows.size) + 6}
       rx="4"
     />
   );

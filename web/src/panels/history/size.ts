@@ -8,8 +8,9 @@ import { past } from '../../state/inquiries/recording';
 import { actions, can, playback, playing, runsSeen, scenarioText, settings } from '../../state/run/run';
 import { embedded } from '../../state/browser/storage';
 import { room, shown } from '../view';
+import { SMALLEST, type BarSize } from './bar-size';
 import { AXIS } from './picture';
-import { PADDING, SHORT_LANE } from './rows';
+import { laneHeightOf, PADDING } from './rows';
 
 type ScriptedAction = Action & { at_ms: number };
 
@@ -53,6 +54,22 @@ const requestCount = computed((): number => {
 export const isShort = computed(
   () => Math.max(requestCount.value, past.value?.operations.length ?? 0) <= MAX_SHORT_HISTORY,
 );
+
+/** Larger sizes for a short history, each with the most requests for which it leaves the stage enough height. */
+const LINK_SIZES = [
+  { maxRequests: 6, size: { scale: 1.4, lines: 1 } },
+  { maxRequests: 9, size: { scale: 1.2, lines: 1 } },
+] as const;
+
+/** A short history's panel takes its height from the bars. They are larger in a link, where they are the main picture. */
+export const shortSize = computed((): BarSize => {
+  if (!linkedRun.value || embedded || room.value !== 'wide') return SMALLEST;
+
+  // The reader's own requests must not change the size.
+  const ofLink = linkedRun.value.actions.filter(({ action }) => action.do === 'request').length;
+  if (ofLink === 0 || script.value?.length !== 0) return SMALLEST;
+  return LINK_SIZES.find(({ maxRequests }) => ofLink <= maxRequests)?.size ?? SMALLEST;
+});
 
 const clientCount = computed(() => playback.value?.header.clients?.length ?? settings.value?.clients ?? 1);
 
@@ -101,7 +118,8 @@ export function usePanelSize(labelLines: number): PanelSize | undefined {
 
   const addedLanes = Math.ceil(Math.max(requests - firstLanes, 0) / MORE_LANES) * MORE_LANES;
   const lanes = Math.min(firstLanes + addedLanes, MAX_SHORT_HISTORY);
-  const chart = AXIS.height + lanes * SHORT_LANE + Math.min(clientCount.value, lanes) * PADDING;
+  const chart =
+    AXIS.height + lanes * laneHeightOf(shortSize.value, true) + Math.min(clientCount.value, lanes) * PADDING;
   return {
     height: `min(${TEXT_HEIGHT + given * NOTE_HEIGHT}rem + ${chart}px, 50dvh)`,
     bodyHeight: `calc(${STATUS_HEIGHT}rem + ${chart + labelLines}px)`,

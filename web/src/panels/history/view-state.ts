@@ -3,21 +3,23 @@ import { computed, effect, signal } from '@preact/signals';
 import { clientName, replicaNames } from '../../engine/protocol/packed';
 import { FLIGHT, isClients, CLIENT_BASE } from '../../engine/protocol/protocol';
 import { past } from '../../state/inquiries/recording';
-import { linkTimeouts } from '../../state/run/linked-run';
+import { linkFailure, linkTimeouts } from '../../state/run/linked-run';
 import { frame, runsSeen } from '../../state/run/run';
 import { replicas } from '../../state/run/paced-frame';
 import { hovered, type Hover } from '../../state/run/selection';
 import { bandsOf, sharedBandsOf } from './bands';
+import { largestSize, SMALLEST } from './bar-size';
+import { spanAtEnd } from './end-span';
 import { drawnOf, withLabelLines, type Bar, type Drawn } from './marks';
-import { rowsOf } from './rows';
-import { isShort } from './size';
+import { heightAt, rowsOf } from './rows';
+import { isShort, shortSize } from './size';
 import { withTimeouts } from './timeouts';
 import { panned, showing, whole, zoomed, type Span } from './span';
 
 /** The length of an empty history, in µs. */
 const MIN_LENGTH_US = 1000;
 
-const recorded = computed<Drawn | null>(() => {
+const atSmallestSize = computed<Drawn | null>(() => {
   const now = past.value;
   if (!now) return null;
 
@@ -26,15 +28,45 @@ const recorded = computed<Drawn | null>(() => {
   return drawnOf(operations, rowsOf(operations, isShort.value), bands, now.report);
 });
 
+/** The room for the rows, in pixels. Null until it is known. */
+export const rowsRoom = signal<{ width: number; height: number } | null>(null);
+
+const barSize = computed(() => {
+  if (isShort.value) return shortSize.value;
+
+  const [room, rows] = [rowsRoom.value, atSmallestSize.value?.rows];
+  return room && rows ? largestSize(room, (size) => heightAt(rows, size)) : SMALLEST;
+});
+
+const recorded = computed<Drawn | null>(() => {
+  const smallest = atSmallestSize.value;
+  if (!smallest || barSize.value === SMALLEST) return smallest;
+  return { ...smallest, rows: rowsOf(smallest.operations, isShort.value, barSize.value) };
+});
+
 export const limits = computed<Span>(() => whole(Math.max(past.value?.at ?? 0, MIN_LENGTH_US)));
-
-/** The chosen span. Null shows the whole history as it grows. */
-const chosen = signal<Span | null>(null);
-
-export const span = computed<Span>(() => chosen.value ?? limits.value);
 
 /** The width of the bars' area, in pixels. Null until it is known. */
 export const barsWidth = signal<number | null>(null);
+
+/** What the reader has chosen: a span, or the whole history as it grows. */
+const chosen = signal<Span | 'whole' | null>(null);
+
+/** Until the reader chooses, a test's panic shows the history's end. This lasts while the recording ends there. */
+const afterPanic = computed<Span | null>(() => {
+  const failure = linkFailure.value;
+  if (!failure?.panic || past.value?.at !== failure.now || !recorded.value || barsWidth.value === null)
+    return null;
+
+  // The requests that fit no order can be anywhere.
+  if (recorded.value.misplaced.size > 0) return null;
+  return spanAtEnd(recorded.value, limits.value, barsWidth.value);
+});
+
+export const span = computed<Span>(() => {
+  if (chosen.value === 'whole') return limits.value;
+  return chosen.value ?? afterPanic.value ?? limits.value;
+});
 
 export const drawn = computed<Drawn | null>(() => {
   // A long history keeps its identity while the reader zooms.
@@ -106,7 +138,7 @@ export function pan(share: number): void {
 }
 
 export function fit(): void {
-  chosen.value = null;
+  chosen.value = 'whole';
 }
 
 /** Zooms around the keyboard cursor if it is visible. A factor below 1 zooms in. */

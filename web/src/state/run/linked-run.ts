@@ -25,7 +25,7 @@ export interface LinkFailure {
   /** The link's moment. */
   now: number;
   hash: string;
-  panic: { message: string; place?: string } | undefined;
+  panic: { message: string; place?: string; isOfProgram?: true } | undefined;
   /** False if the test has panicked for another reason than a failed call. */
   isAboutCall: boolean;
   /** Whether the core is still working on the stories. */

@@ -11,7 +11,7 @@ import {
   type Marks,
 } from '../../../src/panels/history/marks';
 import { outline } from '../../../src/panels/history/picture';
-import { BAR, LANE, rowsOf } from '../../../src/panels/history/rows';
+import { LANE, rowsOf } from '../../../src/panels/history/rows';
 import { panned, showing, ticks, timeAt, whole, xOf, zoomed } from '../../../src/panels/history/span';
 import { stepFrom } from '../../../src/panels/history/navigation';
 
@@ -273,8 +273,8 @@ describe('a short history', () => {
     );
     const [first, second] = marks(narrow, 0, 120).bars;
 
-    expect(labelTop(first!)).toBeGreaterThan(first!.y + BAR);
-    expect(second!.y).toBeGreaterThan(labelTop(first!) + BAR);
+    expect(labelTop(first!)).toBeGreaterThan(first!.y + first!.height);
+    expect(second!.y).toBeGreaterThan(labelTop(first!) + first!.height);
     expect(labelTop(second!)).toBe(second!.y);
   });
 
