@@ -2,6 +2,7 @@
 import { expect } from 'vitest';
 import { readLink } from '../../src/share/link';
 import type { Person } from '../person';
+import { storedLink } from '../stored-links';
 import { test } from './browser';
 
 const LAPTOP = { viewport: { width: 1366, height: 768 }, panels: '' };
@@ -38,6 +39,21 @@ test('a short history shows every outcome, and the stage keeps its size while th
   await expect.poll(() => she.clock()).toBe(end);
   await watchButton(she).waitFor();
   await expect.poll(() => she.stage.boundingBox()).toEqual(box);
+});
+
+test('after a panic, a long history opens at its end with large labels, and Fit shows all of it', async ({
+  visit,
+}) => {
+  const she = await visit({ ...LAPTOP, at: storedLink('slow-holder') });
+  const guilty = she.history.locator('.h-text', { hasText: 'delete lock' });
+  const start = she.history.locator('.h-time', { hasText: /^0 ms$/ });
+
+  await expect.poll(() => guilty.count()).toBe(1);
+  await expect.poll(async () => Number(await guilty.getAttribute('font-size'))).toBeGreaterThan(12);
+  await expect.poll(() => start.count()).toBe(0);
+
+  await she.history.getByRole('button', { name: 'Fit' }).click();
+  await start.waitFor();
 });
 
 test('a playback opens at its failure, names the reader’s replicas, and plays from the start', async ({

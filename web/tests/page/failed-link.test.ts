@@ -1,20 +1,9 @@
 /** What the page says and offers when a link's program has failed. `cli/failed-call.test.ts` checks the reasons. */
-import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
-import { fragmentOf, readLink } from '../../src/share/link';
 import type { SharedRun } from '../../src/share/shared-run';
 import type { Person } from '../person';
+import { changedLink, storedLink } from '../stored-links';
 import { test } from './page';
-
-const LINKS = readFileSync(new URL('../stored/links.txt', import.meta.url), 'utf8').split('\n');
-
-const stored = (name: string): string => LINKS.find((line) => line.startsWith(`${name} `))!.split(' ')[2]!;
-
-async function changed(name: string, change: (run: SharedRun) => SharedRun): Promise<string> {
-  const run = await readLink(stored(name));
-  if ('place' in run) throw new Error(run.message);
-  return fragmentOf(change(run));
-}
 
 const withoutFailure = ({ failure: _failure, ...run }: SharedRun): SharedRun => run;
 
@@ -26,14 +15,14 @@ const spoken = (she: Person): Promise<string> => she.page.locator('.announcer').
 const smallLines = (she: Person): Promise<string[]> => she.page.locator('.failure-aside').allInnerTexts();
 
 const changedFailure = (name: string, change: object): Promise<string> =>
-  changed(name, (run) => ({ ...run, failure: { ...(run.failure as object), ...change } }));
+  changedLink(name, (run) => ({ ...run, failure: { ...(run.failure as object), ...change } }));
 
 const CUT_OFF = 'get x timed out after 10,000 ms. C1 was cut off from S3, the leader.';
 
 test('the sentence, "Why?" and the screen reader tell one story, and the button leads to the answer', async ({
   visit,
 }) => {
-  const she = await visit({ at: stored('failed-get'), panels: '', isGuided: true });
+  const she = await visit({ at: storedLink('failed-get'), panels: '', isGuided: true });
   await reads(she, CUT_OFF);
   await expect.poll(() => spoken(she)).toBe(CUT_OFF);
   await expect.poll(() => she.history.count()).toBe(0);
@@ -51,7 +40,7 @@ test('the sentence, "Why?" and the screen reader tell one story, and the button 
 });
 
 test('a Rust test’s link quotes its panic after the call that caused it', async ({ visit }) => {
-  const she = await visit({ at: stored('panic-of-call'), panels: '' });
+  const she = await visit({ at: storedLink('panic-of-call'), panels: '' });
   await reads(
     she,
     /^put x=2 timed out after 10,000 ms\. S\d and S\d were down.*panicked at \S+\.rs:\d+: “C1's put/s,
@@ -62,7 +51,7 @@ test('a Rust test’s link quotes its panic after the call that caused it', asyn
 });
 
 test('a panic for another reason comes first, as plain text', async ({ visit }) => {
-  const she = await visit({ at: stored('panic-after-timeout'), panels: '' });
+  const she = await visit({ at: storedLink('panic-after-timeout'), panels: '' });
   await reads(
     she,
     /^The test panicked at \S+\.rs:\d+: “assertion.*<b>2<\/b>.*Its last call: put x=2 timed out/s,
@@ -87,7 +76,7 @@ const WENT_ON =
 test('if the program went on, the sentence stays, and its timeout follows without a button', async ({
   visit,
 }) => {
-  const she = await visit({ at: stored('went-on'), panels: '' });
+  const she = await visit({ at: storedLink('went-on'), panels: '' });
   await reads(she, `Earlier, ${WENT_ON}`);
   await reads(she, /^C1 has its answer: x is 2\./);
   await expect.poll(() => spoken(she)).toBe(`C1 has its answer: x is 2. Earlier, ${WENT_ON}`);
@@ -115,7 +104,7 @@ test('one line counts all earlier failures, also after a panic', async ({ visit 
 test('a wait that gave up shows the cluster’s trouble first, and keeps the failed request', async ({
   visit,
 }) => {
-  const she = await visit({ at: stored('no-leader'), panels: '' });
+  const she = await visit({ at: storedLink('no-leader'), panels: '' });
   await reads(she, /^No leader can be elected\. C1’s put x=2 waits, because S1 and S3 are down\.\s*Why\?/);
 
   const [quotation, earlier, ...others] = await smallLines(she);
@@ -137,7 +126,7 @@ test('damaged earlier failures are left out, and the last call stays', async ({ 
 });
 
 test('a timeout is not marked in a run that the reader has changed before it', async ({ visit }) => {
-  const she = await visit({ at: stored('went-on'), panels: '' });
+  const she = await visit({ at: storedLink('went-on'), panels: '' });
   await expect.poll(() => she.history.textContent()).toContain('too late');
 
   await she.stage.getByRole('button', { name: /^List/ }).click();
@@ -152,7 +141,11 @@ test('a timeout is not marked in a run that the reader has changed before it', a
 });
 
 test('after a repair by hand, the sentence says when the client retries', async ({ visit }) => {
-  const she = await visit({ at: await changed('failed-get', withoutFailure), panels: '', isGuided: true });
+  const she = await visit({
+    at: await changedLink('failed-get', withoutFailure),
+    panels: '',
+    isGuided: true,
+  });
   await expect.poll(() => spoken(she)).toContain('because C1 is cut off from S3');
 
   await she.page.keyboard.press('h');

@@ -165,7 +165,8 @@ describe('bars', () => {
 
   test('show as much text as fits into their visible part', () => {
     const long = drawn([put('C1', 0, 400, 'a-key-that-is-long')]);
-    expect(marksIn(long, { from: 0, to: 400 }, 400).bars[0]!.text).toBe('put a-key-…=1');
+    expect(marksIn(long, { from: 0, to: 400 }, 400).bars[0]!.text).toBe('put a-key-that-is-long=1');
+    expect(marksIn(long, { from: 0, to: 400 }, 100).bars[0]!.text).toBe('put a-key-…=1');
     expect(marksIn(long, { from: 0, to: 400 }, 80).bars[0]!.text).toBe('put a-key-…');
     expect(marksIn(long, { from: 0, to: 400 }, 30).bars[0]!.text).toBe('');
   });

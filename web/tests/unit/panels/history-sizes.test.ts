@@ -1,0 +1,86 @@
+/** The history's bars grow with the panel, and after a panic it opens where its labels can be read. */
+import { expect, test } from 'vitest';
+import type { HistoryOperation } from '../../../src/engine/protocol/protocol';
+import { largestSize, SMALLEST, type BarSize } from '../../../src/panels/history/bar-size';
+import { barTexts } from '../../../src/panels/history/describe';
+import { spanAtEnd } from '../../../src/panels/history/end-span';
+import { drawnOf, marksIn, type Drawn } from '../../../src/panels/history/marks';
+import { heightAt, rowsOf } from '../../../src/panels/history/rows';
+import { whole } from '../../../src/panels/history/span';
+
+const LARGE: BarSize = { scale: 1.3, lines: 2 };
+const WIDTH = 1200;
+
+const drawn = (operations: HistoryOperation[], size: BarSize): Drawn =>
+  drawnOf(operations, rowsOf(operations, false, size), [], { verdict: 'linearizable', keys: [] });
+
+/** Three clients send requests of seeded kinds and lengths, one after another. */
+function requests(seed: number, count: number): HistoryOperation[] {
+  let state = seed;
+  const below = (limit: number): number => {
+    state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
+    return Math.floor((state / 2 ** 32) * limit);
+  };
+
+  const freeAt = [0, 0, 0];
+  return Array.from({ length: count }, (_, nth): HistoryOperation => {
+    const invoked = freeAt[nth % 3]! + below(3) * below(100_000);
+    const returned = invoked + 48_000 + below(40_000);
+    freeAt[nth % 3] = returned;
+
+    const op = (['get', 'put', 'delete', 'compare_and_set'] as const)[below(4)]!;
+    const value = 'v'.repeat(1 + below(20));
+    const outcome = op === 'compare_and_set' && below(2) === 0 ? 'fail' : 'ok';
+    return {
+      client: `C${nth % 3}`,
+      op,
+      key: 'lock',
+      value,
+      expected: value,
+      result: value,
+      invoked,
+      returned,
+      outcome,
+    };
+  });
+}
+
+const endOf = (operations: HistoryOperation[]) => Math.max(...operations.map(({ returned }) => returned!));
+
+test('the rows get the largest size that needs no scrolling', () => {
+  const operations = requests(1, 30);
+  const rows = rowsOf(operations);
+  const sizeIn = (width: number, height: number) =>
+    largestSize({ width, height }, (size) => heightAt(rows, size));
+
+  expect(sizeIn(WIDTH, 180)).toEqual(LARGE);
+  expect(sizeIn(350, 180)).toEqual({ scale: 1, lines: 2 });
+  expect(sizeIn(WIDTH, 40)).toEqual(SMALLEST);
+
+  for (let height = rows.height; height < 200; height++) {
+    expect(rowsOf(operations, false, sizeIn(WIDTH, height)).height).toBeLessThanOrEqual(height);
+  }
+});
+
+test('at the end of a long history, each request that starts in sight has its whole label', () => {
+  for (let seed = 1; seed <= 100; seed++) {
+    const operations = requests(seed, 90);
+    const history = drawn(operations, seed % 2 === 0 ? LARGE : SMALLEST);
+    const end = endOf(operations);
+
+    // A test may sleep long before it panics.
+    const span = spanAtEnd(history, whole(seed % 3 === 0 ? 10 * end : end), WIDTH)!;
+    expect(span.to, `seed ${seed}`).toBeGreaterThanOrEqual(end);
+
+    const bars = marksIn(history, span, WIDTH).bars.filter(({ x }) => x >= 0);
+    expect(bars.length, `seed ${seed}`).toBeGreaterThan(0);
+    for (const { text, operation } of bars) {
+      expect(text.replace('\n', ' '), `seed ${seed}`).toBe(barTexts(operations[operation]!)[0]);
+    }
+  }
+});
+
+test('a history whose labels all fit is not zoomed', () => {
+  const operations = requests(1, 3);
+  expect(spanAtEnd(drawn(operations, LARGE), whole(endOf(operations)), 5 * WIDTH)).toBeNull();
+});
