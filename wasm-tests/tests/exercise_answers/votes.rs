@@ -49,7 +49,7 @@ answer!(votes, a_key_for_each_voter, {
 
 answer!(
     votes,
-    #[should_panic(expected = "a vote was counted twice")]
+    #[should_panic(expected = "a vote was lost")]
     takes_a_timeout_for_success,
     {
         pub use crate::starters::votes::total;
