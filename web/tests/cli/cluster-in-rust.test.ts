@@ -69,12 +69,25 @@ test.for([
   expect(constant('crate/cluster/src/link.rs', name)).toBe(limit);
 });
 
-test.for(['store.md', 'rust.md'])('each Rust example in %s is one of the store’s tests', (page) => {
-  const folder = 'wasm-tests/tests/store/';
-  const tests = readdirSync(new URL(folder, ROOT)).map((name) => read(folder + name));
+test.for(['store.md', 'rust.md', 'own-program.md'])(
+  'each Rust example in %s is one of the store’s tests',
+  (page) => {
+    const folder = 'wasm-tests/tests/store/';
+    const tests = readdirSync(new URL(folder, ROOT)).map((name) => read(folder + name));
 
-  const examples = read(`web/docs/${page}`).match(/^#\[test\]\n.*?^\}\n/gms)!;
-  expect(examples.filter((example) => !tests.some((file) => file.includes(example)))).toEqual([]);
+    const examples = read(`web/docs/${page}`).match(/^#\[test\]\n.*?^\}\n/gms)!;
+    expect(examples.filter((example) => !tests.some((file) => file.includes(example)))).toEqual([]);
+  },
+);
+
+test('the guide’s broken and repaired counters are the ones that we test', () => {
+  const withoutIndent = (code: string) => code.replaceAll(/^ +/gm, '');
+  const counters = read('web/docs/own-program.md').match(/^async fn increment.*?^\}\n/gms)!;
+
+  expect(counters).toHaveLength(2);
+  for (const counter of counters) {
+    expect(withoutIndent(read('wasm-tests/tests/store/programs.rs'))).toContain(withoutIndent(counter));
+  }
 });
 
 test('the manual’s Figure 8 is the one that we test', () => {
@@ -95,6 +108,47 @@ test('`elect` and `waitFor` fail with the same words as in Rust, and a link quot
   for (const call of [cluster.waitFor('S1.term'), cluster.waitFor('S1.'), cluster.elect('S9')]) {
     await expect(call).rejects.toMatchObject({ name: 'Refused' });
   }
+});
+
+const QUIET = { raft: { election_timeout_ms: [60_000, 90_000], no_op: false } };
+
+test('`waitFor` accepts a condition that has no value yet, and looks at the clock at its deadline', async () => {
+  const cluster = new Cluster();
+  await cluster.waitFor('leader.up');
+  expect(cluster.evaluate('leaders')).toBe('1');
+
+  const quiet = new Cluster(QUIET);
+  await quiet.waitFor('time >= 500');
+  expect(quiet.now).toBe(10_000);
+});
+
+test('a wait that times out shows each replica’s state, but its link only the first line', async () => {
+  const cluster = new Cluster({ ...QUIET, replicas: 3 });
+  await cluster.elect('S1');
+  cluster.crash('S3');
+
+  const text = 'the condition is still false after 10000 ms';
+  await expect(cluster.waitUntil(() => false)).rejects.toThrow(
+    [
+      text,
+      'S1: leader, term 1, lastIndex 0, commitIndex 0',
+      'S2: follower, term 1, lastIndex 0, commitIndex 0',
+      'S3: down, with term 1 and lastIndex 0 on its disk',
+    ].join('\n'),
+  );
+  expect(await failureOfLink(await cluster.link(SITE))).toMatchObject({ call: { text } });
+});
+
+test('`elect` gives a leader that was replaced a new term', async () => {
+  const cluster = new Cluster(QUIET);
+  await cluster.elect('S1');
+  cluster.partition(['S1']);
+  await cluster.elect('S2');
+  cluster.crash('S2');
+  cluster.heal();
+
+  await cluster.elect('S1');
+  expect(cluster.evaluate('S1.term')).toBe('3');
 });
 
 test('the exercises start from the settings and steps that our solutions test', () => {

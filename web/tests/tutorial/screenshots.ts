@@ -2,6 +2,7 @@
 import { test } from '../e2e/browser';
 import { writesTheStraggler } from '../parts/ask';
 import { findsCase, replicaCard } from '../parts/replica';
+import { storedLink } from '../stored-links';
 import { planCluster } from './plan';
 import { save } from './save';
 
@@ -38,4 +39,19 @@ test('a learner is a follower whose log conflicts with an AppendEntries', async 
   const card = replicaCard(she.page);
   await findsCase(card, (_, steps) => steps.some((step) => 'press' in step && step.press.includes('-log')));
   await save(she.page, 'replica', (await card.boundingBox())!);
+});
+
+test('the link of the counter that loses an update', async ({ visit }) => {
+  const screen = { viewport: { width: 1366, height: 768 }, deviceScaleFactor: 1.5 };
+  const she = await visit({
+    ...screen,
+    at: storedLink('lost-update'),
+    panels: '',
+    colorScheme: 'light',
+    painted: true,
+  });
+
+  await she.history.getByText('may be the cause').waitFor();
+  await she.standsStill();
+  await save(she.page, 'race', (await she.history.boundingBox())!);
 });
