@@ -9,7 +9,8 @@ import { useVisibleLine, Words } from '../stage/guide/caption';
 import { CAPTION, isGuiding, line } from '../stage/guide/narration';
 import { embedded } from '../state/browser/storage';
 import { runsSeen, scenarioText } from '../state/run/run';
-import { isBundledText, scenarios } from '../state/run/scenario-list';
+import { isBundledText } from '../state/run/bundled-texts';
+import { scenarios } from '../state/run/scenario-list';
 import { FIRST_SCENARIO } from '../state/run/scenarios';
 import {
   captions,

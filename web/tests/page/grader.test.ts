@@ -224,6 +224,19 @@ test('on a phone the tests are cards', async ({ visit }) => {
   await card.getByText('1200 3000 5000').waitFor();
 });
 
+test('the note about an ignored key shows for a dropped file, but not for a bundled test', async ({
+  visit,
+}) => {
+  const she = await visit({ at: '#scenario.advanced-1' });
+  await she.seesRun('advanced-1');
+  const notices = await she.notices.allInnerTexts();
+  expect(notices).toEqual([]);
+
+  const misplaced = { ...JSON.parse(CRASH_3), maximum_get_generation_fail_fraction: 0.2 } as object;
+  await she.drops('mine.json', JSON.stringify(misplaced));
+  await she.seesNotice(/the grader does not look for this key/);
+});
+
 test('a test file with a key that the grader ignores is marked in the table and on its card', async ({
   visit,
 }) => {

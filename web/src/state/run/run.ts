@@ -3,6 +3,7 @@ import { EngineWorker } from '../../engine/engine-worker';
 import type { Action, BadInput, Frame, Settings, Stamped } from '../../engine/protocol/protocol';
 import type { Reply, Request } from '../../engine/protocol/requests';
 import type { Player } from '../../engine/playback/player';
+import { isBundledText } from './bundled-texts';
 import { guard, secrets } from './limits';
 import { prefersStill } from '../browser/motion';
 import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remedy } from '../browser/notices';
@@ -393,7 +394,9 @@ function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null, 
     frame.value = opened.frame;
   });
   runs();
-  for (const warning of opened.settings.warnings) notifyAboutRun(warning);
+
+  // The warnings are for a file's author, and nobody can change the files that come with the page.
+  if (!isBundledText(text)) for (const warning of opened.settings.warnings) notifyAboutRun(warning);
   void ask({ type: 'watch', watch: watched.value });
   if (prefersStill()) pause();
   else play();

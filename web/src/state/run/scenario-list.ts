@@ -1,4 +1,5 @@
 import index from '../../../../crate/scenarios/index.json';
+import { noteBundledText } from './bundled-texts';
 
 /** The comparison that a scenario opens with. */
 export interface Experiment {
@@ -46,15 +47,10 @@ export function scenario(id: string): Bundled | undefined {
   return scenarios.find((bundled) => bundled.id === id);
 }
 
-const loadedTexts = new Set<string | null>();
-
-/** Whether the page loaded this text as one of its scenarios. A user's file may have the same title. */
-export const isBundledText = (text: string | null): boolean => loadedTexts.has(text);
-
 async function textOf(path: string): Promise<string> {
   const text = await files[path]?.();
   if (text === undefined) throw new Error(`no scenario file at ${path}`);
 
-  loadedTexts.add(text);
+  noteBundledText(text);
   return text;
 }
