@@ -56,10 +56,12 @@ test('Find searches words by default, and predicates are one click away', async 
   await she.standsAt(700, EVENTFUL);
   await she.shows('find');
   await field(she).fill('wins term 1');
+  await expect.poll(() => she.find.getAttribute('data-empty')).toBe('true');
   await field(she).press('Shift+Enter');
   await expect.poll(() => she.clock()).toBe(50);
   await expect.poll(() => matches(she)).toEqual(['50.0 ms S1 wins term 1 with votes from S1, S2, S3']);
   await field(she).fill('not S3.up');
+  await expect.poll(() => she.find.getAttribute('data-empty')).toBe('false');
   await she.find.getByRole('button', { name: 'Treat it as a predicate' }).click();
   await expect.poll(() => she.clock()).toBe(300);
 });

@@ -1,11 +1,12 @@
 /** The Find panel: searches for moments by predicate or by words, and watches expressions. */
 import { useSignal } from '@preact/signals';
-import { useEffect } from 'preact/hooks';
+import { useEffect, useRef } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
 import {
   cancel,
   found,
   goOn,
+  lookedFor,
   looking,
   runUntil,
   typed,
@@ -13,7 +14,7 @@ import {
   wrong,
   inquire,
 } from '../../state/inquiries/find';
-import { syncValues, watchExpression } from '../../state/inquiries/values';
+import { expressions, syncValues, watchExpression } from '../../state/inquiries/values';
 import { adopt } from '../../adopt';
 import { Builder } from '../expression/builder';
 import { closeBottomPanel, areBottomPanelsRestored } from '../view';
@@ -32,12 +33,23 @@ adopt(css);
 /** The result of the last command, if the list does not show it. */
 type Feedback = string | null;
 
+/** Whether the panel has had nothing to list so far. It never shrinks again, or its field would move with each edit. */
+function useIsEmpty(): boolean {
+  const isEmpty = useRef(true);
+
+  // A predicate needs room for its completions.
+  const hasPredicate = way.value === 'predicate' && typed.value !== '';
+  if (hasPredicate || lookedFor.value !== '' || expressions.value.length > 0) isEmpty.current = false;
+  return isEmpty.current;
+}
+
 export function Find() {
+  const isEmpty = useIsEmpty();
   const said = useSignal<Feedback>(null);
   useEffect(() => syncValues(slowFrame), []);
   useEffect(() => cancel, []);
   return (
-    <section class="logs-panel find" aria-label="Find" data-region tabIndex={-1}>
+    <section class="logs-panel find" aria-label="Find" data-empty={isEmpty} data-region tabIndex={-1}>
       <header class="find-head">
         <h2 class="eyebrow">Find</h2>
         <Segments
