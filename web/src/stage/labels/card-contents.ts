@@ -3,8 +3,10 @@
 import type { ClientFacts, Commit, Mechanisms, Tally } from '../../engine/protocol/mechanisms';
 import {
   clientName,
+  durableIndexOf,
   isUp,
   lastIndexOf,
+  leaderRow,
   replicaCount,
   roleOf,
   termOf,
@@ -16,6 +18,7 @@ import { type NoteLook, type StoreLook } from './cards';
 import {
   copies,
   copiesText,
+  entriesText,
   SETS,
   seatsOf,
   factsOf,
@@ -49,10 +52,13 @@ export type CardContent = {
   | { kind: 'store'; look: StoreLook }
   | { kind: 'note'; look: NoteLook }
   | { kind: 'client'; look: BubbleLook }
-  | { kind: 'side'; look: NoteLook; members: number[] }
+  | { kind: 'side'; look: NoteLook; members: number[]; up: number[]; verdictOnly: NoteLook | undefined }
 );
 
 type Facts = Required<Mechanisms>;
+
+/** The label of a larger side counts its replicas. */
+const MAX_NAMED_MEMBERS = 5;
 
 export function cardContents(
   frame: FactFrame,
@@ -83,15 +89,29 @@ export function cardContents(
   // Last, since a side's label has the most places to choose from.
   for (const { members, up, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
-    const look = { lines: room === 'roomy' && source ? [verdict, source] : [verdict], tone };
+    const names = up.map(name).join(', ');
+
+    // The verdict alone would read as the state of the replica beside it.
+    const look = { lines: [`${verdict}: ${up.length > MAX_NAMED_MEMBERS ? share : names}`], tone };
+    if (room === 'roomy' && source) look.lines.push(source);
     // Among regions, and in a table whose sides are mixed, no wall shows who is on a side.
-    if (!hasWalls) look.lines = [verdict, up.map(name).join(', ')];
+    if (!hasWalls) look.lines = [verdict, names];
     const isCutOff = !hasWalls && members.length === 1 && tone === 'bad';
     if (!isCutOff && options.choice?.majorities === false) continue;
 
     if (isCutOff) look.lines = [`${name(members[0]!)} is cut off`];
     const sentence = `The side of ${members.map(name).join(', ')}: ${verdict}; ${count.join(' ')}.`;
-    cards.push({ kind: 'side', owner: members[0]!, members, look, sentence, isWrong: false });
+    const verdictOnly = hasWalls ? { lines: [verdict], tone } : undefined;
+    cards.push({
+      kind: 'side',
+      owner: members[0]!,
+      members,
+      up,
+      look,
+      verdictOnly,
+      sentence,
+      isWrong: false,
+    });
   }
   return cards;
 }
@@ -196,15 +216,30 @@ function commitNote(commit: Commit, frame: FactFrame, room: Room, name: Namer): 
     };
   }
   if (counts.length > 1 || room !== 'roomy') {
-    const lines = counts.map(
-      ({ needs }, nth) => `needs ${counts.length > 1 ? `${needs} ${SETS[nth]}` : copies(needs)}`,
+    const needed = counts.map(({ needs }, nth) =>
+      counts.length > 1 ? `${needs} ${SETS[nth]}` : copies(needs),
     );
-    if (index === lastIndexOf(frame, leader)) return { lines, counts };
+    if (index === lastIndexOf(frame, leader)) return { lines: needed.map((what) => `needs ${what}`), counts };
 
     // Without its index, the count would seem to be about the newest entry.
-    return { lines: lines.map((line) => `entry ${index} ${line}`), counts, entry: index };
+    const last = lastCountedWith(commit, frame);
+    const subject = `${entriesText([index, last])} ${last > index ? 'need' : 'needs'}`;
+    const lines = needed.map((what) => `${subject} ${what}`);
+    return { lines, counts, entry: index, lastEntry: last > index ? last : undefined };
   }
   return { lines: [copiesText(commit, frame), `${name(leader)} ${knownText(commit)}`], entry: index };
+}
+
+/** If the counted entry has scrolled out of view, the note also names the later ones that have the same count. */
+function lastCountedWith({ leader, index, holders }: Commit, frame: FactFrame): number {
+  const firstInView = frame.trays?.first ?? index;
+  if (index >= firstInView || leader !== leaderRow(frame)) return index;
+
+  const confirmed = holders.map((row) =>
+    row === leader ? durableIndexOf(frame, row) : (frame.progress?.[2 * row + 1] ?? index),
+  );
+  const last = Math.min(lastIndexOf(frame, leader), ...confirmed);
+  return last >= firstInView ? last : index;
 }
 
 function leaseText(left: number): string {

@@ -133,6 +133,8 @@ export interface NoteLook {
   counts?: Count[];
   /** The index of the counted entry, if the lines name it. */
   entry?: number;
+  /** The last of several entries that they name. */
+  lastEntry?: number | undefined;
   /** The replicas that have filled the seats. */
   names?: string[];
   /** Longer lines are wrapped. */

@@ -120,10 +120,10 @@ const passesRegion = (path: Lane, layout: Layout): boolean =>
     layout.regions.some((region) => touches(point, region)),
   );
 
-const endsText = ({ ends }: ShownLink): string => ends.map((name) => shortened(name, 10)).join(' – ');
+export const endsText = ({ ends }: ShownLink): string => ends.map((name) => shortened(name, 10)).join(' – ');
 
 /** From wide to narrow. */
-function linkDrawings({ roundTrip, loss, isCut }: ShownLink, heading: string[]): Drawing[] {
+export function linkDrawings({ roundTrip, loss, isCut }: ShownLink, heading: string[]): Drawing[] {
   if (isCut) return [drawNote({ lines: [...heading, 'cut'], tone: 'bad' })];
 
   const times = roundTrip ? [[`${roundTrip} round trip`], [roundTrip, 'round trip']] : [[]];

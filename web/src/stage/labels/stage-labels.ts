@@ -31,7 +31,7 @@ import { LEAST_FONT, smallFont } from '../scene/tile';
 import { crosses } from '../layout/stroke';
 import { drawBubbles, type BubbleLook } from './bubble';
 import { cardContents, type CardContent, type Room } from './card-contents';
-import { drawNote, drawStore, STORE_LETTERS, type StoreLook } from './cards';
+import { drawNote, drawStore, STORE_LETTERS, type NoteLook, type StoreLook } from './cards';
 import type { FactFrame, FactOptions } from './facts';
 import { drawNamedSeats, MAX_NAMED_SEATS } from './full-seats';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
@@ -47,6 +47,7 @@ import {
   ROLE_HEIGHT,
 } from './label-places';
 import { cutLabels, linkLabels, regionLabels } from './network-labels';
+import { regionNotes } from './region-notes';
 import { grouped, grown, type Box, type Drawing, type Placed, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { atTray, belowReplica, noteLines, storeLine } from './tray-labels';
@@ -117,6 +118,7 @@ export function stageLabels(
 
   const roleLabels = replicas.map(({ label }, row) => roleOf(label, row, stage));
   const networkLabels = [...regionLabels(network, layout), ...linkLabels(network, layout)];
+  networkLabels.push(...regionNotes(stage.network, layout));
   const notes = [
     ...seen.filter((card) => !isStoreLine(card)).map((card) => cardLabel(card, stage)),
     ...cutLabels(network, layout, names),
@@ -396,7 +398,9 @@ function storeLabel(card: StoreCard, look: StoreLook, importance: number, stage:
     if (trays && (look.size !== undefined || trays.view === 'table')) return;
 
     const key = ['store', drawing.width, drawing.height, owner].join();
-    const boxes = cachedPlaces(layout, key, () => replicaPlaces(card, drawing, layout));
+    const boxes = cachedPlaces(layout, key, () =>
+      replicaPlaces(card, drawing, layout).filter((box) => isInOwnRegion(box, owner, layout)),
+    );
     for (const box of boxes) if (!isOverLinks(box, layout)) yield placedAt(box, drawing);
     if (look.size !== undefined) return;
 
@@ -404,6 +408,15 @@ function storeLabel(card: StoreCard, look: StoreLook, importance: number, stage:
   }
 
   return { id: idOf(card), importance, owners: [owner], places };
+}
+
+/** Between regions, a store would lie on the links, and could be anyone's. */
+function isInOwnRegion(place: Box, row: number, { regions }: Layout): boolean {
+  const own = regions.find(({ slots }) => slots.includes(row));
+  if (!own) return true;
+
+  const opposite = { x: place.x + place.width, y: place.y + place.height };
+  return [place, opposite].every((corner) => touches(own, pointBox(corner)));
 }
 
 const isOverLinks = (place: Box, layout: Layout): boolean => isInsideRing(pointBox(centerOf(place)), layout);
@@ -417,12 +430,15 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
 
   const owners = card.kind === 'side' ? card.members : [slot];
   const find = (size: Drawing): Box[] => {
-    if (card.kind === 'side') return sidePlaces(card.members, size, layout);
+    // A side's label stands beside a crashed replica only if there is no other room.
+    if (card.kind === 'side')
+      return [card.up, card.members].flatMap((rows) => sidePlaces(rows, size, layout));
     if (card.kind === 'client') return clientPlaces(slot, size, layout);
     return replicaPlaces(card, size, layout);
   };
+  const whose = [card.kind, owners, card.kind === 'side' && card.up].join(';');
   const boxesFor = (size: Drawing): Box[] =>
-    cachedPlaces(layout, [card.kind, size.width, size.height, ...owners].join(), () => find(size));
+    cachedPlaces(layout, [whose, size.width, size.height].join(), () => find(size));
 
   const everywhere =
     card.kind === 'client'
@@ -445,6 +461,9 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
       else yield place;
     }
     yield* inside.sort((a, b) => a.width * a.height - b.width * b.height);
+
+    if (card.kind === 'side' && card.verdictOnly)
+      yield* placesOf(drawingsOf({ ...card, look: card.verdictOnly }, layout), boxesFor)();
   }
 
   return {
@@ -488,7 +507,7 @@ function drawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   }
 
   if (card.kind === 'note' && isCramped(layout) && !card.isWrong && card.look.counts?.length === 1)
-    return [seatsCard(card.look.counts[0]!, card.look.entry)];
+    return [seatsCard(card.look.counts[0]!, card.look)];
 
   const widths = roomOf(layout) === 'roomy' ? [310, 190, 130, 90] : [124, 80, 60];
   const drawings =
@@ -501,10 +520,12 @@ function drawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
 }
 
 /** A count without words. The role beside it says whether these are votes or copies. */
-function seatsCard(count: Seats, entry?: number): Drawing {
+function seatsCard(count: Seats, { entry, lastEntry }: Pick<NoteLook, 'entry' | 'lastEntry'> = {}): Drawing {
   let seats = drawSeatRow(count, count.needs > 5 ? 11 : 14, 2);
-  if (entry !== undefined)
-    seats = inLine([drawWords({ text: `#${entry}` }, { ...COMPACT, font: LEAST_FONT }), seats], 3);
+  if (entry !== undefined) {
+    const text = lastEntry === undefined ? `#${entry}` : `#${entry}–${lastEntry}`;
+    seats = inLine([drawWords({ text }, { ...COMPACT, font: LEAST_FONT }), seats], 3);
+  }
 
   const size = { width: seats.width + 10, height: seats.height + 8 };
   const frame: Shape = {

@@ -179,6 +179,8 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const clear = layout.timerRadius + 7;
   const trays = layout.replicas.flatMap((spot) => (layout.trays ? trayBox(spot, layout.trays, true) : []));
+  // A lone replica's links must pass its log, and could swing into the row of clients.
+  const obstacles = layout.replicas.length === 1 ? layout.clients : layout.replicas;
   let best: Point | undefined;
   let least = Infinity;
   for (let step = 0; step <= 12; step++) {
@@ -198,7 +200,7 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
         if (x > tray.x && x < tray.x + tray.width && y > tray.y - 24 && y < tray.y + tray.height + 12)
           cost += 5;
       }
-      for (const spot of layout.replicas) {
+      for (const spot of obstacles) {
         if (spot === a || spot === b) continue;
         cost += Math.max(0, clear - Math.sqrt((spot.x - x) ** 2 + (spot.y - y) ** 2));
       }

@@ -1,7 +1,7 @@
 /** The layout of a stage without regions. */
 
 import { wantedRadius, type Layout, type StageSize } from './geometry';
-import { layOutScene, type Cast } from './layout';
+import { hasRoomForChips, layOutScene, type Cast } from './layout';
 import type { View } from './trays';
 
 export interface LayoutOptions {
@@ -44,8 +44,8 @@ export function layOutStage(
 }
 
 export function withChips(layout: Layout, { hidesLogs }: LayoutOptions): Layout {
-  // In a tighter ring, a chip would touch the next circle.
-  const hasRoom = layout.timerRadius >= 15 && (layout.replicas.length <= 7 || layout.regions.length > 0);
+  const isLoose = layout.regions.length > 0 || hasRoomForChips(layout, layout.replicas.length);
+  const hasRoom = layout.timerRadius >= 15 && isLoose;
   const hasChips = !layout.trays && !hidesLogs && hasRoom;
   return hasChips ? { ...layout, hasChips } : layout;
 }

@@ -13,6 +13,7 @@ import type { PlacedLabels, ShownStage } from '../labels/stage-labels';
 import type { FactOptions } from '../labels/facts';
 import { sceneOf } from '../replicas/frame-scene';
 import { stageChoice } from '../labels/layers';
+import { boxedRegions } from '../layout/boxed-regions';
 import { zoomOf, type Layout, type StageSize } from '../layout/geometry';
 import type { GestureTargets } from '../input/gestures';
 import { Links } from '../network/links';
@@ -234,7 +235,7 @@ export class StageView {
       layOutStage(this.#size, { replicas: now.cuts.length, clients: now.clients }, options);
     // Regions get more height. The run decides that, and not the layout: a table that fits only with that
     // height has no regions, so the two would take turns forever.
-    this.#root.classList.toggle('has-regions', Boolean(now.layout?.regions.length));
+    this.#root.classList.toggle('has-regions', boxedRegions(now.layout).length > 0);
     const { trays, hasChips } = this.#layout;
     this.#root.dataset['logs'] = trays ? `${trays.view} of ${trays.columns}` : hasChips ? 'chips' : 'none';
     this.#painter.send({ layout: this.#layout, size: { ...this.#size, ratio: this.#ratio } });

@@ -82,8 +82,8 @@ describe('an isolated leader whose successor crashes', () => {
     expect(whoLeads(at(700), replicaName)).toBe('S1 leads term 4.');
   });
 
-  test('a side says only whether it has a majority', () => {
-    expect(sideLines(opened(actions)(240), 'roomy')).toContainEqual(['No majority']);
+  test('a side says whether it has a majority, and names its replicas that are up', () => {
+    expect(sideLines(opened(actions)(240), 'roomy')).toContainEqual(['No majority: S1']);
   });
 
   test('in a single row, a waiting request takes the place of an earlier answer', () => {
