@@ -3,7 +3,7 @@
  * this, so they agree.
  */
 
-import { FLIGHT, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol/protocol';
+import { FLIGHT, isClients, MAX_NAMED, MAX_WHOLE } from '../../engine/protocol/protocol';
 import { grown, type Shape } from '../draw/shapes';
 import { arrivingIn, flightsOf, followedIn, isCrowded, offsetsIn, type FrameFlight } from './frame-flights';
 import type { Box, Layout, Point } from '../layout/geometry';
@@ -13,7 +13,7 @@ import type { Picture, StageMoment, Traffic } from './picture';
 import { discardedBy, replyOf } from './discarded';
 import { pointOf, positionOf, type Position } from './routes';
 import { formsOf, isQuiet, placeDiscarded, restingPose, roomOf } from '../scene/at-rest';
-import { coversOf, overlaps, type Cover } from '../scene/covers';
+import { coversOf, crownsOf, overlaps, type Cover } from '../scene/covers';
 import { briefFlight, NARROW, placeFlight, placeTitles, type ShownFlight } from '../scene/flights';
 import { boxAround, fixedBoxes, isFree, stepToFree } from '../scene/free-places';
 import { pathThroughSlots } from '../scene/path';
@@ -63,14 +63,17 @@ export function arrange(
   const covers = coversOf(scene, layout, [...labels.inFront, ...bubbles, ...discarded.boxes]);
   const arrangement = { messages, discarded: discarded.shapes, covers };
 
-  const flights = flightsOf(picture, [], wholeIn(picture, isCrowd)).filter((flight) => !isQuiet(flight));
+  const copies = surplusCopies(picture);
+  const wanted = wholeIn(picture, isCrowd).filter((id) => !copies.has(id));
+  const flights = flightsOf(picture, [], wanted).filter((flight) => !isQuiet(flight));
   if (picture.pose === 'resting') rest(flights, arrangement, moment, discarded.boxes);
   else enlarge(flights, arrangement, moment);
 
-  if (picture.pose !== 'moving' && messages.length <= MAX_STEPPING_OUT) stepOut(arrangement, moment);
+  const drawn = (): StagedMessage[] => messages.filter(({ id, isMarked }) => isMarked || !copies.has(id));
+  if (picture.pose !== 'moving' && messages.length <= MAX_STEPPING_OUT) stepOut(drawn(), covers, moment);
   // Last, so that pointing at a message moves none.
   if (picture.marked.length > 0) raiseMarked(arrangement, moment);
-  return arrangement;
+  return copies.size > 0 ? { ...arrangement, messages: drawn() } : arrangement;
 }
 
 export const boxOfMessage = ({ whole, point }: StagedMessage): Box =>
@@ -141,30 +144,64 @@ function show(
   return { flight: onPath, placed, opacity: 1 };
 }
 
-/** Gives each message the largest form that touches no other whole one. Without such a form, it stays a sign. */
+/** Gives each message the largest form that can be read and touches no other whole one. Without one, it stays a sign. */
 function enlarge(flights: FrameFlight[], { messages, covers }: Arrangement, moment: StageMoment): void {
-  const { layout, labels, picture } = moment;
+  const { scene, layout, labels, picture } = moment;
   const shown: ShownFlight[] = [];
   const taken: Box[] = [];
-  const isCovered = (box: Box) => covers.some((cover) => overlaps(cover, box));
+  const hiding = [...covers, ...crownsOf(scene, layout)];
+  const bubbles = (labels.ofClients ?? []).map((box) => grown(box, -GRAZE));
 
-  // On a narrow stage, a whole message would hide most of a client's bubble as it passes.
-  if (layout.width < NARROW) taken.push(...(labels.ofClients ?? []).map((box) => grown(box, -GRAZE)));
+  function isApart(whole: ShownFlight): boolean {
+    const room = liftedRoomOf(whole);
+    if (taken.some((other) => touches(room, other))) return false;
+
+    // A request sets out over its client's bubble, which says the same. On a narrow stage, it would hide too much.
+    const isRequest = whole.flight.from >= layout.replicas.length;
+    return (isRequest && layout.width >= NARROW) || !bubbles.some((box) => touches(room, box));
+  }
+
+  function isReadable(whole: ShownFlight): boolean {
+    // Moving entries have to pass behind logs, to reach their slots.
+    const hasSlots = layout.trays !== undefined && !layout.trays.hasStubs;
+    if (whole.flight.cargo.kind === 'entries' && picture.pose === 'moving' && hasSlots) return true;
+    return !hiding.some((cover) => overlaps(cover, grown(liftedRoomOf(whole), -GRAZE)));
+  }
+
+  /** A paused message that is hidden moves to the nearest free place of its link. */
+  function stepOutWhole(form: Flight, message: StagedMessage): ShownFlight | undefined {
+    const fixed = fixedBoxes(scene, layout);
+
+    for (const share of sharesAround(message.share)) {
+      const whole = show(form, { path: message.path, share }, moment);
+      if (!isApart(whole) || !isReadable(whole) || !isFree(liftedRoomOf(whole), fixed, layout)) continue;
+
+      message.point = message.path.placeAt(share);
+      return whole;
+    }
+    return undefined;
+  }
 
   for (const flight of flights) {
     const message = messages[flight.at / FLIGHT.STRIDE]!;
-    if (picture.pose === 'paused' && isCovered(pointBox(message.point))) continue;
 
     // On a narrow stage, one of several equal replies says the word for all.
     const largest = flight.isBrief && layout.width < NARROW ? briefFlight(flight) : flight;
     for (const form of formsOf(largest)) {
       const whole = show(form, message, moment);
-      const room = liftedRoomOf(whole);
-      if (taken.some((other) => touches(room, other))) continue;
+      const hasRoom = isApart(whole);
+      if (hasRoom && isReadable(whole)) {
+        message.whole = whole;
+        break;
+      }
 
-      message.whole = whole;
-      // Entries have to pass behind logs. Any other message tries a shorter form first.
-      if (form.cargo.kind === 'entries' || !isCovered(grown(room, -GRAZE))) break;
+      if (picture.pose === 'paused') {
+        message.whole = stepOutWhole(form, message);
+        if (message.whole) break;
+      } else if (hasRoom && !isTight(layout)) {
+        // It is hidden only for a moment, and would flicker if it became a sign for that.
+        message.whole = whole;
+      }
     }
     if (!message.whole) continue;
 
@@ -178,8 +215,35 @@ function enlarge(flights: FrameFlight[], { messages, covers }: Arrangement, mome
   placeTitles(shown, layout, [...obstacles, ...labels.taken]);
 }
 
+/** Whether the circles stand so close that a wide message would lie behind them for much of its way. */
+const isTight = ({ trays, regions }: Layout): boolean =>
+  !trays || trays.hasStubs === true || regions.length > 0;
+
 /** A message stays readable if this many pixels of its edge are covered. */
 const GRAZE = 5;
+
+/** With more copies than this, the messages no longer fit on their links, and nobody can tell their senders. */
+const MAX_COPIES = 3;
+
+/** The parts of a record that a message shares with its copies. */
+const CONTENT = [FLIGHT.FROM, FLIGHT.TO, FLIGHT.KIND, FLIGHT.NOTE, FLIGHT.TERM, FLIGHT.INDEX, FLIGHT.SENT];
+
+/** The IDs of the duplicates that a resting picture leaves out, because they would make a heap. */
+function surplusCopies({ flights, pose }: Picture): Set<number> {
+  const copies = new Set<number>();
+  if (pose !== 'resting') return copies;
+
+  const seen = new Set<string>();
+  for (const at of offsetsIn(flights)) {
+    // A client's requests differ in their operations, which the records lack.
+    if (isClients(flights[at + FLIGHT.KIND]!)) continue;
+
+    const content = CONTENT.map((field) => flights[at + field]).join();
+    if (seen.has(content)) copies.add(flights[at + FLIGHT.ID]!);
+    seen.add(content);
+  }
+  return copies.size > MAX_COPIES ? copies : new Set();
+}
 
 function rest(
   flights: FrameFlight[],
@@ -200,7 +264,7 @@ function rest(
 }
 
 /** Moves each hidden sign to the nearest free place, so that every message can be selected. */
-function stepOut({ messages, covers }: Arrangement, { scene, layout }: StageMoment): void {
+function stepOut(messages: StagedMessage[], covers: Cover[], { scene, layout }: StageMoment): void {
   const wholes = messages.flatMap(({ whole }) => (whole ? liftedRoomOf(whole) : []));
   const taken = [...fixedBoxes(scene, layout), ...covers, ...wholes];
   const hasRoom = (point: Point) => isFree(boxAround(point, SIGN_SIZE), taken, layout);

@@ -1,6 +1,6 @@
 /** Draws the messages on the stage's canvas, as `arrangement.ts` places them. */
 
-import { MAX_WHOLE } from '../../engine/protocol/protocol';
+import { FLIGHT, MAX_WHOLE } from '../../engine/protocol/protocol';
 import {
   arrange,
   boxOfMessage,
@@ -14,6 +14,7 @@ import { grown, type Box, type Shape } from '../draw/shapes';
 import type { Theme } from '../draw/theme';
 import { crossShapes, DropMarks, type Context } from './drop-marks';
 import { isCrowded } from '../messages/frame-flights';
+import { slotOf } from '../layout/lane-position';
 import type { PainterState, Picture } from '../messages/picture';
 import { overlaps, type Cover } from '../scene/covers';
 import { messageShapes, slotShapes, titleShapes, trailShapes } from '../scene/flights';
@@ -61,8 +62,15 @@ export class MessageLayer {
     if (isFlood || trails.length > 0) this.#uncover(covers, state.labels.ofClients);
 
     drawReplicas();
-    for (const sign of isFlood ? [] : signs)
-      this.#behind(covers, grown(boxOfMessage(sign), OVERHANG.sign), () => this.#crowd.draw(state, [sign]));
+
+    // An answer ends behind its client's bubble, so that the request stays readable.
+    const withBubbles = [...covers, ...(state.labels.ofClients ?? []).map((box) => ({ ...box, radius: 0 }))];
+    for (const sign of isFlood ? [] : signs) {
+      const room = grown(boxOfMessage(sign), OVERHANG.sign);
+      this.#behind(isToClient(sign, state) ? withBubbles : covers, room, () =>
+        this.#crowd.draw(state, [sign]),
+      );
+    }
     for (const cross of crosses) {
       const room = grown(boxAround(cross, SIGN_SIZE), OVERHANG.sign);
       this.#behind(covers, room, () => paint(this.#context, crossShapes(cross), theme));
@@ -126,6 +134,11 @@ export class MessageLayer {
     draw();
     context.restore();
   }
+}
+
+function isToClient({ at }: StagedMessage, { picture, layout }: PainterState): boolean {
+  const count = layout.replicas.length;
+  return slotOf(picture.flights[at + FLIGHT.TO]!, count) >= count;
 }
 
 function ringAround(message: StagedMessage): Shape {

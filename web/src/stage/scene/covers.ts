@@ -5,7 +5,7 @@ import type { Box, Layout } from '../layout/geometry';
 import { pointBox } from '../layout/label-layout';
 import type { Scene } from './scene';
 import { cornerOf } from './tile';
-import { chipBox, sizesOf, tileBox } from '../layout/trays';
+import { chipBox, crownBox, sizesOf, tileBox } from '../layout/trays';
 
 /** A box with round corners. */
 export interface Cover extends Box {
@@ -36,6 +36,17 @@ export function coversOf(scene: Scene, layout: Layout, labels: readonly Box[]): 
     covers.push(rounded({ ...first, width }, cornerOf(first)));
   }
   return covers;
+}
+
+/** Messages pass over a crown, but a word must not lie on it. */
+export function crownsOf(scene: Scene, layout: Layout): Cover[] {
+  const sizes = sizesOf(layout);
+
+  return scene.replicas.flatMap(({ role }, row) => {
+    if (role !== 'leader') return [];
+    const box = crownBox(layout.replicas[row]!, sizes, sizes.leaderRadius);
+    return rounded(box, box.width / 2);
+  });
 }
 
 export function overlaps({ x, y, width, height, radius }: Cover, box: Box): boolean {

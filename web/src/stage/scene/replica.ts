@@ -273,19 +273,44 @@ function footShapes(
   const runs = [...new Set(said)].filter(Boolean);
   const [start, end] = [boxAt(0).x, boxAt(trays.columns).x - trays.gap];
 
-  return runs.flatMap((short) => {
+  const labels = runs.map((short) => {
     // "not yet" and "not known" make sense only beside "committed".
     const long = { [words.notYet]: words.notCommitted, [words.notKnown]: words.notKnownCommitted }[short];
     const text = long && runs.length === 1 && textWidth(long, { size }) <= end - start ? long : short;
 
     const left = boxAt(said.indexOf(short)).x + 2;
     const right = boxAt(said.lastIndexOf(short)).x + trays.tile.width - 2;
-    const half = textWidth(text, { size }) / 2 + 6;
-    const middle = text === short ? (left + right) / 2 : Math.max((left + right) / 2, start + half - 6);
+    const half = textWidth(text, { size }) / 2 + WORD_MARGIN;
+    const center = (left + right) / 2;
+    const middle = text === short ? center : Math.max(center, start + half - WORD_MARGIN);
+    return { text, left, right, half, middle };
+  });
+  moveApart(labels, end + WORD_MARGIN + trays.padding / 2);
 
+  return labels.flatMap(({ text, left, right, half, middle }) => {
     const shapes = [centered(text, middle, y - 0.5, size, 'line')];
     const d = `M${left} ${y - 5}v5H${middle - half}M${middle + half} ${y}H${right}v-5`;
     if (right - left > 2 * half + 10) shapes.push({ kind: 'path', d, stroke: 'line-field', line: 1.4 });
     return shapes;
   });
+}
+
+/** The free room at each end of a word below the tiles. */
+const WORD_MARGIN = 6;
+
+/** A word may be wider than its one tile. It pushes its neighbors to the right, and from `end` back to the left. */
+function moveApart(labels: { middle: number; half: number }[], end: number): void {
+  if (labels.length < 2) return;
+
+  let edge = -Infinity;
+  for (const label of labels) {
+    label.middle = Math.max(label.middle, edge + label.half);
+    edge = label.middle + label.half;
+  }
+
+  edge = end;
+  for (const label of labels.toReversed()) {
+    label.middle = Math.min(label.middle, edge - label.half);
+    edge = label.middle - label.half;
+  }
 }
