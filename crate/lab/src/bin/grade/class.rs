@@ -188,6 +188,27 @@ mod tests {
     }
 
     #[test]
+    fn a_second_version_under_another_name_is_not_passed_over() {
+        let files = [
+            "ann/lib.rs=impl Replica for First",
+            "ann/lib (1).rs=impl Replica for Second",
+            "bo/lib.rs=impl Replica for Same",
+            "bo/copy.rs=impl Replica for Same",
+            "cy/lib.rs=mod raft;",
+            "cy/raft.rs=impl Replica for Raft",
+            "di/src/lib.rs=impl Replica for Raft",
+            "di/src/old.rs=impl Replica for Old",
+        ];
+        let expected = [
+            "ann [] Several files could be the solution, so keep only one: ann/lib.rs, ann/lib (1).rs.",
+            "bo [] bo/lib.rs as copy.rs lib.rs",
+            "cy [] cy/lib.rs as lib.rs raft.rs",
+            "di [] di/src/lib.rs as lib.rs old.rs",
+        ];
+        assert_eq!(students_of("versions", &files), expected);
+    }
+
+    #[test]
     fn moodle_gives_one_row_for_each_participant() {
         let files = [
             "lab/Ann Lee_1_assignsubmission_file/raft.zip",

@@ -90,17 +90,25 @@ fn own_rust_files(files: &[File]) -> io::Result<Vec<RustFile<'_>>> {
     own.map(|file| Ok(RustFile { file, code: fs::read(&file.path)? })).collect()
 }
 
-/// Each `lib.rs` that the student has changed. Without one, the files that are neither tests nor modules.
+/// Each `lib.rs` that the student has changed, and its other versions. Without one, the files that are neither tests
+/// nor modules.
 fn roots_among<'a>(all: &'a [RustFile<'a>]) -> Vec<&'a RustFile<'a>> {
     let changed = all.iter().filter(|rust| !rust.is_starter());
-    let (libs, mut others): (Vec<_>, Vec<_>) =
+    let (mut libs, mut others): (Vec<_>, Vec<_>) =
         changed.partition(|rust| rust.file.own_path.ends_with("lib.rs"));
-    if !libs.is_empty() {
+    if libs.iter().any(|rust| rust.file.own_path.ends_with("src/lib.rs")) {
         return libs;
     }
 
     others.retain(|rust| !rust.is_test() && !all.iter().any(|other| other.declares(rust)));
-    others
+    if libs.is_empty() {
+        return others;
+    }
+
+    // Outside a Cargo project, a second upload such as `lib (1).rs` may be the one that the student means.
+    others.retain(|rust| rust.has_replica() && libs.iter().all(|lib| lib.code != rust.code));
+    libs.extend(others);
+    libs
 }
 
 impl RustFile<'_> {
@@ -108,6 +116,10 @@ impl RustFile<'_> {
     fn is_starter(&self) -> bool {
         let code = String::from_utf8_lossy(&self.code);
         code.trim_start_matches('\u{feff}').split_whitespace().eq(STARTER.split_whitespace())
+    }
+
+    fn has_replica(&self) -> bool {
+        String::from_utf8_lossy(&self.code).contains("Replica for ")
     }
 
     fn is_test(&self) -> bool {
