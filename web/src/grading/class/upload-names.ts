@@ -42,6 +42,10 @@ function moodleFeedbackPath(file: string): string {
   return isFolder ? `${prefix}/feedback.html` : `${prefix}feedback.html`;
 }
 
+/** The importer ignores the name before the number. */
+export const moodlePathOfParticipant = (number: string): string =>
+  moodleFeedbackPath(`Participant_${number}_assignsubmission_file_`);
+
 export function moodleUpload(file: string): Upload | null {
   const [, prefix, number] = MOODLE.exec(file) ?? [];
   if (prefix === undefined) return null;
@@ -61,6 +65,8 @@ export function moodleUpload(file: string): Upload | null {
 
 /** `leeann_LATE_101_9001_week-5.zip`: name, user, attachment (Canvas's lib/content_zipper.rb). */
 const CANVAS = /^([\p{L}\p{M}\p{N}_-]*?)_(late_)?(\d+)_(\d+)_/iu;
+/** A text or a link that the student typed has no attachment, so Canvas imports no feedback for it. */
+const CANVAS_TYPED = /^([\p{L}\p{M}\p{N}_-]*?)_(late_)?(\d+)_(?:text|link)\.html$/iu;
 const CANVAS_ANONYMOUS = /^(?:LATE_)?(anon_[A-Za-z\d]{5})_(\d+)_/;
 const DATED = /^\D*_(20\d\d_[01]?\d_[0-3]?\d|[0-3]?\d_[0-3]?\d_20\d\d)(?!\d)/;
 /** `hw_5_1_ann.zip` fits Canvas's pattern, but nobody is called "hw". */
@@ -84,6 +90,9 @@ export function canvasUploads(files: readonly string[]): (Upload | null)[] {
   );
 
   return uploads.map((upload, nth) => {
+    // By itself, a name such as `chapter_1_text.html` is no sign of Canvas.
+    if (upload?.order === undefined && numbered.length === 0) return null;
+
     if (upload === null || !COURSEWORK.test(files[nth]!)) return upload;
     const isOfTeam = isExport || upload.isLate === true || TEAM.test(upload.name);
     return isOfTeam && upload.order! >= MIN_ATTACHMENT ? upload : null;
@@ -109,7 +118,7 @@ function canvasUpload(file: string): Upload | null {
       ...(file.startsWith('LATE_') && { isLate: true }),
     };
 
-  const match = CANVAS.exec(file);
+  const match = CANVAS.exec(file) ?? CANVAS_TYPED.exec(file);
   if (!match || DATED.test(file)) return null;
   const [prefix, name = '', late, id = '', attachment] = match;
 
@@ -122,8 +131,7 @@ function canvasUpload(file: string): Upload | null {
   return {
     ...uploadBy(id, name),
     key,
-    order: Number(attachment),
-    feedbackPath: canvasFeedbackPath(prefix, file),
+    ...(attachment && { order: Number(attachment), feedbackPath: canvasFeedbackPath(prefix, file) }),
     isCertain: false,
     ...(late && { isLate: true }),
   };

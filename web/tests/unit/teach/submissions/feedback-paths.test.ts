@@ -1,18 +1,22 @@
 /** Feedback gets the names that Moodle and Canvas import. */
 import { expect, test } from 'vitest';
 import { readRoster, type Roster } from '../../../../src/grading/class/roster';
-import { rowsOf, sheetOf } from '../../../../src/grading/class/sheet';
+import { rowsOf, sheetOf, skippedFile } from '../../../../src/grading/class/sheet';
+import { canvasUploads } from '../../../../src/grading/class/upload-names';
 import { unjudged, type Result } from '../../../../src/grading/results';
 import { feedbackPaths } from '../../../../src/teach/feedback/paths';
 
-function pathsFor(uploads: string[], roster?: Roster): string[] {
-  const results = uploads.map((upload): Result => ({
-    ...unjudged(`download.zip/${upload}`, ''),
-    tag: 'Ann Lee',
-    exercise: 'task',
-    verdict: 'solved',
-  }));
-  return feedbackPaths(sheetOf(rowsOf(results), { set: ['task'], titles: new Map(), roster }).students);
+const resultOf = (upload: string): Result => ({
+  ...unjudged(`download.zip/${upload}`, ''),
+  tag: 'Ann Lee',
+  exercise: 'task',
+  verdict: 'solved',
+});
+
+function pathsFor(uploads: string[], roster: Roster | null = null): string[] {
+  const { students } = sheetOf(rowsOf(uploads.map(resultOf)), { set: ['task'], titles: new Map(), roster });
+  const withFiles = students.filter(({ files }) => files.length > 0);
+  return feedbackPaths(withFiles, roster);
 }
 
 test.each([
@@ -37,10 +41,51 @@ test('on Canvas, the feedback belongs to the latest upload', () => {
   expect(pathsFor(uploads)).toEqual(['leeann_LATE_77_10001_feedback.zip']);
 });
 
-test('a team gets a page for each member', () => {
-  const roster = readRoster('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as Roster;
-  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], roster)).toEqual([
-    'Red_5_assignsubmission_file/feedback.html',
-    'Red_5_assignsubmission_file/feedback-2.html',
+const WORKSHEET = readRoster(`Identifier,Full name,Status,Group,Grade,Maximum Grade
+Participant 3,Ann Lee,Submitted for grading,Red,,100.00
+Participant 4,Bo Ng,Submitted for grading,Red,,100.00
+Participant 5,Cy Wu,No submission,Blue,,100.00
+`) as Roster;
+const TEAMS = readRoster('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as Roster;
+
+test('on Moodle, a team’s feedback goes to its members, and not to the participant with the team’s number', () => {
+  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], WORKSHEET)).toEqual([
+    'Participant_3_assignsubmission_file_/feedback.html',
+    'Participant_4_assignsubmission_file_/feedback.html',
   ]);
+});
+
+test('Moodle gets no number that may be a team’s', () => {
+  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], TEAMS)).toEqual(['ann-lee.html', 'bo-ng.html']);
+  expect(pathsFor(['Green_5_assignsubmission_file/a.json'], WORKSHEET)).toEqual(['green-5.html']);
+});
+
+test.each([WORKSHEET, TEAMS])('a student’s own upload keeps its prefix with a roster', (roster) => {
+  expect(pathsFor(['Ann Lee_3_assignsubmission_file/a.json'], roster)).toEqual([
+    'Ann Lee_3_assignsubmission_file/feedback.html',
+  ]);
+});
+
+test('on Canvas, a team gets a page for each member', () => {
+  expect(pathsFor(['red_77_9044_a.json'], TEAMS)).toEqual([
+    'red_77_9044_feedback.html',
+    'red_77_9044_feedback-2.html',
+  ]);
+});
+
+test('on Canvas, a typed text is an upload that cannot be graded, and takes no feedback', () => {
+  const rows = rowsOf([resultOf('leeann_77_9044_a.json')]);
+  const skipped = [skippedFile('download.zip/ngbo_LATE_78_text.html', new Map())];
+  const { students } = sheetOf(rows, { set: ['task'], titles: new Map(), skipped });
+
+  expect(students[1]).toMatchObject({
+    id: '78',
+    total: null,
+    remarks: [{ kind: 'late' }, { kind: 'not graded' }],
+  });
+  expect(feedbackPaths(students, null)).toEqual(['leeann_77_9044_feedback.html', 'ngbo-78.html']);
+});
+
+test('a name like that of a typed text is no upload without others from Canvas', () => {
+  expect(canvasUploads(['chapter_1_text.html', 'raft.py'])).toEqual([null, null]);
 });
