@@ -156,9 +156,9 @@ function enlarge(flights: FrameFlight[], { messages, covers }: Arrangement, mome
     const room = liftedRoomOf(whole);
     if (taken.some((other) => touches(room, other))) return false;
 
-    // A request sets out over its client's bubble, which says the same. On a narrow stage, it would hide too much.
+    // A request sets out over its client's bubble, which says the same. On a smaller stage, it would hide too much.
     const isRequest = whole.flight.from >= layout.replicas.length;
-    return (isRequest && layout.width >= NARROW) || !bubbles.some((box) => touches(room, box));
+    return (isRequest && layout.width >= WIDE) || !bubbles.some((box) => touches(room, box));
   }
 
   function isReadable(whole: ShownFlight): boolean {
@@ -218,6 +218,9 @@ function enlarge(flights: FrameFlight[], { messages, covers }: Arrangement, mome
 /** Whether the circles stand so close that a wide message would lie behind them for much of its way. */
 const isTight = ({ trays, regions }: Layout): boolean =>
   !trays || trays.hasStubs === true || regions.length > 0;
+
+/** On a stage of this width, a request soon gets clear of its bubble. */
+const WIDE = 760;
 
 /** A message stays readable if this many pixels of its edge are covered. */
 const GRAZE = 5;
