@@ -16,6 +16,16 @@ const CHOICES = [
 const EXAMPLES = [
   DESTINATIONS.write,
   {
+    title: 'Test a cluster in Rust',
+    summary: 'Script faults and requests, and run them with cargo test or wasm-pack test.',
+    address: manualAddress('rust'),
+  },
+  {
+    title: 'Test your own program',
+    summary: 'Build a lock or a counter on the store in Rust, and see its race on this page.',
+    address: manualAddress('ownProgram'),
+  },
+  {
     title: 'Debug a sample program',
     summary: 'A tutorial that goes from a failing test to the line that causes it.',
     address: manualAddress('debug'),

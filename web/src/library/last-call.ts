@@ -1,6 +1,6 @@
 import { MAX_EARLIER, type EarlierCall, type FailedCall, type Failure } from '../share/failure';
 
-/** The calls that have failed. A link carries them. `last_call.rs` in `crate/cluster` has the same rules. */
+/** The calls that have failed. A link carries them. `failed_calls.rs` in `crate/cluster` has the same rules. */
 export class LastCall {
   /** The last call that ended, if it failed. */
   #call: FailedCall | undefined;

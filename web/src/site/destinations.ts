@@ -113,7 +113,7 @@ export const DESTINATIONS = {
   },
   write: {
     title: 'Write Raft',
-    summary: 'Build a working replica step by step, in Python or JavaScript.',
+    summary: 'Build a working replica step by step, in Python, JavaScript or Rust.',
     address: '#write',
     keywords: 'implement Raft, code editor, starter',
   },

@@ -5,7 +5,14 @@ import { CORE, practiceOf, shortestFirst } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
 import { chapterNumber } from '../../state/learner/essay';
 import { practiceFilter, type PracticeFilter } from '../../state/places/practice-filter';
+import { manualAddress } from '../../ui/manual-topics';
 import { ActivityCards, PracticeList } from './practice-list';
+
+const RUST_EXERCISES = {
+  title: 'Test a cluster in Rust',
+  summary: 'Six exercises, with cargo test or wasm-pack test.',
+  address: manualAddress('rustExercises'),
+};
 
 function matching(chapter: Activity, { verb, kindName }: PracticeFilter): Activity[] {
   return practiceOf(chapter.id)
@@ -31,6 +38,7 @@ export function AllPractice() {
         <Card to={DESTINATIONS.changeRule} />
         <Card to={DESTINATIONS.drawLogs} />
         <Card to={DESTINATIONS.write} />
+        <Card to={RUST_EXERCISES} />
       </CardGroup>
     </>
   );

@@ -10,6 +10,7 @@ import { PARTS } from '../../site/catalog';
 import { chapterNumber, LECTURE_LINK, LECTURE_NOTES_LINK } from '../../state/learner/essay';
 import { teachPart } from '../../state/places/teach-part';
 import { DropHere } from '../../ui/drop-here';
+import { manualAddress } from '../../ui/manual-topics';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { take } from '../submissions/hand-ins';
@@ -53,6 +54,12 @@ export function Ready() {
         <p class="ready-caveat">
           Anyone can grade these homeworks, so students can look up the answers. For work that counts, make a
           private copy.
+        </p>
+        <p class="ready-caveat">
+          For students who program, there are{' '}
+          <a href={manualAddress('rustExercises')}>six exercises in Rust</a>, and{' '}
+          <a href={manualAddress('rustLab')}>a lab</a> in which they write their own Raft. Both run with cargo
+          test or wasm-pack test.
         </p>
         <div class="ready-drop">
           <p>
