@@ -17,7 +17,7 @@ const LEFT_OUT: &[LeftOut] = &[
     // Further browsers, versions and ways to install.
     Suite("browsers"),
     Suite("oldest-go"),
-    Files("tests/install", "browser npx rust-exercises"),
+    Files("tests/install", "browser crates npx rust-exercises"),
     Files("debugger/tests/install", "rust-lab"),
     Tests("tests/install/install", "from a git URL"),
     Tests("tests/install/install", "runs with the one line that the page shows"),

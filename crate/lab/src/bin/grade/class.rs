@@ -102,7 +102,7 @@ fn entries_of(folder: &Path) -> io::Result<Vec<PathBuf>> {
 mod tests {
     use std::{env, fs, process};
 
-    use crate::source::STARTER;
+    use crate::starter;
 
     /// A line for each student of a class with these files. A file's text is its path, unless `=` and a text follow.
     fn students_of(label: &str, files: &[&str]) -> Vec<String> {
@@ -110,7 +110,8 @@ mod tests {
         for file in files {
             let (path, text) = file.split_once('=').unwrap_or((file, file));
             fs::create_dir_all(class.join(path).parent().unwrap()).unwrap();
-            fs::write(class.join(path), text.replace("STARTER", &STARTER.replace('\n', "\r\n"))).unwrap();
+            fs::write(class.join(path), text.replace("STARTER", &starter::SOURCE.replace('\n', "\r\n")))
+                .unwrap();
         }
 
         let students = super::read(&class).unwrap();

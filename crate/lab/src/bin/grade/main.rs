@@ -3,6 +3,7 @@
 mod class;
 mod project;
 mod source;
+mod starter;
 mod table;
 mod uploads;
 

@@ -10,11 +10,10 @@ use std::{env, fs, thread};
 use serde_json::Value;
 
 use crate::class::Student;
+use crate::starter;
 use crate::table::{Problem, Row, STEPS, StepResult};
 
 const LAB: &str = env!("CARGO_MANIFEST_DIR");
-const TESTS: &str = include_str!("../../../starter/tests/steps.rs");
-const STARTER_MANIFEST: &str = include_str!("../../../starter/Cargo.toml");
 
 /// Follows our tests, which then call `watched_check`. The grader holds the other end of standard input, so the tests
 /// end even if somebody kills only the grader.
@@ -150,9 +149,14 @@ impl<'a> Project<'a> {
         fs::write(folder.join("Cargo.toml"), manifest(&name))?;
         fs::write(
             folder.join("tests/steps.rs"),
-            TESTS.replace("check::<", "watched_check::<") + WATCHED_CHECK,
+            starter::TESTS.replace("check::<", "watched_check::<") + WATCHED_CHECK,
         )?;
-        fs::copy(Path::new(LAB).join("../../Cargo.lock"), folder.join("Cargo.lock"))?;
+
+        // A package has its own lock file, and a checkout has the workspace's.
+        let mut lock_files = Path::new(LAB).ancestors().map(|above| above.join("Cargo.lock"));
+        if let Some(lock_file) = lock_files.find(|file| file.exists()) {
+            fs::copy(lock_file, folder.join("Cargo.lock"))?;
+        }
         Ok(Self { grader, name, folder })
     }
 
@@ -229,7 +233,7 @@ impl Drop for Project<'_> {
 /// The profiles are the starter's, so that an overflow panics here as it does for the student.
 /// The tests have the package's name, because `cargo clean` removes every program of the same name.
 fn manifest(name: &str) -> String {
-    let profiles = STARTER_MANIFEST.find("[profile.dev]").expect("the starter has a profile");
+    let profiles = starter::MANIFEST.find("[profile.dev]").expect("the starter has a profile");
     let lab = Value::from(LAB);
 
     format!(
@@ -237,7 +241,7 @@ fn manifest(name: &str) -> String {
          [lib]\nname = \"my_raft\"\n\n\
          [[test]]\nname = \"{name}\"\npath = \"tests/steps.rs\"\n\n\
          [dependencies]\nplayground-lab.path = {lab}\n\n{}",
-        &STARTER_MANIFEST[profiles..]
+        &starter::MANIFEST[profiles..]
     )
 }
 

@@ -4,10 +4,9 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::{fs, io};
 
+use crate::starter;
 use crate::table::Problem;
 use crate::uploads::{has_extension, is_archive, without_extension};
-
-pub const STARTER: &str = include_str!("../../../starter/src/lib.rs");
 
 /// Where a student works who hands in a whole clone of the playground.
 const STARTER_IN_CLONE: &str = "crate/lab/starter";
@@ -115,7 +114,7 @@ impl RustFile<'_> {
     /// An editor or Git may have changed the line ends, or added a byte order mark.
     fn is_starter(&self) -> bool {
         let code = String::from_utf8_lossy(&self.code);
-        code.trim_start_matches('\u{feff}').split_whitespace().eq(STARTER.split_whitespace())
+        code.trim_start_matches('\u{feff}').split_whitespace().eq(starter::SOURCE.split_whitespace())
     }
 
     fn has_replica(&self) -> bool {
