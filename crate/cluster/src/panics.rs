@@ -70,6 +70,11 @@ impl Panic {
         is_printed(Unavailable::Unknown) || is_printed(Unavailable::Fail)
     }
 
+    /// The line, unless it is in the standard library. That is where `tasks.map(Task::wait)` panics.
+    pub(crate) fn own_place(&self) -> Option<&str> {
+        self.place.as_deref().filter(|place| !place.replace('\\', "/").contains("/library/core/src/"))
+    }
+
     /// Whether this crate has failed the test, for example for an invalid argument.
     pub(crate) fn is_of_crate(&self) -> bool {
         LAST_OF_CRATE.with_borrow(|message| message.as_ref() == Some(&self.message))

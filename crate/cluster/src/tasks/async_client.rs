@@ -63,6 +63,7 @@ impl<'a> AsyncClient<'a> {
     }
 
     /// Waits in virtual time, which counts from this call.
+    #[track_caller]
     pub fn sleep_ms(self, ms: u64) -> impl Future<Output = ()> + Unpin + use<'a> {
         Sleep(Wait::new(self.client.driver, ms, WaitKind::Sleep))
     }
@@ -126,7 +127,9 @@ struct Wait<'a> {
 }
 
 impl<'a> Wait<'a> {
+    #[track_caller]
     fn new(driver: &'a Driver, ms: u64, kind: WaitKind) -> Self {
+        driver.executor.count_unawaited();
         Self { driver, key: driver.waits.start(driver.after(ms), kind, driver.executor.current()) }
     }
 

@@ -9,7 +9,10 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Wake, Waker};
 use std::thread::{self, ThreadId};
 
-use crate::panics::place_of;
+use crate::panics::{fail, place_of};
+
+/// A task that starts this many requests and sleeps without an `await` is in a loop that has forgotten it.
+const MAX_UNAWAITED: u32 = 100_000;
 
 type Program = Pin<Box<dyn Future<Output = ()>>>;
 
@@ -47,6 +50,8 @@ pub(crate) struct Executor {
     ready: Arc<Ready>,
     /// The task that is being polled. After its panic, this still names it.
     current: Cell<Option<TaskId>>,
+    /// How many requests and sleeps it has started since it last waited.
+    unawaited: Cell<u32>,
     is_closed: Cell<bool>,
 }
 
@@ -89,11 +94,25 @@ impl Executor {
         let waker = self.tasks.borrow()[task.0].waker.clone();
 
         self.current.set(Some(task));
+        self.unawaited.set(0);
         before();
         if program.as_mut().poll(&mut Context::from_waker(&waker)).is_pending() {
             self.tasks.borrow_mut()[task.0].program = Some(program);
         }
         self.current.set(None);
+    }
+
+    /// Fails a loop such as `while !done.get() { client.sleep_ms(10); }`, which never lets the test go on.
+    #[track_caller]
+    pub(super) fn count_unawaited(&self) {
+        self.unawaited.set(self.unawaited.get() + 1);
+
+        // Only once, because a destructor may start another while this panic unwinds.
+        if self.unawaited.get() == MAX_UNAWAITED
+            && let Some(task) = self.current_name()
+        {
+            fail!("{task} has started {MAX_UNAWAITED} requests or sleeps in a row: is an `.await` missing?");
+        }
     }
 
     pub(super) fn crash(&self, task: TaskId) {

@@ -6,6 +6,7 @@ use std::rc::Rc;
 
 use crate::client::Client;
 use crate::driver::Driver;
+use crate::panics::fail;
 use crate::random::Random;
 
 use super::async_client::AsyncClient;
@@ -13,6 +14,9 @@ use super::executor::{TaskId, TaskName};
 
 /// Longer than a request's limit, so that a program sees its own timeouts.
 const TASK_TIMEOUT_MS: u64 = 60_000;
+
+/// A healthy cluster answers long before this.
+const SLOW_REQUEST_MS: u64 = 1000;
 
 const AWAITS_SOMETHING_ELSE: &str = ", and it awaits neither a request nor sleep_ms. Real timers, files and threads \
     do not work in a task. If it waits for another task, that one has not woken it";
@@ -95,7 +99,13 @@ impl<T> Task<'_, T> {
             // The task's own wait may have ended together with ours.
             let can_go_on = driver.waits.has_any_of(id) || driver.executor.is_ready(id);
             let hint = if can_go_on { "" } else { AWAITS_SOMETHING_ELSE };
-            driver.give_up(&format!("{} has not finished after {ms} ms{hint}", driver.executor.name(id)));
+            let message = format!("{} has not finished after {ms} ms{hint}", driver.executor.name(id));
+
+            // The link of a failed wait shows the cluster's trouble. If the cluster answers, it shows the history.
+            if has_request_open_for(driver, (ms / 2).min(SLOW_REQUEST_MS)) {
+                driver.give_up(&message);
+            }
+            fail!("{message}");
         };
 
         driver.failed_calls.end_wait();
@@ -116,4 +126,10 @@ impl<T> Task<'_, T> {
         self.driver.executor.mark_handled(self.id);
         self.driver.executor.crash(self.id);
     }
+}
+
+fn has_request_open_for(driver: &Driver, ms: u64) -> bool {
+    let cluster = driver.cluster();
+    let oldest = cluster.clients().history().iter_from(0).find(|request| request.answer.is_none());
+    oldest.is_some_and(|request| request.asked.0 + ms * 1000 <= driver.now().0)
 }

@@ -252,11 +252,38 @@ fn a_task_that_never_finishes_is_named_with_the_reason() {
     let wakes_itself = why_unfinished(async |_| {
         poll_fn(|context| {
             context.waker().wake_by_ref();
-            Poll::Pending
+            Poll::<()>::Pending
         })
         .await;
     });
     assert!(wakes_itself.starts_with("no time passes"), "{wakes_itself}");
+}
+
+#[test]
+fn a_loop_that_forgets_to_await_fails_the_test() {
+    let message = why_unfinished(async |client| {
+        loop {
+            drop(client.sleep_ms(10));
+        }
+    });
+    assert!(message.starts_with("C1's task") && message.ends_with("is an `.await` missing?"), "{message}");
+}
+
+#[test]
+fn a_destructor_may_read_the_clock_after_a_loop_has_failed_the_test() {
+    struct Stopwatch<'a>(AsyncClient<'a>);
+
+    impl Drop for Stopwatch<'_> {
+        fn drop(&mut self) {
+            self.0.now_ms();
+        }
+    }
+
+    let message = why_unfinished(async |client| {
+        let _stopwatch = Stopwatch(client);
+        while client.now_ms() < 1.0 {}
+    });
+    assert!(message.starts_with("no time passes"), "{message}");
 }
 
 #[test]
