@@ -8,6 +8,14 @@ async fn keep_voting(client: AsyncClient<'_>) {
     while vote(client.timeout_ms(200), &client.name()).await.is_err() {}
 }
 
+/// A write that has timed out may still be on its way. But a request with `to` may never get an answer.
+fn wait_for_open_requests(cluster: &Cluster) {
+    let limit = cluster.now_ms() + 5000.0;
+    while cluster.evaluate("C1.open + C2.open + C3.open") != "0" && cluster.now_ms() < limit {
+        cluster.sleep_ms(50);
+    }
+}
+
 #[test]
 fn each_vote_counts_once() {
     Cluster::builder().clients(3).seeds(1..=200).test(|cluster| {
@@ -36,8 +44,7 @@ fn each_vote_counts_once() {
             task.wait();
         }
 
-        // A write that has timed out may still be on its way.
-        cluster.wait_for("C1.open = 0 and C2.open = 0 and C3.open = 0");
+        wait_for_open_requests(cluster);
 
         let total =
             second.spawn(total).wait().expect("total returned an error, although the cluster is healthy");

@@ -7,6 +7,14 @@ async fn count_names(client: AsyncClient<'_>) -> Result<usize, Unavailable> {
     Ok(client.get("names").await?.unwrap_or_default().split_whitespace().count())
 }
 
+async fn count_keys(client: AsyncClient<'_>) -> Result<usize, Unavailable> {
+    let mut total = 0;
+    for voter in ["C1", "C2", "C3"] {
+        total += usize::from(client.get(voter).await?.is_some());
+    }
+    Ok(total)
+}
+
 answer!(
     votes,
     #[should_panic(expected = "a vote was counted twice")]
@@ -39,11 +47,22 @@ answer!(votes, a_key_for_each_voter, {
     }
 
     pub async fn total(client: AsyncClient<'_>) -> Result<usize, Unavailable> {
-        let mut total = 0;
-        for voter in ["C1", "C2", "C3"] {
-            total += usize::from(client.get(voter).await?.is_some());
+        count_keys(client).await
+    }
+});
+
+answer!(votes, asks_each_replica_in_turn, {
+    pub async fn vote(client: AsyncClient<'_>, voter: &str) -> Result<(), Unavailable> {
+        for replica in ["S1", "S2", "S3", "S4"] {
+            if client.to(replica).put(voter, "1").await.is_ok() {
+                return Ok(());
+            }
         }
-        Ok(total)
+        client.to("S5").put(voter, "1").await
+    }
+
+    pub async fn total(client: AsyncClient<'_>) -> Result<usize, Unavailable> {
+        count_keys(client).await
     }
 });
 
