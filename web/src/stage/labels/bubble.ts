@@ -40,19 +40,21 @@ const COLUMN_GAP = 10;
 /** No bubble has room for more, and a value may have thousands of characters. */
 const MAX_LETTERS = { seen: 48, spoken: 100, late: 10 };
 
+const SHORT_OUTCOMES = { fail: 'failed', redirect: 'redirected', expired: 'expired' };
+
 type Row = RequestRow & { hasTimedOut?: boolean };
 
-/** Marks the requests for which a link's program has stopped waiting. A redirect shows as a failure anyway. */
+/** Marks the requests for which a link's program has stopped waiting. */
 export function withTimeouts(facts: ClientFacts, timedOut: readonly number[] = []): ClientFacts {
   if (timedOut.length === 0) return facts;
 
   function marked(row: RequestRow): Row {
     const { number = -1, outcome, result } = row;
-    if (!timedOut.includes(number) || outcome === 'redirect' || outcome === 'expired') return row;
+    if (!timedOut.includes(number)) return row;
     if (outcome === '') return { ...row, result: 'timed out', hasTimedOut: true };
 
     // The mark comes last, so a long value or a failure's reason must not push it out.
-    const answer = outcome === 'fail' ? 'failed' : shortened(result, MAX_LETTERS.late);
+    const answer = outcome === 'ok' ? shortened(result, MAX_LETTERS.late) : SHORT_OUTCOMES[outcome];
     return { ...row, result: `${answer}, too late`, hasTimedOut: true };
   }
   return { ...facts, current: marked(facts.current), recent: facts.recent?.map(marked) ?? [] };

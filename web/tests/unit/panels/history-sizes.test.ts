@@ -84,3 +84,18 @@ test('a history whose labels all fit is not zoomed', () => {
   const operations = requests(1, 3);
   expect(spanAtEnd(drawn(operations, LARGE), whole(endOf(operations)), 5 * WIDTH)).toBeNull();
 });
+
+test('if a test pauses and then only reads the result, the history opens before that pause', () => {
+  const race = requests(1, 30);
+  const invoked = endOf(race) + 5_000_000;
+  const endsWith = (op: 'get' | 'delete') => {
+    const operations = [...race, { ...race[0]!, op, invoked, returned: invoked + 60_000 }];
+    return spanAtEnd(drawn(operations, LARGE), whole(endOf(operations)), WIDTH)!;
+  };
+
+  expect(endsWith('get').from).toBeLessThan(endOf(race));
+  expect(endsWith('get').to).toBeGreaterThanOrEqual(endOf(race));
+
+  // A slow client's write may be the bug itself.
+  expect(endsWith('delete').to).toBeGreaterThan(invoked);
+});
