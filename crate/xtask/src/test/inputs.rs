@@ -2,6 +2,21 @@
 //!
 //! Every file of the project is an input, unless it is listed as unread. Even then it is an input of each test that
 //! imports it or names its path (see [`super::named`]). So a file that nobody thought of causes a run, and no skip.
+//!
+//! When a suite passes with `--changed` or `--ci`, xtask writes a stamp for each of its test files to
+//! `target/passed`. A stamp has a hash of the test's inputs, the versions of the tools, and the variables that choose
+//! seeds. A suite gets no stamps if it fails or needs a retry. Only `--changed` reads the stamps, so its first run in
+//! a new clone takes as long as `--ci`.
+//!
+//! Only `--ci` catches these:
+//!
+//! - A change to the page, the debugger or a core that only a real browser notices, such as broken layout, focus or
+//!   offline use. After such a change, `--changed` runs `first-minute` and `loads`, but another `e2e` file only if
+//!   its imports or the build have changed.
+//! - A change to `web/src`, `web/cli` or `crate/src`, or to a file that they import, that breaks a test in
+//!   `programs`, if that test does not import the changed file.
+//! - A change to the manual's text that breaks a test of the page, if that test names no page of the manual.
+//! - A test that passes or fails because of the files that ran before it, or that fails only sometimes.
 
 use crate::process::{command, quietly};
 use crate::{Outcome, project, setup};
