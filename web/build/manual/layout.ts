@@ -28,7 +28,10 @@ export interface Group {
   pages: Page[];
 }
 
-/** Each `###` of the home page is a group of the pages that it links to. Any other page comes last. */
+/** The pages that only list other pages. */
+export const INDEXES = [HOME, 'debugger-index.html'];
+
+/** Each `###` of an index is a group of the pages that it links to. Any other page comes last. */
 export function groupsOf(pages: Page[]): Group[] {
   const left = new Map(pages.map((page) => [page.file, page]));
   const take = (file: string): Page[] => {
@@ -36,9 +39,19 @@ export function groupsOf(pages: Page[]): Group[] {
     left.delete(file);
     return page ? [page] : [];
   };
-  const groups = take(HOME)
-    .flatMap(({ sections }) => sections.filter(({ depth }) => depth === 3))
-    .map(({ heading, links }) => ({ name: heading, pages: links.map(htmlName).flatMap(take) }));
+
+  const groups: Group[] = [];
+  for (const index of INDEXES.flatMap(take)) {
+    const lists = index.sections.filter(({ depth }) => depth === 3);
+    const own = lists.map(({ heading, links }) => ({
+      name: heading,
+      pages: links.map(htmlName).flatMap(take),
+    }));
+
+    // The home page has its own place, above all groups.
+    if (index.file !== HOME) own[0]?.pages.unshift(index);
+    groups.push(...own);
+  }
   return [...groups, { name: 'More', pages: [...left.values()] }].filter(({ pages }) => pages.length > 0);
 }
 

@@ -7,7 +7,7 @@ import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '
 import chineseWords from '../../translations/zh/words.json' with { type: 'json' };
 import { sourceAndLicense } from '../site/about.ts';
 import { FLAKY_LAB, withoutLabLink } from './lab-link.ts';
-import { documentOf, groupsOf, HOME } from './layout.ts';
+import { documentOf, groupsOf, INDEXES } from './layout.ts';
 import { escaped, pageOf, type Page } from './markdown.ts';
 import { removedPages } from './moved.ts';
 import type { Entry } from '../../src/site/search.ts';
@@ -98,8 +98,8 @@ export function chineseManualEntries(): Entry[] {
 }
 
 function entriesOf({ file, title, sections }: Page): Entry[] {
-  // The home page's lists only repeat the titles of other pages.
+  // An index's lists only repeat the titles of other pages.
   return sections
-    .filter(({ text, depth }) => text !== '' && !(file === HOME && depth === 3))
+    .filter(({ text, depth }) => text !== '' && !(INDEXES.includes(file) && depth === 3))
     .map(({ id, heading, text }) => ({ id: `${posix.join('manual', file)}#${id}`, title, heading, text }));
 }

@@ -100,7 +100,7 @@ test('the manual’s check accepts a cluster’s history with a missing key and 
     writeFileSync('history.json', JSON.stringify(cluster.history()));`;
   expect(run(record)).toBe('null 0\n');
 
-  const [, example] = /## Check a history\s+```js\n(.*?)```/s.exec(read('docs/library.md'))!;
+  const [, example] = /## Check a history\s+```js\n(.*?)```/s.exec(read('docs/library-reference.md'))!;
   expect(run(example!)).toBe('linearizable\n');
 });
 

@@ -1,4 +1,9 @@
-/** A link's failed call gets a true reason, and its advice leads to an answer. */
+/**
+ * A link's failed call gets a true reason, and its advice leads to an answer.
+ *
+ * In the seeded programs, the shares of the wait agree with a separate account within 10 points, and the reason names
+ * each fault that the button ends. Both accounts use the same definition of the places.
+ */
 import { expect, test, vi } from 'vitest';
 import type { FailedCallView } from '../../src/engine/pkg/raft_playground';
 import { isDown, isFrozen, rowOf } from '../../src/engine/protocol/packed';

@@ -90,7 +90,10 @@ fn the_guide_lists_the_titles_of_the_lab() {
 
     assert!(titles.contains(&"Vote changed"));
     for title in titles {
-        assert!(include_str!("../../../../web/docs/rust-lab.md").contains(&format!("| {title} ")), "{title}");
+        assert!(
+            include_str!("../../../../web/docs/rust-lab-checks.md").contains(&format!("| {title} ")),
+            "{title}"
+        );
     }
 }
 
