@@ -197,6 +197,9 @@ class Processes extends EventEmitter {
 
     const ready = new Promise((resolve) => this.relay.once(`hello ${id}`, resolve));
     await Promise.race([ready, exited]);
+
+    // A replica can ignore this signal only once it has loaded its code.
+    if (child.signalCode === 'SIGHUP' && !this.#stopped) await this.start(id);
   }
 
   /** Starts these replicas, and says what to do about damaged files. */

@@ -1,6 +1,7 @@
 // Passes datagrams between the replicas, and to and from the clients. So a restarted replica can use any free port,
 // and nobody else has to learn it.
 
+import { isUtf8 } from 'node:buffer';
 import { createSocket } from 'node:dgram';
 import { EventEmitter, once } from 'node:events';
 import { promisify } from 'node:util';
@@ -17,6 +18,8 @@ const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024, recvBufferSiz
 const ID = /^[\dA-F]{4}$/;
 const NOBODY = 'FFFF';
 const REQUEST_TYPES = ['get', 'put', 'delete', 'compare_and_set', 'open_session'];
+
+const DECODER = new TextDecoder();
 
 /** Emits `hello ID` when a replica is ready, and `message` for everything else that a replica sends. */
 export class Relay extends EventEmitter {
@@ -38,7 +41,7 @@ export class Relay extends EventEmitter {
   async listenForClients(port) {
     this.#clientSocket = createSocket(SOCKET_OPTIONS);
     this.#clientSocket.on('message', (datagram, sender) => {
-      // A request that is nested too deeply to encode must not stop the store.
+      // A MID that is nested too deeply to encode must not stop the store.
       this.#receiveRequest(datagram, sender).catch(() => {});
     });
     this.#clientSocket.bind(port, LOOPBACK);
@@ -89,7 +92,8 @@ export class Relay extends EventEmitter {
   async #receiveRequest(datagram, sender) {
     const request = parse(datagram);
 
-    const problem = whyUndeliverable(request);
+    // Decoding replaces invalid bytes, so the store would acknowledge another text than the client has sent.
+    const problem = isUtf8(datagram) ? whyUndeliverable(request) : 'The request is not in UTF-8.';
     if (problem !== undefined) {
       this.#reject(request, problem, sender);
       return;
@@ -102,6 +106,7 @@ export class Relay extends EventEmitter {
       // The request can grow when we encode it again. Any other error counts as a lost message.
       if (error.code === 'EMSGSIZE')
         this.#reject(request, 'The request is too large for a datagram.', sender);
+      if (error instanceof RangeError) this.#reject(request, 'The request is nested too deeply.', sender);
     }
   }
 
@@ -110,7 +115,8 @@ export class Relay extends EventEmitter {
     if (request?.MID === undefined) return;
 
     const src = REPLICAS.includes(request.dst) ? request.dst : NOBODY;
-    const answer = { src, dst: request.src ?? NOBODY, leader: NOBODY, type: 'fail', MID: request.MID, error };
+    const dst = typeof request.src === 'string' ? request.src : NOBODY;
+    const answer = { src, dst, leader: NOBODY, type: 'fail', MID: request.MID, error };
     this.#clientSocket.send(JSON.stringify(answer), port, address, () => {});
   }
 
@@ -145,7 +151,8 @@ function whyUndeliverable(request) {
 
 function parse(datagram) {
   try {
-    return JSON.parse(datagram.toString());
+    // Unlike `toString`, the decoder drops a byte order mark.
+    return JSON.parse(DECODER.decode(datagram));
   } catch {
     return undefined;
   }

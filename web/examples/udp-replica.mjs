@@ -10,6 +10,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { InvitationRequest, Replica } from '../dist/raft-playground.mjs';
 import { ChangedFile, DamagedFile, openState, reasonOf, streamState } from './state-file.mjs';
+import { outliveTerminal } from './terminal.mjs';
 
 export { openState };
 
@@ -239,8 +240,8 @@ async function main([port, id, ...peers]) {
   const hasLauncher = process.send !== undefined;
   if (hasLauncher && !process.connected) process.exit();
 
-  // A closed terminal sends this signal to all our processes. The launcher decides whether the store goes on.
-  if (hasLauncher) process.on('SIGHUP', () => {});
+  // The launcher decides whether the store goes on after its terminal has closed.
+  if (hasLauncher) outliveTerminal();
 
   const { STATE: file, RAFT: settings, RAFT_CLUSTER: cluster } = process.env;
 

@@ -15,7 +15,6 @@ import {
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { text } from 'node:stream/consumers';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { BUILT } from '../built-files';
@@ -288,10 +287,9 @@ async function serve(home = folder) {
   const server = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'], detached: true });
 
   // The replicas share the server's standard error, so this waits for them too.
-  const ended = Promise.all([once(server, 'close'), text(server.stderr)]).then(([, stderr]) => ({
-    status: server.exitCode,
-    stderr,
-  }));
+  let stderr = '';
+  server.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+  const ended = once(server, 'close').then(() => ({ status: server.exitCode, stderr }));
   onTestFinished(() => void server.kill('SIGKILL'));
 
   let greeting = '';
@@ -300,7 +298,22 @@ async function serve(home = folder) {
     if (line.includes('To stop it')) break;
   }
   server.stdout.resume();
-  return { pid: server.pid!, port: Number(/UDP port (\d+)/.exec(greeting)![1]), ended };
+  return { server, pid: server.pid!, port: Number(/UDP port (\d+)/.exec(greeting)![1]), ended };
+}
+
+const REQUEST = { src: '00D1', dst: '0001', leader: 'FFFF', MID: 'm', type: 'open_session' };
+
+/** Returns a function that sends one datagram to the store, and waits for the answer. */
+function connect(port: number) {
+  const socket = createSocket({ type: 'udp4', sendBufferSize: 65_536 });
+  onTestFinished(() => void socket.close());
+  const answers = on(socket, 'message');
+
+  return async (request: string | Buffer): Promise<unknown> => {
+    socket.send(request, port, '127.0.0.1');
+    const [datagram] = (await answers.next()).value as [Buffer];
+    return JSON.parse(datagram.toString());
+  };
 }
 
 /** Runs the manual's client, after this edit of its source. */
@@ -328,6 +341,39 @@ test.for([
     expect(existsSync(join(folder, 'raft-example.lock'))).toBe(false);
   },
 );
+
+test('--serve goes on when nobody reads its output anymore', async ({ skip }) => {
+  skipWithout('signals that a process can handle', skip);
+  const { server, pid, port, ended } = await serve();
+  server.stdout.destroy();
+  server.stderr.destroy();
+
+  // The replica prints a line for each of these. Node forgives only the first that fails.
+  const ask = connect(port);
+  for (let count = 0; count < 5; count++) {
+    expect(await ask(JSON.stringify({ ...REQUEST, type: 'get' }))).toMatchObject({ type: 'fail' });
+  }
+
+  process.kill(pid);
+  expect((await ended).status).toBe(0);
+});
+
+test('a replica starts again if its terminal closes while it loads', ({ skip }) => {
+  skipWithout('signals that a process can handle', skip);
+  const [hangUp, marker] = [join(folder, 'hang-up.mjs'), join(folder, 'hung-up')];
+  writeFileSync(
+    hangUp,
+    `import fs from 'node:fs';
+     const marker = ${JSON.stringify(marker)};
+     if (process.argv[3] === '0002' && !fs.existsSync(marker)) {
+       fs.writeFileSync(marker, '');
+       process.kill(process.pid, 'SIGHUP');
+     }`,
+  );
+
+  expect(type([], { preloaded: hangUp }).stdout).toMatch(/^Three/);
+  expect(existsSync(marker)).toBe(true);
+});
 
 test('--serve needs a port, and is suggested only if the input ends while one is open', () => {
   const withoutPort = type([], { args: [folder, '--serve'] });
@@ -382,9 +428,7 @@ test("the manual's client sends the longest value under macOS's limit, and repor
 
 test('every invalid request with a MID gets a fail that says what is wrong', async () => {
   const { pid, port, ended } = await serve();
-  const socket = createSocket({ type: 'udp4', sendBufferSize: 65_536 });
-  onTestFinished(() => void socket.close());
-  const answers = on(socket, 'message');
+  const ask = connect(port);
 
   const invalid: [string, object][] = [
     ['src', { src: undefined }],
@@ -402,14 +446,23 @@ test('every invalid request with a MID gets a fail that says what is wrong', asy
     ['sequence', { type: 'delete', key: 'x', session: 1 }],
     ['too large', { padding: 'x'.repeat(64_000) }],
   ];
-  for (const [nth, [cause, fields]] of invalid.entries()) {
-    const request = { src: '00D1', dst: '0001', leader: 'FFFF', MID: nth, type: 'open_session', ...fields };
-    socket.send(JSON.stringify(request), port, '127.0.0.1');
-
-    const [datagram] = (await answers.next()).value as [Buffer];
+  async function expectFail(datagram: string | Buffer, cause: string, MID: unknown = REQUEST.MID) {
     const error = expect.stringContaining(cause) as string;
-    expect(JSON.parse(datagram.toString())).toMatchObject({ type: 'fail', MID: request.MID, error });
+    expect(await ask(datagram)).toMatchObject({ type: 'fail', MID, error });
   }
+
+  for (const [nth, [cause, fields]] of invalid.entries()) {
+    const request = { ...REQUEST, MID: nth, ...fields };
+    await expectFail(JSON.stringify(request), cause, request.MID);
+  }
+
+  const put = JSON.stringify({ ...REQUEST, type: 'put', key: 'city', value: 'Zürich' });
+  await expectFail(Buffer.from(put, 'latin1'), 'UTF-8');
+  await expectFail(`\uFEFF${put.replace('"city"', 'null')}`, 'key');
+
+  const nested = '['.repeat(30_000) + ']'.repeat(30_000);
+  await expectFail(put.replace('"city"', nested), 'nest');
+  await expectFail(put.replace('"00D1"', nested), 'src');
 
   process.kill(pid);
   await ended;
