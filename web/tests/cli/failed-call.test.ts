@@ -271,6 +271,19 @@ test.for(SEEDS)('a failed put’s reason and advice are true (seed %i)', async (
   }
 });
 
+test('a redirect on its way is not called the answer', async () => {
+  const { link } = await run({ replicas: 3 }, async ({ cluster, client, others }) => {
+    const get = client.get('x', { to: others[0]!, timeout_ms: 100 });
+
+    // The request is on its way already, so only the redirect is slow.
+    cluster.act({ do: 'tune', network: { latency_ms: [200, 200] } });
+    await get;
+  });
+
+  const { story } = await open(link);
+  expect(story.reason).toMatch(/A redirect was on the link from S\d to C1/);
+});
+
 test.for([60, 100, 150])('under message loss, a timeout of %i ms blames the loss', async (timeout) => {
   let failures = 0;
 

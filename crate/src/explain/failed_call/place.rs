@@ -224,7 +224,11 @@ impl Scene<'_> {
     }
 
     fn on_link(&self, message: &Envelope) -> Stay {
-        let what = if matches!(message.body, Body::Answer { .. }) { "The answer" } else { self.subject };
+        let what = match message.body {
+            Body::Answer { reply: Reply::Redirect, .. } => "A redirect",
+            Body::Answer { .. } => "The answer",
+            _ => self.subject,
+        };
         let (from, to, took) = (message.from, message.to, ms(Micros(message.arrives.0 - message.sent.0)));
         Stay::new(
             Place::Link,
