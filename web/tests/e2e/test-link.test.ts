@@ -56,6 +56,19 @@ test('after a panic, a long history opens at its end with large labels, and Fit 
   await start.waitFor();
 });
 
+test('a reader who watches a panic’s run from the start sees the history from its start', async ({
+  visit,
+}) => {
+  const she = await visit({ ...LAPTOP, at: storedLink('slow-holder') });
+  const start = she.history.locator('.h-time', { hasText: /^0 ms$/ });
+
+  await she.history.locator('.h-text', { hasText: 'delete lock' }).waitFor();
+  await expect.poll(() => start.count()).toBe(0);
+
+  await she.page.getByRole('button', { name: 'Watch from the start' }).click();
+  await start.waitFor();
+});
+
 test('a playback opens at its failure, names the reader’s replicas, and plays from the start', async ({
   visit,
 }) => {

@@ -63,9 +63,13 @@ const afterPanic = computed<Span | null>(() => {
   return spanAtEnd(recorded.value, limits.value, barsWidth.value);
 });
 
+/** A reader who watches from the start must see the moment that is on the stage. */
+const isBeforeEnd = computed(() => (frame.value?.now ?? 0) < (afterPanic.value?.from ?? 0));
+
 export const span = computed<Span>(() => {
   if (chosen.value === 'whole') return limits.value;
-  return chosen.value ?? afterPanic.value ?? limits.value;
+  if (chosen.value) return chosen.value;
+  return afterPanic.value && !isBeforeEnd.value ? afterPanic.value : limits.value;
 });
 
 export const drawn = computed<Drawn | null>(() => {
