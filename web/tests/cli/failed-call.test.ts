@@ -281,7 +281,7 @@ test('a redirect on its way is not called the answer', async () => {
   });
 
   const { story } = await open(link);
-  expect(story.reason).toMatch(/A redirect was on the link from S\d to C1/);
+  expect(story.reason).toMatch(/A redirect needed [\d.]+ ms to cross the link from S\d to C1/);
 });
 
 test.for([60, 100, 150])('under message loss, a timeout of %i ms blames the loss', async (timeout) => {
@@ -394,7 +394,7 @@ const EXAMPLES: Record<string, Example> = {
     scenario: { replicas: 3 },
     program: ({ cluster, client, others }) =>
       client.put('x', '2', { timeout_ms: 5 }).finally(() => others.forEach((other) => cluster.crash(other))),
-    says: 'to cross. Now S1 and S2 are down.',
+    says: 'to cross the link from C1 to LEADER. Now S1 and S2 are down.',
     button: 'Restart S1',
   },
   'the only replica, which is down': {

@@ -230,10 +230,7 @@ impl Scene<'_> {
             _ => self.subject,
         };
         let (from, to, took) = (message.from, message.to, ms(Micros(message.arrives.0 - message.sent.0)));
-        Stay::new(
-            Place::Link,
-            format!("{what} was on the link from {from} to {to}, which took {took} to cross."),
-        )
+        Stay::new(Place::Link, format!("{what} needed {took} to cross the link from {from} to {to}."))
     }
 
     fn held_back(&self, exchange: &Exchange) -> Stay {
