@@ -256,7 +256,7 @@ async function main([port, id, ...peers]) {
     if (isDamaged) {
       console.error(
         'If this replica has never run, set STATE to a file that does not exist yet. ' +
-          'Otherwise, do not delete the file or restore a copy: follow "Replace a lost disk" in docs/replicas.md.',
+          'Otherwise, do not delete the file or restore a copy: follow "Replace a lost disk" in docs/own-server.md.',
       );
     }
     process.exit(1);
