@@ -87,15 +87,16 @@ export function cardContents(
   for (const client of facts.clients)
     cards.push(clientCard(withTimeouts(client, options.timedOut), room, options));
   // Last, since a side's label has the most places to choose from.
-  for (const { members, up, verdict, share, source, tone } of sideLabels(frame, options)) {
+  for (const { members, up, counted, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];
-    const names = up.map(name).join(', ');
+
+    // Among regions, and in a table whose sides are mixed, no wall shows who is on a side.
+    const named = hasWalls && counted.length > 0 ? counted : up;
+    const who = hasWalls && named.length > MAX_NAMED_MEMBERS ? share : named.map(name).join(', ');
 
     // The verdict alone would read as the state of the replica beside it.
-    const look = { lines: [`${verdict}: ${up.length > MAX_NAMED_MEMBERS ? share : names}`], tone };
-    if (room === 'roomy' && source) look.lines.push(source);
-    // Among regions, and in a table whose sides are mixed, no wall shows who is on a side.
-    if (!hasWalls) look.lines = [verdict, names];
+    const look = { lines: [`${verdict}: ${who}`], tone };
+    if (hasWalls && room === 'roomy' && source) look.lines.push(source);
     const isCutOff = !hasWalls && members.length === 1 && tone === 'bad';
     if (!isCutOff && options.choice?.majorities === false) continue;
 

@@ -93,6 +93,17 @@ export function isInsideRing(box: Box, { replicas, order, regions }: Layout): bo
   return !isBeyond.some((test) => replicas.every(test));
 }
 
+/** Whether a box reaches past the circles of a table, to where its links are. */
+export function isLeftOfTable(box: Box, { trays, replicas, timerRadius }: Layout): boolean {
+  if (trays?.view !== 'table') return false;
+
+  const first = replicas[0]!;
+  return box.x < first.x - timerRadius - OVERHANG && box.y + box.height > first.y - timerRadius;
+}
+
+/** Links leave the middle of a circle, so between two rows a label may reach this far past the circles. */
+const OVERHANG = 8;
+
 /** Whether a box lies on one of the links that a ring shows. */
 export function isOnLink(box: Box, layout: Layout): boolean {
   if (!isInsideRing(box, layout)) return false;

@@ -3,8 +3,15 @@
 import { laneBetween, linkCurve, type Box, type Lane, type Layout } from '../layout/geometry';
 import { centerOf, touches } from '../layout/label-layout';
 import { distanceToLane } from '../layout/lane-position';
-import { linkSentence, regionSentence, singleCuts, type Network, type ShownLink } from '../network/network';
-import { isBlocked } from '../layout/partition';
+import {
+  linkSentence,
+  regionSentence,
+  singleCuts,
+  type Cut,
+  type Network,
+  type ShownLink,
+} from '../network/network';
+import { isBlocked, sidesOf } from '../layout/partition';
 import { HEADING, pathBetween, regionNamed } from '../layout/region-geometry';
 import { drawNote } from './cards';
 import { IMPORTANCE, placedAt, placesOf, type StageLabel } from './label';
@@ -155,8 +162,17 @@ function insideLabel(link: ShownLink, layout: Layout): Pick<StageLabel, 'importa
 const isOnAny = (place: Box, lanes: Lane[]): boolean =>
   lanes.some((lane) => distanceToLane(lane, centerOf(place)) < place.height / 2);
 
-export function cutLabels(network: Network, layout: Layout, names: string[]): StageLabel[] {
-  const cuts = singleCuts(network);
+export function cutLabels(
+  network: Network,
+  layout: Layout,
+  names: string[],
+  isCramped: boolean,
+): StageLabel[] {
+  // On a cramped stage, a word on each link between two sides would make a tangle. Each side has its own label.
+  const sides = sidesOf(network.cuts);
+  const isWithinSide = ({ from, to }: Cut) => sides.some((side) => side.includes(from) && side.includes(to));
+  const cuts = singleCuts(network).filter((cut) => !isCramped || isWithinSide(cut));
+
   const directions = cuts.length + cuts.filter(({ isBothWays }) => isBothWays).length;
   if (directions === 0 || directions > MAX_CUT_LABELS) return [];
 

@@ -41,14 +41,16 @@ export function regionNotes(network: Network, layout: Layout): StageLabel[] {
     const wanted = client ? { x: client.x, y: client.y + BELOW_CLIENT } : corner;
 
     const isCutOff = region.isolated || link?.isCut === true;
-    const isNotable = region !== home || isCutOff || link?.loss !== undefined;
+    const hasFault = isCutOff || link?.loss !== undefined;
+    const isNotable = region !== home || hasFault;
+    const usualImportance = isNotable ? IMPORTANCE.side : IMPORTANCE.detail;
     const drawings = regionDrawings(titleOf(region, regions.length), link, isCutOff);
     return [
       {
         id: `place-${nth}`,
-        importance: isNotable ? IMPORTANCE.side : IMPORTANCE.detail,
+        importance: hasFault ? IMPORTANCE.link : usualImportance,
         button: { name: regionSentence(region), edits: { region: region.name } },
-        places: placesOf(drawings, (size) => placesNear(wanted, size, layout, isNotable)),
+        places: notePlaces(drawings, wanted, layout, isNotable),
       },
     ];
   });
@@ -60,9 +62,7 @@ export function regionNotes(network: Network, layout: Layout): StageLabel[] {
       id: `place-link-${nth}`,
       importance: IMPORTANCE.side,
       button: { name: linkSentence(link), edits: { link: link.ends } },
-      places: placesOf(linkDrawings(link, [endsText(link)]), (size) =>
-        placesNear(corner, size, layout, true),
-      ),
+      places: notePlaces(linkDrawings(link, [endsText(link)]), corner, layout, true),
     }));
 
   // Earlier labels choose first, and a client's note belongs beside that client.
@@ -83,7 +83,7 @@ function clientCenter({ members }: Region, layout: Layout): Point | undefined {
   return outline && centerOf(outline);
 }
 
-/** From wide to narrow. */
+/** From the largest to the smallest. */
 function regionDrawings(title: string, link: ShownLink | undefined, isCutOff: boolean): Drawing[] {
   const lines = [title];
   let tone: Tone = 'plain';
@@ -99,14 +99,35 @@ function regionDrawings(title: string, link: ShownLink | undefined, isCutOff: bo
     lines.push(link.loss);
     if (!isCutOff) tone = 'warn';
   }
-  return [170, 80].map((widest) => drawNote({ lines, tone, widest }));
+  const drawings = [170, 80].map((widest) => drawNote({ lines, tone, widest }));
+
+  // A loss matters more than a time.
+  if (tone === 'warn' && lines.length > 2)
+    drawings.push(drawNote({ lines: [title, lines.at(-1)!], tone, widest: 80 }));
+  return drawings;
 }
 
-/** The nearest first. Only a notable note may lie on the ring's links or in a bubble's room, and those places come last. */
-function placesNear(wanted: Point, size: Drawing, layout: Layout, isNotable: boolean): Box[] {
+/** A smaller note is better than one on the ring's links or in a bubble's room. Only a notable note may lie there. */
+function notePlaces(
+  drawings: Drawing[],
+  wanted: Point,
+  layout: Layout,
+  isNotable: boolean,
+): StageLabel['places'] {
+  const aside = placesOf(drawings, (size) => placesNear(wanted, size, layout, false));
+  const inTheWay = placesOf(drawings.toReversed(), (size) => placesNear(wanted, size, layout, true));
+
+  return function* () {
+    yield* aside();
+    if (isNotable) yield* inTheWay();
+  };
+}
+
+/** The places that are in the way, or else the others. The nearest first. */
+function placesNear(wanted: Point, size: Drawing, layout: Layout, areInTheWay: boolean): Box[] {
   const { width, height } = size;
 
-  return cachedPlaces(layout, ['region', wanted.x, wanted.y, width, height, isNotable].join(), () => {
+  return cachedPlaces(layout, ['region', wanted.x, wanted.y, width, height, areInTheWay].join(), () => {
     const grid: Box[] = [];
     for (let x = layout.width - width - 8; x >= 0; x -= GRID) {
       for (let y = 4; y + height <= layout.height; y += GRID) grid.push({ x, y, width, height });
@@ -116,7 +137,6 @@ function placesNear(wanted: Point, size: Drawing, layout: Layout, isNotable: boo
     const bubbles = clientBoxes(layout).map((box) => ({ ...box, width: box.width + BUBBLE_WIDTH }));
     const isInTheWay = (place: Box) =>
       isInsideRing(place, layout) || bubbles.some((box) => touches(place, box));
-    const aside = places.filter((place) => !isInTheWay(place));
-    return isNotable ? [...aside, ...places.filter(isInTheWay)] : aside;
+    return places.filter((place) => isInTheWay(place) === areInTheWay);
   });
 }

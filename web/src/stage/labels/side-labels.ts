@@ -19,6 +19,8 @@ export interface SideLabel {
   members: number[];
   /** The members that are up. */
   up: number[];
+  /** The voters among them that are not frozen. */
+  counted: number[];
   verdict: string;
   /** "3 of 5 replicas". */
   share: string;
@@ -50,14 +52,16 @@ export function sideLabels(frame: FactFrame, options: FactOptions): SideLabel[] 
     }));
     const state = running.length < up.length ? ' running' : ' up';
     const share = shareText(counts, frame) + (running.length < members.length ? state : '');
+    const counted = running.filter((row) => sets.some((set) => set.includes(row)));
+    const side = { members, up, counted, share, source };
 
     if (counts.every(({ has, of }) => has >= majority(of))) {
-      return { members, up, share, source, verdict: 'Majority', tone: 'ok' };
+      return { ...side, verdict: 'Majority', tone: 'ok' };
     }
     if (counts.every(({ has, of }) => has >= majority(of, rulesOff))) {
-      return { members, up, share, source, verdict: 'Half counts as a majority', tone: 'warn' };
+      return { ...side, verdict: 'Half counts as a majority', tone: 'warn' };
     }
-    return { members, up, share, source, verdict: 'No majority', tone: 'bad' };
+    return { ...side, verdict: 'No majority', tone: 'bad' };
   });
 }
 

@@ -8,10 +8,11 @@ import {
   nearestReplicaIn,
   outlinesOf,
   pointBox,
+  SPACING,
   touches,
   trayOutlines,
 } from '../layout/label-layout';
-import { networkOn, type Network } from '../network/network';
+import { networkOn, singleCuts, type Network } from '../network/network';
 import { pointsAlong, sidesOf, sitTogether, wallsOf } from '../layout/partition';
 import { roleFontSize, type PlacedRole, type RoleLabel, type RoleParts } from '../replicas/role-label';
 import { drawBriefComparison, drawComparison, drawSeatRow, drawWords, inLine } from '../scene/notes';
@@ -41,6 +42,7 @@ import {
   centeredAt,
   cheapestFirst,
   isInsideRing,
+  isLeftOfTable,
   isOnLink,
   nearestFirst,
   placesAround,
@@ -121,7 +123,7 @@ export function stageLabels(
   networkLabels.push(...regionNotes(stage.network, layout));
   const notes = [
     ...seen.filter((card) => !isStoreLine(card)).map((card) => cardLabel(card, stage)),
-    ...cutLabels(network, layout, names),
+    ...cutLabels(network, layout, names, isCramped(layout)),
   ];
   if (comparison && comparison.replica < replicas.length) notes.push(comparisonLabel(comparison, layout));
 
@@ -303,7 +305,8 @@ function roleOf({ long, short }: RoleLabel, row: number, stage: ShownStage): Sta
     for (const place of nearestFirst(around, usual)) {
       // The text and its outline reach a little below their line.
       if (layout.trays && place.y + place.height > layout.height - 4) continue;
-      if (isInsideRing(place, layout)) overLinks.push(placedAt(place, shortSize));
+      if (isInsideRing(place, layout) || isLeftOfTable(place, layout))
+        overLinks.push(placedAt(place, shortSize));
       else yield placedAt(place, shortSize);
     }
 
@@ -455,9 +458,15 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
       for (const line of lines) yield* atTray(layout, slot, card.kind, line, leads(stage, slot));
     }
 
+    const staysInRegion = card.kind === 'note' && !card.isWrong && hasCutsBetweenRegions(stage);
     const inside: Placed[] = [];
     for (const place of everywhere()) {
-      if (isOverLinks(place, layout)) inside.push(place);
+      if (staysInRegion && !isInOwnRegion(place, slot, layout)) continue;
+
+      const isOnTableLinks = card.kind !== 'client' && isLeftOfTable(place, layout);
+      if (isOnTableLinks && !mayCoverTableLinks(card, place)) continue;
+
+      if (isOnTableLinks || isOverLinks(place, layout)) inside.push(place);
       else yield place;
     }
     yield* inside.sort((a, b) => a.width * a.height - b.width * b.height);
@@ -474,6 +483,19 @@ function cardLabel(card: StageCard, stage: ShownStage): StageLabel {
     hasPointer: (card.kind === 'note' && card.look.entry === undefined) || card.kind === 'client',
     places,
   };
+}
+
+/** On a cramped stage, the dashes of single cut links fill the room between the regions. */
+const hasCutsBetweenRegions = ({ layout, network }: ShownStage): boolean =>
+  isCramped(layout) && layout.regions.length > 0 && singleCuts(network).length > 0;
+
+/** More than the height of a card with one line, and less than that of one with two. */
+const ONE_LINE = 30;
+
+/** All links of a table share the strip at its left, so a tall card there would hide most of them. */
+function mayCoverTableLinks(card: StageCard, { height }: Box): boolean {
+  const isBesideWall = card.kind === 'side' && card.verdictOnly !== undefined;
+  return card.isWrong || isBesideWall || height < ONE_LINE;
 }
 
 function bubblePlaces(
@@ -495,6 +517,12 @@ function allDrawingsOf(card: ReplicaCard, layout: Layout): Drawing[] {
   const { shorter } = card;
   const drawings = drawingsOf(card, layout);
   if (shorter && shorter.kind !== 'client') drawings.push(...drawingsOf(shorter, layout).slice(-2));
+
+  // Between two rows of a table, a denied vote may have no room for its reason.
+  if (layout.trays?.view === 'table' && card.kind === 'note' && card.look.icon === 'cross') {
+    const look = { ...card.look, lines: card.look.lines.slice(0, 1) };
+    drawings.push(...drawingsOf({ ...card, look }, layout));
+  }
   return drawings;
 }
 
@@ -557,7 +585,10 @@ function replicaPlaces({ kind, owner }: CardContent, size: Drawing, layout: Layo
   if (layout.trays) {
     const { x, y } = centerOf(trayBox(spot, layout.trays));
     const wanted = centeredAt({ x: x + (x - spot.x) / 2, y: y + side * layout.radius }, size, layout);
-    return nearestFirst(placesAtReplica(owner, size, [6, 16, 28, 48, 80], layout), wanted);
+    const gaps = [6, 16, 28, 48, 80];
+    return [gaps, gapsBetweenRows(layout)].flatMap((some) =>
+      nearestFirst(placesAtReplica(owner, size, some, layout), wanted),
+    );
   }
 
   let usual = byRole(spot, size, layout, side);
@@ -570,6 +601,9 @@ function replicaPlaces({ kind, owner }: CardContent, size: Drawing, layout: Layo
   const around = placesAround(outlinesOf(layout)[owner]!, size, [6, 13, 22], layout);
   return [usual, ...nearestFirst(around, usual)];
 }
+
+/** Between two rows of a table, a card fits only close to its own. */
+const gapsBetweenRows = ({ trays }: Layout): number[] => (trays?.view === 'table' ? [SPACING] : []);
 
 /** Away from the ring if there is room, and otherwise to the right. */
 function clientPlaces(slot: number, size: Drawing, layout: Layout): Box[] {
@@ -599,7 +633,7 @@ function sidePlaces(members: number[], size: Drawing, layout: Layout): Box[] {
   };
   const gaps = members.length > 2 ? [8, 30] : [8, 30, 52];
   const places = members.flatMap((row) =>
-    placesAtReplica(row, size, layout.trays ? [...gaps, 90] : gaps, layout),
+    placesAtReplica(row, size, layout.trays ? [...gaps, 90, ...gapsBetweenRows(layout)] : gaps, layout),
   );
   const sorted = cheapestFirst(places, (place) => 1.3 * distance(place, own) - distance(place, others));
 

@@ -5,9 +5,11 @@ import type { Instance } from '../../../src/engine/core/core';
 import { grown, type Box, type Shape } from '../../../src/stage/draw/shapes';
 import { textWidth } from '../../../src/stage/draw/text';
 import { exportedMoment } from '../../../src/stage/export/moving-shapes';
-import type { StageSize } from '../../../src/stage/layout/geometry';
+import { isLeftOfTable } from '../../../src/stage/labels/label-places';
+import { between, type StageSize } from '../../../src/stage/layout/geometry';
 import { centerOf, pointBox } from '../../../src/stage/layout/label-layout';
 import { layOutStage } from '../../../src/stage/layout/stage-layout';
+import { tileBox } from '../../../src/stage/layout/trays';
 import { arrange, boxOfMessage } from '../../../src/stage/messages/arrangement';
 import type { Picture } from '../../../src/stage/messages/picture';
 import { overlaps } from '../../../src/stage/scene/covers';
@@ -90,6 +92,16 @@ test.each([LAPTOP, PHONE])('at $width px, a ring tells of distant clients, losse
 
   run.advance(20_000);
   expect(cardsOn(run, size, 'place')).toContain('C1 in Office cut off');
+});
+
+test('on a low phone stage, a region’s loss shows beside two distant clients', () => {
+  const run = runTo(1000, {
+    replicas: 9,
+    clients: 2,
+    regions: { Cloud: [...REPLICAS, 'S6', 'S7', 'S8', 'S9'], Office: ['C1'], Home: ['C2'] },
+    links: [{ between: ['Cloud', 'Cloud'], latency_ms: [1, 2], loss: 0.05 }],
+  });
+  expect(cardsOn(run, { ...PHONE, height: 170 }, 'place').join()).toContain('5% loss');
 });
 
 test('a store lies in the region of its replica, or is left out', () => {
@@ -194,4 +206,57 @@ test('the label of a side names its replicas that are up', () => {
     'No majority: S1',
     'Majority: S2, S3, S5',
   ]);
+});
+
+test('the label of a side does not name a replica that has no vote', () => {
+  const run = runTo(120, bundled('real/kafka-replaced-disk'));
+  expect(cardsOn(run, LAPTOP, 'side')).toContain('Majority: S2, S3');
+});
+
+test('on a phone, the links between the sides of a partition have no words and no notes', () => {
+  const run = runTo(510, {
+    regions: { West: ['S1', 'S2', 'S3'], East: ['S4', 'S5'] },
+    first_leader: 'S4',
+    actions: [{ at_ms: 500, do: 'partition', groups: [REPLICAS.slice(0, 2), REPLICAS.slice(2)] }],
+  });
+
+  expect(cardsOn(run, LAPTOP, 'cut')).toContain('cut');
+  expect(cardsOn(run, PHONE, 'cut')).toEqual([]);
+  expect(cardsOn(run, PHONE, 'side')).toEqual(['No majority: S1, S2', 'Majority: S3, S4, S5']);
+
+  run.advance(1_200_000);
+  expect(cardsOn(run, LAPTOP, 'note')).not.toEqual([]);
+  const { cards, layout } = run.pictureOn(PHONE, {}, 'ring').labels;
+  const notes = cards.filter(({ id }) => id.startsWith('note'));
+  const isOutside = (note: Box) =>
+    layout.regions.every((region) => distance(region, pointBox(centerOf(note))) > 0);
+  expect(notes.filter(isOutside)).toEqual([]);
+});
+
+test('on a phone, only notes of one line lie on the links of a table', () => {
+  const run = runTo(1800, bundled('experiments/flapping-link-etcd'));
+  const denials = new Set<string>();
+
+  for (let step = 0; step < 30; step++) {
+    run.advance(run.frame.now + 20_000);
+    const { cards, layout } = run.pictureOn(PHONE, {}, 'table').labels;
+
+    for (const note of cards.filter(({ id }) => id.startsWith('note'))) {
+      const lines = textsOf(note.shapes).map(({ text }) => text);
+      if (lines.includes('denied S2')) denials.add(note.id);
+      if (isLeftOfTable(note, layout)) expect(lines.length, lines.join(' ')).toBeLessThan(2);
+    }
+  }
+  expect(denials.size).toBeGreaterThan(0);
+});
+
+test('in a region, no log lies between a client and a circle', () => {
+  const run = runTo(0, bundled('experiments/preferred-region-etcd'));
+  const { clients, replicas, trays } = run.pictureOn(BESIDE_COMPARE, {}, 'ring').labels.layout;
+
+  for (const circle of replicas.slice(0, 3)) {
+    const points = Array.from({ length: 20 }, (_, step) => pointBox(between(clients[0]!, circle, step / 20)));
+    const gaps = replicas.flatMap((spot) => points.map((point) => distance(point, tileBox(spot, trays!, 0))));
+    expect(Math.min(...gaps)).toBeGreaterThan(0);
+  }
 });
