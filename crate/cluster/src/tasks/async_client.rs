@@ -173,7 +173,7 @@ impl<T> Future for Answer<'_, T> {
 
         wait.poll(context).map(|ending| match ending {
             Ending::Answered => pending.result_of(pending.reply(), wait.driver.now(), caller),
-            Ending::Deadline => pending.result_of(None, wait.key.deadline, caller),
+            Ending::Overdue(at) => pending.result_of(None, at, caller),
         })
     }
 }

@@ -19,7 +19,7 @@ pub(crate) enum WaitKind {
 /// Names a wait. These keys are ordered by their deadlines.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct WaitKey {
-    pub(super) deadline: Micros,
+    deadline: Micros,
     /// How many waits started before this one.
     number: u64,
     kind: WaitKind,
@@ -38,7 +38,8 @@ impl WaitKey {
 #[derive(Clone, Copy, Debug)]
 pub(crate) enum Ending {
     Answered,
-    Deadline,
+    /// It ended at this time, which the test's actions can move a few microseconds past its deadline.
+    Overdue(Micros),
 }
 
 struct Waiter {
@@ -126,9 +127,9 @@ impl Waits {
         keys
     }
 
-    pub(crate) fn end_overdue(&self, keys: &[WaitKey]) {
+    pub(crate) fn end_overdue(&self, keys: &[WaitKey], now: Micros) {
         for &key in keys {
-            self.end(key, Ending::Deadline);
+            self.end(key, Ending::Overdue(now));
         }
     }
 
