@@ -10,7 +10,7 @@ import { createServer as viteServer } from 'vite';
 import { expect, onTestFinished, test } from 'vitest';
 import { folder, install, run, unzipSite } from './installed';
 
-const MANUAL = readFileSync('docs/library.md', 'utf8');
+const MANUAL = readFileSync('docs/library.md', 'utf8') + readFileSync('docs/library-reference.md', 'utf8');
 const README = readFileSync('../README.md', 'utf8');
 
 const REPLICAS = readFileSync('examples/three-replicas.mjs', 'utf8')
