@@ -43,6 +43,10 @@ export function Ready() {
           <div class="ready-intro">
             <h2>Teach Raft this week</h2>
             <p>Live slides, questions for the room, and homework that you grade here.</p>
+            <p class="ready-rust">
+              For programmers: <a href={manualAddress('rustExercises')}>six Rust exercises</a> and{' '}
+              <a href={manualAddress('rustLab')}>a Raft lab</a>, with cargo test or wasm-pack test.
+            </p>
           </div>
           <WholeLecture />
         </div>
@@ -54,12 +58,6 @@ export function Ready() {
         <p class="ready-caveat">
           Anyone can grade these homeworks, so students can look up the answers. For work that counts, make a
           private copy.
-        </p>
-        <p class="ready-caveat">
-          For students who program, there are{' '}
-          <a href={manualAddress('rustExercises')}>six exercises in Rust</a>, and{' '}
-          <a href={manualAddress('rustLab')}>a lab</a> in which they write their own Raft. Both run with cargo
-          test or wasm-pack test.
         </p>
         <div class="ready-drop">
           <p>
