@@ -63,12 +63,15 @@ const LINK_SIZES = [
 
 /** A short history's panel takes its height from the bars. They are larger in a link, where they are the main picture. */
 export const shortSize = computed((): BarSize => {
-  if (!linkedRun.value || embedded || room.value !== 'wide') return SMALLEST;
+  if (!linkedRun.value || embedded) return SMALLEST;
 
   // The reader's own requests must not change the size.
   const ofLink = linkedRun.value.actions.filter(({ action }) => action.do === 'request').length;
   if (ofLink === 0 || script.value?.length !== 0) return SMALLEST;
-  return LINK_SIZES.find(({ maxRequests }) => ofLink <= maxRequests)?.size ?? SMALLEST;
+
+  // In a narrower window, the largest text would push most labels below their bars.
+  const sizes = room.value === 'wide' ? LINK_SIZES : LINK_SIZES.slice(1);
+  return sizes.find(({ maxRequests }) => ofLink <= maxRequests)?.size ?? SMALLEST;
 });
 
 const clientCount = computed(() => playback.value?.header.clients?.length ?? settings.value?.clients ?? 1);
