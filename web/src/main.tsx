@@ -8,6 +8,7 @@ import './app.css';
 import './forced-colors.css';
 import './zoomed.css';
 import './ui/notices.css';
+import { bufferDrops } from './panels/early-drop';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/browser/storage';
@@ -26,6 +27,7 @@ function showPage(root: HTMLElement): void {
   if (embedded) void importOrNotify(() => import('./embed/embed')).then((part) => part?.show(root));
   else {
     bufferKeys();
+    bufferDrops();
     render(<App />, root);
   }
 }

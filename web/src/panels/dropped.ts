@@ -8,6 +8,7 @@ import {
   MAX_READ_BYTES,
   textIn,
 } from '../share/hand-in-files';
+import { itemsOf, type DropItem } from './drop-items';
 
 const MAX_DEPTH = 8;
 
@@ -50,15 +51,12 @@ interface FolderFilter {
   enters?(path: string, names: string[]): boolean;
 }
 
-export async function filesOfDrop(
-  transfer: DataTransfer,
-  choice: FolderFilter = { wants: isOfExport, most: MAX_HAND_INS },
-): Promise<Found> {
-  // The browser empties the list after the event, so read it before any `await`.
-  const items = [...transfer.items].map((item) => ({
-    entry: item.webkitGetAsEntry(),
-    file: item.getAsFile(),
-  }));
+/** The files of a class's submissions. */
+export function filesOfDrop(transfer: DataTransfer): Promise<Found> {
+  return filesOfItems(itemsOf(transfer), { wants: isOfExport, most: MAX_HAND_INS });
+}
+
+export async function filesOfItems(items: readonly DropItem[], choice: FolderFilter): Promise<Found> {
   const found: Scan = { files: [], skipped: [], unread: [], most: MAX_FILES, ...choice };
   for (const { entry, file } of items) {
     if (entry?.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, MAX_DEPTH, found);

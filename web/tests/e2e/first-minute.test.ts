@@ -1,9 +1,9 @@
-import type { Locator } from 'playwright-core';
+import type { Locator, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import votesTwice from '../../../crate/scenarios/rules/vote-once-per-term.json';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import { chooses } from '../learner';
-import type { Person } from '../person';
+import { Person } from '../person';
 import { violations } from './axe';
 import { test } from './browser';
 import { textsOnStage, textsUnder, WITH_CANVAS } from './canvas';
@@ -53,6 +53,22 @@ test('the introduction resumes after a reload, with its button in the same place
   await story(she).getByRole('button', { name: 'Skip' }).click();
   await she.page.reload();
   await she.stage.getByRole('button', { name: /^Get\b/ }).waitFor();
+});
+
+test('a file that is dropped during loading opens instead of the introduction', async ({ open }) => {
+  const held: Route[] = [];
+  const page = await open({
+    panels: null,
+    before: (loading) => loading.route(/\/controls-[^/]*\.js$/, (route) => void held.push(route)),
+  });
+  const she = new Person(page);
+  await expect.poll(() => held.length).toBe(1);
+
+  await she.drops('orderly.json', JSON.stringify(ORDERLY));
+  await held[0]!.continue();
+
+  await she.seesRun(ORDERLY.title);
+  expect(await story(she).count()).toBe(0);
 });
 
 test('the default page has the request field and at most 15 other controls below its header, and remembers its panels', async ({
