@@ -308,7 +308,7 @@ export class Person {
   }
 
   /** Drops several files at once. */
-  async dropsAll(files: [name: string, text: string][]): Promise<void> {
+  async dropsAll(files: [name: string, text: string][], target = this.stage): Promise<void> {
     const dataTransfer = await this.page.evaluateHandle((all) => {
       const carried = new DataTransfer();
       for (const [name, text] of all) {
@@ -317,7 +317,7 @@ export class Person {
       return carried;
     }, files);
     for (const type of ['dragenter', 'dragover', 'drop']) {
-      await this.stage.dispatchEvent(type, { dataTransfer });
+      await target.dispatchEvent(type, { dataTransfer });
     }
   }
 

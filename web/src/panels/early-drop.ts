@@ -2,6 +2,8 @@
  * Buffers dropped files until the drop area loads, which is after the cluster starts. Without a handler, the browser
  * would open the file itself.
  */
+import { notify } from '../state/browser/notices';
+import { isPlaceLoading } from '../state/run/loading';
 import { itemsOf, type DropItem } from './drop-items';
 
 /** Only the last drop: a user who repeats it because nothing happened means it once. */
@@ -16,7 +18,10 @@ function buffer(event: DragEvent): void {
   if (event.defaultPrevented || !transfer || transfer.files.length === 0) return;
 
   event.preventDefault();
-  buffered = itemsOf(transfer);
+
+  // A place may take files in its own way, and a lesson would replace the file's run.
+  if (isPlaceLoading.peek()) notify('The page was still loading. Please drop your files again.');
+  else buffered = itemsOf(transfer);
 }
 
 export function bufferDrops(): void {

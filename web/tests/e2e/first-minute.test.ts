@@ -1,11 +1,11 @@
-import type { Locator, Route } from 'playwright-core';
+import type { Locator, Page, Route } from 'playwright-core';
 import { expect } from 'vitest';
 import votesTwice from '../../../crate/scenarios/rules/vote-once-per-term.json';
 import { HEARTBEATS_HALF_WAY, ORDERLY } from '../clusters';
 import { chooses } from '../learner';
 import { Person } from '../person';
 import { violations } from './axe';
-import { test } from './browser';
+import { test, type Opening } from './browser';
 import { textsOnStage, textsUnder, WITH_CANVAS } from './canvas';
 
 const LAPTOP = { width: 1366, height: 768 };
@@ -55,20 +55,44 @@ test('the introduction resumes after a reload, with its button in the same place
   await she.stage.getByRole('button', { name: /^Get\b/ }).waitFor();
 });
 
-test('a file that is dropped during loading opens instead of the introduction', async ({ open }) => {
+/** Opens the page at this address, and drops a scenario before the drop area has loaded. */
+async function dropsEarly(open: (opening: Opening) => Promise<Page>, at: string): Promise<Person> {
   const held: Route[] = [];
   const page = await open({
+    at,
     panels: null,
     before: (loading) => loading.route(/\/controls-[^/]*\.js$/, (route) => void held.push(route)),
   });
-  const she = new Person(page);
   await expect.poll(() => held.length).toBe(1);
 
-  await she.drops('orderly.json', JSON.stringify(ORDERLY));
+  const she = new Person(page);
+  await she.dropsAll([['orderly.json', JSON.stringify(ORDERLY)]], page.locator('body'));
   await held[0]!.continue();
+  return she;
+}
+
+test('a file that is dropped during loading opens instead of the introduction', async ({ open }) => {
+  const she = await dropsEarly(open, '');
 
   await she.seesRun(ORDERLY.title);
-  expect(await story(she).count()).toBe(0);
+  await expect.poll(() => story(she).count()).toBe(0);
+});
+
+test.for(['#teach.hand-ins', '#lesson.04-the-log'])(
+  'while %s loads, the page asks to drop a file again',
+  async (at, { open }) => {
+    const she = await dropsEarly(open, at);
+
+    await she.canBegin();
+    await she.seesNotice(/drop your files again/);
+  },
+);
+
+test('a file that is dropped on the request field opens too', async ({ visit }) => {
+  const she = await visit({ panels: '' });
+
+  await she.dropsAll([['orderly.json', JSON.stringify(ORDERLY)]], she.request);
+  await she.seesRun(ORDERLY.title);
 });
 
 test('the default page has the request field and at most 15 other controls below its header, and remembers its panels', async ({
