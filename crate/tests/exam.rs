@@ -3,8 +3,9 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft_playground::course::{Exam, ExamOutput, Member, Output, TestFile};
-use raft_playground::sim::grader::Counts;
+use raft_playground::course::{Exam, ExamOutput, TestFile};
+use raft_playground::grader::Counts;
+use raft_playground::standalone::{Output, StandaloneReplica};
 use serde_json::{Value, json};
 
 /// Three replicas, and eight clients that send ten requests in five seconds, starting after one second.
@@ -302,7 +303,7 @@ fn a_forwarded_message_uses_its_socket_for_hello_and_src_for_partitions() {
 /// Our replicas in place of a student's, on a network without latency.
 struct Hall {
     exam: Exam,
-    up: BTreeMap<String, Member>,
+    up: BTreeMap<String, StandaloneReplica>,
     wire: VecDeque<(String, String)>,
     now: f64,
     /// The exam's next deadline; `None` once it is over.
@@ -317,7 +318,7 @@ impl Hall {
         for (seed, id) in ids.iter().enumerate() {
             let peers: Vec<&String> = ids.iter().filter(|&other| other != id).collect();
             let options = json!({ "id": id, "peers": peers, "seed": seed });
-            let member = Member::new(&options.to_string(), 0, 0.0).expect("the options are good");
+            let member = StandaloneReplica::new(&options.to_string(), 0, 0.0).expect("the options are good");
             let hello = member.hello();
             hall.up.insert(id.clone(), member);
             hall.hears(&hello);

@@ -34,4 +34,4 @@ pub mod service;
 pub mod show;
 
 use playground_raft::{kv, raft};
-use playground_sim::{check, course, grader, scenario, sim};
+use playground_sim::{check, course, grader, scenario, sim, standalone};

@@ -3,8 +3,8 @@
 use serde::Serialize;
 
 use crate::raft::{Micros, Rule};
+use crate::scenario::settings::{Kind, ROWS, WORDS};
 use crate::scenario::{BadInput, Json, Revision};
-use crate::sim::settings::{Kind, ROWS, WORDS};
 
 use super::json_path::{get, items, number, pairs, texts};
 use super::source::{Source, Step};

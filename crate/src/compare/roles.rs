@@ -157,7 +157,7 @@ impl Roles {
 mod tests {
     use super::*;
     use crate::raft::Micros;
-    use crate::sim::faults::HostFault;
+    use crate::scenario::HostFault;
 
     #[test]
     fn every_host_fault_has_an_aspect() {

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::Json;
-use crate::sim::settings::{ROWS, WORDS};
+use crate::scenario::settings::{ROWS, WORDS};
 
 use super::json_path::{items, pairs, replica_named, replicas_in, text, texts};
 use super::roles::{Aspect, aspect_of};

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::sim::actions::{ACTIONS, By, Declared};
+use crate::scenario::actions::{ACTIONS, By, Declared};
 use crate::sim::{Action, Target, Timed};
 
 use super::Budget;

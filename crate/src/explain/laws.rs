@@ -4,8 +4,8 @@
 //! `crate/tests/why/laws.rs` tests each one as a prediction.
 
 use crate::raft::{Event, Lateness, Micros, NodeId, ReadWay, Rule};
-use crate::sim::faults::{Defence, Happened, Incident};
-use crate::sim::{Cluster, Record, What};
+use crate::scenario::Defence;
+use crate::sim::{Cluster, Happened, Incident, Record, What};
 
 /// The rules that keep committed entries safe. The others are about progress, reads and sessions.
 const LOG_SAFETY: &[Rule] = &[

@@ -4,8 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::faults::Happened;
-use crate::sim::{Cluster, Record, What};
+use crate::sim::{Cluster, Happened, Record, What};
 
 use super::packed::time;
 

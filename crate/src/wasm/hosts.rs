@@ -5,9 +5,8 @@ use tsify::Tsify;
 
 use crate::explain::evidence::timing::has_slow_disk;
 use crate::raft::Micros;
-use crate::scenario::millis;
-use crate::sim::faults::{Damage, Happened, Incident, Rate};
-use crate::sim::{Cluster, Replica};
+use crate::scenario::{Rate, millis};
+use crate::sim::{Cluster, Damage, Happened, Incident, Replica};
 
 use super::packed::time;
 

@@ -4,8 +4,8 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::injector::RunningFault;
-use crate::sim::layout::Layout;
+use crate::scenario::Layout;
+use crate::sim::RunningFault;
 
 /// Regions and links.
 #[derive(Serialize, Tsify)]

@@ -6,8 +6,8 @@ use serde_wasm_bindgen::Serializer;
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::course::{Member, Output, Status};
 use crate::raft::{Round, Term};
+use crate::standalone::{Output, StandaloneReplica, Status};
 
 use super::convert::{json_text, refusal, shown};
 use super::room::Room;
@@ -58,9 +58,9 @@ export interface Membership {
 }
 ";
 
-/// A cluster member for another program to run: see [`Member`]. Times are in ms on the host's clock.
+/// A cluster member for another program to run: see [`StandaloneReplica`]. Times are in ms on the host's clock.
 #[wasm_bindgen]
-pub struct Replica(Member);
+pub struct Replica(StandaloneReplica);
 
 #[wasm_bindgen]
 impl Replica {
@@ -87,7 +87,7 @@ impl Replica {
                 None
             }
         });
-        let member = Member::with_writes(&json_text(options), texts, seed.into(), now);
+        let member = StandaloneReplica::with_writes(&json_text(options), texts, seed.into(), now);
 
         // A replica must never start from only some of its writes.
         match thrown {
@@ -149,15 +149,6 @@ impl Replica {
         let (output, invitation) = self.0.request_invitation(&mut request, now);
         let join = invitation.map(|invitation| self.0.join_option(invitation));
         Ok((output, join, request.round).serialize(&Serializer::json_compatible())?)
-    }
-
-    /// An invitation for a replica that is not a member, if this replica leads and is ready for a membership change.
-    #[wasm_bindgen(unchecked_return_type = "Invitation | null")]
-    pub fn invite(&self, id: &str) -> Result<JsValue, JsValue> {
-        #[expect(deprecated, reason = "the module keeps its released call")]
-        let invitation = self.0.invite(id).map_err(refusal)?;
-        let join = invitation.map(|invitation| self.0.join_option(invitation));
-        Ok(join.serialize(&Serializer::json_compatible())?)
     }
 
     /// The committed voters, if this replica leads and is ready for a membership change.

@@ -2,7 +2,8 @@
 
 use wasm_bindgen::prelude::*;
 
-use crate::sim::{actions, faults, settings};
+use crate::scenario::host_fault;
+use crate::scenario::{actions, settings};
 
 /// The settings of scenario files, one type per section.
 #[wasm_bindgen(typescript_custom_section)]
@@ -35,7 +36,7 @@ const ACTIONS: &str = actions::TYPES;
 
 /// The faults of hosts, which are actions too.
 #[wasm_bindgen(typescript_custom_section)]
-const HOST_FAULTS: &str = faults::TYPES;
+const HOST_FAULTS: &str = host_fault::TYPES;
 
 /// The actions on the cluster as a whole. A test in `scenario/cluster_reference.rs` compares their keys with the reader's.
 #[wasm_bindgen(typescript_custom_section)]

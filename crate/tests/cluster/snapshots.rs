@@ -1,7 +1,7 @@
 //! §7: snapshots in whole clusters, under everything that can happen to replicas and messages.
 
 use raft_playground::raft::{Change, Event, LogIndex, Micros, NodeId, NodeSet, Pace, Role, Settings};
-use raft_playground::sim::scenario::read_action;
+use raft_playground::scenario::read_action;
 use raft_playground::sim::{
     Action, ClientId, Cluster, Record, Replica, Reply, Run, Scenario, Target, Timed, Tuning, Watcher, What,
 };

@@ -8,7 +8,7 @@ use std::path::PathBuf;
 use raft_playground::check::linearizability::{BUDGET, Call, History, HistoryVerdict, Model, Report, check};
 use raft_playground::course::read_any;
 use raft_playground::raft::{Micros, Rules};
-use raft_playground::sim::scenario::read_action;
+use raft_playground::scenario::read_action;
 use raft_playground::sim::{Run, Scenario, Timed};
 
 /// How long a scenario without an end is run.

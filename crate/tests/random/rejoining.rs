@@ -214,7 +214,8 @@ fn confirmed_invitations_lose_no_committed_entry() {
 }
 
 #[test]
-#[expect(deprecated, reason = "shows that these runs reach the danger")]
 fn unconfirmed_invitations_fail_the_same_checks() {
-    assert!((0..SEEDS).any(|seed| !Host::run(seed, |node, _, id, _, _| node.invite(id)).is_safe));
+    assert!(
+        (0..SEEDS).any(|seed| !Host::run(seed, |node, _, id, _, _| node.unconfirmed_invitation(id)).is_safe)
+    );
 }

@@ -42,6 +42,20 @@ impl Source {
         let starts = self.code.match_indices("crate::");
         starts.flat_map(|(at, prefix)| expand(&self.code[at + prefix.len()..]))
     }
+
+    /// The paths that begin with `super::`, from the crate's root. The sources must be those of the module `top`.
+    pub fn relative_paths(&self, top: &str) -> Vec<String> {
+        let mut paths = Vec::new();
+        for (at, _) in self.code.match_indices("use super::") {
+            for path in expand(&self.code[at + "use ".len()..]) {
+                let levels = path.matches("super::").count();
+                let parent = &self.path[..self.path.len().saturating_sub(levels)];
+                let rest = path.trim_start_matches("super::");
+                paths.push([&[top.to_owned()], parent, &[rest.to_owned()]].concat().join("::"));
+            }
+        }
+        paths
+    }
 }
 
 pub fn sources(folder: &str) -> Vec<Source> {

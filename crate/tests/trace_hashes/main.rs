@@ -13,8 +13,8 @@ use std::fs;
 
 use raft_playground::course::read_any;
 use raft_playground::raft::{Event, Micros};
-use raft_playground::sim::faults::HostFault;
-use raft_playground::sim::scenario::Json;
+use raft_playground::scenario::HostFault;
+use raft_playground::scenario::Json;
 use raft_playground::sim::{Cluster, Handled, Outcome, Record, Run, Scenario, Watcher, What};
 
 const FOLDERS: [&str; 6] = [

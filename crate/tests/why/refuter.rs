@@ -7,7 +7,7 @@ use raft_playground::explain::Law;
 use raft_playground::raft::{
     Assurance, Configuration, Event, LogIndex, Message, Node, NodeId, NodeSet, Role, Rules, Term, majority_of,
 };
-use raft_playground::sim::faults::Happened;
+use raft_playground::sim::Happened;
 use raft_playground::sim::{Address, Body, Cluster, Envelope, Record, Replica, Trace, Watcher, What};
 
 /// An answer has said that every leader after some term has an entry.

@@ -1,7 +1,7 @@
 //! Values that cross the boundary have the types in `web/src/engine/protocol/protocol.ts` and `core.ts`.
 
 use js_sys::{Array, Float64Array, Uint32Array};
-use raft_playground::sim::settings::{Kind, ROWS};
+use raft_playground::scenario::settings::{Kind, ROWS};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_test::wasm_bindgen_test;
 

@@ -19,7 +19,7 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::sim::faults::HostFault;
+use crate::scenario::HostFault;
 use crate::sim::{self, Address, CourseEvent, Target};
 
 use super::engine::action::{Action, get, put};
@@ -33,6 +33,7 @@ use super::engine::traffic::STORM;
 use super::engine::work::{Excess, Work};
 use super::observe::journal::Happening;
 use super::rules::finding::{Finding, Kind};
+
 use adapter::{Adapter, Baseline, Stepped};
 use observer::Observer;
 use recovery::Recovery;

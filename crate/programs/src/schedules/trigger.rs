@@ -8,7 +8,7 @@ use crate::engine::action::Action;
 use crate::engine::client_action::ClientAction;
 use crate::raft::Micros;
 use crate::report::words::list;
-use crate::sim::faults::HostFault;
+use crate::scenario::HostFault;
 use crate::sim::{self, Handling, Tuning};
 
 use super::in_tests::{Difference, Tester};

@@ -5,7 +5,7 @@
 
 use crate::kv::Op;
 use crate::raft::{Configuration, Event, LogIndex, Micros, NodeId, NodeSet};
-use crate::sim::faults::Happened;
+use crate::sim::cluster::incident::Happened;
 use crate::sim::{Address, Cluster, Record, What};
 
 /// A time without a commit that neither crashes, pauses nor cuts explain.

@@ -4,8 +4,8 @@ use oorandom::Rand32;
 
 use crate::kv::{Op, Text};
 use crate::raft::{NodeId, NodeSet};
-use crate::sim::address::ClientId;
-use crate::sim::envelope::Reply;
+use crate::scenario::ClientId;
+use crate::sim::network::envelope::Reply;
 
 /// The beliefs of all clients.
 #[derive(Clone, Debug)]

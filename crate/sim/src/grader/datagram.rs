@@ -5,9 +5,8 @@
 //! address, but compares them character by character with the addresses that it has given out.
 
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::{BadInput, Item, Json};
-use crate::sim::address::{Address, ClientId};
-use crate::sim::envelope::{Reply, RequestId};
+use crate::scenario::{Address, BadInput, ClientId, Item, Json};
+use crate::sim::network::envelope::{Reply, RequestId};
 
 use super::loads::{Loaded, loads};
 use super::wire_address::{Participants, WireAddress};

@@ -3,8 +3,7 @@
 use std::fmt;
 
 use crate::raft::NodeId;
-use crate::scenario::{BadInput, Item};
-use crate::sim::address::{Address, ClientId};
+use crate::scenario::{Address, BadInput, ClientId, Item};
 
 /// An address on the wire: four upper-case hex digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

@@ -2,13 +2,12 @@
 
 use crate::kv::Op;
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay};
-use crate::sim::faults::Rate;
-use crate::sim::{ClientId, Link, MessageId, Target, Tuning};
 
 use super::bad_input::BadInput;
 use super::read_limits::{Cast, GREATEST_INTEGER, LATEST};
 use super::read_object::{Item, Object, Unit, plain};
 use super::write::{Record, list, millis, names, set, tuning_sections};
+use super::{ClientId, Link, MessageId, Rate, Target, Tuning};
 
 /// The keys of an action that is being read.
 pub(crate) struct Keys<'o, 'a> {

@@ -1,241 +1,182 @@
-//! Reads and writes regions and links. A scenario and the action `layout` have the same keys for them.
+//! Where replicas and clients are, and which links differ from the rest of the network.
 
-use crate::raft::Micros;
-use crate::sim::Address;
-use crate::sim::layout::{Layout, LinkSettings, Region, Site};
+use std::fmt;
 
-use super::read_limits::{self as limits, Cast};
-use super::read_object::shown;
-use super::write::{Record, list, millis};
-use super::{BadInput, Item, Object, plain, written};
+use crate::raft::{Micros, NodeId, NodeSet};
 
-const MAX_REGIONS: usize = 8;
-const MAX_NAME_LENGTH: usize = 24;
+use super::Address;
 
-/// The layout's keys in a file.
-const KEYS: [&str; 3] = ["regions", "links", "election_timeout_ms_of"];
-
-/// Reads the layout's keys of an object. Adds a warning if it had to choose someone's region.
-pub(super) fn read(
-    object: &mut Object<'_>,
-    cast: Cast,
-    warnings: &mut Vec<String>,
-) -> Result<Layout, BadInput> {
-    let [regions, links, timeouts] = KEYS.map(|key| object.get(key));
-    let mut layout = Layout::default();
-
-    if let Some(item) = regions {
-        read_regions(item, cast, &mut layout)?;
-        warnings.extend(place_unlisted(&mut layout, cast));
-    }
-    if let Some(item) = links {
-        read_links(item, cast, &mut layout)?;
-    }
-    if let Some(item) = timeouts {
-        read_timeouts(item, cast, &mut layout)?;
-    }
-    Ok(layout)
+/// The regions and links of a cluster. If there are regions, each replica and each client is in exactly one.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Layout {
+    /// The regions, in the order of the file.
+    pub regions: Vec<Region>,
+    /// The links that have their own latency or loss.
+    pub links: Vec<LinkSettings>,
+    /// The regions and replicas that have their own range of election timeouts.
+    pub timeouts: Vec<(Site, (Micros, Micros))>,
 }
 
-#[inline(never)]
-fn read_regions(item: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
-    for (name, members) in item.object()?.pairs() {
-        let name = region_name(name, item)?;
-        if layout.region_names().any(|other| other == name) {
-            return Err(item.complaint(format!("the region {} appears twice", shown(&name))));
-        }
-        if layout.regions.len() == MAX_REGIONS {
-            return Err(item.complaint(format!("too many regions: at most {MAX_REGIONS}")));
-        }
-
-        let mut region = Region { name, members: Vec::new(), is_isolated: false };
-        for listed in members.items()? {
-            let member = member(listed, cast)?;
-            if layout.region_of(member).is_some() || region.members.contains(&member) {
-                return Err(listed.complaint(format!("{member} is listed twice")));
-            }
-            region.add(member);
-        }
-        layout.regions.push(region);
-    }
-    Ok(())
+/// A group of replicas and clients, such as a data center.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub struct Region {
+    /// The region's name.
+    pub name: String,
+    /// Its replicas and then its clients, in order.
+    pub members: Vec<Address>,
+    /// Whether an action has cut it off from all other regions.
+    pub is_isolated: bool,
 }
 
-/// Puts each unlisted replica into the region with the fewest replicas, and each unlisted client into the first one.
-/// Outside all regions, they would be close to everyone at once. Returns a warning that says who went where.
-#[inline(never)]
-fn place_unlisted(layout: &mut Layout, cast: Cast) -> Option<String> {
-    let mut placed = Vec::new();
-    for member in cast.members() {
-        if layout.region_of(member).is_some() {
-            continue;
-        }
-
-        let region = match member {
-            Address::Client(_) => layout.regions.first_mut()?,
-            Address::Replica(_) => layout.regions.iter_mut().min_by_key(|region| {
-                let replicas = region.members.iter().filter(|one| matches!(one, Address::Replica(_))).count();
-                let has_only_clients = replicas == 0 && !region.members.is_empty();
-                (has_only_clients, replicas)
-            })?,
-        };
-        region.add(member);
-        placed.push(format!("{member} in {}", region.name));
-    }
-
-    (!placed.is_empty())
-        .then(|| format!("scenario.regions does not list everyone, so we put {}", placed.join(", ")))
+/// A whole region, or a single replica or client.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum Site {
+    /// A region, by its name.
+    Region(String),
+    /// A replica or a client.
+    Member(Address),
 }
 
-#[inline(never)]
-fn read_links(links: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
-    for item in links.items()? {
-        let mut object = item.object()?;
-        let link = link(&mut object, cast)?;
-        object.finish()?;
+/// The network between two sites, in both directions. A missing value comes from a less specific link.
+#[derive(Clone, Debug, PartialEq)]
+#[non_exhaustive]
+pub struct LinkSettings {
+    /// The two ends.
+    pub between: [Site; 2],
+    /// The lowest and the highest one-way latency.
+    pub latency: Option<(Micros, Micros)>,
+    /// The share of messages between replicas that is lost, 0 to 1.
+    pub loss: Option<f64>,
+}
 
-        for end in &link.between {
-            check_site(end, layout, item)?;
+// The reader never accepts NaN as a loss.
+impl Eq for LinkSettings {}
+
+/// What a layout says about the messages from one end to another. `None` means the network's common value.
+#[derive(Clone, Copy, Debug, Default)]
+pub(crate) struct Route {
+    pub latency: Option<(Micros, Micros)>,
+    pub loss: Option<f64>,
+    /// Whether the border of an isolated region lies between the ends.
+    pub is_separated: bool,
+}
+
+impl Layout {
+    /// Whether all replicas and links are alike.
+    #[must_use]
+    pub const fn is_empty(&self) -> bool {
+        self.regions.is_empty() && self.links.is_empty() && self.timeouts.is_empty()
+    }
+
+    /// The names of the regions.
+    pub fn region_names(&self) -> impl Iterator<Item = &str> {
+        self.regions.iter().map(|region| region.name.as_str())
+    }
+
+    /// The name of the region that holds a replica or a client.
+    #[must_use]
+    pub fn region_of(&self, member: Address) -> Option<&str> {
+        self.region_holding(member).map(|region| region.name.as_str())
+    }
+
+    /// Whether a replica or a client is in an isolated region.
+    #[must_use]
+    pub fn is_isolated(&self, member: Address) -> bool {
+        self.region_holding(member).is_some_and(|region| region.is_isolated)
+    }
+
+    /// The replicas of `among` that are at a site.
+    #[must_use]
+    pub fn replicas_at(&self, site: &Site, among: NodeSet) -> NodeSet {
+        among.iter().filter(|&id| self.is_at(id.into(), site)).collect()
+    }
+
+    /// Whether a link has a loss of its own, which lets no message through.
+    pub(crate) fn loses_all(&self, (from, to): (NodeId, NodeId)) -> bool {
+        self.route(from.into(), to.into()).loss.is_some_and(|loss| loss >= 1.0)
+    }
+
+    fn region_holding(&self, member: Address) -> Option<&Region> {
+        self.regions.iter().find(|region| region.members.contains(&member))
+    }
+
+    fn is_at(&self, member: Address, site: &Site) -> bool {
+        match site {
+            Site::Region(name) => self.region_of(member) == Some(name),
+            Site::Member(only) => *only == member,
         }
-        if layout.links.iter().any(|other| other.has_same_ends(&link)) {
+    }
+
+    /// What the layout says about messages between two ends. Among equally specific links, the last one wins.
+    #[inline(never)]
+    pub(crate) fn route(&self, from: Address, to: Address) -> Route {
+        let connects = |link: &&LinkSettings| {
             let [one, other] = &link.between;
-            return Err(item.complaint(format!("{one} and {other} already have a link, for both directions")));
+            (self.is_at(from, one) && self.is_at(to, other))
+                || (self.is_at(from, other) && self.is_at(to, one))
+        };
+
+        let mut route = Route { latency: None, loss: None, is_separated: self.separates(from, to) };
+        for single_ends in 0..=2 {
+            for link in self.links.iter().filter(|link| link.single_ends() == single_ends).filter(connects) {
+                route.latency = link.latency.or(route.latency);
+                route.loss = link.loss.or(route.loss);
+            }
         }
-        layout.links.push(link);
-    }
-    Ok(())
-}
-
-pub(super) fn link(object: &mut Object<'_>, cast: Cast) -> Result<LinkSettings, BadInput> {
-    let ends = object.need("between")?;
-    let [one, other] = ends.exactly("a list of two regions, replicas or clients")?;
-    let between = [site(one, cast)?, site(other, cast)?];
-    if between[0] == between[1] && between[0].region().is_none() {
-        return Err(ends.refused("two different ends"));
+        route
     }
 
-    let latency = object.read("latency_ms", limits::latency)?;
-    Ok(LinkSettings { between, latency, loss: object.read("loss", limits::share)? })
+    /// Whether the border of an isolated region lies between two ends.
+    pub(crate) fn separates(&self, from: Address, to: Address) -> bool {
+        (self.is_isolated(from) || self.is_isolated(to)) && self.region_of(from) != self.region_of(to)
+    }
+
+    /// A replica's own election timeouts, or else those of its region.
+    #[inline(never)]
+    pub(crate) fn timeout_of(&self, id: NodeId) -> Option<(Micros, Micros)> {
+        let matching = self.timeouts.iter().filter(|(site, _)| self.is_at(id.into(), site));
+        matching.max_by_key(|(site, _)| site.region().is_none()).map(|&(_, range)| range)
+    }
 }
 
-#[inline(never)]
-fn read_timeouts(timeouts: Item<'_>, cast: Cast, layout: &mut Layout) -> Result<(), BadInput> {
-    for (name, range) in timeouts.object()?.pairs() {
-        let site = refuse_client(site_named(name, timeouts, cast)?, timeouts)?;
-        check_site(&site, layout, timeouts)?;
-        if layout.timeouts.iter().any(|(other, _)| *other == site) {
-            return Err(timeouts.complaint(format!("{site} is listed twice")));
+impl Region {
+    pub(crate) fn add(&mut self, member: Address) {
+        let position = self.members.partition_point(|&other| other < member);
+        self.members.insert(position, member);
+    }
+}
+
+impl Site {
+    /// The region's name, if this is a region.
+    #[must_use]
+    pub fn region(&self) -> Option<&str> {
+        match self {
+            Self::Region(name) => Some(name),
+            Self::Member(_) => None,
         }
-
-        layout.timeouts.push((site, limits::election_timeout(range)?));
-    }
-    Ok(())
-}
-
-/// Checks a region's name. JavaScript would reorder keys that are numbers, so a name must not be one.
-fn region_name(name: &str, place: Item<'_>) -> Result<String, BadInput> {
-    let rule = if name.trim().is_empty() || name.chars().count() > MAX_NAME_LENGTH {
-        format!("a name has 1 to {MAX_NAME_LENGTH} characters")
-    } else if name.chars().any(char::is_control) {
-        "a name has no control characters".into()
-    } else if name.bytes().all(|byte| byte.is_ascii_digit()) {
-        "a name is not only a number".into()
-    } else if Address::named(name).is_some() || ["leader", "follower", "any"].contains(&name) {
-        "that name means a replica or a client".into()
-    } else {
-        return Ok(name.into());
-    };
-
-    Err(place.complaint(format!("{} cannot be a region: {rule}", shown(&name))))
-}
-
-pub(super) fn region(item: Item<'_>) -> Result<String, BadInput> {
-    region_name(item.text(usize::MAX)?, item)
-}
-
-/// A replica or a client.
-pub(super) fn member(item: Item<'_>, cast: Cast) -> Result<Address, BadInput> {
-    if item.word().is_some_and(|name| name.starts_with('C')) {
-        cast.client(item).map(Address::from)
-    } else {
-        cast.replica(item).map(Address::from)
     }
 }
 
-fn site(item: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
-    site_named(item.text(usize::MAX)?, item, cast)
-}
-
-fn site_named(name: &str, place: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
-    match Address::named(name) {
-        None => region_name(name, place).map(Site::Region),
-        Some(member) if cast.members().any(|known| known == member) => Ok(Site::Member(member)),
-        Some(member) => Err(place.complaint(format!("this cluster has no {member}"))),
+impl fmt::Display for Site {
+    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Region(name) => name.fmt(out),
+            Self::Member(member) => member.fmt(out),
+        }
     }
 }
 
-pub(super) fn region_or_replica(item: Item<'_>, cast: Cast) -> Result<Site, BadInput> {
-    refuse_client(site(item, cast)?, item)
-}
-
-fn refuse_client(site: Site, place: Item<'_>) -> Result<Site, BadInput> {
-    if let Site::Member(Address::Client(client)) = site {
-        return Err(place.complaint(format!("{client} is a client: expected a region or a replica")));
-    }
-    Ok(site)
-}
-
-/// Refuses a site that is an unknown region.
-pub(super) fn check_site(site: &Site, layout: &Layout, place: Item<'_>) -> Result<(), BadInput> {
-    let Some(name) = site.region() else { return Ok(()) };
-    check_region(name, &layout.region_names().collect::<Vec<_>>()).map_err(|message| place.complaint(message))
-}
-
-pub(super) fn check_region(name: &str, known: &[&str]) -> Result<(), String> {
-    if known.contains(&name) {
-        return Ok(());
+impl LinkSettings {
+    pub(crate) fn has_same_ends(&self, other: &Self) -> bool {
+        let [first, second] = &other.between;
+        self.between == other.between || self.between.each_ref() == [second, first]
     }
 
-    let known = if known.is_empty() { "it has none".into() } else { known.join(", ") };
-    Err(format!("{} is not a region of this cluster: {known}", shown(&name)))
-}
-
-/// The layout's keys that are not empty, each with its JSON.
-#[inline(never)]
-pub(super) fn write(layout: &Layout) -> Vec<(&'static str, String)> {
-    let regions = layout.regions.iter().map(|region| {
-        let members: Vec<_> = region.members.iter().map(written).collect();
-        format!("{}: {}", written(&region.name), list(&members))
-    });
-    let links = layout.links.iter().map(|link| {
-        let mut record = Record::default();
-        write_link(link, &mut record);
-        record.close()
-    });
-    let timeouts = layout
-        .timeouts
-        .iter()
-        .map(|(site, times)| format!("{}: {}", written(&site.to_string()), range(*times)));
-
-    let object = |pairs: Vec<String>| format!("{{ {} }}", pairs.join(", "));
-    let values = [
-        (!layout.regions.is_empty()).then(|| object(regions.collect())),
-        (!layout.links.is_empty()).then(|| list(&links.collect::<Vec<_>>())),
-        (!layout.timeouts.is_empty()).then(|| object(timeouts.collect())),
-    ];
-    KEYS.into_iter().zip(values).filter_map(|(key, json)| Some((key, json?))).collect()
-}
-
-pub(super) fn write_link(link: &LinkSettings, record: &mut Record) {
-    record.field("between", &list(&link.between.each_ref().map(|end| written(&end.to_string()))));
-    if let Some(latency) = link.latency {
-        record.field("latency_ms", &range(latency));
+    /// How specific the link is: the number of its ends that are not regions.
+    fn single_ends(&self) -> usize {
+        self.between.iter().filter(|site| site.region().is_none()).count()
     }
-    if let Some(loss) = link.loss {
-        record.field("loss", &plain(loss));
-    }
-}
-
-pub(super) fn range((least, most): (Micros, Micros)) -> String {
-    list(&[millis(least), millis(most)])
 }

@@ -2,11 +2,11 @@
 
 use crate::kv::Text;
 use crate::raft::{Micros, NodeId, NodeSet, ReadWay, Rule};
-use crate::sim::address::{Address, ClientId};
-use crate::sim::settings::{ROWS, SettingType};
 
 use super::bad_input::BadInput;
 use super::read_object::{Item, Object, Unit, shown};
+use super::settings::{ROWS, SettingType};
+use super::{Address, ClientId};
 
 /// The latest moment of any run: more than eleven days.
 pub(super) const LATEST: Micros = Micros(1_000_000_000_000);

@@ -1,11 +1,13 @@
 //! What the reader accepts, and its error messages.
 
-use super::{Asking, Caption, Cue, GraderVersion, Scenario, Workload, read_action};
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
-use crate::sim::action::{Action, CourseEvent, Handling, MessageId, Order, Target};
-use crate::sim::address::ClientId;
-use crate::sim::settings::{ROWS, Tuning, can_change};
+
+use super::settings::{ROWS, can_change};
+use super::{
+    Action, Asking, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, MessageId, Order, Scenario,
+    Target, Tuning, Workload, read_action,
+};
 
 fn read(text: &str) -> Scenario {
     Scenario::read(text).unwrap_or_else(|bad| panic!("{text}: {bad}"))

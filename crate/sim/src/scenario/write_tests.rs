@@ -6,11 +6,12 @@ use proptest::prelude::*;
 
 use crate::kv::{Op, Text};
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
-use crate::sim::action::{Action, CourseEvent, Handling, Link, MessageId, Order, Target};
-use crate::sim::address::ClientId;
-use crate::sim::settings::{Kind, ROWS, SettingType, Tuning, Value as SettingValue, Values};
 
-use super::{Caption, Cue, GraderVersion, Scenario, Timed, Workload, read_action, write_action};
+use super::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
+use super::{
+    Action, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
+    Target, Timed, Tuning, Workload, read_action, write_action,
+};
 
 const REPLICAS: u8 = 5;
 const CLIENTS: u8 = 2;

@@ -12,14 +12,14 @@ use serde::de::value::{Error, StrDeserializer};
 use serde::{Deserialize, Serialize};
 
 use crate::raft::{Appended, Event, LogIndex, Message, Node, Rule};
+use crate::scenario::Address;
+use crate::sim::cluster::Cluster;
+use crate::sim::network::envelope::{Body, Envelope};
+use crate::sim::replica::Replica;
 
 use super::narrate::{describe, in_one_line};
 use super::record::{Handled, Record, What};
 use super::shiviz::Shiviz;
-use crate::sim::address::Address;
-use crate::sim::cluster::Cluster;
-use crate::sim::envelope::{Body, Envelope};
-use crate::sim::replica::Replica;
 
 /// The format of a journal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]

@@ -2,17 +2,17 @@
 
 use serde::Serialize;
 
+use crate::kv::Effect;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
+use crate::scenario::Address;
+use crate::sim::Notice;
+use crate::sim::cluster::Cluster;
+use crate::sim::network::envelope::Outcome;
 
 use super::narrate_corrections::corrected;
 use super::narrate_event::describe_event;
 use super::narrate_settings::describe_change;
 use super::record::{Answered, Handled, Record, What};
-use crate::kv::Effect;
-use crate::sim::Notice;
-use crate::sim::address::Address;
-use crate::sim::cluster::Cluster;
-use crate::sim::envelope::Outcome;
 
 /// The topic of a record, by which the page filters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]

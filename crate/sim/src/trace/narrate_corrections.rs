@@ -1,10 +1,10 @@
 //! Sentences for records whose usual sentence would claim too much. Stored goals still match the usual one.
 
 use crate::raft::{Event, Impossibility, Lateness};
-use crate::sim::address::Address;
+use crate::scenario::Address;
 use crate::sim::cluster::Cluster;
-use crate::sim::envelope::RequestId;
-use crate::sim::faults::Happened;
+use crate::sim::cluster::incident::Happened;
+use crate::sim::network::envelope::RequestId;
 
 use super::record::{Answered, Record, What};
 

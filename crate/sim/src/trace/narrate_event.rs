@@ -3,12 +3,12 @@
 use crate::raft::{
     AppendRefusal, Entry, Event, Impossibility, Lateness, LogIndex, NodeId, Role, Term, VoteRefusal,
 };
+use crate::scenario::Address;
+use crate::sim::cluster::Cluster;
 
 use super::narrate::names;
 use super::narrate_mechanisms::{describe_read, describe_snapshot, describe_transfer};
 use super::narrate_membership::describe_membership;
-use crate::sim::address::Address;
-use crate::sim::cluster::Cluster;
 
 /// Describes an event of one replica.
 pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> String {

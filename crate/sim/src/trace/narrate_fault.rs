@@ -1,8 +1,7 @@
 //! Describes a host fault as a step of a schedule.
 
 use crate::raft::Micros;
-use crate::scenario::{millis, plain};
-use crate::sim::faults::HostFault;
+use crate::scenario::{HostFault, millis, plain};
 
 impl HostFault {
     /// What happens to the replica called `name`.

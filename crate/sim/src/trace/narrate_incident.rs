@@ -1,8 +1,9 @@
 //! Describes what happened to the host of a replica.
 
 use crate::raft::Micros;
-use crate::scenario::{millis, plain};
-use crate::sim::faults::{Damage, Defence, Defences, Happened, Incident, Rate};
+use crate::scenario::{Defence, Defences, Rate, millis, plain};
+use crate::sim::cluster::incident::{Happened, Incident};
+use crate::sim::replica::fault_state::Damage;
 
 use super::narrate::entries;
 

@@ -4,9 +4,8 @@ use std::fmt::Display;
 
 use crate::kv::Mark;
 use crate::raft::{Appended, Entry, Message, Received, Round};
-
-use crate::sim::address::Address;
-use crate::sim::envelope::{Body, Envelope, Kind, Reply};
+use crate::scenario::Address;
+use crate::sim::network::envelope::{Body, Envelope, Kind, Reply};
 
 impl Kind {
     /// The name of the message in the paper, or of its answer.

@@ -1,8 +1,6 @@
 //! Describes actions on the whole cluster, and which replicas their faults hit.
 
-use crate::scenario::millis;
-use crate::sim::injector::{FaultKind, FaultTarget, RoleFault};
-use crate::sim::layout::{Layout, LinkSettings};
+use crate::scenario::{FaultKind, FaultTarget, Layout, LinkSettings, RoleFault, millis};
 use crate::sim::{ClusterAction, Notice, Noticed, Tuning};
 
 use super::narrate_settings::{range, rounded};

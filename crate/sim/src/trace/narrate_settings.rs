@@ -3,10 +3,9 @@
 use std::rc::Rc;
 
 use crate::raft::{Micros, ReadWay};
-
+use crate::scenario::settings::{Kind, ROWS, Value, WORDS, Words, in_page_order};
 use crate::scenario::{millis, plain};
-use crate::sim::settings::{Kind, ROWS, Value, WORDS, Words, in_page_order};
-use crate::sim::setup::Setup;
+use crate::sim::cluster::setup::Setup;
 
 /// "Heartbeat interval: 50 → 100 ms; PreVote: off → on".
 #[inline(never)]

@@ -5,10 +5,8 @@
 
 use crate::kv::Effect;
 use crate::raft::{Event, LogIndex, Micros, NodeId, NodeSet, Rule, Term};
-
-use crate::sim::action::MessageId;
-use crate::sim::address::Address;
-use crate::sim::envelope::{Kind, Outcome, RequestId};
+use crate::scenario::{Address, MessageId};
+use crate::sim::network::envelope::{Kind, Outcome, RequestId};
 
 /// One thing that happened.
 #[derive(Clone, Copy, Debug, PartialEq)]

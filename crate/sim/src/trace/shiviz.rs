@@ -6,15 +6,15 @@
 
 use std::collections::BTreeMap;
 
+use crate::raft::Micros;
+use crate::scenario::{Address, MessageId};
+use crate::sim::cluster::Cluster;
+use crate::sim::network::envelope::Envelope;
+
 use super::narrate::{describe, in_one_line};
 use super::narrate_message::fields;
 use super::record::{Record, What};
 use super::vector_clock::VectorClock;
-use crate::raft::Micros;
-use crate::sim::action::MessageId;
-use crate::sim::address::Address;
-use crate::sim::cluster::Cluster;
-use crate::sim::envelope::Envelope;
 
 /// The regular expression that tells ShiViz how to read the log: host, clock, time in ms, and the event on a line of
 /// its own. A file starts with it, and with the delimiter between runs, which is an empty line here.

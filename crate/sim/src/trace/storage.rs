@@ -6,11 +6,10 @@ use std::num::NonZeroU32;
 use std::ops::Range;
 
 use crate::raft::{Chunks, Event, Lateness, LogIndex, Micros, NodeId, Term};
+use crate::scenario::{Address, ClientId, MessageId};
+use crate::sim::network::envelope::RequestId;
 
 use super::record::{Answered, Record, What};
-use crate::sim::action::MessageId;
-use crate::sim::address::{Address, ClientId};
-use crate::sim::envelope::RequestId;
 
 /// The records of a run in order. Records are only ever added, and clones are cheap.
 #[derive(Clone, Debug, Default)]

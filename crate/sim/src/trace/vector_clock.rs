@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use crate::sim::address::Address;
+use crate::scenario::Address;
 
 /// The clock of one host. An event happened before another exactly if no count in its clock is greater, and the clocks
 /// differ.

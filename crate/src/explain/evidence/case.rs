@@ -6,8 +6,7 @@ use std::ops::Range;
 use crate::explain::answer::{Committed, Moment, Reason};
 use crate::explain::laws::deciding_rule;
 use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, majority_of};
-use crate::sim::faults::Happened;
-use crate::sim::{Address, Body, Cluster, Envelope, MessageSummary, Record, Replica, Trace, What};
+use crate::sim::{Address, Body, Cluster, Envelope, Happened, MessageSummary, Record, Replica, Trace, What};
 
 use super::past;
 

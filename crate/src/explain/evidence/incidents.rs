@@ -2,8 +2,8 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Configuration, Event, Log, Micros, NodeId, NodeSet, Rule};
-use crate::sim::faults::{Defence, Happened, Incident, Rate};
-use crate::sim::{Record, Replica, What};
+use crate::scenario::{Defence, Rate};
+use crate::sim::{Happened, Incident, Record, Replica, What};
 
 use super::case::Case;
 

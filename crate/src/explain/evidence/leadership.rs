@@ -2,8 +2,7 @@
 
 use crate::explain::answer::Reason;
 use crate::raft::{Event, Micros, Node, NodeId, Role, Term};
-use crate::sim::faults::{Happened, Incident};
-use crate::sim::{Kind, MessageSummary, Outcome, Record, Replica, What};
+use crate::sim::{Happened, Incident, Kind, MessageSummary, Outcome, Record, Replica, What};
 
 use super::case::{Case, event_of};
 

@@ -1,8 +1,7 @@
 //! Quotes a record in the past tense. The trace's own sentences are in the present, and stored goals depend on them.
 
 use crate::raft::Event;
-use crate::sim::faults::Happened;
-use crate::sim::{Cluster, Noticed, Record, What, describe};
+use crate::sim::{Cluster, Happened, Noticed, Record, What, describe};
 
 /// The trace's verbs whose past ends in "ed" in place of their "s" or "es".
 const REGULAR_VERBS: &str = "accepts acknowledges answers appends asks changes compacts conflicts contains \

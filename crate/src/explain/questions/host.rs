@@ -5,7 +5,8 @@ use crate::explain::evidence::case::Case;
 use crate::explain::evidence::incidents::{JOINING, REPLACE};
 use crate::explain::laws::Law;
 use crate::raft::{LogIndex, NodeId, NodeSet, ReadWay, Rule};
-use crate::sim::faults::{Defence, Happened, Incident};
+use crate::scenario::Defence;
+use crate::sim::{Happened, Incident};
 
 /// What has happened to the hosts of the replicas that a question is about.
 pub(super) fn reasons(case: Case<'_>, question: Question) -> Vec<Reason> {

@@ -10,8 +10,7 @@ use crate::explain::trouble::lasting;
 use crate::explain::words::{Tense, sentence};
 use crate::measure::{Failover, LeaderLoss, Measurement, Outage};
 use crate::raft::{Event, Micros, NodeId};
-use crate::sim::faults::{Happened, Incident};
-use crate::sim::{ClientId, Exchange, What};
+use crate::sim::{ClientId, Exchange, Happened, Incident, What};
 
 use super::{leader, request};
 

@@ -8,13 +8,12 @@ use crate::explain::evidence::faults::Faults;
 use crate::explain::evidence::reach::{Links, protects_leaders};
 use crate::explain::evidence::timing::{ElectionTiming, Timing};
 use crate::raft::{Configuration, Event, Micros, Node, NodeId, NodeSet, Role, Rule};
-use crate::sim::faults::Rate;
+use crate::scenario::Rate;
 use crate::sim::{Address, Cluster, Kind, Record, Trace, What};
 
 use super::backlog;
 use super::cause::Cause;
-use super::cause::CauseKind::*;
-use super::cause::CauseKind::{self};
+use super::cause::CauseKind::{self, *};
 use super::cause::CauseRank::{Impossible, Slow, Tolerated, UnderWay, Unknown};
 
 /// With this share of messages lost, in percent, fewer than half of the round trips succeed.

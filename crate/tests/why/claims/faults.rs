@@ -2,7 +2,8 @@
 
 use raft_playground::explain::Question;
 use raft_playground::raft::{Event, NodeId, ReadWay};
-use raft_playground::sim::faults::{Defence, Happened};
+use raft_playground::scenario::Defence;
+use raft_playground::sim::Happened;
 use raft_playground::sim::{Outcome, What};
 
 use super::{Claim, Said, replica};

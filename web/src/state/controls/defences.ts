@@ -1,4 +1,4 @@
-/** The defences of hosts as students read them. Files use the names of `crate/sim/src/sim/faults/defences.rs`. */
+/** The defences of hosts as students read them. Files use the names of `crate/sim/src/scenario/defences.rs`. */
 import { computed } from '@preact/signals';
 import type { Defence } from '../../engine/pkg/raft_playground.js';
 import { scenarioText } from '../run/run';

@@ -2,13 +2,13 @@
 
 use serde_json::{Value, json};
 
-use crate::course::Member;
 use crate::engine::message::Names;
 use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
 use crate::engine::processes::Native;
 use crate::raft::{Micros, NodeId};
 use crate::rules::conformance::Check;
 use crate::scenario::{Json, Revision, written};
+use crate::standalone::StandaloneReplica;
 
 use super::Course;
 use super::adapter::{FIRST, ms};
@@ -20,7 +20,7 @@ const TIMEOUTS_MS: [[u32; 2]; 3] = [[1100, 1400], [400, 480], [600, 1000]];
 pub struct Ours {
     options: Value,
     durable: Vec<Json>,
-    member: Option<Member>,
+    member: Option<StandaloneReplica>,
     has_greeted: bool,
     /// The program's address, if it gets the heartbeats of [`Self::heartbeat_before`].
     extra_heartbeats_to: Option<Json>,
@@ -123,7 +123,7 @@ impl Ours {
 impl Native for Ours {
     fn start(&mut self, now: Micros, seed: u32, records: bool) {
         self.options["durable"] = json!(self.durable);
-        let member = Member::new(&self.options.to_string(), seed.into(), ms(now)).ok();
+        let member = StandaloneReplica::new(&self.options.to_string(), seed.into(), ms(now)).ok();
 
         // Stored runs and submissions name no revision, and must get the same messages as before.
         self.member = member.map(|member| member.with_revision(Revision::V3));
@@ -170,7 +170,7 @@ impl Native for Ours {
     }
 }
 
-fn hint_commit_index(response: &mut Json, member: &Member) {
+fn hint_commit_index(response: &mut Json, member: &StandaloneReplica) {
     let index = json!(member.status())["commitIndex"].as_u64().unwrap_or_default();
     if let Json::Object(fields) = response {
         fields.retain(|(name, _)| name != "rejectHint");

@@ -5,10 +5,10 @@ use crate::engine::action::{self, Timed, get, put};
 use crate::engine::random::Random;
 use crate::kv::Op;
 use crate::raft::{Micros, NodeId, NodeSet};
+use crate::scenario::HostFault;
 use crate::schedules::cases::FaultKind;
 use crate::schedules::schedule::{SCHEDULE_HOP, SPLIT_VOTE_END, START_MS, Schedule, split_vote};
 use crate::schedules::trial::{Purpose, TrialPlan};
-use crate::sim::faults::HostFault;
 use crate::sim::{Action, Target, Tuning};
 
 use super::adapter::FIRST;

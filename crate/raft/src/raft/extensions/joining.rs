@@ -96,17 +96,11 @@ impl Node {
         Some(invitation)
     }
 
-    /// Like [`Node::request_invitation`], but does not confirm that this node still leads.
-    ///
-    /// A deposed leader's invitation can lose committed entries. So stop the replica, and complete a read on this node
-    /// before you ask.
-    #[deprecated(note = "unsafe on a deposed leader: use `request_invitation`")]
+    /// An invitation without the confirmation that this node still leads. A deposed leader's invitation can lose
+    /// committed entries, so this is only for the simulation, which knows the newest leader.
+    #[doc(hidden)]
     #[must_use]
-    pub fn invite(&self, id: NodeId) -> Option<Invitation> {
-        self.unconfirmed_invitation(id)
-    }
-
-    fn unconfirmed_invitation(&self, id: NodeId) -> Option<Invitation> {
+    pub fn unconfirmed_invitation(&self, id: NodeId) -> Option<Invitation> {
         let non_members = self.membership.replicas.without(self.membership.latest.members());
         if !self.accepts_changes() || !non_members.contains(id) {
             return None;

@@ -60,7 +60,7 @@ impl AddressBook {
     ///
     /// # Errors
     /// If it is not an address.
-    pub(super) fn find(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
+    pub(crate) fn find(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
         let index = self.addresses.binary_search(&WireAddress::read(item)?);
         Ok(index.ok().map(|index| NodeId(index as u8)))
     }
@@ -89,7 +89,7 @@ impl AddressBook {
     }
 
     /// Checks that a message is addressed to this replica or broadcast.
-    pub(super) fn read_receiver(&self, item: Item<'_>) -> Result<(), BadInput> {
+    pub(crate) fn read_receiver(&self, item: Item<'_>) -> Result<(), BadInput> {
         let receiver = item.word().and_then(WireAddress::parse);
         let me = self.address(self.me);
         if receiver == Some(me) || receiver == Some(WireAddress::NOBODY) {
@@ -100,7 +100,7 @@ impl AddressBook {
     }
 
     /// Reads the leader that a sender names: a replica, or nobody.
-    pub(super) fn read_leader(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
+    pub(crate) fn read_leader(&self, item: Item<'_>) -> Result<Option<NodeId>, BadInput> {
         if item.word().and_then(WireAddress::parse) == Some(WireAddress::NOBODY) {
             return Ok(None);
         }

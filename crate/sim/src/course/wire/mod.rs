@@ -24,10 +24,10 @@ use crate::sim::Reply;
 
 pub use crate::grader::WireAddress;
 pub use address_book::AddressBook;
-pub(super) use durable::add_sessions_kept;
+pub(crate) use durable::add_sessions_kept;
 pub use durable::{Durable, write as durable_write};
 pub use request::{Asker, Mid, Request};
-pub(super) use unanswered::Unanswered;
+pub(crate) use unanswered::Unanswered;
 
 use fields::Fields;
 

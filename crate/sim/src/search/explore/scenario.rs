@@ -6,8 +6,9 @@
 use crate::check::Checker;
 use crate::kv::Op;
 use crate::raft::{Change, Micros};
-use crate::scenario::{Caption, Cue, NetworkSettings, Scenario, Timed};
-use crate::sim::action::{Action, Handling, MessageId, Order, Target};
+use crate::scenario::{
+    Action, Caption, Cue, Handling, MessageId, NetworkSettings, Order, Scenario, Target, Timed,
+};
 use crate::sim::{Body, ClientId, Reply, Run};
 
 use super::model::{Model, Step};

@@ -1,0 +1,65 @@
+//! Actions on the cluster as a whole: on its regions and links, and faults that choose their replicas during the run.
+//!
+//! `scenario/cluster_action_keys.rs` reads and writes them, and `trace/narrate_notice.rs` has their sentences.
+
+use crate::raft::Micros;
+
+use super::{Address, Flap, Layout, LinkSettings, RandomFaults, RoleFault, RollingRestart, Site, Tuning};
+
+/// An action on the cluster as a whole. It means the same under every seed.
+#[derive(Clone, Debug, PartialEq, Eq)]
+#[non_exhaustive]
+pub enum ClusterAction {
+    /// A change of settings that includes `network.ordered`, which a [`Tuning`] cannot hold.
+    Tune {
+        /// Whether links keep order from now on.
+        ordered: bool,
+        /// The other settings that change.
+        tuning: Box<Tuning>,
+    },
+    /// All regions and links are replaced.
+    Layout(Layout),
+    /// A replica or a client moves to the region with this name.
+    Move(Address, String),
+    /// A link is replaced, or removed if it has no values.
+    Link(LinkSettings),
+    /// A region or a replica gets its own election timeouts, or the common ones again.
+    ElectionTimeout(Site, Option<(Micros, Micros)>),
+    /// A region is cut off, together with its clients.
+    IsolateRegion(String),
+    /// A region's replicas crash.
+    CrashRegion(String),
+    /// A region is connected again, and its replicas restart.
+    RestoreRegion(String),
+    /// A replica at this site takes over the leadership.
+    MoveLeader(Site),
+    /// A fault hits whichever replica has a role.
+    Fault(RoleFault),
+    /// A link is cut and healed again and again.
+    Flap(Flap),
+    /// Each replica restarts in turn.
+    RollingRestart(RollingRestart),
+    /// Faults happen at random.
+    RandomFaults(RandomFaults),
+    /// The running fault with this number stops, or all do.
+    StopFaults(Option<u64>),
+}
+
+impl ClusterAction {
+    /// The regions that must exist for this action.
+    #[doc(hidden)]
+    #[must_use]
+    pub fn regions(&self) -> Vec<&str> {
+        match self {
+            Self::Move(_, name)
+            | Self::IsolateRegion(name)
+            | Self::CrashRegion(name)
+            | Self::RestoreRegion(name) => {
+                vec![name]
+            }
+            Self::Link(link) => link.between.iter().filter_map(Site::region).collect(),
+            Self::ElectionTimeout(site, _) | Self::MoveLeader(site) => site.region().into_iter().collect(),
+            _ => Vec::new(),
+        }
+    }
+}

@@ -1,0 +1,65 @@
+//! Carries out actions on the cluster as a whole.
+
+use std::rc::Rc;
+
+use crate::raft::NodeSet;
+use crate::scenario::{ClusterAction, RoleFault, Site, Tuning};
+
+use super::Cluster;
+use super::notice::Noticed;
+
+impl Cluster {
+    #[inline(never)]
+    pub(super) fn perform_on_cluster(&mut self, action: &ClusterAction) {
+        self.post.hash.mix_bytes(action.write().as_bytes());
+
+        // A user may have replaced the layout that a scenario's action refers to.
+        let is_gone = |name: &&str| self.layout().region_names().all(|known| known != *name);
+        if let Some(name) = action.regions().into_iter().find(is_gone) {
+            self.record_no_effect(&format!("there is no region {name} anymore"));
+            return;
+        }
+
+        let needs_notice = match *action {
+            // A fault that hits once and at once has a notice of its own, which names the replica.
+            ClusterAction::Fault(RoleFault { every: None, within: None, .. }) => false,
+            ClusterAction::Tune { ordered, .. } => ordered != self.post.network.keeps_order(),
+            _ => true,
+        };
+        let action = Rc::new(action.clone());
+        if needs_notice {
+            self.record_notice(Noticed::Acted(Rc::clone(&action)));
+        }
+
+        match &*action {
+            ClusterAction::Tune { ordered, tuning } => {
+                self.post.network.set_ordered(*ordered);
+                if **tuning != Tuning::default() {
+                    self.tune(tuning);
+                }
+            }
+            ClusterAction::Layout(layout) => self.set_layout(layout.clone()),
+            ClusterAction::Move(member, to) => self.move_member(*member, to),
+            ClusterAction::Link(link) => self.set_link(link),
+            ClusterAction::ElectionTimeout(site, range) => self.set_election_timeout(site, *range),
+            ClusterAction::IsolateRegion(name) => self.set_isolated(name, true),
+            ClusterAction::CrashRegion(name) => self.crash_each(self.replicas_in(name)),
+            ClusterAction::RestoreRegion(name) => {
+                self.set_isolated(name, false);
+                self.restart_each(self.replicas_in(name));
+            }
+            ClusterAction::MoveLeader(site) => self.move_leader(site),
+            ClusterAction::Fault(fault) => self.start_role_fault(&action, *fault),
+            ClusterAction::Flap(flap) => self.start_flap(&action, *flap),
+            ClusterAction::RollingRestart(restart) => self.start_rolling_restart(&action, *restart),
+            ClusterAction::RandomFaults(faults) => self.start_random_faults(&action, *faults),
+            ClusterAction::StopFaults(id) => self.stop_faults(*id),
+        }
+
+        self.refresh_injector_deadline();
+    }
+
+    fn replicas_in(&self, region: &str) -> NodeSet {
+        self.layout().replicas_at(&Site::Region(region.into()), self.blueprint.roster.replicas)
+    }
+}

@@ -1,0 +1,121 @@
+//! Changes settings during a run.
+
+use std::rc::Rc;
+
+use crate::raft::Micros;
+use crate::scenario::{Asking, NetworkSettings, Tuning, Workload};
+use crate::sim::replica::Blueprint;
+use crate::trace::record::What;
+
+use super::Cluster;
+use super::setup::Setup;
+
+impl Cluster {
+    #[inline(never)]
+    pub(super) fn tune(&mut self, tuning: &Tuning) {
+        self.record(None, What::Tuned { change: self.changes.count() });
+
+        let before = self.setup();
+        let mut after = before.clone();
+        self.changes.add(self.now, before);
+        for (mut place, value) in after.places().into_iter().zip(tuning.values()) {
+            place.put(value.unwrap_or_default());
+        }
+
+        // Pass the new values on to each part of the cluster.
+        self.blueprint.settings = after.blueprint.settings;
+        for replica in &mut self.replicas {
+            replica.set_settings(&self.blueprint.settings);
+        }
+        *self.post.network.settings_mut() = after.network;
+        self.tune_disks(tuning);
+
+        self.clients.tune(tuning.retry, tuning.sessions);
+        self.refresh_retry_deadline();
+        self.tune_workload(tuning);
+    }
+
+    fn tune_disks(&mut self, tuning: &Tuning) {
+        if let Some(sync) = tuning.sync {
+            self.blueprint.sync = sync;
+            self.blueprint.sync_of.clear();
+        }
+        for &(id, sync) in &tuning.sync_of {
+            self.blueprint.set_sync_of(id, sync);
+        }
+
+        if let Some(blocks) = tuning.sync_blocks {
+            let all = self.blueprint.roster.replicas;
+            if !self.blueprint.sync_blocks {
+                for replica in &mut self.replicas {
+                    replica.host.disk.block_from(self.now);
+                }
+
+                // Clear the deadlines, so that every wait for a write from now on counts as new and is recorded.
+                for id in all.iter() {
+                    self.wake_at(id, Micros::NEVER);
+                }
+            }
+
+            self.blueprint.sync_blocks = blocks;
+            self.may_block |= blocks;
+            for id in all.iter() {
+                self.refresh_deadline(id);
+            }
+        }
+    }
+
+    fn tune_workload(&mut self, tuning: &Tuning) {
+        if tuning.rate.is_none() && tuning.gets.is_none() {
+            return;
+        }
+
+        // Changing a course workload turns it into a steady one.
+        let (rate, gets) = match *self.generator.workload() {
+            Workload::Steady { rate, gets } => (rate, gets),
+            Workload::Course { mix, .. } => (0.0, mix),
+        };
+        let workload =
+            Workload::Steady { rate: tuning.rate.unwrap_or(rate), gets: tuning.gets.unwrap_or(gets) };
+
+        self.generator.set_workload(workload, self.now);
+        self.refresh_workload_deadline();
+    }
+
+    /// The current settings.
+    #[must_use]
+    pub fn setup(&self) -> Setup {
+        let workload = self.generator.workload();
+
+        Setup {
+            blueprint: self.blueprint.clone(),
+            network: self.post.network.settings().clone(),
+            asking: Asking {
+                retry: self.clients.retry(),
+                sessions: self.clients.have_sessions(),
+                sessions_kept: self.blueprint.sessions_kept,
+            },
+            workload: Workload::Steady { rate: workload.rate(), gets: workload.gets() },
+        }
+    }
+
+    /// The settings before and after the change with this 0-based number.
+    #[must_use]
+    pub(crate) fn around_change(&self, change: usize) -> Option<[Rc<Setup>; 2]> {
+        let before = self.changes.before(change)?;
+        let after = self.changes.before(change + 1).map_or_else(|| Rc::new(self.setup()), Rc::clone);
+        Some([Rc::clone(before), after])
+    }
+
+    /// The replicas' blueprint at `time`.
+    #[must_use]
+    pub fn blueprint_at(&self, time: Micros) -> &Blueprint {
+        self.changes.at(time).map_or(&self.blueprint, |setup| &setup.blueprint)
+    }
+
+    /// The settings of the network at `time`.
+    #[must_use]
+    pub fn network_at(&self, time: Micros) -> &NetworkSettings {
+        self.changes.at(time).map_or_else(|| self.post.network.settings(), |setup| &setup.network)
+    }
+}
