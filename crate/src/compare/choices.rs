@@ -47,7 +47,7 @@ pub struct VaryChoice {
 /// Everything that the page offers for this scenario.
 pub fn choices(scenario: &str) -> Result<Vec<VaryChoice>, BadInput> {
     let mut source = Source::read(scenario)?;
-    if source.revision >= Revision::V2 {
+    if source.revision >= Revision::numbered(2) {
         source.start_with(&source.setup_steps(None))?;
     }
 
@@ -282,7 +282,6 @@ impl<'a> List<'a> {
                 &values,
             );
         }
-        self.add("Network", setting_label("network", "ordered"), "network.ordered", "off, on");
     }
 
     fn add_single_replicas(&mut self) {

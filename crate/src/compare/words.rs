@@ -40,7 +40,6 @@ pub fn setting_label(section: &str, key: &str) -> &'static str {
         "resend_ms" => "Resend interval",
         "resend_adapts" => "Adaptive resend interval",
         "sessions_kept" => "Max open sessions",
-        "ordered" => "Links keep order",
         _ => {
             let row = ROWS.iter().position(|row| row.section == section && row.key == key);
             row.map_or("Setting", |nth| WORDS[nth].label)

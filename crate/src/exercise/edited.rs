@@ -24,7 +24,7 @@ pub(super) struct Earlier {
 impl Earlier {
     /// Newest first, because the last text with a question has its corrected key. A damaged text grades nothing.
     pub fn versions_of(current: &Exercise, texts: &[String]) -> Vec<Self> {
-        if current.versions.extension.sheet.asks.is_empty() {
+        if current.sheet.asks.is_empty() {
             return Vec::new();
         }
 
@@ -44,7 +44,7 @@ pub(super) fn grade_as_asked(
     submission: &Json,
 ) -> Result<(), Stop> {
     for Earlier { position, exercise } in versions {
-        let sheet = &exercise.versions.extension.sheet;
+        let sheet = &exercise.sheet;
         if let Some(graded) = sheet.grade_if_asked(&exercise.id, course, &item.id, submission)? {
             // A question is worth the same to the whole class.
             *item = GradedItem { points: item.points, earlier: Some(*position), ..graded };

@@ -10,7 +10,12 @@ const STEPS: u64 = 100_000;
 
 /// The parts of a goal. All must hold at the end.
 #[derive(Clone, Debug, Default)]
-pub struct Goal(pub Vec<Part>);
+pub struct Goal {
+    /// The parts, in order.
+    pub parts: Vec<Part>,
+    /// The parts that begin a new step.
+    pub steps: Vec<usize>,
+}
 
 /// One part of a goal.
 #[derive(Clone, Debug)]

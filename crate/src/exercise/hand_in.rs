@@ -178,15 +178,14 @@ fn settings(item: Item<'_>) -> Result<Chosen, BadInput> {
 
 /// Fills in what a page may leave out if the exercise has a start or questions: the run, and unanswered questions.
 pub(super) fn completed(exercise: &Exercise, done: &Json, name: &'static str) -> Result<Json, BadInput> {
-    let extension = &exercise.versions.extension;
-    let sheet = &extension.sheet;
-    if sheet.asks.is_empty() && sheet.sealed.is_none() && extension.start_at.is_none() {
+    let sheet = &exercise.sheet;
+    if sheet.asks.is_empty() && sheet.sealed.is_none() && exercise.task.start().is_none() {
         return Ok(done.clone());
     }
 
     let root = Item::root(done, name);
     let mut actions = Json::List(Vec::new());
-    let mut until = extension.start();
+    let mut until = exercise.task.start().unwrap_or_default();
     if sheet.has_goal() {
         actions = done.get("actions").cloned().unwrap_or(actions);
         // The student may have rewound the run to look at its past.

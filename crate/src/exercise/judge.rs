@@ -16,14 +16,14 @@ use super::permits::word;
 use super::puzzle_set::{self, Graded, PuzzleSet};
 use super::question::SingleQuestion;
 use super::replica_set::ReplicaSet;
-use super::salt::{CourseKey, Salt};
+use super::salt::Salt;
 use super::sheet::answers;
 use super::sheet::grade::{GradedItem, GradedKind, points_earned, shortfall};
 use super::verdict::{HandInVerdict, PartJudged, not_met};
 
 /// The result of judging a hand-in.
 #[derive(Clone, Debug, PartialEq, Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
+#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
 pub struct Judgement {
     /// The verdict.
     pub verdict: HandInVerdict,
@@ -47,14 +47,6 @@ pub struct Judgement {
     pub sequence: String,
     /// How many events were run for the verdict.
     pub events: u64,
-}
-
-/// A [`Judgement`], which is released and cannot grow, with what it takes to combine several answers to one task.
-#[derive(Serialize)]
-#[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
-pub struct ScoredJudgement {
-    #[serde(flatten)]
-    pub judgement: Judgement,
     /// For puzzles and "What if?": each part's score from 0 to 1, or none if it has no answer.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "(number | null | undefined)[]"))]
@@ -67,14 +59,6 @@ pub struct ScoredJudgement {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional))]
     pub items: Vec<GradedItem>,
-}
-
-/// What a [`ScoredJudgement`] adds to a [`Judgement`].
-#[derive(Default)]
-struct Extras {
-    part_scores: Vec<Option<f64>>,
-    edited: bool,
-    items: Vec<GradedItem>,
 }
 
 /// How the exercise compares with the one that the student answered.
@@ -91,17 +75,10 @@ enum Version {
 /// Judges the text of a hand-in, for a course with this salt. `known` looks up an exercise by id.
 #[must_use]
 pub fn judge(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, salt: &Salt) -> Judgement {
-    ScoredJudgement::of(known, &[], &[], text, Course { key: salt.course_key(), salt: Some(salt) }).judgement
+    Judgement::of(known, &[], &[], text, Course { key: salt.course_key(), salt: Some(salt) })
 }
 
-/// Judges a hand-in on a student's page, which has the course key but not the salt. Settings are tried on the
-/// practice seeds. Predictions reveal the right answers, which the student can see in the run anyway.
-#[must_use]
-pub fn judge_with_key(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, key: CourseKey) -> Judgement {
-    ScoredJudgement::of(known, &[], &[], text, Course { key, salt: None }).judgement
-}
-
-impl ScoredJudgement {
+impl Judgement {
     pub(super) fn of(
         known: &dyn Fn(&str) -> Option<Exercise>,
         questions: &[SingleQuestion],
@@ -109,20 +86,13 @@ impl ScoredJudgement {
         text: &str,
         course: Course<'_>,
     ) -> Self {
-        let mut judgement = Judgement::empty();
+        let mut judgement = Self::empty();
         match judgement.fill(known, questions, earlier, text, course) {
-            Ok(Extras { part_scores, edited, items }) => Self { judgement, part_scores, edited, items },
-            Err(Stop(verdict, reason)) => Self {
-                judgement: Judgement { verdict, reason, score: 0.0, ..judgement },
-                part_scores: Vec::new(),
-                edited: false,
-                items: Vec::new(),
-            },
+            Ok(()) => judgement,
+            Err(Stop(verdict, reason)) => Self { verdict, reason, score: 0.0, ..judgement },
         }
     }
-}
 
-impl Judgement {
     const fn empty() -> Self {
         Self {
             verdict: HandInVerdict::Unreadable,
@@ -135,6 +105,9 @@ impl Judgement {
             actions: 0,
             sequence: String::new(),
             events: 0,
+            part_scores: Vec::new(),
+            edited: false,
+            items: Vec::new(),
         }
     }
 
@@ -145,7 +118,7 @@ impl Judgement {
         earlier: &[String],
         text: &str,
         course: Course<'_>,
-    ) -> Result<Extras, Stop> {
+    ) -> Result<(), Stop> {
         let json = parsed(text)?;
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
         if let Some(version) = newer_format(&json) {
@@ -160,7 +133,8 @@ impl Judgement {
         self.tag.clone_from(&envelope.student.tag);
         if let Some(question) = questions.iter().find(|question| question.id == envelope.exercise) {
             self.kind = question.kind();
-            return Ok(self.take_graded(question.grade(&envelope, &json)?));
+            self.take_graded(question.grade(&envelope, &json)?);
+            return Ok(());
         }
         let Some(exercise) = &known(&envelope.exercise) else {
             let graded = if let Some(set) = PuzzleSet::named(&envelope.exercise) {
@@ -175,13 +149,14 @@ impl Judgement {
             let graded = graded?;
             // A file that another student submits unchanged has the same seed, and is then marked as alike.
             self.sequence = format!("puzzles {}", envelope.seed);
-            return Ok(self.take_graded(graded));
+            self.take_graded(graded);
+            return Ok(());
         };
         self.kind = exercise.task.kind();
         if exercise.versions.include(&envelope.version, envelope.unordered.as_deref()) {
             self.replay(exercise, &envelope, &json, course, Version::Same)?;
-            let items = self.grade_questions(exercise, &[], &envelope, &json, course, Version::Same)?;
-            return Ok(Extras { items, ..Extras::default() });
+            self.items = self.grade_questions(exercise, &[], &envelope, &json, course, Version::Same)?;
+            return Ok(());
         }
 
         let earlier = Earlier::versions_of(exercise, earlier);
@@ -190,8 +165,9 @@ impl Judgement {
             self.sequence.clear();
             edited::excuse(&exercise.task, stop)
         })?;
-        let items = self.grade_questions(exercise, &earlier, &envelope, &json, course, version)?;
-        Ok(Extras { edited: true, items, ..Extras::default() })
+        self.items = self.grade_questions(exercise, &earlier, &envelope, &json, course, version)?;
+        self.edited = true;
+        Ok(())
     }
 
     /// Judges the run by the newest version in which it holds.
@@ -210,7 +186,7 @@ impl Judgement {
         }
 
         // Every run would meet a version without a goal.
-        let has_goal = |one: &Exercise| one.versions.extension.sheet.has_goal();
+        let has_goal = |one: &Exercise| one.sheet.has_goal();
         for old in earlier.iter().filter(|old| has_goal(&old.exercise) || !has_goal(exercise)) {
             let mut replayed = unplayed.clone();
             let version = replayed.replay(&old.exercise, envelope, json, course, Version::Edited);
@@ -232,7 +208,7 @@ impl Judgement {
         course: Course<'_>,
         version: Version,
     ) -> Result<Vec<GradedItem>, Stop> {
-        let sheet = &exercise.versions.extension.sheet;
+        let sheet = &exercise.sheet;
         if sheet.asks.is_empty() {
             return Ok(Vec::new());
         }
@@ -306,7 +282,7 @@ impl Judgement {
             Version::Edited | Version::OtherGoal | Version::Earlier(_) => {
                 if let Err(stop) = edited::check(&exercise.task, envelope, &judged) {
                     // In the same run, the teacher's questions still mean the same.
-                    let has_questions = !exercise.versions.extension.sheet.asks.is_empty();
+                    let has_questions = !exercise.sheet.asks.is_empty();
                     if !has_questions || course.salt.is_none() || judged.trace != envelope.trace {
                         return Err(stop);
                     }
@@ -331,7 +307,7 @@ impl Judgement {
         Ok(version)
     }
 
-    fn take_graded(&mut self, Graded { parts, part_scores, score, reason }: Graded) -> Extras {
+    fn take_graded(&mut self, Graded { parts, part_scores, score, reason }: Graded) {
         if parts.iter().all(|part| part.met) {
             self.verdict = HandInVerdict::Solved;
         } else {
@@ -340,7 +316,7 @@ impl Judgement {
         }
         self.parts = parts;
         self.score = score;
-        Extras { part_scores, ..Extras::default() }
+        self.part_scores = part_scores;
     }
 
     /// Compares the replay with the claim.

@@ -174,7 +174,7 @@ impl Permit {
         };
         // On the page, people make a partition by cutting links.
         let parts = || self.action == "partition" && matches!(action, Action::Cut(links) if divides(links));
-        covers_all && (self.action == word(action) || parts())
+        covers_all && action.is_for_students() && (self.action == word(action) || parts())
     }
 }
 

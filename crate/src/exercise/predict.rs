@@ -6,8 +6,6 @@ use crate::sim::Scenario;
 
 use super::assignment::{Assignment, Claim, Judged, Stop};
 use super::attempt::Attempt;
-use super::extension::Extension;
-use super::goal::Goal;
 use super::hand_in::Work;
 use super::number::number_in;
 use super::salt::CourseKey;
@@ -46,10 +44,10 @@ struct Outcome {
 }
 
 impl Predict {
-    fn outcome(&self, extension: &Extension, seed: u64) -> Outcome {
+    fn outcome(&self, seed: u64) -> Outcome {
         let last = self.questions.iter().map(|question| question.at).max().unwrap_or_default();
         let scenario = Scenario { seed, ..self.scenario.clone() };
-        let mut attempt = Attempt::with(&scenario, extension, &Goal::default(), last);
+        let mut attempt = Attempt::without_goal(&scenario, last);
         attempt.run_until(self.shown_until);
         let hash = attempt.hash();
         let answers = self.questions.iter().map(|question| {
@@ -81,7 +79,6 @@ fn agrees(answer: &str, right: &Value) -> bool {
 /// One student's prediction, about a run that nobody else gets.
 pub(super) struct Prediction<'a> {
     pub predict: &'a Predict,
-    pub extension: &'a Extension,
     pub seed: u64,
     pub key: CourseKey,
     /// Whether to reveal the right answers.
@@ -96,7 +93,7 @@ impl Assignment for Prediction<'_> {
 
     fn judge(&self, work: &Work, events: &mut u64) -> Result<Judged, Stop> {
         let Work::Answers(answers) = work else { return Err(Stop::other_kind()) };
-        let outcome = self.predict.outcome(self.extension, self.seed);
+        let outcome = self.predict.outcome(self.seed);
         *events += outcome.events;
         let parts = self.predict.questions.iter().zip(&outcome.answers).map(|(question, right)| {
             let given = answers.iter().find(|(id, _)| *id == question.id).map(|(_, answer)| answer);

@@ -8,7 +8,6 @@ use std::cmp::Ordering;
 
 use crate::scenario::{Json, written};
 
-use super::extension::Extension;
 use super::salt::version_of;
 
 /// Keys that do not affect what a student is asked. Correcting an answer key or changing the salt voids no answer.
@@ -49,7 +48,7 @@ const REWORDED: &[(&str, &str)] = &[
 
 /// The digests that identify an exercise.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Versions {
+pub(super) struct Versions {
     /// The version in the order of the file.
     pub(super) of_file: String,
     /// The versions in the schema's key orders.
@@ -58,8 +57,6 @@ pub struct Versions {
     unordered: String,
     /// The digests without [`REWORDED`], if they differ: a teacher's file may always have had one of the new sentences.
     as_written: Option<Box<Self>>,
-    /// The part of the file that `Exercise` cannot hold. This is its only field that may still grow: all others are public.
-    pub(super) extension: Extension,
 }
 
 impl Versions {
@@ -88,7 +85,6 @@ impl Versions {
             ],
             unordered: version(&str::cmp),
             as_written: None,
-            extension: Extension::default(),
         }
     }
 

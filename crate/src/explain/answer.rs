@@ -1,6 +1,6 @@
 //! A question, and the parts of its answer.
 
-use crate::raft::{LogIndex, Micros, NodeId, Rule, Term};
+use crate::raft::{LogIndex, Micros, NodeId, Rule};
 use crate::sim::{ClientId, Cluster, MessageId};
 
 use crate::explain::laws::{self, Law};
@@ -24,6 +24,8 @@ pub enum Question {
     },
     /// Why is there no leader, or why this one?
     Leader,
+    /// What caused the latest outage? That is known only while it lasts.
+    Outage,
     /// Why did this replica start its last election?
     Election {
         /// The replica.
@@ -83,9 +85,6 @@ pub struct Moment {
     /// What happened then.
     pub text: String,
 }
-
-/// The term of the entry that was committed first at an index, if one was.
-pub type Committed<'a> = &'a dyn Fn(LogIndex) -> Option<Term>;
 
 impl Answer {
     pub(super) fn of(verdict: impl Into<String>) -> Self {

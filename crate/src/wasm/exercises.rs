@@ -123,7 +123,7 @@ pub fn write_hand_in(
 
 /// Runs a hand-in again and judges it.
 #[wasm_bindgen]
-pub fn judge_hand_in(to_judge: &Ts<ToJudge>) -> Result<Ts<page::ScoredJudgement>, JsValue> {
+pub fn judge_hand_in(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Judgement>, JsValue> {
     shown(&page::judged(&object(to_judge, page::ROOT)?).map_err(refusal)?)
 }
 

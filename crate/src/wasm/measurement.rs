@@ -33,7 +33,6 @@ pub struct Measurement {
     /// The share of the time outside outages, from 0 to 1. Null if no request counts.
     availability: Option<f64>,
     /// Whether a workload sends requests up to the end. If not, one lost request can make an outage of any length.
-    #[tsify(optional)]
     has_load: bool,
     /// Each loss of a leader.
     failovers: Vec<MeasuredFailover>,

@@ -15,11 +15,6 @@ const TUNING: &str = "
 /** How a get is answered: through the log, by a round of heartbeats, or by the leader's lease. */
 export type ReadWay = 'log' | 'read_index' | 'lease';
 
-export interface NetworkSettings {
-  /** whether the messages on each link arrive in the order in which they were sent */
-  ordered?: boolean;
-}
-
 /** Settings to change during a run; what is not named stays. */
 export interface Tuning {
   raft?: Partial<RaftSettings>;

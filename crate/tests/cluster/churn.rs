@@ -14,6 +14,7 @@ fn over_a_bad_network(seed: u64) -> Trial {
         latency_most: Micros::from_millis(60),
         loss: 0.1,
         duplication: 0.1,
+        ordered: false,
     };
     Trial::new(&Scenario { clients: 2, seed, network, ..Scenario::default() })
 }

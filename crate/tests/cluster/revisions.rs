@@ -1,7 +1,7 @@
 //! What each revision of the simulation corrects, and that the earlier ones stay as they were.
 
 use raft_playground::raft::{Event, Micros, NodeId};
-use raft_playground::sim::What;
+use raft_playground::sim::{Run, Scenario, What};
 use serde_json::{Value, json};
 
 use crate::played::{play, put};
@@ -216,4 +216,20 @@ fn a_restart_does_not_record_the_whole_log_again_from_revision_6_on() {
         played.records().iter().filter(|record| matches!(record.what, What::InSession { .. })).count()
     };
     assert_eq!([5, 6].map(records), [4, 3]);
+}
+
+#[test]
+fn a_tune_keeps_its_disk_setting_after_a_slow_disk_is_repaired_even_if_it_names_the_order() {
+    let write_time_at_the_end = |network: Value| {
+        let file = json!({ "replicas": 3, "revision": 6, "actions": [
+            { "at_ms": 1000, "do": "fault", "kind": "slow_disk", "target": "S1", "sync_ms": 50, "for_ms": 1000 },
+            { "at_ms": 1500, "do": "tune", "disk": { "sync_ms_of": { "S1": 200 } }, "network": network },
+        ] });
+        let mut run = Run::new(&Scenario::read(&file.to_string()).unwrap(), ());
+        run.run_until(Micros::from_millis(3000));
+        run.cluster().blueprint().sync_at(NodeId(0))
+    };
+
+    assert_eq!(write_time_at_the_end(json!({})), Micros::from_millis(200));
+    assert_eq!(write_time_at_the_end(json!({ "ordered": false })), Micros::from_millis(200));
 }

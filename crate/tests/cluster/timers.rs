@@ -12,6 +12,7 @@ fn five() -> Trial {
         latency_most: Micros::from_millis(10),
         loss: 0.0,
         duplication: 0.0,
+        ordered: false,
     };
     Trial::new(&Scenario { network, ..Scenario::default() })
 }

@@ -1,11 +1,10 @@
-//! A host that uses only `Node`, keeps its logs with the codec, and does everything at random moments. It asks any
+//! A host that uses only `Node`, and does everything at random moments. It asks any
 //! node for invitations, uses them late, adds replicas early, and delays messages without limit.
 
 use std::collections::{BTreeMap, VecDeque};
 use std::rc::Rc;
 
 use oorandom::Rand32;
-use raft_playground::codec;
 use raft_playground::raft::{
     Change, Effect, Entry, HardState, Input, Invitation, InvitationRequest, Log, LogIndex, Message, Micros,
     Node, NodeId, NodeSet, Payload, Role, Roster, Rules, Settings, Term,
@@ -20,7 +19,7 @@ type Ask = fn(&mut Node, Micros, NodeId, &mut InvitationRequest, &mut VecDeque<E
 enum Server {
     Running {
         node: Box<Node>,
-        file: Vec<u8>,
+        disk: (HardState, Log),
     },
     /// Also has the last entry that was committed when the disk was lost.
     DiskLost(InvitationRequest, LogIndex),
@@ -66,12 +65,13 @@ impl Host {
 
     fn start(&self, id: NodeId, durable: (HardState, Log), invitation: Option<Invitation>) -> Server {
         let roster = Roster { founders: NodeSet::first(3), ..Roster::of(REPLICAS) };
+        let disk = durable.clone();
         let mut node =
             Node::new(id, roster, Settings::default(), Rules::default(), self.now.0, durable, self.now);
         if let Some(invitation) = invitation {
             node = node.joining(invitation);
         }
-        Server::Running { file: codec::new_file(&node), node: Box::new(node) }
+        Server::Running { disk, node: Box::new(node) }
     }
 
     fn act(&mut self) {
@@ -121,9 +121,8 @@ impl Host {
     }
 
     fn restart(&mut self, id: NodeId) {
-        if let Server::Running { file, .. } = &self.servers[id.index()] {
-            let recovered = codec::recover(file).expect("the file is intact");
-            self.servers[id.index()] = self.start(id, recovered.durable, recovered.invitation);
+        if let Server::Running { node, disk } = &self.servers[id.index()] {
+            self.servers[id.index()] = self.start(id, disk.clone(), node.invitation());
         }
     }
 
@@ -170,12 +169,12 @@ impl Host {
     }
 
     fn carry_out(&mut self, id: NodeId, mut effects: VecDeque<Effect>) {
-        let Server::Running { node, file } = &mut self.servers[id.index()] else { return };
+        let Server::Running { node, disk } = &mut self.servers[id.index()] else { return };
 
         while let Some(effect) = effects.pop_front() {
             match effect {
                 Effect::Persist(write) => {
-                    file.extend(write.encode());
+                    write.apply_to(&mut disk.0, &mut disk.1);
                     node.step(self.now, Input::Persisted(write.id), &mut effects);
                 }
                 Effect::Send { to, message, .. } => self.network.push((id, to, message)),

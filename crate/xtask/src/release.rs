@@ -18,12 +18,11 @@ pub fn publish(tag: &str) -> Outcome {
     finish(gh.args(files))
 }
 
-/// The zips are named after the version, so a tag with another version does not find them.
-fn files_of(tag: &str, folder: &Path) -> Outcome<[PathBuf; 4]> {
+/// The zip is named after the version, so a tag with another version does not find it.
+fn files_of(tag: &str, folder: &Path) -> Outcome<[PathBuf; 3]> {
     let version = tag.strip_prefix('v').ok_or(format!("the tag {tag:?} must look like v1.2.3"))?;
     let files = [
         folder.join(format!("raft-playground-site-{version}.zip")),
-        folder.join(format!("raft-playground-site-{version}-small.zip")),
         folder.join("raft-playground.tgz"),
         folder.join("SHA256SUMS"),
     ];
@@ -44,12 +43,7 @@ mod tests {
     #[test]
     fn only_the_tag_of_the_packaged_version_is_released() {
         let folder = std::env::temp_dir().join(format!("xtask-release-{}", std::process::id()));
-        let names = [
-            "raft-playground-site-1.2.3.zip",
-            "raft-playground-site-1.2.3-small.zip",
-            "raft-playground.tgz",
-            "SHA256SUMS",
-        ];
+        let names = ["raft-playground-site-1.2.3.zip", "raft-playground.tgz", "SHA256SUMS"];
         for name in names {
             project::write(&folder.join(name), "").unwrap();
         }

@@ -163,8 +163,7 @@ fn declared(section: &str) -> String {
         };
         Some(format!("{}: {type_name}", row.key))
     });
-    let further = (section == "network").then(|| "ordered: boolean".into());
-    fields.chain(further).collect::<Vec<_>>().join(", ")
+    fields.collect::<Vec<_>>().join(", ")
 }
 
 #[wasm_bindgen_test]

@@ -14,9 +14,8 @@
 import { escaped } from '../manual/markdown.ts';
 import { FIGURES } from '../../src/essay/figures/figures.ts';
 import { captionOf, filled, WORDS, type FigureText } from '../../src/essay/words.ts';
-import { COURSE_FILE_ENDING, courseFileOf, courseFragment } from '../../src/share/course-link.ts';
+import { courseFragment } from '../../src/share/course-link.ts';
 import {
-  FIRST_LECTURE_HOMEWORK,
   LECTURE_HOMEWORK,
   PART_HOMEWORKS,
 } from '../../src/grading/ready-homework.ts';
@@ -25,10 +24,6 @@ import { tasksOf } from '../../src/teach/ready/homework-tasks.ts';
 import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/learner/essay.ts';
 import { answerOf, blockHtml, documentOf, emblem, siteHeader, type Assets } from './html.ts';
 import { blocksOf, readDocument, type Block, type Document, type Section } from './text.ts';
-
-/** Earlier releases linked to these two files, and teachers' scripts may fetch them. */
-const HOMEWORK_FILE = `raft-from-scratch-2${COURSE_FILE_ENDING}`;
-const FIRST_HOMEWORK_FILE = `raft-from-scratch${COURSE_FILE_ENDING}`;
 
 export interface Part {
   title: string;
@@ -218,7 +213,5 @@ ${notesHtml(parts, deck)}
       LECTURE_NOTES_LINK,
       documentOf({ name: 'notes', title: WORDS.notes, description, body: linked(notes) }, assets),
     ],
-    [HOMEWORK_FILE, courseFileOf(LECTURE_HOMEWORK)],
-    [FIRST_HOMEWORK_FILE, courseFileOf(FIRST_LECTURE_HOMEWORK)],
   ];
 }

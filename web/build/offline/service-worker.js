@@ -109,10 +109,6 @@ async function cachesByUse() {
 
   if (await wasShown(previous)) return { active: previous, neverShown: newest };
 
-  // Releases up to 1.4 did not mark their caches, so any of them may be in use. In doubt, we do not take over.
-  for (const version of versions.slice(0, -1)) {
-    if (!(await isDamaged(version))) return { active: version };
-  }
   return {};
 }
 
@@ -171,7 +167,7 @@ const ourCaches = async () => (await caches.keys()).filter((name) => name.starts
 async function isDamaged(cacheName) {
   const cache = await caches.open(cacheName);
   const manifest = await cache.match(MANIFEST);
-  if (!manifest) return looksDamaged(cache);
+  if (!manifest) return true;
 
   for (const [name, expected] of Object.entries(await manifest.json())) {
     const stored = await cache.match(name, { ignoreVary: true });
@@ -181,33 +177,6 @@ async function isDamaged(cacheName) {
     if (!isPicture(name, bytes) && !(await isRight(name, bytes, expected))) return true;
   }
   return false;
-}
-
-/** Releases up to 1.3 stored no hashes, so we can only find the damage that their files show. */
-async function looksDamaged(cache) {
-  const requests = await cache.keys();
-  const names = requests.map(({ url }) => url.slice(self.registration.scope.length));
-
-  for (const [nth, name] of names.entries()) {
-    if (name !== PAGE && !/\.(js|css|wasm)$/.test(name)) continue;
-
-    const bytes = await (await cache.match(requests[nth])).arrayBuffer();
-    if (!(await looksRight(name, bytes, names))) return true;
-  }
-  return false;
-}
-
-async function looksRight(name, bytes, cachedNames) {
-  // An asset's name changes with its content, so our own hash applies.
-  if (name.startsWith('assets/') && name in FILES) return isRight(name, bytes, FILES[name]);
-  if (name.endsWith('.wasm')) return WebAssembly.validate(bytes);
-
-  const text = new TextDecoder().decode(bytes).trim();
-  if (name !== PAGE) return text !== '' && !text.startsWith('<');
-
-  // Another release's page names scripts that this cache lacks.
-  const assets = text.match(/(?<=\.\/)assets\/[\w.-]+/g) ?? [];
-  return assets.length > 0 && assets.every((asset) => cachedNames.includes(asset));
 }
 
 async function takeOver() {

@@ -10,7 +10,6 @@ import { IS_QUICK, SITE } from '../config/quick-build';
 import { checksumOf } from './checksum';
 import { thirdPartyLicences } from './licences';
 import { outputOf } from './output-of';
-import { OFFERED_NAMES } from './package-names';
 
 const HOSTING = `\
 To publish Raft Playground, copy this folder to any path of any static web host.
@@ -68,15 +67,14 @@ const LICENCES = {
 async function writeSite(folder: string, npmPackage: string): Promise<string> {
   const site = join(folder, 'site');
   await cp(SITE, site, { recursive: true });
-  for (const name of OFFERED_NAMES) await cp(npmPackage, join(site, name));
+  await cp(npmPackage, join(site, PACKAGE_FILE));
   const texts = { ...LICENCES, 'README.txt': HOSTING, [DIGEST_FILE]: checksumOf(npmPackage) };
   for (const [name, text] of Object.entries(texts)) writeFileSync(join(site, name), text);
   return site;
 }
 
-function writeZip(zip: string, site: string, leftOut: readonly string[] = []): string {
-  const all = readdirSync(site, { recursive: true, encoding: 'utf8' }).sort();
-  const names = all.filter((name) => !leftOut.includes(name));
+function writeZip(zip: string, site: string): string {
+  const names = readdirSync(site, { recursive: true, encoding: 'utf8' }).sort();
 
   const files: Zippable = {};
   for (const name of names.filter((name) => statSync(join(site, name)).isFile())) {
@@ -138,10 +136,6 @@ const npmPackage = await writeNpmPackage(folder);
 // A quick build is not for publishing.
 if (!IS_QUICK) {
   const site = await writeSite(folder, npmPackage);
-  const stem = join(folder, `raft-playground-site-${version}`);
-
-  // Nobody has a link to the package's earlier addresses on a new site.
-  const copies = OFFERED_NAMES.filter((name) => name !== PACKAGE_FILE);
-  const archives = [npmPackage, writeZip(`${stem}.zip`, site), writeZip(`${stem}-small.zip`, site, copies)];
+  const archives = [npmPackage, writeZip(join(folder, `raft-playground-site-${version}.zip`), site)];
   writeFileSync(join(folder, 'SHA256SUMS'), archives.map(checksumOf).join(''));
 }

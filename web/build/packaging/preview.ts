@@ -3,7 +3,6 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import { DIGEST_FILE, PACKAGE_FILE } from '../../src/share/npm-package.ts';
 import { checksumOf } from './checksum.ts';
-import { OFFERED_NAMES } from './package-names.ts';
 
 /**
  * Lets `cargo xtask serve` offer the npm package, as the zip does. The package holds the site, so it cannot be part of
@@ -18,7 +17,7 @@ export function offerPackage(): Plugin {
         const file = folder && join(folder, PACKAGE_FILE);
         const name = url.slice(1).replace(/\?.*/, '');
 
-        if (!file || ![DIGEST_FILE, ...OFFERED_NAMES].includes(name) || !existsSync(file)) next();
+        if (!file || ![DIGEST_FILE, PACKAGE_FILE].includes(name) || !existsSync(file)) next();
         else if (name === DIGEST_FILE) response.end(checksumOf(file));
         else response.setHeader('Content-Type', 'application/gzip').end(readFileSync(file));
       });

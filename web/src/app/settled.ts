@@ -2,7 +2,7 @@
 import type { Signal } from '@preact/signals';
 import { cacheForOffline } from '../panels/offline';
 import { syncAddress } from '../panels/share/address';
-import { isActivityAddress, routeOf } from '../panels/share/routes';
+import { isActivityAddress } from '../panels/share/routes';
 import { workbench } from '../panels/view';
 import { syncSpeedToStorage } from '../state/run/preferences';
 import { embedded, writeStorage, readStorageOnReload } from '../state/browser/storage';
@@ -32,26 +32,7 @@ const WORKBENCHES = new Map([
   ['Write questions for students', showEditor],
   ['Search for a failure: random schedules', showRandomSearch],
   ['Search for a failure: every schedule', showExhaustiveSearch],
-
-  // A tab that updates from release 1.3 or earlier has stored one of these names.
-  ['Ask about this', showEditor],
-  ['Try random schedules', showRandomSearch],
-  ['Try every schedule', showExhaustiveSearch],
 ]);
-
-/** Release 1.0.0 gave these workbenches no address. A tab that updates from it has only stored their name. */
-const ADDRESSES_SINCE_UPDATE = new Map([
-  ['Your program', '#write'],
-  ['Your logs', '#logs'],
-]);
-
-function reopenWorkbench(hadRoute: boolean): void {
-  const name = readStorageOnReload(OPEN_WORKBENCH) ?? '';
-  const address = ADDRESSES_SINCE_UPDATE.get(name);
-
-  if (address === undefined) void WORKBENCHES.get(name)?.();
-  else if (!hadRoute) void routeOf(address)?.();
-}
 
 /** The sessionStorage key that is set while the introduction runs. */
 const IN_INTRODUCTION = 'raft-playground.introduction';
@@ -66,7 +47,6 @@ function resumeIntroduction(inStory: Signal<boolean>): void {
 }
 
 export async function settled(inStory: Signal<boolean>): Promise<void> {
-  const hadRoute = routeOf(location.hash) !== null;
   // The address of a lesson or exercise would open it without the work that the tab has saved.
   const restoresFirst = !embedded && isActivityAddress(location.hash);
   await syncAddress(restoresFirst ? restoreActivity : undefined);
@@ -79,7 +59,7 @@ export async function settled(inStory: Signal<boolean>): Promise<void> {
   if (embedded) return;
   resumeIntroduction(inStory);
   syncSpeedToStorage();
-  reopenWorkbench(hadRoute);
+  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
   workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
   logsForTask.subscribe((logs) => {
     if (logs) void taskEditor().then((editor) => editor?.askAboutLogs(logs));

@@ -18,8 +18,6 @@ export type {
   ReplicaOptions,
   Status,
 } from '../engine/pkg/raft_playground.js';
-// The names of earlier releases.
-export type { ExamOutput as Orders, OutgoingDatagram as Letter } from '../engine/pkg/raft_playground.js';
 export { checkLinearizable } from './linearizability';
 export type * from './linearizability';
 export { measure } from './measure';

@@ -126,16 +126,6 @@ export class Replica {
   }
 
   /**
-   * An invitation, without the confirmation that this replica still leads. Returns `null` unless it is ready for a
-   * membership change and `id` is not a member. Throws a `Refused` if there is no such replica.
-   *
-   * @deprecated A deposed leader's invitation can lose acknowledged puts. Use {@link requestInvitation}.
-   */
-  invite(id: Address): Invitation | null {
-    return refusing(() => this.#core.invite(id));
-  }
-
-  /**
    * Replaces the applied entries by a snapshot of the store (§7). To shrink your file too, store {@link durable} instead
    * of all earlier writes.
    *

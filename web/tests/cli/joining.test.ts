@@ -1,4 +1,3 @@
-/* oxlint-disable typescript/no-deprecated -- the released `invite` must keep working */
 import { expect, test } from 'vitest';
 import type * as Library from '../../src/library/index';
 import { BUILT } from '../built-files';
@@ -66,10 +65,14 @@ test('a removed founder that joins with an empty disk waits to be added, and los
 
   const [leaderId, leader] = [...cluster.replicas].find(([, replica]) => replica.status().role === 'leader')!;
   expect(leader.voters()).toEqual(OTHERS);
-  expect(leader.invite(leaderId)).toBeNull();
-  expect(() => leader.invite('0009')).toThrow('0009');
+  const invite = (id: string) => {
+    const request = new InvitationRequest(id);
+    return cluster.requestInvitation(leaderId, request) ?? cluster.requestInvitation(leaderId, request);
+  };
+  expect(invite(leaderId)).toBeNull();
+  expect(() => invite('0009')).toThrow('0009');
 
-  cluster.start(FOUNDER, { join: leader.invite(FOUNDER)! });
+  cluster.start(FOUNDER, { join: invite(FOUNDER)! });
   expect(cluster.replicas.get(FOUNDER)!.deadline()).toBeNull();
 
   cluster.call(leaderId, (replica, now) => replica.configure({ voters: IDS }, now));
@@ -98,7 +101,7 @@ test('only a leader that a quorum confirms answers a request for an invitation',
 
   cluster.replicas.delete(spare);
   const request = new InvitationRequest(spare);
-  expect(cluster.replicas.get(FOUNDER)!.invite(spare)).not.toBeNull();
+  expect(cluster.replicas.get(FOUNDER)!.status().role).toBe('leader');
   for (const id of [...IDS, ...IDS]) expect(cluster.requestInvitation(id, request)).toBeNull();
 
   cluster.call(leader, (replica, now) => replica.configure({ voters: OTHERS }, now));
@@ -171,8 +174,8 @@ test('a replica that joins keeps as many sessions as its cluster, and refuses an
   expect(sessionsKept({ join: older, sessions_kept: 200 })).toBe(200);
 });
 
-test('with the default number of sessions, an invitation has only the keys that release 1.9 accepts', () => {
+test('an invitation names the default number of sessions too, so that a wrong option is refused', () => {
   const { join, sessionsKept } = inviteFounder({});
-  expect(Object.keys(join)).toEqual(['term', 'index']);
   expect(sessionsKept({ join })).toBe(64);
+  expect(() => sessionsKept({ join, sessions_kept: 200 })).toThrow('expected 64');
 });

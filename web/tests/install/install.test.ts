@@ -29,8 +29,6 @@ import { commitWorkingTree } from './repository';
 
 const DIST = resolve('dist');
 const SOLUTION = resolve('tests/stored/hand-ins/two-leaders.json');
-/** Hosted sites have offered the package under these names. */
-const RELEASED_NAMES = ['0.1.0', '1.0.0', '1.1.0', '1.2.0'].map((old) => `raft-playground-${old}.tgz`);
 const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
   statSync(join(DIST, name)).isFile(),
 );
@@ -94,7 +92,7 @@ test('the zip has the whole site, and says in three lines how to host it', async
   expect(read('raft-playground/README.txt')).toMatch(/^.+\n.+python3 -m http.server.+\n.+\n$/);
   expectLicences('raft-playground');
   const packages = readdirSync(join(folder, 'raft-playground')).filter((name) => name.endsWith('.tgz'));
-  expect(packages.sort()).toEqual([...RELEASED_NAMES, PACKAGE_FILE]);
+  expect(packages.sort()).toEqual([PACKAGE_FILE]);
   for (const name of packages)
     expect(readFileSync(join(folder, 'raft-playground', name)).equals(readFileSync(TARBALL))).toBe(true);
   expect(read(`raft-playground/${DIGEST_FILE}`)).toContain(
@@ -105,21 +103,9 @@ test('the zip has the whole site, and says in three lines how to host it', async
 });
 
 const packaged = (name: string) => readFileSync(join(TARGET, 'package', name));
-const ZIPS = [`raft-playground-site-${version}.zip`, `raft-playground-site-${version}-small.zip`];
 
-test('the small zip lacks only the package’s copies at earlier addresses', () => {
-  const [whole, small] = ZIPS.map((zip) => {
-    const sizes = new Map<string, number>();
-    unzipSync(packaged(zip), { filter: ({ name, originalSize }) => !sizes.set(name, originalSize) });
-    return sizes;
-  });
-
-  for (const name of RELEASED_NAMES) expect(whole!.delete(`raft-playground/${name}`), name).toBe(true);
-  expect(small).toEqual(whole);
-});
-
-test('the checksums cover the package and the zips', () => {
-  const lines = [PACKAGE_FILE, ...ZIPS].map(
+test('the checksums cover the package and the zip', () => {
+  const lines = [PACKAGE_FILE, `raft-playground-site-${version}.zip`].map(
     (name) => `${createHash('sha256').update(packaged(name)).digest('hex')}  ${name}\n`,
   );
   expect(packaged('SHA256SUMS').toString()).toBe(lines.join(''));
@@ -151,7 +137,6 @@ describe('the npm package', () => {
     const digest = createHash('sha256').update(readFileSync(TARBALL)).digest('hex');
     expect(address).toBe(`${site}${PACKAGE_FILE}?digest=${digest.slice(0, 16)}`);
     expect(await currentAddress(`${site}elsewhere/`)).toBeNull();
-    for (const name of RELEASED_NAMES) expect(await isOffered(new URL(name, address).href)).toBe(true);
     const env = {
       npm_config_cache: join(folder, 'cache'),
       npm_config_audit: 'false',

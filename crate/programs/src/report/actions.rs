@@ -37,6 +37,7 @@ impl Wording {
     fn sentence(&self, action: &Action) -> String {
         let name = |&id: &NodeId| self.names.of(id);
         match (action, self.requests) {
+            (Action::Scenario(sim::Action::Host(id, fault)), _) => fault.sentence(name(id)),
             (Action::Scenario(action), _) => self.of_scenario(action),
             (Action::GetAfterPut { to, key }, Requests::Proposals) => self.of_scenario(&get(*to, key)),
             (Action::GetAfterPut { to, key }, _) => {
@@ -67,7 +68,6 @@ impl Wording {
                 let (from, to) = (ends(|link| link.0), ends(|link| link.1));
                 format!("Messages in flight from {from} to {to} are held back.")
             }
-            (Action::Host(id, fault), _) => fault.sentence(name(id)),
             (Action::Release, _) => "The held messages are released.".into(),
             (Action::Client(action), _) => key_value::action(action, &self.names),
         }

@@ -502,6 +502,7 @@ impl Run {
 
     fn perform(&mut self, action: &Action) -> Result<(), String> {
         match action {
+            Action::Scenario(sim::Action::Host(id, fault)) => self.inject_fault(*id, *fault)?,
             Action::Scenario(action) => self.perform_as_in_scenario(action)?,
             Action::GetAfterPut { to, key } if self.observer.monitor.history.has_acknowledged_put(key) => {
                 self.notify_adapter(&get(*to, key))?;
@@ -521,7 +522,6 @@ impl Run {
                     self.observer.names.all().links().filter(is_cut).collect(),
                 ))?;
             }
-            Action::Host(id, fault) => self.inject_fault(*id, *fault)?,
             Action::Hold(links) => {
                 self.network.hold(self.now, links, &mut self.observer.tracer);
                 let held = self.network.held().iter();

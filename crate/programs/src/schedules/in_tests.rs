@@ -104,7 +104,7 @@ impl Tester {
         for moment in schedule.script.chunk_by(|one, other| one.at == other.at) {
             for timed in moment {
                 match &timed.action {
-                    Action::Host(..) => found.extend([Difference::Pauses]),
+                    Action::Scenario(sim::Action::Host(..)) => found.extend([Difference::Pauses]),
                     Action::Hold(_) | Action::Scenario(sim::Action::Message(_, sim::Handling::Delay(_))) => {
                         found.extend([Difference::Delay]);
                     }

@@ -65,7 +65,7 @@ impl Fault {
             Action::Scenario(sim::Action::Tune(tuning)) => return Self::of_tuning(tuning),
             Action::Scenario(sim::Action::Crash(_) | sim::Action::CrashTorn(_)) => Self::Crash,
             Action::Scenario(sim::Action::Restart(_)) => Self::Restart,
-            Action::Host(_, HostFault::Pause) => Self::Pause,
+            Action::Scenario(sim::Action::Host(_, HostFault::Pause)) => Self::Pause,
             Action::Scenario(sim::Action::Isolate(_) | sim::Action::Partition(_))
             | Action::ConnectOnly { .. } => Self::Partition,
             Action::Scenario(sim::Action::Cut(_)) => Self::CutLinks,

@@ -115,7 +115,6 @@ impl Shrinkable for Candidate {
         less.schedule.replicas -= 1;
         less.schedule.script.retain_mut(|timed| match &mut timed.action {
             Action::Scenario(action) => gone.action(action),
-            Action::Host(id, _) => gone.id(id),
             _ => false,
         });
         (less.schedule.replicas >= MIN_REPLICAS && self.schedule.case.is_none()).then_some(less)

@@ -95,7 +95,7 @@ impl Contents {
     }
 }
 
-/// Whether the intact records of a file from [`new_file`](super::new_file) show that a write was appended twice.
+/// Whether the intact records of a file of release 1.3 show that a write was appended twice.
 pub(crate) fn repeats_a_write(mut records: &[u8]) -> bool {
     let first_id = PersistId::default().next();
     let mut previous_id = PersistId::default();

@@ -22,9 +22,7 @@
 //!
 //! # Keeping the log in a file
 //!
-//! Use [`LogFile`](crate::log_file::LogFile), which does the syncs and checks for you. [`new_file`], [`sync_mark`] and
-//! [`recover`] remain for hosts of release 1.3.0, and for storage that is not a file. They cannot detect a repeated
-//! write or another replica's file.
+//! Use [`LogFile`](crate::log_file::LogFile), which does the syncs and checks for you.
 //!
 //! # Format
 //!
@@ -40,7 +38,10 @@
 //! can talk. That checksum misses some patterns of three flipped bits. Writes of release 1.2.0 have kind 2 and the same
 //! checksum. They still decode, but that release cannot read the new kinds.
 
+#[cfg(test)]
+mod earlier_file;
 mod fields;
+#[cfg(any(test, not(target_arch = "wasm32")))]
 mod file;
 #[cfg(any(test, fuzzing))]
 mod fuzz;
@@ -54,7 +55,10 @@ use crate::raft::{Invitation, Message, Persist};
 
 use record::{INVITATION, MESSAGE, OLD_WRITE, WRITE, decode, decode_next, encode};
 
-pub use file::{Recovered, new_file, recover, sync_mark};
+#[cfg(test)]
+pub(crate) use earlier_file::new_file;
+#[cfg(any(test, not(target_arch = "wasm32")))]
+pub(crate) use file::recover;
 #[cfg(any(test, fuzzing))]
 pub use fuzz::fuzz;
 pub use record::{DecodeError, HEADER_LENGTH, record_length};

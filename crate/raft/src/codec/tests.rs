@@ -4,6 +4,7 @@ use proptest::prelude::*;
 use proptest::sample::Index;
 
 use super::fields::Field;
+use super::file::Recovered;
 use super::record::{digest, record};
 use super::*;
 use crate::raft::{

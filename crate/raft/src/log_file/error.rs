@@ -18,7 +18,7 @@ pub enum LogFileError {
     AlreadyExists,
     /// Synced bytes are missing or changed. The replica must join again.
     Damaged,
-    /// The file was written with [`codec::new_file`](crate::codec::new_file). Convert it first.
+    /// The file was written by release 1.2 or 1.3. Convert it first.
     NeedsConversion,
     /// The file belongs to another replica or cluster.
     #[non_exhaustive]

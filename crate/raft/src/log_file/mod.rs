@@ -147,7 +147,7 @@ impl LogFile {
         Ok(file.with_node(options, now))
     }
 
-    /// Converts a file that was written with [`codec::new_file`](crate::codec::new_file) or by release 1.2.0. Those
+    /// Converts a file that was written by release 1.2 or 1.3. Those
     /// releases cannot read it afterward. A file that is already converted keeps its contents.
     ///
     /// The old file does not name its owner, so **you must make sure that it is this replica's.**

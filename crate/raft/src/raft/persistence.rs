@@ -52,7 +52,7 @@ impl Writes {
 
 impl Node {
     /// The term, the vote and the log as one write, which can replace all writes that the node has issued. Its `id` is
-    /// the last of those. It lacks the node's invitation, which [`new_file`](crate::codec::new_file) adds.
+    /// the last of those. It lacks the node's invitation, which the host must store too.
     #[must_use]
     pub fn whole_state(&self) -> Persist {
         let entries: Vec<Entry> = self.log.from(self.log.snapshot_index().next()).cloned().collect();

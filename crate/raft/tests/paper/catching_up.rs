@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use oorandom::Rand64;
 use playground_raft::raft::{
-    Change, Effect, Event, Input, LogIndex, Micros, Node, NodeId, Payload, Roster, Rules, Settings,
+    Change, Effect, Event, Input, LogIndex, Micros, Node, NodeId, Pacing, Payload, Roster, Rules, Settings,
 };
 
 use super::messages::{append, conflict, matched, received_whole, s};
@@ -207,7 +207,9 @@ fn a_large_state_and_a_far_follower_need_one_snapshot_except_in_a_replay() {
         let outcome = run(&conditions, 7_000, |_| {});
         assert!(outcome.installs == 1 && outcome.behind < 100, "{outcome:?}");
 
-        let earlier = run(&conditions, 7_000, Node::replay_earlier_release);
+        const NO_BACKLOG: Pacing =
+            Pacing { keeps_backlog: false, asks_before_resending: false, recovers_quickly: false };
+        let earlier = run(&conditions, 7_000, |node| node.set_pacing(NO_BACKLOG));
         assert!(earlier.installs == earlier_installs && earlier.behind > 1_000, "{earlier:?}");
     }
 }

@@ -5,7 +5,7 @@ use std::collections::{BTreeMap, VecDeque};
 use std::ops::Range;
 
 use oorandom::Rand64;
-use playground_raft::raft::{Effect, Input, Micros, Node, NodeId, Payload, Roster, Rules, Settings};
+use playground_raft::raft::{Effect, Input, Micros, Node, NodeId, Pacing, Payload, Roster, Rules, Settings};
 
 const REPLICAS: u8 = 5;
 const LEADER: NodeId = NodeId(0);
@@ -16,8 +16,10 @@ const START: u64 = 1_000_000;
 /// Makes a new node behave as in one release.
 type Release = fn(&mut Node);
 const CURRENT: Release = |_| {};
-const RELEASE_1_5: Release = Node::replay_release_1_5;
-const RELEASE_1_6: Release = Node::replay_release_1_6;
+const RELEASE_1_5: Release = |node| {
+    node.set_pacing(Pacing { asks_before_resending: false, recovers_quickly: false, ..Pacing::DEFAULT })
+};
+const RELEASE_1_6: Release = |node| node.set_pacing(Pacing { recovers_quickly: false, ..Pacing::DEFAULT });
 
 /// One row of the table. Each client sends its next command as soon as its last one is committed.
 #[derive(Clone, Copy, Debug)]

@@ -7,7 +7,8 @@ use std::rc::Rc;
 
 use oorandom::Rand64;
 use playground_raft::raft::{
-    Effect, Entry, Input, Message, Micros, Node, NodeId, Payload, ReadId, ReadWay, Roster, Rules, Settings,
+    Effect, Entry, Input, Message, Micros, Node, NodeId, Pacing, Payload, ReadId, ReadWay, Roster, Rules,
+    Settings,
 };
 
 use super::messages::s;
@@ -141,7 +142,11 @@ fn catch_up(conditions: &Conditions, of_release_1_5: Option<NodeId>) -> Option<C
     };
     let mut nodes = [s(1), s(2), s(3)].map(start);
     if let Some(id) = of_release_1_5 {
-        nodes[id.index()].replay_release_1_5();
+        nodes[id.index()].set_pacing(Pacing {
+            asks_before_resending: false,
+            recovers_quickly: false,
+            ..Pacing::DEFAULT
+        });
     }
 
     let payload = Payload::Command(vec![0; command as usize].into());

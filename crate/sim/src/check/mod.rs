@@ -405,8 +405,8 @@ impl Checker {
         if gives_entries_up(what) {
             ledgers.forget_before(needed_from(look.cluster));
         }
-        if let Some(incident) = what.incident() {
-            Self::look_at_incident(ledgers, look, incident);
+        if let What::Incident(incident) = what {
+            Self::look_at_incident(ledgers, look, *incident);
         }
     }
 

@@ -10,7 +10,6 @@ use crate::sim::{Address, Cluster, Record, What};
 
 /// A time without a commit that neither crashes, pauses nor cuts explain.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Stall {
     /// When it began.
     pub from: Micros,
@@ -137,7 +136,7 @@ fn read<'a>(
         {
             changes.push((at, Change::LosesAll(after.network.loss >= 1.0)));
         }
-        if what.notice().is_some() {
+        if matches!(what, What::Notice(_)) {
             changes.push((at, Change::Layout(at)));
         }
         let Some(Address::Replica(id)) = subject else { continue };
@@ -154,7 +153,7 @@ fn read<'a>(
                 changes.push((at, Change::Down(id)));
             }
             What::Restarted { .. } => changes.push((at, Change::Up(id))),
-            What::Tuned { .. } => match cluster.incident(&record).map(|incident| incident.what) {
+            What::Incident(_) => match cluster.incident(&record).map(|incident| incident.what) {
                 Some(Happened::Paused) => changes.push((at, Change::Down(id))),
                 Some(Happened::Resumed { .. }) => changes.push((at, Change::Up(id))),
                 _ => {}

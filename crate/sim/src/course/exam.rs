@@ -12,7 +12,7 @@ use serde::Serialize;
 
 use crate::grader::{CountedError, FaultTarget, GraderCounters, Participants, Said, Taken, WireAddress, mid};
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{BadInput, read_action, written};
+use crate::scenario::{BadInput, Revision, read_action, written};
 use crate::sim::{
     Action, Address, Body, ClientContext, ClientId, Clients, CourseEvent, Exchange, Generator, Network, Post,
     Record, Reply, RequestId, Scenario, Script, Slot, Target,
@@ -81,7 +81,7 @@ impl Exam {
         let mut post = Post::new(Network::new(scenario.network.clone(), seed), seed);
         post.grader.books = Some(Box::default());
         post.grader.version = scenario.grader_version();
-        let mut clients = Clients::new(scenario.clients, seed);
+        let mut clients = Clients::new(scenario.clients, seed, Revision::FIRST.behavior());
         clients.tune(Some(scenario.asking.retry), Some(scenario.asking.sessions));
         Self {
             participants: Participants { replicas: scenario.replicas, clients: scenario.clients },

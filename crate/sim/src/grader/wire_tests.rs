@@ -28,12 +28,13 @@ struct Wire {
 impl Wire {
     fn new(loss: f64) -> Self {
         let hop = Micros(100);
-        let settings = NetworkSettings { latency_least: hop, latency_most: hop, loss, duplication: 0.0 };
+        let settings =
+            NetworkSettings { latency_least: hop, latency_most: hop, loss, duplication: 0.0, ordered: false };
         let mut post = Post::new(Network::new(settings, 1), 1);
         post.grader.books = Some(Box::default());
         let living = NodeSet::first(5);
         living.iter().for_each(|id| post.grader.greet(id));
-        let mut clients = Clients::new(2, 1);
+        let mut clients = Clients::new(2, 1, crate::scenario::Revision::FIRST.behavior());
         let Asking { retry, sessions, .. } = Scenario::default().asking;
         clients.tune(Some(retry), Some(sessions));
         Self { clients, post, records: Vec::new(), living }

@@ -5,7 +5,6 @@ use crate::sim::{Address, Cluster, Record, Replica, What};
 
 /// A time in which a replica was the newest leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Leadership {
     /// The leader.
     pub replica: NodeId,
@@ -19,7 +18,6 @@ pub struct Leadership {
 
 /// How a cluster lost its leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum LeaderLoss {
     /// The leader crashed.
     Crash,
@@ -52,7 +50,6 @@ impl LeaderLoss {
 
 /// The time from the loss of a leader to the election of the next one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Failover {
     /// What happened to the leader first.
     pub cause: LeaderLoss,
@@ -135,8 +132,7 @@ impl Leaders {
             ) => self.step_down(id, record.at),
             What::Crashed { .. } => self.crash(id, record.at),
             What::HeldUp { until } if self.is_newest(id) => self.block(record.at, until),
-            // With a replica as its subject, this is a fault of its host, such as a pause.
-            What::Tuned { .. } => self.check_leader(cluster),
+            What::Incident(_) => self.check_leader(cluster),
             _ => {}
         }
     }

@@ -30,7 +30,6 @@ use wait_limit::WaitLimits;
 
 /// The figures of a run.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct Measurement {
     /// How far the run was measured.
     pub until: Micros,
@@ -114,7 +113,6 @@ impl Watcher for Meter {
 
 impl Meter {
     /// Who led when, without the cost of a whole measurement. A leadership that lasts ends at [`Micros::NEVER`].
-    #[doc(hidden)]
     #[must_use]
     pub fn leaderships(&self) -> Vec<Leadership> {
         self.leaders.leaderships(Micros::NEVER)
@@ -161,7 +159,6 @@ impl Meter {
 }
 
 /// The outage that a cluster is in, for callers that have not watched its run. It is judged by the current settings.
-#[doc(hidden)]
 #[must_use]
 pub fn current_outage(cluster: &Cluster) -> Option<Outage> {
     let unknown = FirstLeader { elected: Micros::NEVER, lost: Micros::NEVER };

@@ -12,7 +12,6 @@ const STARTUP_TIMEOUTS: u64 = 2;
 
 /// A time in which requests waited for longer than is normal, and none succeeded.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Outage {
     /// When the last request succeeded, or the first one began to wait if that is later.
     pub from: Micros,

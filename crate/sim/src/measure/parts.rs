@@ -7,7 +7,6 @@ use super::requests::RequestStatus;
 
 /// What a request spent time on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Phase {
     /// The client waited for its session to be opened.
     Session,
@@ -27,7 +26,6 @@ pub enum Phase {
 
 /// One part of a request's latency.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Part {
     /// What the time was spent on.
     pub phase: Phase,

@@ -8,7 +8,6 @@ use super::durations::Durations;
 
 /// The two kinds of request that are measured.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestKind {
     /// Any write.
     Put,
@@ -30,7 +29,6 @@ impl RequestKind {
 
 /// What became of a request.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RequestStatus {
     /// The store executed it, and the answer arrived at this time.
     Succeeded(Micros),
@@ -56,7 +54,6 @@ impl RequestStatus {
 
 /// The requests of one kind. A request and its retries count once.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Requests {
     /// The sum of `ok`, `failed` and `unanswered`.
     pub sent: usize,

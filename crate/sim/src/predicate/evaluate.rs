@@ -6,7 +6,7 @@ use crate::raft::{Entry, Event, Log, LogIndex, Node, NodeId, Payload, Role};
 use crate::sim::{Cluster, Record, Replica, What};
 
 use super::expression::{Expr, Order, Quantifier};
-use super::field::{Field, Many, OfHost, Pair, Whole};
+use super::field::{Field, Many, Pair, Whole};
 use super::parse::MAX_NAMES;
 use super::value::Value;
 use super::wording::Quote;
@@ -39,7 +39,6 @@ impl Expr {
             Self::Whole(whole) => whole.value(sight),
             Self::Variable(_, index) => named.get(*index).copied().into(),
             Self::Field(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, sight)),
-            Self::Host(of, field) => worth(of).replica().map_or(Value::None, |id| field.value(id, sight)),
             Self::Many(of, many, key) => {
                 let (of, key) = (worth(of).replica(), worth(key));
                 of.map_or(Value::None, |id| many.value(id, &key, sight))
@@ -175,15 +174,6 @@ impl Field {
             Self::Learner => sight.cluster.newest_configuration().learners.contains(id).into(),
             Self::Truncated => sight.truncated(id),
             Self::Committed => sight.committed(id),
-        }
-    }
-}
-
-impl OfHost {
-    #[inline(never)]
-    fn value(self, id: NodeId, sight: &Sight<'_>) -> Value {
-        let Some(replica) = sight.cluster.replica(id) else { return Value::None };
-        match self {
             Self::Paused => replica.is_paused().into(),
             Self::ClockRate => Value::Number(replica.clock_rate().factor()),
             Self::ClockAhead => Value::Number(replica.clock_ahead(sight.cluster.now()) as f64 / 1_000.0),

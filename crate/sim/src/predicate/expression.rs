@@ -5,7 +5,7 @@ use std::fmt;
 use crate::check::Invariant;
 use crate::sim::ClientId;
 
-use super::field::{Field, Many, OfClient, OfHost, Pair, Whole};
+use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Value, quote};
 use super::wording::Quote;
 
@@ -17,7 +17,6 @@ pub(super) enum Expr {
     /// A replica bound by a quantifier, and the depth of that quantifier, counted from the outside.
     Variable(String, usize),
     Field(Box<Self>, Field),
-    Host(Box<Self>, OfHost),
     Many(Box<Self>, Many, Box<Self>),
     Pair(Pair, Box<Self>, Box<Self>),
     Client(ClientId, OfClient),
@@ -163,11 +162,9 @@ impl Expr {
                 | Self::Client(..)
                 | Self::Says(_)
                 | Self::Broken(_) => false,
-                Self::Field(one, _)
-                | Self::Host(one, _)
-                | Self::Not(one)
-                | Self::Each(_, _, one)
-                | Self::Lasting(_, one, _) => one.any(wanted),
+                Self::Field(one, _) | Self::Not(one) | Self::Each(_, _, one) | Self::Lasting(_, one, _) => {
+                    one.any(wanted)
+                }
                 Self::Many(one, _, other)
                 | Self::Pair(_, one, other)
                 | Self::Then(one, other, _)
@@ -195,10 +192,6 @@ impl fmt::Display for Expr {
             Self::Whole(whole) => out.write_str(whole.word()),
             Self::Variable(name, _) => out.write_str(name),
             Self::Field(replica, field) => {
-                replica.within(TERM, out)?;
-                write!(out, ".{}", field.word())
-            }
-            Self::Host(replica, field) => {
                 replica.within(TERM, out)?;
                 write!(out, ".{}", field.word())
             }

@@ -37,7 +37,7 @@ macro_rules! words {
 
 words! {
     /// A single-valued field of a replica: `S3.term`. While the replica is down, all are none except `up`,
-    /// its disk and its membership.
+    /// its disk, its host and its membership.
     Field {
         Up, "up", Truth, "whether it is up";
         RoleOf, "role", Role, "follower, pre-candidate, candidate or leader";
@@ -60,12 +60,6 @@ words! {
         Truncated, "truncated", Number, "the first index removed from its log in this event";
         Committed, "committed", Number, "the index to which its commit index moved in this event";
         LostPuts, "lostPuts", Number, "while it is down: puts that were not durable at its crash";
-    }
-}
-
-words! {
-    /// A field of a replica's host: `S3.paused`. [`Field`] is released and cannot grow, so new fields go here.
-    OfHost {
         Paused, "paused", Truth, "whether its process is paused";
         ClockRate, "clockRate", Number, "its clock speed, where 1 is normal";
         ClockAhead, "clockAhead", Number, "how far its Raft's clock is ahead, in ms; negative if behind";

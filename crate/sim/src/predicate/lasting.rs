@@ -77,7 +77,7 @@ impl Expr {
             | Self::Client(..)
             | Self::Says(_)
             | Self::Broken(_) => {}
-            Self::Field(one, _) | Self::Host(one, _) | Self::Not(one) => {
+            Self::Field(one, _) | Self::Not(one) => {
                 one.take_in(sight, memory, named, names);
             }
             Self::Many(one, _, other)
@@ -126,7 +126,7 @@ impl Expr {
         match self {
             Self::Literal(_) | Self::Variable(..) | Self::Client(..) | Self::Broken(_) => 1,
             Self::Whole(_) | Self::Says(_) => replicas,
-            Self::Field(one, _) | Self::Host(one, _) | Self::Not(one) => 1 + one.cost(replicas),
+            Self::Field(one, _) | Self::Not(one) => 1 + one.cost(replicas),
             Self::Lasting(_, one, _) => 1 + 2 * one.cost(replicas),
             Self::Each(_, _, one) => 1 + replicas * one.cost(replicas),
             Self::Then(one, other, _) => 1 + 2 * (one.cost(replicas) + other.cost(replicas)),

@@ -7,7 +7,7 @@ use crate::scenario::{BadInput, Cast};
 use crate::sim::Address;
 
 use super::expression::{Expr, Lasting, Order, Quantifier};
-use super::field::{Field, Many, OfHost, Pair, Whole};
+use super::field::{Field, Many, Pair, Whole};
 use super::lexer::{Token, What, tokens, wrong};
 use super::suggestion::Suggestion;
 use super::value::{Kind, Value};
@@ -218,20 +218,15 @@ impl Parser {
                     self.wanted.push(Suggestion::new(&start, many.about()));
                 }
             }
-            self.wanted.extend(OfHost::ALL.iter().map(|field| Suggestion::new(field.word(), field.about())));
         }
         let word = self.word("the name of a field")?;
         if let Some(field) = Field::ALL.iter().copied().find(|field| field.word() == word) {
             return Ok((Expr::Field(of.into(), field), field.kind()));
         }
-        if let Some(field) = OfHost::ALL.iter().copied().find(|field| field.word() == word) {
-            return Ok((Expr::Host(of.into(), field), field.kind()));
-        }
         let many = Many::ALL.iter().copied().filter(|many| many.parts().0 == word).collect::<Vec<_>>();
         let Some(&first) = many.first() else {
             let fields = Field::ALL.iter().map(|field| field.word());
-            let names = fields.chain(Many::ALL.iter().map(|many| many.word()));
-            let names = names.chain(OfHost::ALL.iter().map(|field| field.word())).collect::<Vec<_>>();
+            let names = fields.chain(Many::ALL.iter().map(|many| many.word())).collect::<Vec<_>>();
             return Err(wrong(
                 column,
                 format!("a replica has no \"{word}\"; its fields are {}", names.join(", ")),

@@ -33,7 +33,6 @@ pub struct SuggestionsView {
 }
 
 impl SuggestionsView {
-    #[doc(hidden)]
     pub fn new(text: &str, cast: Cast) -> Self {
         let (begun, words) = suggestions(text, cast);
         Self { begun, words }
@@ -41,7 +40,6 @@ impl SuggestionsView {
 }
 
 impl Suggestion {
-    #[doc(hidden)]
     pub fn new(word: &str, about: &'static str) -> Self {
         Self { word: word.into(), about }
     }

@@ -8,7 +8,7 @@ use crate::scenario::{Cast, Scenario};
 use crate::sim::{ClientId, Cluster, Record, Run, Watcher};
 
 use super::expression::{Expr, Lasting, Order, Quantifier};
-use super::field::{Field, Many, OfClient, OfHost, Pair, Whole};
+use super::field::{Field, Many, OfClient, Pair, Whole};
 use super::value::{Kind, Value};
 use super::wording::Quote;
 use super::{Expression, Predicate, Sight, suggestions};
@@ -545,8 +545,6 @@ fn no_two_words_of_the_language_are_the_same() {
 fn the_reference_describes_every_word() {
     let reference = include_str!("../../../../web/docs/predicates.md");
     let fields = Field::ALL.iter().map(|field| (format!("`S3.{}`", field.word()), field.about()));
-    let fields =
-        fields.chain(OfHost::ALL.iter().map(|field| (format!("`S3.{}`", field.word()), field.about())));
     let many = Many::ALL.iter().map(|many| (format!("`S3.{}[", many.parts().0), many.about()));
     let pairs = Pair::ALL.iter().map(|pair| (format!("`{}(S1, S2)`", pair.word()), pair.about()));
     let whole = Whole::ALL.iter().map(|whole| (format!("`{}`", whole.word()), whole.about()));

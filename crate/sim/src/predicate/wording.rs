@@ -164,7 +164,7 @@ fn second(what: &What, sentence: String) -> String {
         | What::Synced
         | What::Asked { .. }
         | What::Answered { .. } => sentence,
-        _ if what.incident().is_some() => sentence,
+        What::Incident(_) => sentence,
         What::Broken { invariant } => format!("{} is violated", spaced(invariant)).to_ascii_lowercase(),
         _ => undo(REWORDED_AGAIN, sentence),
     }
@@ -184,7 +184,7 @@ fn earlier(what: &What, sentence: String) -> String {
             let start = sentence.split("rejection: ").next().unwrap_or_default();
             format!("{start}late refusal: it has sent other entries since")
         }
-        _ if what.incident().is_some() => sentence,
+        What::Incident(_) => sentence,
         What::Broken { invariant } => format!("{invariant} is broken").to_ascii_lowercase(),
         _ => undo(REWORDED, sentence),
     }

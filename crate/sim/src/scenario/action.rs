@@ -119,7 +119,12 @@ impl Action {
     /// Whether an exercise can allow it, and a student can remove it from a run.
     #[must_use]
     pub const fn is_for_students(&self) -> bool {
-        !matches!(self, Self::Host(..) | Self::Cluster(_))
+        match self {
+            Self::Host(..) | Self::Cluster(_) => false,
+            // Stored tasks to shrink keep such an action, and their submissions do not list it.
+            Self::Tune(tuning) => tuning.ordered.is_none(),
+            _ => true,
+        }
     }
 }
 

@@ -146,7 +146,7 @@ macro_rules! declare {
                 Ok(None)
             }
 
-            /// The names of its keys, and their values.
+            /// The names of its keys, and their values. The faults of hosts and the actions on the cluster have their own.
             pub(crate) fn arguments(&self) -> (&'static [&'static str], Box<dyn Values>) {
                 let action = self.clone();
                 $(let action = 'other: {
@@ -156,7 +156,7 @@ macro_rules! declare {
                     };
                     return (&[$(stringify!($key),)* $($(stringify!($more),)+)?], Box::new(values));
                 };)+
-                unreachable!("`name` compiles only if every variant is declared")
+                unreachable!("`name` compiles only if every other variant is declared")
             }
         }
 

@@ -44,10 +44,16 @@ pub(crate) trait Values {
     fn each(&self) -> Vec<&dyn Value>;
 }
 
-impl crate::sim::Action {
+impl super::Action {
     /// The replicas that the action targets.
-    #[doc(hidden)]
     pub fn replicas(&self) -> Vec<NodeId> {
+        match self {
+            Self::Host(id, _) => return vec![*id],
+            // Such an action chooses its replicas during the run.
+            Self::Cluster(_) => return Vec::new(),
+            _ => {}
+        }
+
         let (_, values) = self.arguments();
         let mut named = Vec::new();
         for value in values.each() {
@@ -338,6 +344,6 @@ impl Value for Asked {
 /// Covers all keys of `tune`.
 impl Value for Tuning {
     fn write(&self, _: &str, record: &mut Record) {
-        tuning_sections(record, self, None);
+        tuning_sections(record, self);
     }
 }

@@ -43,14 +43,12 @@ impl BadInput {
     }
 
     /// The key that the object at `place` lacks, if that is the error.
-    #[doc(hidden)]
     #[must_use]
     pub fn missing_key(&self) -> Option<&'static str> {
         self.0.missing_key
     }
 
     /// The same error, for an input that is a part of `parent`.
-    #[doc(hidden)]
     #[must_use]
     pub fn inside(mut self, parent: &str) -> Self {
         self.0.complaint.place = format!("{parent}.{}", self.place);

@@ -4,19 +4,11 @@
 
 use crate::raft::Micros;
 
-use super::{Address, Flap, Layout, LinkSettings, RandomFaults, RoleFault, RollingRestart, Site, Tuning};
+use super::{Address, Flap, Layout, LinkSettings, RandomFaults, RoleFault, RollingRestart, Site};
 
 /// An action on the cluster as a whole. It means the same under every seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum ClusterAction {
-    /// A change of settings that includes `network.ordered`, which a [`Tuning`] cannot hold.
-    Tune {
-        /// Whether links keep order from now on.
-        ordered: bool,
-        /// The other settings that change.
-        tuning: Box<Tuning>,
-    },
     /// All regions and links are replaced.
     Layout(Layout),
     /// A replica or a client moves to the region with this name.
@@ -47,7 +39,6 @@ pub enum ClusterAction {
 
 impl ClusterAction {
     /// The regions that must exist for this action.
-    #[doc(hidden)]
     #[must_use]
     pub fn regions(&self) -> Vec<&str> {
         match self {

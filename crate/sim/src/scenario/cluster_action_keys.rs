@@ -4,7 +4,7 @@ use crate::raft::Micros;
 
 use super::arguments::Keys;
 use super::read_limits::{self as limits, Cast, GREATEST_INTEGER};
-use super::write::{Record, list, millis, tuning_sections};
+use super::write::{Record, list, millis};
 use super::{
     BadInput, ClusterAction, FaultKind, FaultTarget, Flap, Item, Object, RandomFaults, RoleFault,
     RollingRestart, Unit, layout_keys, written,
@@ -17,7 +17,7 @@ const LONGEST: Micros = Micros(600 * SECOND.0);
 const SHORTEST_PERIOD: Micros = Micros(10_000);
 
 impl ClusterAction {
-    /// The names in files, except for `tune`, which is a name of an [`Action`](crate::sim::Action) too.
+    /// The names in files.
     pub const NAMES: &[&str] = &[
         "layout",
         "move",
@@ -38,7 +38,6 @@ impl ClusterAction {
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {
-            Self::Tune { .. } => "tune",
             Self::Layout(_) => "layout",
             Self::Move(..) => "move",
             Self::Link(_) => "link",
@@ -105,7 +104,6 @@ impl ClusterAction {
         record.text("do", self.name());
 
         match self {
-            Self::Tune { ordered, tuning } => tuning_sections(record, tuning, Some(*ordered)),
             Self::Layout(layout) => {
                 for (key, json) in layout_keys::write(layout) {
                     record.field(key, &json);

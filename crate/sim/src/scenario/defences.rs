@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 /// One defence of a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub enum Defence {
     /// The node's clock runs on during a pause. Without this, time is counted in ticks, and a lease outlives a pause.
     ClockRunsInPause,

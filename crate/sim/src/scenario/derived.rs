@@ -16,7 +16,6 @@ use super::read_object::{Item, shown};
 
 impl Item<'_> {
     /// Reads the value as a `T`.
-    #[doc(hidden)]
     pub fn derived<T: DeserializeOwned>(self) -> Result<T, BadInput> {
         T::deserialize(Reader { item: self, tag: None }).map_err(|error| error.at(self))
     }
@@ -24,7 +23,6 @@ impl Item<'_> {
     /// Reads an object as an enum with struct variants. The key `tag` names the variant, and unknown keys are refused.
     ///
     /// `#[serde(tag = "…")]` would copy the keys into a buffer first, and so lose their places.
-    #[doc(hidden)]
     pub fn tagged<T: DeserializeOwned>(self, tag: &'static str) -> Result<T, BadInput> {
         T::deserialize(Reader { item: self, tag: Some(tag) }).map_err(|error| error.at(self))
     }

@@ -58,7 +58,6 @@ macro_rules! declare {
     )+) => {
         /// What happens to the host of a replica.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-        #[non_exhaustive]
         pub enum HostFault {
             $($(#[doc = $help])+ $variant $({ $(#[doc = $about] $field: Option<$type>,)+ })?,)+
         }

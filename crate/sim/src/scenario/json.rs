@@ -62,7 +62,6 @@ impl Json {
     }
 
     /// Whether a text starts as JSON, but ends too early.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_truncated(text: &str) -> bool {
         let text = without_byte_order_mark(text);

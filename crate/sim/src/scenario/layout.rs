@@ -8,7 +8,6 @@ use super::Address;
 
 /// The regions and links of a cluster. If there are regions, each replica and each client is in exactly one.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Layout {
     /// The regions, in the order of the file.
     pub regions: Vec<Region>,
@@ -20,7 +19,6 @@ pub struct Layout {
 
 /// A group of replicas and clients, such as a data center.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Region {
     /// The region's name.
     pub name: String,
@@ -32,7 +30,6 @@ pub struct Region {
 
 /// A whole region, or a single replica or client.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Site {
     /// A region, by its name.
     Region(String),
@@ -42,7 +39,6 @@ pub enum Site {
 
 /// The network between two sites, in both directions. A missing value comes from a less specific link.
 #[derive(Clone, Debug, PartialEq)]
-#[non_exhaustive]
 pub struct LinkSettings {
     /// The two ends.
     pub between: [Site; 2],

@@ -282,7 +282,7 @@ fn unknown_keys_are_refused_everywhere() {
     for (text, said) in [
         (
             r#"{"network": {"los": 0.2}}"#,
-            "scenario.network: unknown key \"los\"; valid keys: latency_ms, loss, duplication",
+            "scenario.network: unknown key \"los\"; valid keys: latency_ms, loss, duplication, ordered",
         ),
         (
             r#"{"disk": {"x": 0}}"#,
@@ -299,7 +299,7 @@ fn unknown_keys_are_refused_everywhere() {
         (r#"{"workload": {"x": 0}}"#, "scenario.workload: unknown key \"x\"; valid keys: course, rate, gets"),
         (
             r#"{"network": {"a\nb": 0}}"#,
-            r#"scenario.network: unknown key "a\nb"; valid keys: latency_ms, loss, duplication"#,
+            r#"scenario.network: unknown key "a\nb"; valid keys: latency_ms, loss, duplication, ordered"#,
         ),
         (
             r#"{"actions": [{"at_ms": 1, "do": "crash", "replica": "S1", "node": 2}]}"#,

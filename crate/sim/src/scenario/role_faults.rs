@@ -4,7 +4,6 @@ use crate::raft::{Micros, NodeId};
 
 /// What a fault does to the replica that it hits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FaultKind {
     /// The replica crashes.
     Crash,
@@ -20,7 +19,6 @@ pub enum FaultKind {
 
 /// Which replica a fault hits. Only replicas that are up count.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FaultTarget {
     /// The leader with the latest term.
     Leader,
@@ -34,7 +32,6 @@ pub enum FaultTarget {
 
 /// A fault that hits whichever replica has a role at that moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RoleFault {
     /// What it does.
     pub kind: FaultKind,
@@ -50,7 +47,6 @@ pub struct RoleFault {
 
 /// A link that is cut and healed again and again.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Flap {
     /// The link's ends, which are chosen once.
     pub between: [FaultTarget; 2],
@@ -62,7 +58,6 @@ pub struct Flap {
 
 /// A restart of each member in turn, from S1 on.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RollingRestart {
     /// Whether a leader transfers its leadership before it stops.
     pub transfer: bool,
@@ -76,7 +71,6 @@ pub struct RollingRestart {
 
 /// Crashes, isolations and cut links at random. Each time is drawn evenly from zero to twice its mean.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RandomFaults {
     /// The mean time between two faults.
     pub every: Micros,

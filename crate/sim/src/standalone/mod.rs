@@ -119,7 +119,6 @@ impl StandaloneReplica {
     }
 
     /// Like [`StandaloneReplica::new`], but takes the writes of `durable` one by one, so that they need not fit into one text.
-    #[doc(hidden)]
     pub fn with_writes(
         options: &str,
         writes: impl Iterator<Item = String>,
@@ -168,10 +167,9 @@ impl StandaloneReplica {
     }
 
     /// Behaves as in this revision of the simulation, so that saved runs replay. Call it before any input.
-    #[doc(hidden)]
     #[must_use]
     pub const fn with_revision(mut self, revision: Revision) -> Self {
-        self.replica.set_revision(revision);
+        self.replica.set_behavior(revision.behavior());
         self
     }
 
@@ -408,8 +406,13 @@ impl StandaloneReplica {
 }
 
 /// No loss and no delay, because the host has its own network.
-const AT_ONCE: NetworkSettings =
-    NetworkSettings { latency_least: Micros(0), latency_most: Micros(0), loss: 0.0, duplication: 0.0 };
+const AT_ONCE: NetworkSettings = NetworkSettings {
+    latency_least: Micros(0),
+    latency_most: Micros(0),
+    loss: 0.0,
+    duplication: 0.0,
+    ordered: false,
+};
 
 /// Converts a time on the host's clock. Time never goes backward.
 fn moment(ms: f64, before: Micros) -> Result<Micros, BadInput> {

@@ -243,6 +243,8 @@ impl Journal {
             | What::HeldUp { .. }
             | What::Broken { .. }
             | What::Tuned { .. }
+            | What::Incident(_)
+            | What::Notice(_)
             | What::TimersSet { .. }
             | What::HealedAll
             | What::CutOff { .. }

@@ -99,7 +99,7 @@ impl Topic {
             What::Crashed { .. } | What::Restarted { .. } | What::TimedOut | What::TimersSet { .. } => {
                 Self::Fault
             }
-            What::Tuned { .. } if what.incident().is_some() || what.notice().is_some() => Self::Fault,
+            What::Incident(_) | What::Notice(_) => Self::Fault,
             What::Tuned { .. } => Self::Setting,
             What::Ended { .. }
             | What::Handled { .. }
@@ -165,8 +165,10 @@ impl Record {
             | What::HealedAll
             | What::NobodyLeads
             | What::ChangeAskedAgain
-            | What::AskedWhileDown => true,
-            what => what.incident().is_some() || what.notice().is_some(),
+            | What::AskedWhileDown
+            | What::Incident(_)
+            | What::Notice(_) => true,
+            _ => false,
         }
     }
 
@@ -321,15 +323,15 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
         What::HeldUp { until } => {
             format!("{who} waits for its disk until {until} ms and cannot send or receive")
         }
-        What::Tuned { .. } if what.notice().is_some() => what
-            .notice()
-            .and_then(|number| cluster.notices().get(number))
-            .map(Notice::text)
+        What::Notice(number) => cluster.notices().get(number).map(Notice::text).unwrap_or_default(),
+        What::Incident(number) => cluster
+            .incidents()
+            .get(number)
+            .map(|incident| incident.text(cluster.defences()))
             .unwrap_or_default(),
-        What::Tuned { change } => match what.incident().and_then(|number| cluster.incidents().get(number)) {
-            Some(incident) => incident.text(cluster.defences()),
-            None => cluster.around_change(change).as_ref().map(describe_change).unwrap_or_default(),
-        },
+        What::Tuned { change } => {
+            cluster.around_change(change).as_ref().map(describe_change).unwrap_or_default()
+        }
         // Described above. They are listed so that the compiler asks for a sentence when a new kind of record is added.
         What::Node(_)
         | What::VoteDurable { .. }

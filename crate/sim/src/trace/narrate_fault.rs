@@ -5,7 +5,6 @@ use crate::scenario::{HostFault, millis, plain};
 
 impl HostFault {
     /// What happens to the replica called `name`.
-    #[doc(hidden)]
     pub fn sentence(self, name: &str) -> String {
         match self {
             Self::Pause => format!("{name} is paused."),

@@ -64,7 +64,6 @@ impl Damage {
 
 impl Rate {
     /// "runs 5% fast"
-    #[doc(hidden)]
     pub fn text(self) -> String {
         let percent = plain(((self.factor() - 1.0).abs() * 1_000.0).round() / 10.0);
         match self {

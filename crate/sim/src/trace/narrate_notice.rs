@@ -1,7 +1,7 @@
 //! Describes actions on the whole cluster, and which replicas their faults hit.
 
 use crate::scenario::{FaultKind, FaultTarget, Layout, LinkSettings, RoleFault, millis};
-use crate::sim::{ClusterAction, Notice, Noticed, Tuning};
+use crate::sim::{ClusterAction, Notice, Noticed};
 
 use super::narrate_settings::{range, rounded};
 
@@ -11,11 +11,9 @@ impl Notice {
     #[inline(never)]
     pub fn text(&self) -> String {
         match &self.what {
-            Noticed::Acted(action) => match **action {
-                ClusterAction::Tune { ordered: true, .. } => "Links keep order: off → on".into(),
-                ClusterAction::Tune { ordered: false, .. } => "Links keep order: on → off".into(),
-                _ => action.text(),
-            },
+            Noticed::Acted(action) => action.text(),
+            Noticed::Ordered(true) => "Links keep order: off → on".into(),
+            Noticed::Ordered(false) => "Links keep order: on → off".into(),
             Noticed::Hit { kind, target, replica } => {
                 let role = match target {
                     FaultTarget::Leader => ", the leader",
@@ -47,15 +45,6 @@ impl ClusterAction {
     #[must_use]
     pub fn text(&self) -> String {
         match self {
-            Self::Tune { ordered, tuning } => {
-                let order = if *ordered {
-                    "Keep each link's messages in order"
-                } else {
-                    "Let messages overtake each other"
-                };
-                let others = if **tuning == Tuning::default() { "" } else { ", and change other settings" };
-                format!("{order}{others}")
-            }
             Self::Layout(layout) => describe_layout(layout),
             Self::Move(member, to) => format!("Move {member} to {to}"),
             Self::Link(link) => describe_link(link),

@@ -12,6 +12,8 @@ use crate::sim::cluster::setup::Setup;
 pub(super) fn describe_change([before, after]: &[Rc<Setup>; 2]) -> String {
     let [was, is] = [before, after].map(|setup| Setup::clone(setup).values());
     let mut changes: Vec<String> = in_page_order()
+        // A change of the order has a notice of its own.
+        .filter(|&nth| ROWS[nth].key != "ordered")
         .filter_map(|nth| {
             let (kind, words) = (ROWS[nth].kind, &WORDS[nth]);
             let [from, to] = [was[nth], is[nth]].map(|value| describe_value(kind, words, value));

@@ -92,12 +92,15 @@ pub enum What {
         /// Whether they all expire together.
         aligned: bool,
     },
-    /// Settings were changed. The cluster knows the values before and after. With a replica as its subject, this record
-    /// stands for an incident instead: see [`What::incident`]. It can also stand for a [notice](What::notice).
+    /// Settings were changed. The cluster knows the values before and after.
     Tuned {
         /// The number of the change, counted from 0.
         change: usize,
     },
+    /// Something happened to a replica's host. The number is its position among the cluster's incidents.
+    Incident(usize),
+    /// Something was done to the whole cluster. The number is its position among the cluster's notices.
+    Notice(usize),
     /// A checker found a violated invariant.
     Broken {
         /// The invariant's name.

@@ -1,6 +1,6 @@
 use serde_json::{Value, json};
 
-use crate::exercise::page::answer;
+use crate::exercise::answer;
 use crate::exercise::{BUNDLED, Exercise, Task};
 use crate::predicate::Predicate;
 

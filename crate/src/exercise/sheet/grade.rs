@@ -19,7 +19,7 @@ const ROUNDING: f64 = 1e-9;
 const REMOVED_OPTION: &str = "(an option that was removed)";
 
 /// A question or the goal, with a student's answer. Students may get to see this, so it never holds a key.
-#[derive(Debug, PartialEq, Serialize)]
+#[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub struct GradedItem {
     pub id: String,

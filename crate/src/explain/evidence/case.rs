@@ -3,23 +3,46 @@
 use playground_sim::words::list;
 use std::ops::Range;
 
-use crate::explain::answer::{Committed, Moment, Reason};
+use crate::check::Checker;
+use crate::explain::answer::{Moment, Reason};
 use crate::explain::laws::deciding_rule;
-use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, majority_of};
+use crate::measure::Measurement;
+use crate::raft::{Configuration, Event, LogIndex, Micros, Node, NodeId, NodeSet, Rules, Term, majority_of};
 use crate::sim::{Address, Body, Cluster, Envelope, Happened, MessageSummary, Record, Replica, Trace, What};
 
 use super::past;
 
 /// A cluster and the trace of its run.
-#[derive(Clone, Copy)]
-pub(crate) struct Case<'a> {
+#[derive(Clone, Copy, Debug)]
+pub struct Case<'a> {
+    /// The cluster as it is now.
     pub cluster: &'a Cluster,
+    /// What has happened so far.
     pub trace: &'a Trace,
-    /// The term of the first entry committed at an index.
-    pub committed: Committed<'a>,
+    /// The checker that has watched the run, which knows what was committed.
+    pub checker: Option<&'a Checker>,
+    /// The measurement of the run so far, which only [`Question::Outage`](crate::explain::Question::Outage) needs.
+    pub measured: Option<&'a Measurement>,
 }
 
 impl<'a> Case<'a> {
+    /// A case without a checker or a measurement.
+    #[must_use]
+    pub const fn of(cluster: &'a Cluster, trace: &'a Trace) -> Self {
+        Self { cluster, trace, checker: None, measured: None }
+    }
+
+    /// The same case with the checker that has watched the run.
+    #[must_use]
+    pub const fn with_checker(self, checker: &'a Checker) -> Self {
+        Self { checker: Some(checker), ..self }
+    }
+
+    /// The term of the first entry committed at an index.
+    pub(crate) fn committed_term(self, index: LogIndex) -> Option<Term> {
+        self.checker?.committed_term(index)
+    }
+
     pub(crate) const fn rules(self) -> Rules {
         self.cluster.blueprint().rules
     }

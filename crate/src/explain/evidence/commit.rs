@@ -17,7 +17,7 @@ pub(crate) enum Commit {
 
 impl Case<'_> {
     pub(crate) fn commit_of(self, entry_id: EntryId) -> Commit {
-        match (self.committed)(entry_id.index) {
+        match self.committed_term(entry_id.index) {
             Some(term) if term == entry_id.term => Commit::Done(self.first_commit(entry_id)),
             Some(term) => Commit::Another(term),
             None => Commit::Open,

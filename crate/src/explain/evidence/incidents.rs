@@ -25,7 +25,8 @@ impl<'a> Case<'a> {
     pub(crate) fn lost_log(self, record: &Record) -> Option<&'a Log> {
         let id = self.cluster.incident(record).filter(|incident| incident.what.loses_entries())?.replica;
 
-        let earlier = self.cluster.incidents().iter().take(record.what.incident()?);
+        let What::Incident(number) = record.what else { return None };
+        let earlier = self.cluster.incidents().iter().take(number);
         let losses = earlier.filter(|incident| incident.replica == id && incident.what.loses_entries());
         self.cluster.replica(id)?.lost_logs().get(losses.count())
     }

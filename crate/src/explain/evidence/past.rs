@@ -23,7 +23,8 @@ pub(crate) fn quote(record: &Record, cluster: &Cluster) -> String {
         // The rest of this sentence is a client's text.
         What::Node(Event::Appended { .. }) => text.replacen("appends", "appended", 1),
         // These are labels of settings and buttons, with the user's names for regions.
-        What::Tuned { .. } if is_label(record, cluster) => text,
+        What::Tuned { .. } => text,
+        What::Notice(_) if is_label(record, cluster) => text,
         _ => in_past_tense(&text),
     }
 }
@@ -41,10 +42,9 @@ fn lasts(record: &Record, cluster: &Cluster) -> bool {
 }
 
 fn is_label(record: &Record, cluster: &Cluster) -> bool {
-    match record.what.notice().and_then(|number| cluster.notices().get(number)) {
-        Some(notice) => matches!(notice.what, Noticed::Acted(_)),
-        None => record.what.incident().is_none(),
-    }
+    cluster
+        .notice(record)
+        .is_some_and(|notice| matches!(notice.what, Noticed::Acted(_) | Noticed::Ordered(_)))
 }
 
 fn in_past_tense(text: &str) -> String {

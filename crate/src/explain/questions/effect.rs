@@ -117,7 +117,7 @@ fn applied_at(case: Case<'_>, write: &Exchange) -> Vec<LogIndex> {
 
 /// The matching operation that is committed at an index, unless its session kept it from being applied.
 fn applied(case: Case<'_>, index: LogIndex, wanted: impl Fn(&Op) -> bool) -> Option<Op> {
-    let term = (case.committed)(index)?;
+    let term = case.committed_term(index)?;
     let mut entries = case.cluster.replicas().iter().filter_map(|replica| replica.log().entry(index));
     let Payload::Command(command) = &entries.find(|entry| entry.term == term)?.payload else { return None };
 

@@ -24,7 +24,7 @@ enum Cause {
 
 impl Cause {
     const fn of(record: &Record) -> Option<Self> {
-        if let Some(incident) = record.what.incident() {
+        if let What::Incident(incident) = record.what {
             return Some(Self::Host(incident));
         }
         Some(match (record.subject, record.what) {
@@ -86,7 +86,7 @@ pub(super) fn explain(case: Case<'_>, number: usize) -> Answer {
         Some(Cause::Commit(id, index)) => {
             // The entry's present state no longer explains why it was held back.
             if let What::Node(Event::HeldBack { .. }) = record.what
-                && ((case.committed)(index).is_some()
+                && (case.committed_term(index).is_some()
                     || case.leader().map(Node::term) != case.led(id, number))
             {
                 let law = Law::CopiesAreNotEnough.quote(case.cluster);

@@ -17,7 +17,7 @@ pub(super) fn reasons(case: Case<'_>, question: Question) -> Vec<Reason> {
         Question::Entry { .. } | Question::Leader | Question::Request { .. } => {
             case.cluster.blueprint().roster.replicas
         }
-        Question::Message { .. } | Question::Event { .. } => NodeSet::default(),
+        Question::Message { .. } | Question::Event { .. } | Question::Outage => NodeSet::default(),
     };
     let mut reasons = Vec::new();
     for replica in case.cluster.replicas().iter().filter(|one| one.has_had_host_fault()) {

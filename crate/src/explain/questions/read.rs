@@ -22,6 +22,7 @@ enum Written {
         candidate: Option<Json>,
     },
     Leader {},
+    Outage {},
     Election {
         replica: Json,
     },
@@ -64,6 +65,7 @@ impl Question {
                 candidate: candidate.map(|name| node(name, "question.candidate")).transpose()?,
             },
             Written::Leader {} => Self::Leader,
+            Written::Outage {} => Self::Outage,
             Written::Election { replica } => Self::Election { replica: replica_named(replica)? },
             Written::Request { client, number } => {
                 Self::Request { client: cast.client(Item::root(&client, "question.client"))?, number }

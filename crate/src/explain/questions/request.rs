@@ -193,7 +193,7 @@ fn gave_way(
         {
             let Payload::Command(command) = &replica.entry_ever(last, term)?.payload else { return None };
             let is_it = Command::decode(command).is_ok_and(|command| command.op == *exchange.op);
-            let is_gone = (case.committed)(last).is_some_and(|committed| committed != term);
+            let is_gone = case.committed_term(last).is_some_and(|committed| committed != term);
             (is_it && is_gone && case.led(by, number) == Some(term)).then_some((number, last, term))
         }
         _ => None,

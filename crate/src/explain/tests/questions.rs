@@ -12,7 +12,7 @@ fn a_question_must_name_its_subject() {
     assert_eq!(refused("{}"), "question: the key \"about\" is missing");
     assert_eq!(
         refused(r#"{ "about": "weather" }"#),
-        r#"question.about: "weather" is not allowed: expected entry, vote, leader, election, request, replica, message or event"#
+        r#"question.about: "weather" is not allowed: expected entry, vote, leader, outage, election, request, replica, message or event"#
     );
     assert_eq!(
         refused(r#"{ "about": "leader", "replica": "S1" }"#),

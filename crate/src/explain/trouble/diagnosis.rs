@@ -32,7 +32,7 @@ pub(crate) struct Diagnosis<'a> {
 
 impl<'a> Diagnosis<'a> {
     pub(crate) fn of(cluster: &'a Cluster, trace: &'a Trace) -> Self {
-        let case = Case { cluster, trace, committed: &|_| None };
+        let case = Case::of(cluster, trace);
         let links = Links::of(case);
 
         // With a rule switched off, a term can have several leaders.
@@ -447,5 +447,7 @@ pub(crate) const fn is_fault_or_repair(record: &Record) -> bool {
             | What::Link { .. }
             | What::HealedAll
             | What::Tuned { .. }
+            | What::Incident(_)
+            | What::Notice(_)
     )
 }

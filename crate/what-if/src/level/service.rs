@@ -6,8 +6,8 @@ use std::collections::VecDeque;
 
 use playground_raft::kv::{self, Command, DecodeCache, Mark, Op, Sequence, SessionRules, Store};
 use playground_raft::raft::{
-    self, Effect, Input, LogIndex, Message, Micros, Node, NodeId, Pace, Payload, ReadId, ReadWay, Role,
-    Roster, Rule, Settings,
+    self, Effect, Input, LogIndex, Message, Micros, Node, NodeId, Pace, Pacing, Payload, ReadId, ReadWay,
+    Role, Roster, Rule, Settings,
 };
 
 use crate::model::moves::WhatIfMove as Move;
@@ -186,7 +186,7 @@ impl Server {
         let mut node = Node::new(id, roster, settings, rules, 1, Default::default(), Micros::ZERO);
 
         // Stored games must replay, however long their logs are.
-        node.replay_release_1_5();
+        node.set_pacing(Pacing { asks_before_resending: false, recovers_quickly: false, ..Pacing::DEFAULT });
 
         let mut store = Store::default();
         store.add_initial_session(RETRY_MARK.session, 0);

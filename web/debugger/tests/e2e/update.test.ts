@@ -163,8 +163,7 @@ test('a written answer, its mark and a draft of questions survive a replaced sit
   await teacher.pause();
   await waitUntilCached(teacher);
 
-  // Up to release 1.3, the editor is called "Ask about this".
-  const editor = page.getByRole('complementary', { name: /^(Write questions|Ask about this)/ });
+  const editor = page.getByRole('complementary', { name: /^Write questions/ });
   const beginTask = async (title: string): Promise<void> => {
     await page.evaluate(() => (location.hash = '#teach.write'));
     await press(await dialogOf(page), /^No run/);

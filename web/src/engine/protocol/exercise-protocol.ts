@@ -11,7 +11,7 @@ export type {
   ForWhom,
   GradedItem,
   HandInVerdict,
-  ScoredJudgement as Judgement,
+  Judgement,
   OpenExercise,
   Readiness,
   SheetView,
@@ -57,7 +57,7 @@ export interface ExerciseAnswers {
   progress: Core.AttemptProgress;
   permit: Core.Refusal | null;
   hand_in: string;
-  judge: Core.ScoredJudgement;
+  judge: Core.Judgement;
   key: string;
   hidden_seed: number;
   complete: Core.SuggestionsView;

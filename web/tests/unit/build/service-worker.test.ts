@@ -127,10 +127,10 @@ class Browser {
   }
 
   /** Release 1.3 stored whatever the host sent, and no hashes. */
-  cachedWithoutHashes(site: Site, state: 'active' | 'waiting' = 'active'): void {
+  cachedWithoutHashes(site: Site): void {
     const files = filesOf(site).map((name) => [name, new Response(new Uint8Array(site.get(name)!))] as const);
-    this.stored.set(`raft-playground ${SCOPE} ${state}`, new Map(files));
-    this.registration[state] = new Map();
+    this.stored.set(`raft-playground ${SCOPE} active`, new Map(files));
+    this.registration.active = new Map();
   }
 
   async opens(at: string): Promise<string> {
@@ -218,41 +218,11 @@ test.for(filesOf(OLD))('a new release takes over unasked if the cache has lost %
   expect([...browser.stored.keys()]).toEqual(expect.arrayContaining(others));
 });
 
-test.for([
-  ['assets/core-old.wasm', 'another page'],
-  ['assets/core-old.wasm', 'cut off'],
-  ['assets/index-old.js', 'another page'],
-  ['assets/index-old.js', 'empty'],
-  ['assets/same.js', 'cut off'],
-  ['index.html', 'stale'],
-  ['index.html', 'another page'],
-] as const)('a new release takes over from a cache without hashes if %s is %s', async ([name, fault]) => {
-  const browser = new Browser();
-  browser.cachedWithoutHashes(withFault(OLD, name, fault));
-  await browser.visits(NEW);
-  await browser.runs(NEW);
-});
-
-test('an intact cache without hashes stays active, whatever later installations have left', async () => {
+test('a new release takes over from a cache without hashes, because it cannot be checked', async () => {
   const browser = new Browser();
   browser.cachedWithoutHashes(OLD);
-  browser.cachedWithoutHashes(withFault(release('unseen'), 'index.html', 'stale'), 'waiting');
-  browser.stored.set(`raft-playground ${SCOPE} failed`, new Map());
-
   await browser.visits(NEW);
-  expect(browser.registration.waiting).not.toBeNull();
-  expect(browser.versions, 'neither earlier cache says whether it was shown').toEqual([
-    'old',
-    'unseen',
-    'new',
-  ]);
-
-  await browser.visits(release('later'));
-  await browser.acceptsUpdate();
-  expect(await browser.opens('assets/index-old.js')).toBe("start('old');");
-  await browser.visits(release('next'));
-  await browser.acceptsUpdate();
-  expect(browser.versions).toEqual(['later', 'next']);
+  await browser.runs(NEW);
 });
 
 test('in whatever order releases are published, the active cache stays until the user reloads', async () => {

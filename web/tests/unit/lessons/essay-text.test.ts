@@ -160,13 +160,11 @@ test.for([
     expect(pieces.map(({ html }) => html.replace(/<[^>]*>/g, '')).join(' ')).toMatch(phrase);
 });
 
-test('the homework is a course of existing tasks, as a link and as a file', async () => {
+test('the homework is a course of existing tasks, as a link', async () => {
   const homework = LECTURE_HOMEWORK;
   const [, fragment] = /href="index.html(#course[^"]*)" target/.exec(files.get('lecture.html')!)!;
   expect(await readCourseLink(fragment!)).toEqual(homework);
-  expect(readCourseFile(files.get('raft-from-scratch-2.course.json')!)).toMatchObject(homework);
   expect(idsOfTasks(homework).flatMap((id) => puzzleSetOf(id)?.generator ?? [])).toEqual([2, 2, 2]);
-  expect(files.get('raft-from-scratch.course.json')).toContain('puzzles-v1-safe-medium-3');
   for (const id of homework.lessons)
     expect(existsSync(new URL(`../../../src/lessons/${id}`, import.meta.url)), id).toBe(true);
   const bundled = readdirSync(new URL('../../../../crate/exercises', import.meta.url)).map((name) => ({

@@ -126,7 +126,7 @@ impl Native for Ours {
         let member = StandaloneReplica::new(&self.options.to_string(), seed.into(), ms(now)).ok();
 
         // Stored runs and submissions name no revision, and must get the same messages as before.
-        self.member = member.map(|member| member.with_revision(Revision::V3));
+        self.member = member.map(|member| member.with_revision(Revision::numbered(3)));
         self.has_greeted = false;
         self.shown = records.then(Vec::new);
     }

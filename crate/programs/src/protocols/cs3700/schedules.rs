@@ -257,9 +257,7 @@ impl Draw {
         let (replica, back) =
             (self.someone(), FAULTS_END_MS.min(ms + self.random.pick(&[100, 600, 1_500, 2_500])));
         for (ms, fault) in [(ms, HostFault::Pause), (back, HostFault::Resume)] {
-            self.script
-                .0
-                .push(Timed { at: Micros::from_millis(ms), action: action::Action::Host(replica, fault) });
+            self.script.add(ms, Action::Host(replica, fault));
         }
         self.script.get(back - 20, Target::Replica(replica), "x");
     }

@@ -86,7 +86,7 @@ impl Node {
             // Only read with snapshots, with large messages, or when a removed replica returns.
             followers: _,
             limits: _,
-            release: _,
+            pacing: _,
             // Asserted to carry nothing.
             last_batch,
             incoming_snapshot,

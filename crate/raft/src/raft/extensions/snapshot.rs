@@ -84,7 +84,7 @@ impl Node {
         // The disk drops all covered entries. In memory, a leader keeps those that its followers still need.
         self.update_backlogs(last_index);
         let discardable = self.last_discardable_index(now, last_index);
-        let discard_through = self.earlier_release_discards_through(now, discardable);
+        let discard_through = self.discards_through(now, discardable);
         self.membership.prepare_compaction(&self.log, discard_through);
         self.log.compact(Rc::clone(&snapshot), discard_through);
 
@@ -310,7 +310,7 @@ impl Node {
         effects: &mut impl Effects,
     ) {
         // Stay with this snapshot, even if we have a newer one. A far follower's answer may still be on its way.
-        if self.earlier_release_switches_snapshot(now, to) {
+        if self.abandons_snapshot(now, to) {
             self.switch_to_latest_snapshot(now, to);
         }
 

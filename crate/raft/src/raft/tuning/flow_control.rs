@@ -21,6 +21,9 @@ const ENTRY_HEADER_BYTES: usize = 16;
 /// slow links get more than three times what they lack. A larger divisor makes lossy links slower.
 const GAP_DIVISOR: u64 = 14;
 
+/// The same for a leader that does not recover quickly.
+const SLOW_GAP_DIVISOR: u64 = 16;
+
 /// Random loss seldom hits this many copies of a batch in a row.
 const LOST_COPIES_BEFORE_PROBE: u8 = 2;
 
@@ -64,7 +67,7 @@ impl Node {
         to: NodeId,
         effects: &mut impl Effects,
     ) {
-        if self.earlier_release_recovers_slowly() {
+        if !self.pacing.recovers_quickly {
             self.ask_about_entries(now, to, self.settings.heartbeat, effects);
             return;
         }
@@ -90,7 +93,7 @@ impl Node {
         hint_term: Term,
         effects: &mut impl Effects,
     ) {
-        if self.earlier_release_recovers_slowly() {
+        if !self.pacing.recovers_quickly {
             return;
         }
 
@@ -119,7 +122,7 @@ impl Node {
             return false;
         }
 
-        let gap_divisor = self.earlier_release_gap_divisor().unwrap_or(GAP_DIVISOR);
+        let gap_divisor = if self.pacing.recovers_quickly { GAP_DIVISOR } else { SLOW_GAP_DIVISOR };
 
         // A probe may be rejected or repeated, so it goes without the batch.
         let progress = &mut self.progress[to.index()];
@@ -159,7 +162,7 @@ impl Node {
         let old_gap = self.loss_of(follower).map(|loss| loss.gap).filter(|&gap| gap > Micros::ZERO);
         let gap = match old_gap {
             None => longest,
-            Some(gap) if self.earlier_release_recovers_slowly() => gap.after(gap).min(longest),
+            Some(gap) if !self.pacing.recovers_quickly => gap.after(gap).min(longest),
             // A longer gap would not have saved a batch that had the link to itself.
             Some(gap) if was_sent_alone => gap,
             Some(gap) => gap.after(Micros(gap.0.div_ceil(2))).min(longest),

@@ -4,5 +4,6 @@ pub(super) mod catch_up;
 mod commit_at_once;
 mod flow_control;
 pub(super) mod follower_state;
+pub(super) mod pacing;
 mod retry;
 mod thrifty;

@@ -40,7 +40,7 @@ impl Node {
     pub(in crate::raft) fn next_retry(&self, now: Micros, to: NodeId) -> Micros {
         // Without `resend`, small entries are sent again in place of a heartbeat.
         let retries_early = self.settings.resend > Micros::ZERO || self.has_large_entries_in_flight(to);
-        if !retries_early || self.earlier_release_recovers_slowly() {
+        if !retries_early || !self.pacing.recovers_quickly {
             return Micros::NEVER;
         }
 

@@ -1,8 +1,8 @@
 //! Every setting of a run, declared once.
 //!
 //! Scenario files, changes during a run and their descriptions, the settings panel, the TypeScript types, the JSON Schema
-//! and the table in `web/docs/scenarios.md` are derived from the rows below. **To add a setting**, see `CONTRIBUTING.md`: the
-//! released structs get no new field, so a new setting goes into `Scenario`. A row reads:
+//! and the table in `web/docs/scenarios.md` are derived from the rows below. **To add a setting**, give it a field in
+//! the struct of its section, and a row here. A row reads:
 //!
 //! ```text
 //! /// description in scenarios.md
@@ -120,6 +120,13 @@ declare! {
 
         /// the share of messages between replicas that arrive twice, 0 to 1
         duplication Always Share at (network.duplication) => duplication: f64, "Duplication", NETWORK;
+
+        /// whether the messages on each link arrive in the order in which they were sent, as with TCP. Unlike with
+        /// TCP, a lost message stays lost
+        ordered IfChanged Flag at (network.ordered)
+            => ordered: bool, "Links keep order", NETWORK.note(
+                "As with TCP, a message never overtakes an earlier one on the same link."
+            );
     }
 
     /// The disks of the replicas.

@@ -30,6 +30,7 @@ pub(crate) const fn rate_and_gets(workload: &mut Workload) -> (Place<'_>, Place<
     }
 }
 
+#[doc(hidden)]
 impl Scenario {
     /// Where its settings are stored.
     pub fn places(&mut self) -> Places<'_> {

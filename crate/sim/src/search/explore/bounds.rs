@@ -10,7 +10,6 @@ pub(super) const MAX_REPLICAS: u8 = 5;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub struct Bounds {
     /// The size of the cluster.
     pub replicas: u8,

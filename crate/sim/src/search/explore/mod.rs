@@ -44,14 +44,12 @@ const MEGABYTES: std::ops::RangeInclusive<u32> = 10..=3_000;
 const BATCH: usize = 1_024;
 
 /// "What if?" says the same, so that the two never seem to disagree about a change.
-#[doc(hidden)]
 pub const BREAKS_WITHOUT_LOSS: &str = "An invariant breaks, but no data loss was found";
 
 /// How far an exploration is.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub enum ExploreStatus {
     /// There are more states to visit.
     Running,
@@ -71,7 +69,6 @@ pub enum ExploreStatus {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub struct ExploreReport {
     /// How far it is.
     pub status: ExploreStatus,
@@ -91,7 +88,6 @@ pub struct ExploreReport {
 /// A shortest schedule that breaks an invariant.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub struct ExploreFault {
     /// The invariant.
     pub name: &'static str,
@@ -108,7 +104,6 @@ pub struct ExploreFault {
 /// A step of a fault.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
-#[non_exhaustive]
 pub struct ExploreStep {
     /// Its time in the scenario, in µs.
     pub at: u64,

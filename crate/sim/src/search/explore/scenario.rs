@@ -43,6 +43,7 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
             latency_most: LATENCY,
             loss: 0.0,
             duplication: 0.0,
+            ordered: false,
         },
         end: times.last().map(|last| last.after(PAUSE).after(PAUSE)),
         ..Scenario::default()

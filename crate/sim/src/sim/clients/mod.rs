@@ -15,7 +15,7 @@ use oorandom::Rand32;
 use crate::grader::Beliefs;
 use crate::kv::{Mark, Op};
 use crate::raft::{Chunks, LogIndex, Micros, NodeId, NodeSet, ReadWay};
-use crate::scenario::{Address, ClientId, GraderVersion, MessageId, Target};
+use crate::scenario::{Address, Behavior, ClientId, GraderVersion, MessageId, Target};
 use crate::sim::clients::client_session::{ClientSession, CommandId};
 use crate::sim::clients::inbox::Inbox;
 use crate::sim::clients::initial_sessions::session_of;
@@ -59,7 +59,6 @@ pub struct Exchange {
 
 /// The times between the start of an operation and its final answer.
 #[derive(Clone, Copy, Debug, Default)]
-#[non_exhaustive]
 pub struct Timing {
     /// When its first request was sent.
     pub first_sent: Micros,
@@ -101,21 +100,18 @@ impl Exchange {
     }
 
     /// Whether it was redirected so often that its client now waits for another operation to get through.
-    #[doc(hidden)]
     #[must_use]
     pub const fn is_held_back(&self) -> bool {
         self.is_held_back
     }
 
     /// Whether the client has retried it because no answer came.
-    #[doc(hidden)]
     #[must_use]
     pub const fn has_timed_out(&self) -> bool {
         self.timeouts > 0
     }
 
     /// Where its time went. Only complete once it has its final answer.
-    #[doc(hidden)]
     #[must_use]
     pub const fn timing(&self) -> Timing {
         self.timing
@@ -135,12 +131,7 @@ pub struct Clients {
     sessions: Vec<ClientSession>,
     /// Whether clients open sessions.
     uses_sessions: bool,
-    /// Whether clients hold back operations that keep being redirected.
-    pub(super) holds_back: bool,
-    /// Whether an operation that times out goes to a replica that it has not tried yet.
-    pub(super) prefers_untried: bool,
-    /// Whether gets are sent without a session, and lost writes are given up, so that the store keeps few answers.
-    pub(super) keeps_sessions_small: bool,
+    behavior: Behavior,
     retry_timers: RetryTimers,
     open: OpenRequests,
     history: Chunks<Exchange>,
@@ -164,16 +155,13 @@ pub struct ClientContext<'a> {
 
 impl Clients {
     /// New clients, which know nothing yet.
-    #[must_use]
-    pub fn new(count: u8, seed: u64) -> Self {
+    pub(crate) fn new(count: u8, seed: u64, behavior: Behavior) -> Self {
         Self {
             beliefs: Beliefs::new(count),
             inboxes: vec![Inbox::default(); usize::from(count)],
             sessions: vec![ClientSession::default(); usize::from(count)],
             uses_sessions: false,
-            holds_back: false,
-            prefers_untried: false,
-            keeps_sessions_small: false,
+            behavior,
             retry_timers: RetryTimers::default(),
             open: OpenRequests::default(),
             history: Chunks::default(),
@@ -227,7 +215,7 @@ impl Clients {
         let needs_session = match *exchange.op {
             Op::OpenSession { .. } => false,
             // Executing a get twice does no harm, and a session would keep its value.
-            Op::Get { .. } => !self.keeps_sessions_small,
+            Op::Get { .. } => !self.behavior.keeps_sessions_small,
             Op::Put { .. } | Op::Delete { .. } | Op::CompareAndSet { .. } => true,
         };
 
@@ -245,7 +233,7 @@ impl Clients {
             };
 
             exchange.command_id = Some(Box::new(command_id));
-            if self.keeps_sessions_small && !exchange.asks_again() {
+            if self.behavior.keeps_sessions_small && !exchange.asks_again() {
                 session.send_once(command_id, context.now);
             }
         }
@@ -329,7 +317,7 @@ impl Clients {
             // Avoid every replica that was tried. Otherwise a cut-off follower and its old leader could take turns.
             let silent = exchange.last.to;
             let has_tried_all = context.helpful.without(exchange.tried).is_empty();
-            if has_tried_all || !self.prefers_untried {
+            if has_tried_all || !self.behavior.prefers_untried {
                 exchange.tried = NodeSet::only(silent);
             }
 
@@ -424,7 +412,7 @@ impl Clients {
         let mut index = self.open.close(id, is_pending(&self.history));
 
         // The store may skip a write that its client has given up, and answers "ok" even then.
-        if self.keeps_sessions_small && matches!(reply, Reply::Ok(_)) {
+        if self.behavior.keeps_sessions_small && matches!(reply, Reply::Ok(_)) {
             index = index.filter(|&index| !self.is_given_up(index));
         }
 
@@ -507,7 +495,7 @@ impl Clients {
 
         let Some(exchange) = self.history.get_mut(index) else { return };
         exchange.redirects = exchange.redirects.saturating_add(1);
-        if self.holds_back && exchange.redirects >= MAX_REDIRECTS {
+        if self.behavior.holds_back && exchange.redirects >= MAX_REDIRECTS {
             exchange.is_held_back = self.inboxes[client.index()].hold_back(index);
         }
 
@@ -620,7 +608,7 @@ mod tests {
 
     impl TestClient {
         fn new(retry: Micros, sessions: bool) -> Self {
-            let mut clients = Clients::new(1, 1);
+            let mut clients = Clients::new(1, 1, crate::scenario::Revision::FIRST.behavior());
             clients.tune(Some(retry), Some(sessions));
             let post = Post::new(Network::new(Scenario::default().network, 1), 1);
             Self { clients, post, records: Vec::new(), now: Micros::ZERO }
@@ -677,7 +665,7 @@ mod tests {
     #[test]
     fn retries_reach_every_replica_before_any_is_asked_again() {
         let mut client = TestClient::new(Micros(100), false);
-        client.clients.prefers_untried = true;
+        client.clients.behavior.prefers_untried = true;
 
         let mut silent = client.asks()[0].1;
         for _ in 0..10 {
@@ -753,7 +741,7 @@ mod tests {
     fn a_late_ok_for_a_write_that_was_given_up_does_not_count() {
         for (seconds, later_writes, counts) in [(10, 65, false), (9, 65, true), (10, 64, true)] {
             let mut client = TestClient::new(Micros(100), true);
-            client.clients.keeps_sessions_small = true;
+            client.clients.behavior.keeps_sessions_small = true;
             client.clients.adopt_initial_sessions();
 
             let to = Target::Replica(NodeId(0));

@@ -160,14 +160,17 @@ mod tests {
 
     #[test]
     fn the_course_spreads_its_requests_evenly_over_the_lifetime() {
-        let drawn = run(&mut Generator::new(COURSE, 1), &Clients::new(8, 1));
+        let drawn = run(
+            &mut Generator::new(COURSE, 1),
+            &Clients::new(8, 1, crate::scenario::Revision::FIRST.behavior()),
+        );
         assert_eq!(drawn.len(), 500);
         assert!(drawn.iter().zip(0..).all(|((at, _), nth)| at.0 == 5_000_000 + 60_000 * nth));
     }
 
     #[test]
     fn the_remaining_requests_are_known_in_advance() {
-        let clients = Clients::new(8, 1);
+        let clients = Clients::new(8, 1, crate::scenario::Revision::FIRST.behavior());
         let mut generator = Generator::new(COURSE, 1);
         let (gets, puts) = generator.remaining_requests(&clients);
         assert!(gets + puts == 500 && (70..130).contains(&gets), "{gets} gets");
@@ -182,7 +185,7 @@ mod tests {
     #[test]
     fn a_steady_workload_keeps_its_rate_and_its_share_of_gets() {
         let mut generator = Generator::new(Workload::Steady { rate: 100.0, gets: 0.25 }, 3);
-        let drawn = run(&mut generator, &Clients::new(1, 3));
+        let drawn = run(&mut generator, &Clients::new(1, 3, crate::scenario::Revision::FIRST.behavior()));
         let gets = drawn.iter().filter(|(_, op)| matches!(op, Op::Get { .. })).count();
         assert!((200..300).contains(&gets), "{gets} gets of 1,000");
         let last = drawn.last().expect("a thousand requests were drawn").0;
@@ -194,6 +197,9 @@ mod tests {
         let idle = Generator::new(Workload::Steady { rate: 0.0, gets: 0.5 }, 1);
         assert_eq!(idle.deadline(), Micros::NEVER);
         let mut generator = Generator::new(Workload::Steady { rate: 1.0, gets: 0.5 }, 1);
-        assert_eq!(generator.draw(Micros(0), &Clients::new(0, 1)), None);
+        assert_eq!(
+            generator.draw(Micros(0), &Clients::new(0, 1, crate::scenario::Revision::FIRST.behavior())),
+            None
+        );
     }
 }

@@ -109,6 +109,7 @@ impl Cluster {
 }
 
 // What drivers and observers need to know.
+#[doc(hidden)]
 impl Cluster {
     /// When the replica's current write is durable, if work that is due at `time` has to wait for it.
     #[must_use]

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::NodeSet;
-use crate::scenario::{ClusterAction, RoleFault, Site, Tuning};
+use crate::scenario::{ClusterAction, RoleFault, Site};
 
 use super::Cluster;
 use super::notice::Noticed;
@@ -20,24 +20,15 @@ impl Cluster {
             return;
         }
 
-        let needs_notice = match *action {
-            // A fault that hits once and at once has a notice of its own, which names the replica.
-            ClusterAction::Fault(RoleFault { every: None, within: None, .. }) => false,
-            ClusterAction::Tune { ordered, .. } => ordered != self.post.network.keeps_order(),
-            _ => true,
-        };
+        // A fault that hits once and at once has a notice of its own, which names the replica.
+        let needs_notice =
+            !matches!(action, ClusterAction::Fault(RoleFault { every: None, within: None, .. }));
         let action = Rc::new(action.clone());
         if needs_notice {
             self.record_notice(Noticed::Acted(Rc::clone(&action)));
         }
 
         match &*action {
-            ClusterAction::Tune { ordered, tuning } => {
-                self.post.network.set_ordered(*ordered);
-                if **tuning != Tuning::default() {
-                    self.tune(tuning);
-                }
-            }
             ClusterAction::Layout(layout) => self.set_layout(layout.clone()),
             ClusterAction::Move(member, to) => self.move_member(*member, to),
             ClusterAction::Link(link) => self.set_link(link),

@@ -1,8 +1,8 @@
 //! Carries out the faults of hosts, and their defences.
 
 use crate::raft::{HardState, Invitation, Log, LogIndex, Micros, Node, NodeId};
+use crate::scenario::Action;
 use crate::scenario::{Address, Defence, Defences, HostFault, Rate, write_action};
-use crate::sim::Action;
 use crate::sim::replica::Replica;
 use crate::sim::replica::disk::Disk;
 use crate::sim::replica::fault_state::{Backup, Damage};
@@ -10,6 +10,7 @@ use crate::sim::replica::fault_state::{Backup, Damage};
 use super::Cluster;
 use super::incident::Happened;
 
+#[doc(hidden)]
 impl Cluster {
     /// The defences of the hosts.
     #[must_use]

@@ -1,7 +1,6 @@
 //! Incidents: the trace's records of host faults.
 //!
-//! A new variant of [`What`] would break programs that match on it. So the cluster keeps incidents in a separate list,
-//! and the trace refers to each one with a [`What::Tuned`] whose number is too high for any change of settings.
+//! A [`Record`] must stay small, so the cluster keeps the incidents in a list, and a record has only the number of one.
 
 use crate::raft::{Invitation, LogIndex, Micros, NodeId, Term};
 use crate::scenario::Rate;
@@ -10,12 +9,8 @@ use crate::trace::record::{Record, What};
 
 use super::Cluster;
 
-/// The number in the record of the first incident. Memory runs out long before settings change that often.
-const FIRST_INCIDENT: usize = 1 << 30;
-
 /// Something that happened to the host of a replica.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Incident {
     /// When it happened.
     pub at: Micros,
@@ -29,7 +24,6 @@ pub struct Incident {
 
 /// What happened to a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Happened {
     /// The process was paused.
     Paused,
@@ -80,7 +74,6 @@ enum Loss {
     Disk,
 }
 
-// These matches have no wildcard, so that the compiler asks about a new variant. Other crates cannot do that.
 impl Happened {
     /// Whether the replica has lost entries that were durable.
     #[must_use]
@@ -110,7 +103,6 @@ impl Happened {
     }
 
     /// Its label in the diagram, if it is drawn there.
-    #[doc(hidden)]
     #[must_use]
     pub fn label(self) -> Option<&'static str> {
         Some(match self {
@@ -131,14 +123,7 @@ impl Happened {
     }
 }
 
-impl What {
-    /// The number of the incident that this stands for, if it stands for one.
-    #[must_use]
-    pub const fn incident(&self) -> Option<usize> {
-        if let Self::Tuned { change } = *self { change.checked_sub(FIRST_INCIDENT) } else { None }
-    }
-}
-
+#[doc(hidden)]
 impl Cluster {
     /// All incidents so far, in order.
     #[must_use]
@@ -149,11 +134,12 @@ impl Cluster {
     /// The incident that a record stands for, if it stands for one.
     #[must_use]
     pub fn incident(&self, record: &Record) -> Option<&Incident> {
-        self.incidents.get(record.what.incident()?)
+        let What::Incident(number) = record.what else { return None };
+        self.incidents.get(number)
     }
 
     pub(super) fn record_incident(&mut self, replica: NodeId, what: Happened) {
-        self.record(Some(replica.into()), What::Tuned { change: FIRST_INCIDENT + self.incidents.len() });
+        self.record(Some(replica.into()), What::Incident(self.incidents.len()));
 
         let until = if what == Happened::Paused { Micros::NEVER } else { self.now };
         self.incidents.push(Incident { at: self.now, until, replica, what });

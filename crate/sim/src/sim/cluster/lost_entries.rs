@@ -33,9 +33,9 @@ const fn ignored_rejection(record: &Record) -> Option<(NodeId, NodeId, LogIndex)
     }
 }
 
+#[doc(hidden)]
 impl Cluster {
     /// The follower's matchIndex at this leader, if the follower no longer holds that entry.
-    #[doc(hidden)]
     pub fn lost_match(&self, leader: &Node, follower: NodeId) -> Option<LogIndex> {
         let matched = leader.progress(follower)?.matched;
         let node = self.replica(follower)?.node()?;
@@ -85,7 +85,6 @@ impl Cluster {
     }
 
     /// The follower's matchIndex, if the record is about a rejection of entries that it had acknowledged and then lost.
-    #[doc(hidden)]
     pub fn rejects_lost_entries(&self, record: &Record) -> Option<LogIndex> {
         let (leader, follower, previous) = ignored_rejection(record)?;
         let found = self.ignored_rejections.iter().find(|period| {

@@ -19,9 +19,7 @@ use std::rc::Rc;
 
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{Change, Configuration, Message, Micros, Node, NodeId, NodeSet, ReadWay, Role};
-use crate::scenario::{
-    Address, ClientId, Defences, GraderVersion, Layout, Revision, Scenario, Target, Workload,
-};
+use crate::scenario::{Address, ClientId, Defences, GraderVersion, Layout, Scenario, Target, Workload};
 use crate::sim::clients::initial_sessions::initial_store;
 use crate::sim::clients::operator::Operator;
 use crate::sim::clients::workload::Generator;
@@ -92,10 +90,26 @@ pub struct Cluster {
 }
 
 impl Cluster {
+    /// The time of the last event.
+    #[must_use]
+    pub const fn now(&self) -> Micros {
+        self.now
+    }
+
+    /// The leader of the latest term among the replicas that are up.
+    #[must_use]
+    pub fn newest_leader(&self) -> Option<&Node> {
+        let nodes = self.replicas.iter().filter_map(Replica::node);
+        nodes.filter(|node| node.role() == Role::Leader).max_by_key(|node| node.term())
+    }
+}
+
+#[doc(hidden)]
+impl Cluster {
     /// The cluster of a scenario before its first event.
     #[must_use]
     pub fn new(scenario: &Scenario) -> Self {
-        let revision = scenario.revision;
+        let behavior = scenario.revision.behavior();
         let blueprint = Blueprint {
             settings: scenario.raft.clone(),
             rules: scenario.rules,
@@ -116,16 +130,16 @@ impl Cluster {
                 .iter()
                 .map(|id| Replica::new(id, &blueprint, Micros::ZERO))
                 .collect(),
-            clients: Clients::new(scenario.clients, seed),
+            clients: Clients::new(scenario.clients, seed, behavior),
             generator: Generator::new(scenario.workload.clone(), seed),
             post: Post::new(Network::new(scenario.network.clone(), seed), seed),
             may_block: blueprint.sync_blocks,
             deadlines: Deadlines::new(Vec::new()),
             operator: Operator::default(),
             changes: Changes::default(),
-            defences: Defences::default(),
+            defences: scenario.defences,
             incidents: Vec::new(),
-            injector: Injector::new(seed),
+            injector: Injector::new(seed, behavior.keeps_lasting_faults),
             notices: Vec::new(),
             layouts: Vec::new(),
             ignored_rejections: Vec::new(),
@@ -138,12 +152,8 @@ impl Cluster {
             blueprint,
         };
 
-        cluster.injector.keeps_lasting_faults = revision >= Revision::V2;
-        cluster.clients.holds_back = revision >= Revision::V2;
-        cluster.clients.prefers_untried = revision >= Revision::V5;
-        cluster.clients.keeps_sessions_small = revision >= Revision::V6;
         for replica in &mut cluster.replicas {
-            replica.set_revision(revision);
+            replica.set_behavior(behavior);
         }
 
         // Set up the course's grader, which sees every message.
@@ -154,9 +164,8 @@ impl Cluster {
         let is_course_test = matches!(scenario.workload, Workload::Course { .. });
         grader.books = is_course_test.then(Box::default);
         grader.version = scenario.grader_version();
-        if cluster.post.grader.version == GraderVersion::V2 {
-            cluster.post.network.keep_order();
-        }
+        let is_on_loopback = grader.version == GraderVersion::V2;
+        cluster.post.network.set_ordered(scenario.network.ordered || is_on_loopback);
 
         let asking = &scenario.asking;
         cluster.clients.tune(Some(asking.retry), Some(asking.sessions));
@@ -166,11 +175,6 @@ impl Cluster {
         cluster.deadlines = Deadlines::new(deadlines.chain(others).collect());
         cluster.refresh_workload_deadline();
 
-        cluster.defences = scenario.defences;
-
-        if scenario.ordered {
-            cluster.post.network.keep_order();
-        }
         if scenario.start_with_sessions {
             cluster.open_initial_sessions(scenario.clients);
         }
@@ -520,7 +524,6 @@ impl Cluster {
     }
 
     /// The messages that explanations follow.
-    #[doc(hidden)]
     pub const fn past_messages(&self) -> &PastMessages {
         &self.past_messages
     }
@@ -558,12 +561,6 @@ impl Cluster {
         &self.post
     }
 
-    /// The time of the last event.
-    #[must_use]
-    pub const fn now(&self) -> Micros {
-        self.now
-    }
-
     /// A copy to look at, as it is at a later time before its next event.
     pub(crate) fn idle_until(&self, now: Micros) -> Self {
         Self { now: now.max(self.now), ..self.clone() }
@@ -579,13 +576,6 @@ impl Cluster {
     #[must_use]
     pub fn replica(&self, id: NodeId) -> Option<&Replica> {
         self.replicas.get(id.index())
-    }
-
-    /// The leader of the latest term among the replicas that are up.
-    #[must_use]
-    pub fn newest_leader(&self) -> Option<&Node> {
-        let nodes = self.replicas.iter().filter_map(Replica::node);
-        nodes.filter(|node| node.role() == Role::Leader).max_by_key(|node| node.term())
     }
 
     /// The configuration that the next leader will most likely use: that of the replica with the most up-to-date log
@@ -610,7 +600,6 @@ impl Cluster {
     }
 
     /// The membership change that the next leader would be asked to repeat.
-    #[doc(hidden)]
     #[must_use]
     pub fn unfinished_change(&self) -> Option<Change> {
         self.operator.unfinished_change()

@@ -1,7 +1,6 @@
 //! Notices: the trace's records of actions on the whole cluster, and of the replicas that faults have chosen.
 //!
-//! [`What`] is released and cannot grow. So a notice is stored like an incident: the cluster keeps a list, and the trace
-//! refers to it with a [`What::Tuned`] whose number is too high for any change of settings.
+//! A [`Record`] must stay small, so the cluster keeps the notices in a list, and a record has only the number of one.
 
 use std::rc::Rc;
 
@@ -12,12 +11,8 @@ use crate::trace::record::{Record, What};
 use super::Cluster;
 use super::incident::Happened;
 
-/// The number in the record of the first notice. The numbers of incidents begin at twice this.
-const FIRST_NOTICE: usize = 1 << 29;
-
 /// Something that was done to the cluster. Its effects, such as a crash, have their usual records.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Notice {
     /// When it happened.
     pub at: Micros,
@@ -27,10 +22,11 @@ pub struct Notice {
 
 /// What a [`Notice`] says.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Noticed {
     /// An action was carried out.
     Acted(Rc<ClusterAction>),
+    /// Links keep order from now on, or no longer do.
+    Ordered(bool),
     /// A fault chose a replica.
     Hit {
         /// What the fault does.
@@ -51,17 +47,7 @@ pub enum Noticed {
     NoEffect(Rc<str>),
 }
 
-impl What {
-    /// The number of the notice that this stands for, if it stands for one.
-    #[must_use]
-    pub const fn notice(&self) -> Option<usize> {
-        match *self {
-            Self::Tuned { change } if self.incident().is_none() => change.checked_sub(FIRST_NOTICE),
-            _ => None,
-        }
-    }
-}
-
+#[doc(hidden)]
 impl Cluster {
     /// All notices so far, in order.
     #[must_use]
@@ -72,7 +58,8 @@ impl Cluster {
     /// The notice that a record stands for, if it stands for one.
     #[must_use]
     pub fn notice(&self, record: &Record) -> Option<&Notice> {
-        self.notices.get(record.what.notice()?)
+        let What::Notice(number) = record.what else { return None };
+        self.notices.get(number)
     }
 
     /// How many times a fault found no replica with the role that it names.
@@ -82,7 +69,6 @@ impl Cluster {
     }
 
     /// Whether a record says that an action was refused. With `must_hit`, so is a fault that finds nobody.
-    #[doc(hidden)]
     #[must_use]
     pub fn is_refusal(&self, record: &Record, must_hit: bool) -> bool {
         if let Some(incident) = self.incident(record) {
@@ -104,7 +90,7 @@ impl Cluster {
     }
 
     pub(super) fn record_notice(&mut self, what: Noticed) {
-        self.record(None, What::Tuned { change: FIRST_NOTICE + self.notices.len() });
+        self.record(None, What::Notice(self.notices.len()));
         self.notices.push(Notice { at: self.now, what });
     }
 

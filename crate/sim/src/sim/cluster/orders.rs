@@ -8,6 +8,7 @@ use crate::trace::record::What;
 
 use super::Cluster;
 
+#[doc(hidden)]
 impl Cluster {
     /// Handles an action that only a leader can carry out.
     #[cold]
@@ -91,7 +92,6 @@ impl Cluster {
     }
 
     /// Whether exactly these voters are the committed configuration, and no other change is under way.
-    #[doc(hidden)]
     pub fn has_committed_voters(&self, voters: NodeSet) -> bool {
         let end_of = |log: &Log| (log.last_term(), log.last_index());
         let newest_end = self.replicas.iter().map(|replica| end_of(replica.log())).max();
@@ -114,7 +114,6 @@ impl Cluster {
     }
 
     /// The leader, if it would start a change now. `asked_in` is the term in which the caller last asked, or zero.
-    #[doc(hidden)]
     pub fn leader_to_ask(&self, asked_in: Term) -> Option<&Node> {
         let leader = self.newest_leader()?;
 

@@ -19,6 +19,7 @@ pub struct QueueCommand {
     pub handling: Handling,
 }
 
+#[doc(hidden)]
 impl Cluster {
     /// Carries out an action. If it concerns a message in flight, returns what the driver has to do.
     pub fn act(&mut self, action: &Action, now: Micros) -> Option<QueueCommand> {
@@ -159,7 +160,6 @@ impl Cluster {
 
     /// The times of the partitions that left this link open. Records do not show that: a partition heals the links
     /// within each group, and does not touch a replica that is in none.
-    #[doc(hidden)]
     pub fn partitions_sparing(&self, (from, to): Link) -> impl Iterator<Item = Micros> {
         self.partitions.iter().filter(move |(_, cuts)| !cuts[from.index()].contains(to)).map(|&(at, _)| at)
     }

@@ -10,6 +10,7 @@ use super::Cluster;
 
 static EMPTY: Layout = Layout { regions: Vec::new(), links: Vec::new(), timeouts: Vec::new() };
 
+#[doc(hidden)]
 impl Cluster {
     /// The current regions and links.
     #[must_use]

@@ -3,16 +3,30 @@
 use std::rc::Rc;
 
 use crate::raft::Micros;
-use crate::scenario::{Asking, NetworkSettings, Tuning, Workload};
+use crate::scenario::{Action, Asking, NetworkSettings, Tuning, Workload, write_action};
 use crate::sim::replica::Blueprint;
 use crate::trace::record::What;
 
 use super::Cluster;
+use super::notice::Noticed;
 use super::setup::Setup;
 
+#[doc(hidden)]
 impl Cluster {
     #[inline(never)]
     pub(super) fn tune(&mut self, tuning: &Tuning) {
+        // Stored runs hash and record the order of messages apart from the other settings.
+        if let Some(ordered) = tuning.ordered {
+            self.post.hash.mix_bytes(write_action(&Action::Tune(tuning.clone())).as_bytes());
+            if ordered != self.post.network.keeps_order() {
+                self.record_notice(Noticed::Ordered(ordered));
+                self.post.network.set_ordered(ordered);
+            }
+            if *tuning == (Tuning { ordered: Some(ordered), ..Tuning::default() }) {
+                return;
+            }
+        }
+
         self.record(None, What::Tuned { change: self.changes.count() });
 
         let before = self.setup();

@@ -5,7 +5,10 @@
 use serde::Serialize;
 
 use crate::raft::{Message, Micros, Node, NodeId, NodeSet, ReadWay, Role, Term};
-use crate::sim::{Address, Body, Cluster, Replica};
+use crate::scenario::Address;
+use crate::sim::cluster::Cluster;
+use crate::sim::network::envelope::Body;
+use crate::sim::replica::Replica;
 use crate::words::list;
 
 /// Like the other waits of a test. Waiting for voters to forget a leader comes on top of this.

@@ -48,7 +48,6 @@ impl Script {
     }
 
     /// Removes the scenario's actions after the user's action at `at`. Undoing that action brings them back.
-    #[doc(hidden)]
     pub fn cancel_after(&mut self, at: Micros) {
         self.cancelled_at.get_or_insert(at);
 

@@ -55,23 +55,16 @@ impl Network {
         }
     }
 
-    /// From now on, messages from one address to another arrive in the order in which they were sent, as on a loopback interface.
-    pub fn keep_order(&mut self) {
-        self.last_arrival = vec![Micros::ZERO; ADDRESS_COUNT * ADDRESS_COUNT];
-    }
-
     /// Whether the messages from one address to another arrive in the order in which they were sent.
     #[must_use]
     pub const fn keeps_order(&self) -> bool {
-        !self.last_arrival.is_empty()
+        self.settings.ordered
     }
 
-    pub(super) fn set_ordered(&mut self, ordered: bool) {
-        if !ordered {
-            self.last_arrival = Vec::new();
-        } else if !self.keeps_order() {
-            self.keep_order();
-        }
+    /// Sets whether they do from now on, as on a loopback interface.
+    pub fn set_ordered(&mut self, ordered: bool) {
+        self.settings.ordered = ordered;
+        self.last_arrival = Vec::new();
     }
 
     pub(super) fn set_routes(&mut self, routes: Routes) {
@@ -86,7 +79,6 @@ impl Network {
     }
 
     /// The chance that a link loses a message that is sent now.
-    #[doc(hidden)]
     #[must_use]
     pub fn loss_on(&self, (from, to): Link) -> f64 {
         self.route(from.into(), to.into()).loss.unwrap_or(self.settings.loss)
@@ -137,6 +129,7 @@ impl Network {
     #[inline(never)]
     fn in_order(&mut self, from: Address, to: Address, arrives: Micros) -> Micros {
         let link = usize::from(from.number()) * ADDRESS_COUNT + usize::from(to.number());
+        self.last_arrival.resize(ADDRESS_COUNT * ADDRESS_COUNT, Micros::ZERO);
         let Some(last) = self.last_arrival.get_mut(link) else { return arrives };
 
         *last = arrives.max(*last);
@@ -199,7 +192,6 @@ impl Network {
     }
 
     /// Cuts and heals links as an action says. A partition leaves the links of replicas that it does not name alone.
-    #[doc(hidden)]
     pub fn change_links(&mut self, action: &Action, all: NodeSet) {
         match action {
             Action::Isolate(id) => self.cut_off(NodeSet::only(*id), all),
@@ -254,8 +246,13 @@ mod tests {
     const B: Address = Address::Replica(NodeId(1));
 
     fn network(loss: f64, duplication: f64) -> Network {
-        let settings =
-            NetworkSettings { latency_least: Micros(100), latency_most: Micros(300), loss, duplication };
+        let settings = NetworkSettings {
+            latency_least: Micros(100),
+            latency_most: Micros(300),
+            loss,
+            duplication,
+            ordered: false,
+        };
         Network::new(settings, 7)
     }
 
@@ -290,7 +287,7 @@ mod tests {
         };
         let mut network = network(0.0, 0.0);
         assert!(overtakes(&mut network));
-        network.keep_order();
+        network.set_ordered(true);
         assert!(!overtakes(&mut network));
         assert!(
             network.delivery(Micros(0), B, A).arrives <= Micros(300),

@@ -12,7 +12,6 @@ use super::envelope::{Body, Envelope, Kind, RequestId};
 
 /// What an explanation needs to know about a message.
 #[derive(Clone, Copy, Debug)]
-#[non_exhaustive]
 pub struct MessageSummary {
     /// The message's ID.
     pub id: MessageId,

@@ -11,7 +11,6 @@ use super::host::Host;
 
 /// What is wrong with a disk, so that its replica refuses to start.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum Damage {
     /// The disk is empty.
     Empty,
@@ -20,7 +19,6 @@ pub enum Damage {
 }
 
 impl Damage {
-    #[doc(hidden)]
     pub const fn leaves_disk_empty(self) -> bool {
         match self {
             Self::Empty => true,

@@ -9,7 +9,7 @@ use crate::raft::{
     Effects, Entries, Event, HardState, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Persist,
     PersistId, ReadId, Rule, Snapshot,
 };
-use crate::scenario::Address;
+use crate::scenario::{Address, Behavior};
 use crate::sim::clients::initial_sessions::initial_store;
 use crate::sim::network::envelope::{Body, Reply};
 use crate::trace::record::{Record, What};
@@ -34,8 +34,7 @@ pub(in crate::sim) struct Host {
     pub applied: LogIndex,
     /// The last entry that the store had applied before any crash.
     applied_before_crash: LogIndex,
-    /// Whether it behaves as before revision 6.
-    pub replays_release_1_8: bool,
+    pub behavior: Behavior,
     pub requests: Requests,
     /// Messages that may only leave once a write is durable, in the order of the writes.
     pub held: VecDeque<(PersistId, NodeId, Message)>,
@@ -59,7 +58,7 @@ impl Host {
             initial_sessions: 0,
             applied: LogIndex::ZERO,
             applied_before_crash: LogIndex::ZERO,
-            replays_release_1_8: false,
+            behavior: Behavior::STANDALONE,
             requests: Requests::default(),
             held: VecDeque::new(),
             confirmed: PersistId::ZERO,
@@ -81,7 +80,7 @@ impl Host {
         self.store = Store::from_image(&snapshot.state).unwrap_or_default();
         self.applied = snapshot.last_index;
 
-        if !self.replays_release_1_8 {
+        if self.behavior.removes_empty_values {
             self.store.remove_empty_values();
         }
     }
@@ -102,7 +101,7 @@ impl Host {
             store: initial_store(self.initial_sessions),
             initial_sessions: self.initial_sessions,
             applied_before_crash: self.applied_before_crash.max(self.applied),
-            replays_release_1_8: self.replays_release_1_8,
+            behavior: self.behavior,
             ..Self::new(self.id, Disk::default())
         };
         lost
@@ -250,7 +249,7 @@ impl Effects for HostEffects<'_, '_> {
         let Self { host, context } = self;
         let blueprint = context.blueprint;
         let rules = SessionRules { kept: blueprint.sessions_kept, once: blueprint.rules.on(Rule::ApplyOnce) };
-        if host.replays_release_1_8 {
+        if !host.behavior.removes_empty_values {
             host.store.keep_empty_values();
         }
 
@@ -269,7 +268,7 @@ impl Effects for HostEffects<'_, '_> {
             // of restarts times the log's length.
             if let Some((_, effect)) = result
                 && effect != kv::Effect::Plain
-                && (index > host.applied_before_crash || host.replays_release_1_8)
+                && (index > host.applied_before_crash || !host.behavior.records_sessions_once)
             {
                 host.record(context, What::InSession { effect, index });
             }

@@ -16,7 +16,7 @@ use crate::raft::{
     self, Change, Entry, Input, Invitation, InvitationRequest, Log, LogIndex, Message, Micros, Node, NodeId,
     Payload, Persist, Role, Roster, Rules, Term,
 };
-use crate::scenario::{Address, Revision};
+use crate::scenario::{Address, Behavior};
 use crate::sim::network::post::Post;
 use crate::sim::replica::backlog::Backlog;
 use crate::sim::replica::disk::Disk;
@@ -80,8 +80,6 @@ pub struct Replica {
     own_timeout: Option<(Micros, Micros)>,
     /// The last entry on its disk that it knew to be committed when it crashed.
     commit_at_crash: (LogIndex, Option<Term>),
-    /// The revision that its nodes follow. Outside a simulation there is none, and all corrections apply.
-    pub(super) revision: Option<Revision>,
 }
 
 /// What a replica needs during an event but does not own.
@@ -141,7 +139,6 @@ impl Replica {
             down_since: None,
             own_timeout: None,
             commit_at_crash: (LogIndex::ZERO, None),
-            revision: None,
         };
         replica.start(blueprint, now);
         replica
@@ -166,25 +163,15 @@ impl Replica {
         if let Some(invitation) = self.invitation {
             node = node.joining(invitation);
         }
+        node.set_pacing(self.host.behavior.pacing);
         self.node = Some(node);
-        self.apply_revision();
     }
 
     /// Must be called before the first event, and lasts through restarts.
-    pub(crate) const fn set_revision(&mut self, revision: Revision) {
-        self.revision = Some(revision);
-        self.host.replays_release_1_8 = (revision as u8) < Revision::V6 as u8;
-        self.apply_revision();
-    }
-
-    const fn apply_revision(&mut self) {
-        let Some(node) = &mut self.node else { return };
-
-        match self.revision {
-            Some(Revision::V1 | Revision::V2) => node.replay_earlier_release(),
-            Some(Revision::V3) => node.replay_release_1_5(),
-            Some(Revision::V4) => node.replay_release_1_6(),
-            Some(Revision::V5 | Revision::V6) | None => {}
+    pub(crate) const fn set_behavior(&mut self, behavior: Behavior) {
+        self.host.behavior = behavior;
+        if let Some(node) = &mut self.node {
+            node.set_pacing(behavior.pacing);
         }
     }
 
@@ -474,7 +461,6 @@ impl Replica {
     }
 
     /// The entries that it lost last, by a truncation or in a crash.
-    #[doc(hidden)]
     pub fn last_removed(&self) -> impl Iterator<Item = &Entry> {
         self.host.removed_entries.latest()
     }
@@ -517,7 +503,6 @@ impl Replica {
     }
 
     /// How far it knew its log to be committed when it last crashed. Zero if its disk lacks that entry.
-    #[doc(hidden)]
     pub fn commit_at_crash(&self) -> LogIndex {
         let (index, term) = self.commit_at_crash;
         if self.log().term_at(index) == term { index } else { LogIndex::ZERO }

@@ -6,7 +6,7 @@ use std::rc::Rc;
 
 use crate::kv::{Answer, Command, Mark, Op};
 use crate::raft::{Input, LogIndex, Node, NodeId, Payload, ReadId, ReadWay, Term};
-use crate::scenario::{ClientId, GraderVersion, Revision};
+use crate::scenario::{ClientId, GraderVersion};
 use crate::sim::network::envelope::{Body, Reply, RequestId};
 
 use super::host::Host;
@@ -234,10 +234,9 @@ impl Replica {
     fn propose(&mut self, request: Request, context: &mut ReplicaContext<'_>) {
         let Some(node) = &self.node else { return };
 
-        // A retry waits for the same entry, because further sessions could make the first one expire. Outside a
-        // simulation, two clients may have the same number, and they must not share a session.
+        // A retry waits for the same entry, because further sessions could make the first one expire.
         if matches!(*request.op, Op::OpenSession { .. })
-            && self.revision >= Some(Revision::V6)
+            && self.host.behavior.opens_one_session
             && let Some(position) = self.host.requests.position_of_equal(&request, node.term())
         {
             let Proposal { index, term, .. } = self.host.requests.proposed[position];

@@ -26,7 +26,6 @@ pub(in crate::sim) struct Injector {
 
 /// A fault that will still hit or repair something.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct RunningFault {
     /// Its number for `stop_faults`. Faults are counted from 1, in the order in which they start.
     pub id: u64,
@@ -67,7 +66,7 @@ pub(super) enum Repair {
 }
 
 impl Injector {
-    pub fn new(seed: u64) -> Self {
+    pub fn new(seed: u64, keeps_lasting_faults: bool) -> Self {
         let random = Rand32::new_inc(seed, RANDOM_STREAM);
         Self {
             random,
@@ -75,7 +74,7 @@ impl Injector {
             current: None,
             faults_started: 0,
             steps_taken: 0,
-            keeps_lasting_faults: false,
+            keeps_lasting_faults,
         }
     }
 

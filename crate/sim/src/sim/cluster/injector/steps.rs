@@ -11,6 +11,7 @@ use crate::sim::replica::Replica;
 
 use super::plan::{Planned, Repair, RunningFault, Step};
 
+#[doc(hidden)]
 impl Cluster {
     /// The faults that will still hit or repair something, in the order in which they started.
     #[must_use]
@@ -25,7 +26,6 @@ impl Cluster {
     }
 
     /// How many steps the injector has taken on its own. Like an action, each may change cuts and settings.
-    #[doc(hidden)]
     pub const fn injector_steps(&self) -> usize {
         self.injector.steps_taken
     }

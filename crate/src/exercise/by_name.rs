@@ -1,0 +1,51 @@
+//! Calls the functions of `page` by their names, so that native tests and the fuzzer can ask what a page asks.
+
+use serde::Deserialize;
+
+use crate::scenario::{BadInput, Item, Json, written};
+
+use super::authoring::{ToProve, ToSeal, ToUnseal};
+use super::page::{AttemptCache, Draft, ROOT, Salted, hand_in, judged, list, open, progress, refuse};
+
+#[derive(Deserialize)]
+#[serde(rename_all = "snake_case")]
+enum Ask {
+    List,
+    Open,
+    Progress,
+    Permit,
+    HandIn,
+    Judge,
+    Key,
+    HiddenSeed,
+    Complete,
+    Seal,
+    Unseal,
+    Ready,
+    HoldsByItself,
+}
+
+/// Answers a question with JSON. Its key "ask" names the question.
+///
+/// # Errors
+/// If the question or its exercise is invalid: what is wrong, and where.
+pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String, BadInput> {
+    let json = Json::parse_any_length(question)?;
+    let root = Item::root(&json, ROOT);
+    let mut object = root.object()?;
+    Ok(match object.need("ask")?.derived()? {
+        Ask::List => written(&list()),
+        Ask::Open => written(&open(root.derived()?)?),
+        Ask::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
+        Ask::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
+        Ask::HandIn => written(&hand_in(root.derived()?, &json)?),
+        Ask::Judge => written(&judged(&root.derived()?)?),
+        Ask::Key => written(&root.derived::<Salted>()?.course_key()),
+        Ask::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),
+        Ask::Complete => written(&root.derived::<Draft>()?.completions()),
+        Ask::Seal => written(&root.derived::<ToSeal>()?.sealed()?),
+        Ask::Unseal => written(&root.derived::<ToUnseal>()?.keys()?),
+        Ask::Ready => written(&root.derived::<ToProve>()?.readiness()?),
+        Ask::HoldsByItself => written(&root.derived::<ToProve>()?.holds_by_itself()?),
+    })
+}
