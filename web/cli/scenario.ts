@@ -1,10 +1,16 @@
 import type { Core, Instance } from '../src/engine/core/core';
 import type { Stamped } from '../src/engine/protocol/protocol';
 import { Queue } from '../src/engine/run/queue';
+import { revisionNote, withStoredRevision } from '../src/engine/run/revision';
 import { earlierTexts } from '../src/share/earlier';
 import { kindOf } from '../src/share/format';
-import { readRunFile, RUN_FILE, type SharedMoment, type SharedRun } from '../src/share/shared-run';
-import { withGrader } from '../src/files/test-file';
+import {
+  readRunFile,
+  RUN_FILE,
+  textToReplay,
+  type SharedMoment,
+  type SharedRun,
+} from '../src/share/shared-run';
 import { microseconds, reading } from './arguments';
 import { readText } from './files';
 import { plain, warn } from './output';
@@ -33,7 +39,10 @@ export async function readScenario(instance: Instance, file: string): Promise<Sc
 /** The text of a scenario or course test, from its own file or from a saved run. */
 export async function textOfScenario(file: string): Promise<string> {
   const text = await readText(file, RUN_FILE.largest);
-  return kindOf(text) === 'run' ? textsOf(file, runIn(file, text))[0]! : text;
+  if (kindOf(text) !== 'run') return text;
+
+  const run = runIn(file, text);
+  return withStoredRevision(textsOf(file, run)[0]!, run.revision);
 }
 
 /** A core at the start of a scenario, with the saved actions scheduled. */
@@ -44,6 +53,12 @@ export function opened(instance: Instance, { file, text, saved }: Scenario, seed
     if (endsScript) core.end_script(at);
   }
   return core;
+}
+
+/** Says so on standard error if a run lacks corrections. */
+export function noteRevision(core: Core): void {
+  const note = revisionNote(core.settings().revision);
+  if (note !== null) warn(note);
 }
 
 /** How long a scenario without an end runs, in ms of virtual time. */
@@ -82,7 +97,7 @@ function textsOf(file: string, { scenario }: SharedRun): string[] {
 function sameRun(instance: Instance, file: string, run: SharedRun): Scenario {
   const [first, ...earlier] = textsOf(file, run).map((text): Scenario => ({
     file,
-    text: withGrader(text, run.grader),
+    text: textToReplay(text, run),
     saved: run,
   }));
   const same = [first!, ...earlier].find((one) => isSame(instance, one, run.moment));

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use crate::raft::{Micros, Rule};
 use crate::scenario::settings::{Kind, ROWS, WORDS};
-use crate::scenario::{BadInput, Json, Revision};
+use crate::scenario::{BadInput, Json};
 
 use super::json_path::{get, items, number, pairs, texts};
 use super::source::{Source, Step};
@@ -47,7 +47,7 @@ pub struct VaryChoice {
 /// Everything that the page offers for this scenario.
 pub fn choices(scenario: &str) -> Result<Vec<VaryChoice>, BadInput> {
     let mut source = Source::read(scenario)?;
-    if source.revision >= Revision::numbered(2) {
+    if source.is_setup_first {
         source.start_with(&source.setup_steps(None))?;
     }
 

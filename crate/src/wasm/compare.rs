@@ -20,7 +20,7 @@ export interface CompareOptions {
   until_ms?: number | undefined;
   /** How much later the actions happen, apart from those at 0 ms. */
   delay_ms?: number | undefined;
-  /** Whether settings and regions from before the first fault hold from 0 ms. The default is true from revision 2 on. */
+  /** Whether settings and regions from before the first fault hold from 0 ms. The default is true if the scenario names revision 2 or a later one. */
   setup_first?: boolean | undefined;
 }
 ";

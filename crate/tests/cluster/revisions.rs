@@ -1,6 +1,7 @@
 //! What each revision of the simulation corrects, and that the earlier ones stay as they were.
 
 use raft_playground::raft::{Event, Micros, NodeId};
+use raft_playground::scenario::{GraderVersion, Json, Revision};
 use raft_playground::sim::{Run, Scenario, What};
 use serde_json::{Value, json};
 
@@ -232,4 +233,41 @@ fn a_tune_keeps_its_disk_setting_after_a_slow_disk_is_repaired_even_if_it_names_
 
     assert_eq!(write_time_at_the_end(json!({})), Micros::from_millis(200));
     assert_eq!(write_time_at_the_end(json!({ "ordered": false })), Micros::from_millis(200));
+}
+
+/// S1 and S2 crash for good, while a temporary crash of S1 still waits for its repair.
+const TWO_CRASHES: &str = r#"{ "replicas": 3, "workload": { "rate": 20 }, "actions": [
+    { "at_ms": 1000, "do": "fault", "kind": "crash", "target": "S1", "for_ms": 1000 },
+    { "at_ms": 1500, "do": "crash", "replica": "S1" },
+    { "at_ms": 1500, "do": "crash", "replica": "S2" } ] }"#;
+
+#[test]
+fn a_scenario_that_was_written_by_hand_has_every_correction() {
+    let scenario = Scenario::read(TWO_CRASHES).unwrap();
+    let mut run = Run::new(&scenario, ());
+    run.run_until(Micros::from_millis(5000));
+
+    assert_eq!(scenario.revision, Revision::NEWEST);
+    assert!(run.cluster().replicas()[0].node().is_none(), "S1 stays down");
+}
+
+#[test]
+fn what_we_write_names_its_revision_and_what_we_wrote_without_one_keeps_the_first() {
+    for revision in [Revision::FIRST, Revision::NEWEST] {
+        let written = Scenario { revision, ..Scenario::read(TWO_CRASHES).unwrap() }.write();
+        let mut file: Value = serde_json::from_str(&written).unwrap();
+        assert_eq!(file["revision"], revision.number());
+
+        file.as_object_mut().unwrap().remove("revision");
+        assert_eq!(Scenario::read(&file.to_string()).unwrap().revision, Revision::FIRST);
+    }
+}
+
+#[test]
+fn a_course_workload_without_a_version_has_the_newest_unless_it_is_stored() {
+    let file = r#"{ "workload": { "course":
+        { "requests": 1, "mix": 0.5, "start_wait_ms": 0, "lifetime_ms": 1000, "max_packets": 10 } } }"#;
+
+    assert_eq!(Scenario::read(file).unwrap().grader, GraderVersion::V2);
+    assert_eq!(Scenario::from_stored_json(&Json::parse(file).unwrap()).unwrap().grader, GraderVersion::V1);
 }

@@ -2,6 +2,8 @@
 //! just what `breaks.rs` says, and with it on, the same run breaks nothing.
 
 mod breaks;
+#[path = "../bundled/mod.rs"]
+mod bundled;
 
 use std::collections::BTreeSet;
 use std::fs;
@@ -36,8 +38,7 @@ fn lessons() -> Vec<Lesson> {
 
 fn lesson(path: &Path) -> Lesson {
     let file = path.file_name().and_then(|name| name.to_str()).expect("the name is UTF-8").to_owned();
-    let text = fs::read_to_string(path).expect("the file is there");
-    let scenario = Scenario::read(&text).unwrap_or_else(|bad| panic!("{file}: {bad}"));
+    let scenario = bundled::open(&format!("rules/{file}"));
     let off: Vec<Rule> = scenario.rules.off().collect();
     let [rule] = off[..] else { panic!("{file} switches off one rule, and not {off:?}") };
     Lesson { file, rule, scenario }

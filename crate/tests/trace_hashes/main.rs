@@ -85,7 +85,7 @@ impl Recorder {
 
 /// The headless run of a file of `tests/scenarios`, to its end.
 fn run(name: &str) -> Run<Recorder> {
-    let scenario = read_any(&text(&format!("tests/scenarios/{name}.json"))).expect("it reads");
+    let scenario = headless::read_stored(&text(&format!("tests/scenarios/{name}.json"))).expect("it reads");
     let mut run = Run::new(&scenario, Recorder::default());
     run.run_until(scenario.end.unwrap_or(Micros(3_000_000)));
     run

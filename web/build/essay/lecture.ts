@@ -15,10 +15,7 @@ import { escaped } from '../manual/markdown.ts';
 import { FIGURES } from '../../src/essay/figures/figures.ts';
 import { captionOf, filled, WORDS, type FigureText } from '../../src/essay/words.ts';
 import { courseFragment } from '../../src/share/course-link.ts';
-import {
-  LECTURE_HOMEWORK,
-  PART_HOMEWORKS,
-} from '../../src/grading/ready-homework.ts';
+import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework.ts';
 import type { Course } from '../../src/share/course.ts';
 import { tasksOf } from '../../src/teach/ready/homework-tasks.ts';
 import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/learner/essay.ts';

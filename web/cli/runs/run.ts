@@ -1,5 +1,6 @@
 import type { Core } from '../../src/engine/core/core';
 import { detailedFigures, outcomeFigures, type Measurement } from '../../src/engine/words/measurement';
+import { revisionIn } from '../../src/engine/run/revision';
 import { Queue } from '../../src/engine/run/queue';
 import type {
   Counters,
@@ -16,7 +17,7 @@ import { loadCore } from '../core';
 import { unexplained } from '../lin/text';
 import { aboutInvariant } from '../invariants';
 import { plain, print, Progress } from '../output';
-import { endOf, opened, readScenario, runTowards } from '../scenario';
+import { endOf, noteRevision, opened, readScenario, runTowards } from '../scenario';
 import { FOUND, OK } from '../status';
 import { COMPARE_OPTIONS, compareSeeds, isComparison } from './compare';
 import { checkFreeMemory, withinMemory } from './memory';
@@ -75,7 +76,12 @@ export const run = command({
     const instance = await loadCore();
     const scenario = await readScenario(instance, file);
     const core = opened(instance, scenario, seed);
-    if (isComparison(values)) return compareSeeds(core.export(), values);
+    noteRevision(core);
+    if (isComparison(values)) {
+      // The export names a revision, so the core cannot see that the scenario's times were written by hand.
+      const isByHand = revisionIn(scenario.text) === undefined;
+      return compareSeeds(core.export(), isByHand ? { setup: 'timed', ...values } : values);
+    }
 
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, ms);

@@ -6,7 +6,7 @@ import { command } from '../command';
 import { flag, value } from '../options';
 import { loadCore } from '../core';
 import { print } from '../output';
-import { endOf, opened, readScenario, runTowards } from '../scenario';
+import { endOf, noteRevision, opened, readScenario, runTowards } from '../scenario';
 import { Failure, FOUND, OK } from '../status';
 import { withinMemory } from './memory';
 
@@ -50,6 +50,7 @@ export const trace = command({
     const instance = await loadCore();
     const scenario = await readScenario(instance, file);
     const core = opened(instance, scenario, seed);
+    noteRevision(core);
     core.keep_journal(format === 'playback' ? 'ndjson' : format);
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, until);

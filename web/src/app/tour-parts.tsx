@@ -8,6 +8,7 @@ import { hasTask, presenting, room, settingsOpen, shown, workbench } from '../pa
 import { useVisibleLine, Words } from '../stage/guide/caption';
 import { CAPTION, isGuiding, line } from '../stage/guide/narration';
 import { embedded } from '../state/browser/storage';
+import { isSameButRevision } from '../engine/run/revision';
 import { runsSeen, scenarioText } from '../state/run/run';
 import { isBundledText } from '../state/run/bundled-texts';
 import { scenarios } from '../state/run/scenario-list';
@@ -33,7 +34,7 @@ const originalText = computed(() => storyOf(scenarioText.value) ?? scenarioText.
 
 /** The ID of the bundled scenario on the stage. Free play has captions too, but is no activity. */
 export const bundledId = computed(() => {
-  if (embedded || originalText.value === FIRST_SCENARIO) return undefined;
+  if (embedded || isSameButRevision(originalText.value, FIRST_SCENARIO)) return undefined;
 
   return scenarios.find((one) => one.title === title.value && one.group !== 'Course tests')?.id;
 });

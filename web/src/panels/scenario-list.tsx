@@ -14,7 +14,8 @@ void importOrNotify(bundledScenarios).then((all) => (bundled.value = all ?? []))
 
 const own = computed(() =>
   ownTests.value.map(({ id, name, text }): Bundled => {
-    return { id, title: name, group: COURSE_TESTS, load: () => Promise.resolve(text) };
+    const load = () => Promise.resolve(text);
+    return { id, title: name, group: COURSE_TESTS, load, loadFile: load };
   }),
 );
 

@@ -4,6 +4,7 @@
  */
 import type { CompareRequest } from '../engine/jobs/compare-calls';
 import type { BadInput } from '../engine/protocol/protocol';
+import { withStoredRevision } from '../engine/run/revision';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
 import { integerAt, objectAt, readJson, textAt } from './untrusted';
@@ -38,7 +39,7 @@ function comparisonAt(value: unknown, place: string): SharedComparison {
     given[key] === undefined ? undefined : read(given[key], `${place}.options.${key}`, 1e9);
 
   return {
-    scenario: textAt(scenario, `${place}.scenario`, FORMAT.maxBytes),
+    scenario: withStoredRevision(textAt(scenario, `${place}.scenario`, FORMAT.maxBytes)),
     options: {
       seeds: option('seeds', integerAt),
       vary: option('vary', textAt),

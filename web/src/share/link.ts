@@ -1,5 +1,5 @@
 /**
- * A run in a URL fragment, which browsers never send to a server: `#1.` (the version) plus compressed JSON.
+ * A run in a URL fragment, which browsers never send to a server: `#3.` (the version) plus compressed JSON.
  *
  * Links must open forever. An incompatible change to `SharedRun` needs a new version, and the readers of
  * older versions stay. `tests/unit/links.txt` has links of every version, with their expected hashes.
@@ -7,7 +7,7 @@
 import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
-import { RUN_LIMITS, RUN_VERSION, readSharedRun, versionOf, type SharedRun } from './shared-run';
+import { RUN_LIMITS, RUN_VERSION, readSharedRun, type SharedRun } from './shared-run';
 
 /**
  * Browsers accept longer links, but a login page or learning platform turns the link into part of a request,
@@ -18,7 +18,7 @@ export const MAX_LINK_LENGTH = 8000;
 const LINK = /^#(\d{1,4})\.(.*)$/s;
 
 export async function fragmentOf(run: SharedRun): Promise<string> {
-  return `#${versionOf(run)}.${await packed(JSON.stringify(run))}`;
+  return `#${RUN_VERSION}.${await packed(JSON.stringify(run))}`;
 }
 
 /** Whether a fragment holds a run rather than an anchor. */

@@ -17,7 +17,8 @@ import {
   integerAt,
   type UnknownFields,
 } from './untrusted';
-import { GRADER } from '../files/test-file';
+import { NEWEST_REVISION, withStoredRevision } from '../engine/run/revision';
+import { GRADER, withGrader } from '../files/test-file';
 
 export interface SharedRun extends FileExtras {
   /** A bundled scenario's id, or the text and name of any other. */
@@ -32,6 +33,8 @@ export interface SharedRun extends FileExtras {
    * pages, which refuse a run that names one.
    */
   grader?: number;
+  /** The revision of the simulation. Defaults to the one that the scenario names, and else to 1. */
+  revision?: number;
   /** What went wrong in the program that made the link. It stays unchecked here, and `failure.ts` reads it. */
   failure?: unknown;
 }
@@ -77,7 +80,7 @@ export const RUN_LIMITS = {
 } as const;
 
 const KNOWN_FIELDS = {
-  run: ['scenario', 'seed', 'actions', 'moment', 'view', 'grader'],
+  run: ['scenario', 'seed', 'actions', 'moment', 'view', 'grader', 'revision'],
   scenario: ['text', 'name'],
   moment: ['now', 'processed', 'hash'],
   view: ['selected', 'panel', 'foot', 'beside', 'layout'],
@@ -112,6 +115,7 @@ export function sharedRunOf(value: unknown, place: string): SharedRun {
     moment: momentOf(run['moment'], `${place}.moment`),
     view: viewOf(run['view'], `${place}.view`),
     ...graderOf(run['grader'], `${place}.grader`),
+    ...revisionOf(run['revision'], `${place}.revision`),
   };
 }
 
@@ -120,6 +124,18 @@ function graderOf(value: unknown, place: string): Pick<SharedRun, 'grader'> {
   const grader = integerAt(value, place, 1000);
   if (grader > GRADER) throw new ValidationError(place, versionError(grader, GRADER)!);
   return { grader };
+}
+
+function revisionOf(value: unknown, place: string): Pick<SharedRun, 'revision'> {
+  if (value === undefined) return {};
+  const revision = integerAt(value, place, 1000);
+  if (revision > NEWEST_REVISION) throw new ValidationError(place, versionError(revision, NEWEST_REVISION)!);
+  return { revision };
+}
+
+/** The text with which a run replays, given one that its scenario has or had. */
+export function textToReplay(text: string, { grader, revision }: SharedRun): string {
+  return withStoredRevision(withGrader(text, grader), revision);
 }
 
 function scenarioOf(value: unknown, place: string): SharedRun['scenario'] {
@@ -205,12 +221,8 @@ function oneOf<Name extends string>(names: readonly Name[], value: unknown, plac
   return names.find((name) => name === value);
 }
 
-/** The newest version of links and files. Version 2 added `endsScript` to actions. */
-export const RUN_VERSION = 2;
-
-/** The oldest version that can hold a run, so that older pages open all that they can replay. */
-export const versionOf = ({ actions }: SharedRun): number =>
-  actions.some(({ endsScript }) => endsScript) ? 2 : 1;
+/** The version of links and files. Version 2 added `endsScript` to actions, and version 3 added `revision`. */
+export const RUN_VERSION = 3;
 
 // A run as a file, for runs too long for a link: the same JSON plus a format version.
 
@@ -223,6 +235,6 @@ const FORMAT = {
   maxBytes: RUN_LIMITS.bytes,
 };
 
-export const runFileOf = (run: SharedRun): string => fileOf({ ...FORMAT, version: versionOf(run) }, run);
+export const runFileOf = (run: SharedRun): string => fileOf(FORMAT, run);
 
 export const readRunFile = (text: string): SharedRun | BadInput => readFile(text, FORMAT, sharedRunOf);

@@ -23,7 +23,7 @@ test.for(['../README.md', 'docs/library.md'])(
   'the first example of %s prints the value and a link',
   (path) => {
     const [example] = /(?<=```js\n).*?(?=```)/s.exec(read(path))!;
-    expect(run(example)).toMatch(/^1\nhttp:\/\/localhost:8080\/#1\.[\w-]+\n$/);
+    expect(run(example)).toMatch(/^1\nhttp:\/\/localhost:8080\/#3\.[\w-]+\n$/);
   },
 );
 
@@ -33,7 +33,7 @@ test('each exercise shows what its question asks about', () => {
   );
   expect(run(read('examples/timeout.mjs'))).toBe("The put's outcome is unknown.\nThe order is paid.\n");
   expect(run(read('examples/sessions.mjs'), [], ['http://localhost:8080/'])).toMatch(
-    /^Sessions off: [1-9]\d* of 20 .*\nhttp:.*#1\..*\nSessions on: 0 of 20 .*\n$/,
+    /^Sessions off: [1-9]\d* of 20 .*\nhttp:.*#3\..*\nSessions on: 0 of 20 .*\n$/,
   );
 });
 

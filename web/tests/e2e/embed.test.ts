@@ -59,7 +59,7 @@ test("an embed stores nothing, registers no service worker and leaves the host p
   const address = page.url();
   await frame.getByRole('button', { name: /leader, term/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  await expect.poll(() => new URL(frame.url()).hash).toMatch(/^#1\./);
+  await expect.poll(() => new URL(frame.url()).hash).toMatch(/^#3\./);
   const stored = await frame.evaluate(async () => ({
     local: localStorage.length,
     session: sessionStorage.length,
@@ -101,7 +101,7 @@ test('an embed runs in another origin, and its link opens the full page at the s
   const clock = await frame.locator('.digits').innerText();
   const link = frame.getByRole('link', { name: 'Open in Raft Playground' });
   await link.hover();
-  await expect.poll(() => link.getAttribute('href')).toMatch(/\/#1\./);
+  await expect.poll(() => link.getAttribute('href')).toMatch(/\/#3\./);
   const [opened] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
   const she = new Person(opened);
   await expect.poll(() => she.transport.locator('.digits').innerText()).toBe(clock);

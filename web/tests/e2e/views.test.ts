@@ -6,7 +6,7 @@ test('Reload keeps the open view, its tab and the run under it', async ({ open }
   const page = await open({ at: '#scenario.figure-8' });
   const title = page.locator('.menu-button .title', { hasText: 'Figure 8' });
   await title.waitFor();
-  await page.waitForURL(/#1\./);
+  await page.waitForURL(/#3\./);
   await page.evaluate(() => (location.hash = '#puzzles'));
   const dialog = page.getByRole('main', { name: 'Log puzzles' });
   await dialog.getByRole('radio', { name: 'Practice' }).check();

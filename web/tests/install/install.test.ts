@@ -11,7 +11,6 @@ import { createInterface } from 'node:readline';
 import { promisify } from 'node:util';
 import { preview } from 'vite';
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest';
-import { unzipSync } from 'fflate';
 import { dependencies, version } from '../../package.json';
 import { killTree, startTree } from '../../cli/process-tree';
 import {
@@ -19,7 +18,6 @@ import {
   DIGEST_FILE,
   FROM_DOWNLOAD,
   fromAddress,
-  isOffered,
   PACKAGE_FILE,
   withAddress,
 } from '../../src/share/npm-package';

@@ -26,5 +26,5 @@ test('the README’s commands install the package outside the checkout, and run 
   await type(commands[0]);
   writeFileSync(join(checkout, file), code);
   const { stdout } = await type(commands[1]!);
-  expect(stdout).toMatch(/^1\nhttp:\/\/localhost:8080\/#1\.[\w-]+\n$/);
+  expect(stdout).toMatch(/^1\nhttp:\/\/localhost:8080\/#3\.[\w-]+\n$/);
 });

@@ -8,7 +8,7 @@ import { commitWorkingTree } from './repository';
 const EXERCISES = join(ROOT, 'wasm-tests/exercises');
 const ENV = { CARGO_TARGET_DIR: join(TARGET, 'install/rust-exercises') };
 
-const linkIn = (output: string) => /^\s*(http:\S+#1\.\S+)/m.exec(output)?.[1];
+const linkIn = (output: string) => /^\s*(http:\S+#3\.\S+)/m.exec(output)?.[1];
 
 test('each starter fails with a sentence, and both runners print the same link', async () => {
   const url = await commitWorkingTree('rust-exercises');

@@ -129,7 +129,7 @@ test('the share dialog copies the embed HTML for this run', async ({ visit }) =>
   await she.seesNotice(/The HTML for this run was copied/);
   const html = await she.page.evaluate(() => navigator.clipboard.readText());
   const site = she.page.url().split(/[?#]/)[0]!;
-  expect(html.startsWith(`<iframe src="${site}?embed=stage,toolbar,sentence,transport#1.`)).toBe(true);
+  expect(html.startsWith(`<iframe src="${site}?embed=stage,toolbar,sentence,transport#3.`)).toBe(true);
 });
 
 const regions = (embed: Page) =>

@@ -129,6 +129,8 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
     };
     let mut scenario = Scenario {
         title: "Course test".into(),
+        // A test file cannot name a revision, and stored runs of tests must replay.
+        revision: scenario::Revision::FIRST,
         replicas,
         clients: CLIENTS,
         network: NetworkSettings {

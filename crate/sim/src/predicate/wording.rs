@@ -194,6 +194,7 @@ fn earlier(what: &What, sentence: String) -> String {
 mod tests {
     use super::*;
     use crate::raft::Micros;
+    use crate::scenario::Json;
     use crate::sim::{Run, Scenario, Watcher};
 
     #[test]
@@ -235,7 +236,10 @@ mod tests {
         for block in include_str!("../../../tests/earlier_sentences.txt").split("\n\n") {
             let (file, recorded) = block.split_once('\n').expect("a file name, then sentences");
             let text = std::fs::read_to_string(format!("../{file}")).expect(file);
-            let mut run = Run::new(&Scenario::read(&text).expect(file), Sentences(Vec::new()));
+            let mut run = Run::new(
+                &Scenario::from_stored_json(&Json::parse(&text).expect(file)).expect(file),
+                Sentences(Vec::new()),
+            );
             while run.step() {}
             for sentence in recorded.lines() {
                 assert!(run.watcher.0.contains(&sentence.to_ascii_lowercase()), "{file}: {sentence}");

@@ -360,7 +360,7 @@ fn a_workload_of_the_course_needs_all_its_keys() {
     };
     let version = |number| whole.replace("20000}", &format!("20000, \"version\": {number}}}"));
     for (text, grader) in
-        [(whole, GraderVersion::V1), (&version(1), GraderVersion::V1), (&version(2), GraderVersion::V2)]
+        [(whole, GraderVersion::V2), (&version(1), GraderVersion::V1), (&version(2), GraderVersion::V2)]
     {
         let scenario = read(text);
         assert_eq!((&scenario.workload, scenario.grader), (&expected, grader));

@@ -269,6 +269,7 @@ fn scenarios_are_written_in_a_readable_layout() {
   "clients": 1,
   "seed": 1,
   "raft": { "election_timeout_ms": [150, 300], "heartbeat_ms": 50, "max_batch": 64, "window": 4, "resend_ms": 0, "thrifty": false, "commit_at_once": false, "no_op": true, "pre_vote": false, "check_quorum": false, "snapshot_threshold": 0, "snapshot_chunk": 4096, "reads": "log" },
+  "revision": 6,
   "network": { "latency_ms": [10, 20], "loss": 0, "duplication": 0 },
   "disk": { "sync_ms": 0 },
   "asking": { "retry_ms": 0, "sessions": false, "sessions_kept": 64 },

@@ -99,6 +99,7 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
         if case.trace.get(asked).is_some_and(|request| request.message == message)
             && subject == who
             && let What::Answered { id, how: Answered::Redirect, .. } | What::OutOfPatience { id } = what
+            && !is_last_request(case, id)
         {
             steps.push(number);
             wanted = Some(id);
@@ -106,6 +107,12 @@ fn route(case: Case<'_>, exchange: &Exchange) -> Vec<usize> {
     }
     steps.reverse();
     steps
+}
+
+/// A redirect can end an operation for one replica. The request after it is then another one's, which was held back.
+fn is_last_request(case: Case<'_>, id: RequestId) -> bool {
+    let mut history = case.cluster.clients().history().iter_from(0);
+    history.any(|exchange| exchange.last_request().is_some_and(|(last, _)| last == id))
 }
 
 /// Why a client had to retry.

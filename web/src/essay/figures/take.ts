@@ -67,6 +67,8 @@ export function scenarioOf(figure: Figure, source: RaftSource, variant: Variant)
     replicas: source.replicas,
     clients: figure.clients,
     seed: 1,
+    // The text describes these exact runs.
+    revision: 1,
     network: { latency_ms: [LATENCY, LATENCY] },
     ...source.settings,
     raft: { ...QUIET_RAFT, ...source.settings?.raft },

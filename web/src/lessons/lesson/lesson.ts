@@ -17,6 +17,7 @@
  * Tests: `cargo test --test lessons` plays every lesson with four different delays between its steps, and checks
  * that it cannot be finished if any action is left out.
  */
+import { withStoredRevision } from '../../engine/run/revision';
 import type { Layer, StageChoice } from '../../stage/labels/layers';
 
 export interface Lesson {
@@ -110,7 +111,8 @@ export function lessonOf(id: string, text: string, scenario: string, checks: Che
     section,
     minutes,
     caption: caption.trim(),
-    scenario,
+    // Its tasks and their stored answers depend on the exact run.
+    scenario: withStoredRevision(scenario),
     start: start_ms * 1000,
     speed,
     shows,

@@ -7,6 +7,7 @@ import { guard } from '../../state/run/limits';
 import { goTo } from '../../state/run/moment';
 import { prefersStill } from '../../state/browser/motion';
 import { notify } from '../../state/browser/notices';
+import { revisionIn } from '../../engine/run/revision';
 import { changes, play, playback, scenarioText } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
@@ -47,6 +48,9 @@ export const obstacle = computed(() => {
   return playback.value ? 'Open a scenario first: Compare only repeats runs of the built-in Raft.' : null;
 });
 
+/** Whether we have chosen `setup_first` for the last scenario, so that it must not carry over to the next. */
+let isSetupDefault = false;
+
 /** Compares the run on the stage, with the options so far. */
 export async function takeFromStage(): Promise<void> {
   if (obstacle.peek() !== null) return;
@@ -61,7 +65,12 @@ export async function takeFromStage(): Promise<void> {
   if (before) options.vary = carryVariation(options.vary, before.scenario, scenario);
   // A repeated run's actions are already delayed.
   if (isRepeatedRun) options.delay_ms = undefined;
+  if (isSetupDefault && options.setup_first === false) options.setup_first = undefined;
   if (hasOwnSettings()) options.setup_first ??= true;
+
+  // The export names a revision, so the core cannot see that the scenario's times were written by hand.
+  isSetupDefault = options.setup_first === undefined && revisionIn(scenarioText.peek() ?? '') === undefined;
+  if (isSetupDefault) options.setup_first = false;
 
   const isRefused = async (vary: string | undefined): Promise<boolean> => {
     const wanted = { scenario, options: { ...options, vary } };

@@ -39,7 +39,18 @@ export function scenarioWith(cluster: Cluster, text: string | null, now: Setting
   const actions = isFreePlay(text) ? undefined : base?.['actions'];
 
   const sections = { raft, network, disk, asking, workload, ...layoutFor(cluster, now) };
-  return variation({ ...base, title, about, ...cluster, voters, ...sections, actions });
+
+  // The core takes a text that spells out every setting, but names no revision, for a stored one.
+  return variation({
+    ...base,
+    title,
+    about,
+    ...cluster,
+    revision: now.revision,
+    voters,
+    ...sections,
+    actions,
+  });
 }
 
 /** The scenario's keys for the current regions and links. Keys without a value remove the scenario's own. */

@@ -1,4 +1,5 @@
 /** The settings sheet. Changing the cluster or the rules restarts the run. Other settings apply at once. */
+import { NEWEST_REVISION, revisionNote } from '../../engine/run/revision';
 import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { Declared } from './declared';
@@ -14,6 +15,7 @@ export function SettingsSheet() {
       {run ? (
         // The key discards typed values when another run opens.
         <div class="settings" key={`${run.title}.${run.seed}.${run.replicas}`}>
+          {run.revision !== NEWEST_REVISION && <p class="quiet-text">{revisionNote(run.revision)}</p>}
           <NewRun run={run} />
           <RaftSettings />
           <Declared run={run} />

@@ -8,6 +8,7 @@ import {
   type SharedRun,
   type SharedView,
 } from '../../share/shared-run';
+import { isSameButRevision } from '../../engine/run/revision';
 import { GRADER, isTestFile } from '../../files/test-file';
 import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run/run';
 import { bundledScenarios } from '../../state/run/scenarios';
@@ -44,7 +45,7 @@ export async function runOnScreen(inHaste = false): Promise<SharedRun | null> {
     actions,
     moment: { ...added?.moment, now: now.now, processed: now.counters.processed, hash: now.hash },
     view: { ...added?.view, ...viewNow() },
-    ...(isTest(text) ? { grader: GRADER } : {}),
+    ...(isTest(text) ? { grader: GRADER } : { revision: opened.revision }),
   };
 }
 
@@ -80,7 +81,7 @@ async function idOf(text: string): Promise<string | undefined> {
     );
 
     const texts = await Promise.all(candidates.map(({ load }) => load()));
-    return candidates[texts.indexOf(text)]?.id;
+    return candidates[texts.findIndex((bundled) => isSameButRevision(text, bundled))]?.id;
   } catch {
     // Fall back to embedding the text, which is longer but just as valid.
     return undefined;

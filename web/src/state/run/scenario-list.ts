@@ -1,4 +1,5 @@
 import index from '../../../../crate/scenarios/index.json';
+import { NEWEST_REVISION, withRevision } from '../../engine/run/revision';
 import { noteBundledText } from './bundled-texts';
 
 /** The comparison that a scenario opens with. */
@@ -18,8 +19,12 @@ export interface Bundled {
   compare?: Experiment;
   /** Whether it only stays for the links that name it. */
   unlisted?: boolean;
-  /** The text of its file. */
+  /** The revision that it opens with, if its story needs an older one. */
+  revision?: number;
+  /** Its text for a new run. */
   load(): Promise<string>;
+  /** The text of its file, which stored runs refer to. */
+  loadFile(): Promise<string>;
 }
 
 const FOLDER = '../../../../crate/scenarios/';
@@ -39,8 +44,9 @@ export const scenarios: readonly Bundled[] = index.map(({ id, title, group, chap
   title,
   group: group as Bundled['group'],
   ...(chapter === undefined ? {} : { chapter }),
-  ...(more as Pick<Bundled, 'compare' | 'unlisted'>),
-  load: () => textOf(FOLDER + file),
+  ...(more as Pick<Bundled, 'compare' | 'unlisted' | 'revision'>),
+  load: async () => withRevision(await textOf(FOLDER + file), more.revision ?? NEWEST_REVISION),
+  loadFile: () => textOf(FOLDER + file),
 }));
 
 export function scenario(id: string): Bundled | undefined {

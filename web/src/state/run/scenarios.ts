@@ -1,5 +1,6 @@
 import first from '../../../../crate/scenarios/first-election.json?raw';
 import { newRun } from '../../engine/run/new-run';
+import { isSameButRevision } from '../../engine/run/revision';
 
 export { newRun };
 
@@ -15,13 +16,13 @@ export const FREE_PLAY = JSON.stringify({
 
 /** Whether a scenario is free play, also if it was saved with an earlier revision. */
 export function isFreePlay(text: string | null): boolean {
-  return text?.replace(/"revision":[2345],/, '"revision":6,') === FREE_PLAY;
+  return isSameButRevision(text, FREE_PLAY);
 }
 
 /** Whether a scenario's script only demonstrates Play. It still does after the reader has changed the cluster. */
 export function isDemonstration(text: string | null): boolean {
   if (text === null) return false;
-  return text === FIRST_SCENARIO || titledScript(text) === titledScript(FREE_PLAY);
+  return isSameButRevision(text, FIRST_SCENARIO) || titledScript(text) === titledScript(FREE_PLAY);
 }
 
 function titledScript(text: string): string {

@@ -8,7 +8,7 @@ import { FIGURES } from '../../../src/essay/figures/figures';
 import { LECTURE_HOMEWORK } from '../../../src/grading/ready-homework';
 import { puzzleSetOf } from '../../../src/share/puzzle-set';
 import { idOfExercise, idsOfTasks, pointsOf } from '../../../src/share/course';
-import { readCourseFile, readCourseLink } from '../../../src/share/course-link';
+import { readCourseLink } from '../../../src/share/course-link';
 import { CHAPTERS } from '../../../src/state/learner/essay';
 
 const essay = readDocument('essay');

@@ -174,7 +174,7 @@ describe('starting over with another cluster', () => {
     title: 'Mine',
     replicas: 5,
     clients: 2,
-    network: { latency_ms: [1, 2], loss: 0.25, duplication: 0 },
+    network: { latency_ms: [1, 2], loss: 0.25, duplication: 0, ordered: false },
     disk: { sync_ms: 3, blocks: true },
     workload: { rate: 0, gets: 0.5 },
   };

@@ -21,7 +21,7 @@ const recorded = readFileSync(file, 'utf8').trim().split('\n').filter(Boolean);
 
 test('a bundled scenario whose run changed keeps the earlier text for old links', async () => {
   const now = new Map<string, string>();
-  for (const { id, load } of scenarios) now.set(id, runOf(await load()));
+  for (const { id, loadFile } of scenarios) now.set(id, runOf(await loadFile()));
   const isThere = (id: string, run: string): boolean =>
     now.get(id) === run || earlierTexts(id).some((text) => runOf(text) === run);
   const gone = recorded.filter((line) => {

@@ -185,7 +185,7 @@ describe('an invalid field is named by its place', () => {
   });
 
   test('a newer version is reported, and another page’s link is not ours', async () => {
-    expect(await refusal('#3.abc')).toBe(`link: ${NEWER}`);
+    expect(await refusal('#4.abc')).toBe(`link: ${NEWER}`);
     expect(await refusal('#0.abc')).toBe('link: has an unknown format version: "0"');
     expect(isLink('#stage')).toBe(false);
   });
@@ -199,7 +199,7 @@ describe('an invalid field is named by its place', () => {
       place: 'file',
       message: 'is damaged: it is not valid JSON',
     });
-    expect(readRunFile(file.replace('_run":1', '_run":3'))).toEqual({ place: 'file', message: NEWER });
+    expect(readRunFile(file.replace('_run":3', '_run":4'))).toEqual({ place: 'file', message: NEWER });
   });
 });
 

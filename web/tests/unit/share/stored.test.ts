@@ -120,7 +120,7 @@ describe('a run', () => {
     await leadsTo(good(readRunFile(file)));
     const again = (await page.onScreen.runOnScreen())!;
     const expected = { ...later, view: { ...run.view, ...added, selected: 'S2' } };
-    expect(JSON.parse(runFileOf(again))).toEqual({ ...added, raft_playground_run: 1, run: expected });
+    expect(JSON.parse(runFileOf(again))).toEqual({ ...added, raft_playground_run: 3, run: expected });
     expect(good(await readLink(await fragmentOf(again)))).toEqual(again);
     await page.run.open(stored('first-election.json'));
     expect(JSON.stringify(await page.onScreen.runOnScreen()), 'another run has none of it').not.toContain(

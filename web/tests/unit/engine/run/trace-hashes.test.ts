@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Instance } from '../../../../src/engine/core/core';
+import { withStoredRevision } from '../../../../src/engine/run/revision';
 import { withGrader } from '../../../../src/files/test-file';
 import { Queue } from '../../../../src/engine/run/queue';
 import { realCore } from '../../real-core';
@@ -31,7 +32,7 @@ describe('same scenario, seed and actions: same trace', () => {
     // "#new" after a course test's file marks a new run; without it, the run is as in version 1 links.
     const [path = '', isNew] = file.split('#');
     const text = readFileSync(new URL(path, crate), 'utf8');
-    const core = instance.open(isNew ? text : withGrader(text), undefined);
+    const core = instance.open(isNew ? text : withStoredRevision(withGrader(text)), undefined);
     const queue = new Queue(core, instance.memory);
     const end = (core.settings().end_ms ?? WITHOUT_END) * 1000;
     while (queue.nextTime() <= end) queue.step();

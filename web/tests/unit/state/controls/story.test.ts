@@ -116,7 +116,7 @@ test('a put at (c) of Figure 8 leads to (e), also from a link or a file', async 
 
   const shared = (await page.onScreen.runOnScreen())!;
   const link = await fragmentOf(shared);
-  expect(link).toMatch(/^#2\./);
+  expect(link).toMatch(/^#3\./);
   for (const read of [await readLink(link), readRunFile(runFileOf(shared))]) {
     expect(await page.opening.openShared(read)).toBe(true);
     expect(page.hash()).toBe(shared.moment.hash);
@@ -147,5 +147,5 @@ test('a run that was stored with the whole script keeps it, without the captions
   await run.open(await scenario('figure-8')!.load(), { actions, to: 1_000_000 });
   await holds('S5.role = leader and not S1.up');
   expect(tour.captions.value).toEqual([]);
-  expect(await fragmentOf((await page.onScreen.runOnScreen())!)).toMatch(/^#1\./);
+  expect(await fragmentOf((await page.onScreen.runOnScreen())!)).toMatch(/^#3\./);
 });

@@ -1,0 +1,38 @@
+/** Which revision of the simulation a scenario's text runs with. The core reads a text that names none as the newest. */
+import defaults from '../../../../crate/cluster/src/new-run.json';
+
+export const NEWEST_REVISION = defaults.revision;
+
+/** No string in a valid scenario matches, because its quotes are escaped. */
+const NAMED = /("revision"\s*:\s*)(\d+)/;
+
+/** The revision that a text names, if any. */
+export function revisionIn(text: string): number | undefined {
+  const named = NAMED.exec(text)?.[2];
+  return named === undefined ? undefined : Number(named);
+}
+
+/** The same scenario with this revision. It changes no more than it must, so that the user finds her own text again. */
+export function withRevision(text: string, revision: number): string {
+  if (NAMED.test(text)) return text.replace(NAMED, `$1${revision}`);
+
+  // A course's test has no such key.
+  if (revision === NEWEST_REVISION || /"lifetime"\s*:/.test(text)) return text;
+  return text.replace(/\{(\s*\})?/, (_, end?: string) => `{"revision": ${revision}${end ?? ', '}`);
+}
+
+/** The text with which to open a stored run. Whatever was stored without a revision has the first. */
+export function withStoredRevision(text: string, revision = revisionIn(text) ?? 1): string {
+  return withRevision(text, revision);
+}
+
+/** Whether two texts differ in nothing but their revision. */
+export function isSameButRevision(one: string | null, other: string): boolean {
+  return one !== null && withRevision(one, 1) === withRevision(other, 1);
+}
+
+/** What to tell about a run's revision, if it is not the newest. */
+export function revisionNote(revision: number): string | null {
+  if (revision === NEWEST_REVISION) return null;
+  return `This run uses revision ${revision} of the simulation, without the corrections up to revision ${NEWEST_REVISION}.`;
+}
