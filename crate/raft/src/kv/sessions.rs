@@ -49,6 +49,8 @@ pub enum Lookup {
     New,
     /// It was executed before, with this answer.
     Duplicate(Answer),
+    /// Its answer has been dropped. It is a late copy, or comes from another client that shares the session.
+    Forgotten,
     /// Its session is no longer open, or may be another client's, so nobody knows whether it was executed.
     Expired,
 }
@@ -93,10 +95,8 @@ impl Sessions {
         match session.find_answer(mark.sequence) {
             Ok(position) => Lookup::Duplicate(session.answers[position].1.clone()),
             Err(_) if mark.sequence >= session.unanswered => Lookup::New,
-            // The command may be from another client that shares the session, and would believe an "ok".
             Err(_) if session.unanswered >= LEAST_RANDOM_SEQUENCE => Lookup::Expired,
-            // A late copy of a command whose answer we have dropped. The client will ignore whatever we answer.
-            Err(_) => Lookup::Duplicate(Answer::Ok(None)),
+            Err(_) => Lookup::Forgotten,
         }
     }
 
@@ -247,10 +247,7 @@ mod tests {
             sessions.save_answer(mark(1, sequence, sequence), Answer::Ok(None));
         }
         assert_eq!(sessions.0[0].answers.len(), 1, "the third alone may come again");
-        assert!(
-            matches!(sessions.look_up(LogIndex(5), mark(1, 1, 1)), Lookup::Duplicate(_)),
-            "it was applied"
-        );
+        assert_eq!(sessions.look_up(LogIndex(5), mark(1, 1, 1)), Lookup::Forgotten);
     }
 
     #[test]

@@ -61,6 +61,8 @@ pub struct Store {
     digest: Digest,
     /// Whether a key stays when it gets the empty value, as it did up to release 1.8.
     keeps_empty_values: bool,
+    /// Whether a command whose answer has been dropped is known to be a late copy.
+    has_unique_sessions: bool,
 }
 
 impl Store {
@@ -101,7 +103,12 @@ impl Store {
         match self.sessions.look_up(index, mark) {
             Lookup::Expired => (Answer::Expired, Effect::Refused(session, sequence)),
             Lookup::Duplicate(answer) if rules.once => (answer, Effect::Repeated(session, sequence)),
-            Lookup::Duplicate(_) | Lookup::New => {
+            Lookup::Forgotten if rules.once && self.has_unique_sessions => {
+                (Answer::Ok(None), Effect::Repeated(session, sequence))
+            }
+            // Another client that shares the session would believe an "ok".
+            Lookup::Forgotten if rules.once => (Answer::Expired, Effect::Refused(session, sequence)),
+            Lookup::Duplicate(_) | Lookup::Forgotten | Lookup::New => {
                 let answer = self.execute(index, op, rules, hint);
                 self.sessions.save_answer(mark, answer.clone());
                 (answer, Effect::Done(session, sequence))
@@ -150,6 +157,13 @@ impl Store {
     #[doc(hidden)]
     pub const fn keep_empty_values(&mut self) {
         self.keeps_empty_values = true;
+    }
+
+    /// Answers "ok" from now on if a command's answer has been dropped. In a simulation, no two clients share a
+    /// session, so that command is a late copy, and its client ignores the answer.
+    #[doc(hidden)]
+    pub const fn assume_unique_sessions(&mut self) {
+        self.has_unique_sessions = true;
     }
 
     /// Removes the keys with an empty value, which a snapshot of an earlier release may have.
@@ -485,6 +499,19 @@ mod tests {
         swap_in_session(&mut store, 2, 1, rules);
         let again = swap_in_session(&mut store, 3, 1, rules);
         assert_eq!(again, (Answer::Fail, Effect::Done(LogIndex(1), Sequence(1))));
+    }
+
+    #[test]
+    fn a_command_whose_answer_is_forgotten_gets_no_ok_unless_sessions_are_unique() {
+        let (mut real, mut simulated) = (with_session(), with_session());
+        simulated.assume_unique_sessions();
+
+        let answers = [&mut real, &mut simulated].map(|store| {
+            swap_in_session(store, 2, 5, RULES);
+            swap_in_session(store, 3, 1, RULES).0
+        });
+        assert_eq!(answers, [Answer::Expired, Answer::Ok(None)]);
+        assert_eq!(real.image(), simulated.image());
     }
 
     #[test]

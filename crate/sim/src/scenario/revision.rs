@@ -28,6 +28,8 @@ pub(crate) struct Behavior {
     pub removes_empty_values: bool,
     /// A replica that applies its log again after a restart does not record what the sessions did again.
     pub records_sessions_once: bool,
+    /// No two clients share a session, so a command whose answer the store has dropped is a late copy.
+    pub has_unique_sessions: bool,
 }
 
 impl Revision {
@@ -69,11 +71,14 @@ impl Revision {
             opens_one_session: number >= 6,
             removes_empty_values: number >= 6,
             records_sessions_once: number >= 6,
+            has_unique_sessions: true,
         }
     }
 }
 
 impl Behavior {
     /// For a replica outside a simulation. Two of its clients may have the same number, and must not share a session.
-    pub const STANDALONE: Self = Self { opens_one_session: false, ..Revision::NEWEST.behavior() };
+    /// After a restore from a backup, they can still get the same one.
+    pub const STANDALONE: Self =
+        Self { opens_one_session: false, has_unique_sessions: false, ..Revision::NEWEST.behavior() };
 }

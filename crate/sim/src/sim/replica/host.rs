@@ -252,6 +252,9 @@ impl Effects for HostEffects<'_, '_> {
         if !host.behavior.removes_empty_values {
             host.store.keep_empty_values();
         }
+        if host.behavior.has_unique_sessions {
+            host.store.assume_unique_sessions();
+        }
 
         let mut index = first;
         while index <= last
