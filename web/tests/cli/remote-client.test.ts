@@ -160,17 +160,21 @@ test('no answer is false when old and new clients share sessions after a restore
   expect(all.filter((ending) => ending === 'served').length).toBeGreaterThan(all.length / 2);
 });
 
-test('if clients count their writes from 1, the same test finds a false answer', async () => {
+test('if two clients in one session use equal numbers, the same test finds a false answer', async () => {
   for (const seed of SEEDS) {
     const starts = new Map<string, number>();
-    function countFromOne(request: Request): Request {
+    function withEqualNumbers(request: Request): Request {
       if (!('sequence' in request)) return request;
 
-      const start = starts.get(request.src) ?? request.unanswered - 1;
-      starts.set(request.src, start);
+      // Each session of a client has numbers with other high bits.
+      const session = `${request.src} ${Math.floor(request.sequence / 2 ** 32)}`;
+      // An old client has made five writes before the race, and a new client one.
+      const first = request.src.startsWith('00A') ? 1 : 5;
+      const start = starts.get(session) ?? request.unanswered - first;
+      starts.set(session, start);
       return { ...request, sequence: request.sequence - start, unanswered: request.unanswered - start };
     }
-    if ((await raceAfterRestore(seed, countFromOne)).verdict === 'not linearizable') return;
+    if ((await raceAfterRestore(seed, withEqualNumbers)).verdict === 'not linearizable') return;
   }
   expect.unreachable('every history was linearizable');
 });
@@ -358,6 +362,43 @@ test('a failure of `send` rejects at once, and is "fail" only for the first atte
     await vi.advanceTimersByTimeAsync(300 * worksFor);
     expect(await error).toMatchObject({ outcome, cause });
   }
+});
+
+test('a write is unknown if the promise of `send` rejects, because the request may have arrived', async () => {
+  const replica = new library.Replica({ id: '0001', peers: [] }, 0);
+  replica.tick(1000);
+
+  const cause = new TypeError('fetch failed');
+  const client: InstanceType<typeof RemoteClient> = new RemoteClient({
+    id: '00C1',
+    replicas: ['0001'],
+    send(request) {
+      const [answer] = replica.receive(request, 1000).messages;
+      if (request.type === 'put') return Promise.reject(cause);
+
+      client.receive(answer);
+      return Promise.resolve();
+    },
+  });
+
+  expect(await errorOf(client.put('x', '1'))).toMatchObject({ outcome: 'unknown', cause });
+  expect(await client.get('x')).toBe('1');
+});
+
+test('a write with a low number gets no "ok" if another client in its session has got further', () => {
+  const replica = new library.Replica({ id: '0001', peers: [] }, 0);
+  replica.tick(1000);
+
+  function ask(src: string, fields: object) {
+    return replica.receive({ src, dst: '0001', leader: 'FFFF', MID: 'm', ...fields }, 1000).messages[0];
+  }
+  const { session } = ask('00C1', { type: 'open_session' }) as { session: number };
+  const put = (src: string, sequence: number) =>
+    ask(src, { type: 'put', key: 'x', value: src, session, sequence, unanswered: sequence });
+
+  expect(put('00C1', 5)).toMatchObject({ type: 'ok' });
+  expect(put('00A1', 2)).toMatchObject({ type: 'fail', sessionExpired: true });
+  expect(ask('00A1', { type: 'get', key: 'x' })).toMatchObject({ value: '00C1' });
 });
 
 test('a host’s refusal of a compare-and-set is not taken for a different value', async () => {

@@ -12,7 +12,7 @@ interface RemoteClientOptions {
   id: Address;
   /** All replicas that may become the leader. */
   replicas: readonly Address[];
-  /** Sends a message to the replica `message.dst`. It may lose the message. Throw or reject only if nothing was sent. */
+  /** Sends a message to the replica `message.dst`. It may lose the message. Throw at once only if nothing was sent. */
   send: (message: Request) => unknown;
 }
 
@@ -114,9 +114,10 @@ export class RemoteClient implements Client {
 function resultOf(call: Call, ending: Ending): CallResult {
   if (ending.kind === 'timeout') return { outcome: '' };
 
-  // Any other attempt may still reach a leader.
-  const outcome = ending.attempts === 1 ? 'fail' : 'unknown';
-  if (ending.kind === 'send failed') throw sendFailed(call, ending.cause, outcome);
+  const isGet = call.op.op === 'get';
+  if (ending.kind === 'send failed') {
+    throw sendFailed(call, ending.cause, ending.mayHaveLeft && !isGet ? 'unknown' : 'fail');
+  }
 
   const { answer } = ending;
   if (answer.type === 'ok') return { outcome: 'ok', value: answer.value };
@@ -127,7 +128,6 @@ function resultOf(call: Call, ending: Ending): CallResult {
   }
 
   // The network may repeat a write, and the replica may serve that copy.
-  const isGet = call.op.op === 'get';
   if (answer.type === 'redirect') {
     if (isGet) return { outcome: 'redirect' };
     throw new Unavailable(
@@ -145,7 +145,7 @@ function notSent({ what }: Call, reason: string): Unavailable {
 
 function sendFailed({ what }: Call, cause: unknown, outcome: Unavailable['outcome']): Unavailable {
   const happened =
-    outcome === 'fail' ? 'could not be sent' : 'may still take effect, but could not be sent again';
+    outcome === 'fail' ? 'could not be sent' : 'may still take effect, although sending it failed';
   const reason = cause instanceof Error ? `: ${cause.message}` : '';
 
   const error = new Unavailable(`${what} ${happened}${reason}`, outcome);

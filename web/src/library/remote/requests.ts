@@ -8,10 +8,10 @@ export type Body = (Operation<'type'> & Partial<Mark>) | { type: 'open_session' 
 /** A host may refuse a request itself, and say why in `error`. udp-replica.mjs does. */
 type Reply = Answer & { error?: unknown };
 
-/** `attempts` counts the calls of `send`, including one that failed. */
+/** `attempts` counts the calls of `send`. `mayHaveLeft` is false only if the first of them threw at once. */
 export type Ending =
   | { kind: 'answer'; answer: Reply; attempts: number }
-  | { kind: 'send failed'; cause: unknown; attempts: number }
+  | { kind: 'send failed'; cause: unknown; mayHaveLeft: boolean }
   | { kind: 'timeout' };
 
 interface AskOptions {
@@ -142,10 +142,10 @@ export class Requests {
     clearTimeout(request.timer);
     request.timer = setTimeout(() => this.#retry(request), request.pauseMs);
 
-    const fail = (cause: unknown) => {
+    const fail = (cause: unknown, mayHaveLeft: boolean) => {
       // Over TCP, sending to a dead replica fails. The next call must not try the same one.
       if (this.#pending.has(request.id)) this.#suspect(request);
-      this.#end(request, { kind: 'send failed', cause, attempts: request.attempts });
+      this.#end(request, { kind: 'send failed', cause, mayHaveLeft });
     };
     const message = {
       src: this.#id,
@@ -156,9 +156,10 @@ export class Requests {
     };
     const send = this.#send;
     try {
-      Promise.resolve(send(message)).catch(fail);
+      // A promise such as that of `fetch` also rejects if the connection breaks after the request has arrived.
+      Promise.resolve(send(message)).catch((cause: unknown) => fail(cause, true));
     } catch (cause) {
-      fail(cause);
+      fail(cause, request.attempts > 1);
     }
   }
 
