@@ -4,10 +4,12 @@ import { createHash, randomBytes, randomInt } from 'node:crypto';
 import fs from 'node:fs';
 import { dirname, join } from 'node:path';
 import {
+  DamagedFile,
   createState,
   decodeHeader,
   migrateState,
   needsMigration,
+  positionOf,
   readStart,
   readWrites,
   replaceAtomically,
@@ -22,8 +24,12 @@ export const fileOf = (folder, id) => join(folder, `${nameOf(id)}.jsonl`);
 /**
  * This file says that the cluster has been created, and has its ID. Without it, losing all state files would create a new
  * cluster, and two files of another cluster would outvote the third. Release 1.2.0 left it empty.
+ *
+ * Each further line has the position at which a replica last stopped. Every backup has this file, so a restore of the
+ * whole folder also restores those positions.
  */
 const CREATED = 'raft-example.created';
+const STOPPED = /^(?<name>S\d) stopped at term (?<term>\d+), index (?<lastIndex>\d+)/gm;
 
 /** That file's name until every state file has a header. */
 const CREATING = 'raft-example.creating';
@@ -50,7 +56,7 @@ export function prepareFiles(folder, sessions_kept) {
     : files.filter(({ file, isReadable }) => isReadable && needsMigration(file));
 
   const idFile = join(folder, isCreated ? CREATED : CREATING);
-  let cluster = /\b[\da-f]{16}\b/.exec(readIfPresent(idFile))?.[0];
+  let cluster = idIn(readIfPresent(idFile));
   if (cluster === undefined) {
     const withHeader = files.filter(({ header }) => header?.cluster !== undefined);
     const filesToCompare = isHalfMigrated(withHeader, oldFiles) ? withHeader : [...withHeader, ...oldFiles];
@@ -75,6 +81,69 @@ export function prepareFiles(folder, sessions_kept) {
     syncFolder(dirname(folder));
   }
   return cluster;
+}
+
+const idIn = (text) => /\b[\da-f]{16}\b/.exec(text)?.[0];
+
+/** Records the position of a replica that has stopped. A damaged or older file keeps its earlier position. */
+export function recordStop(folder, owner) {
+  const position = intactPosition(folder, owner);
+  if (position !== undefined && !isBehind(position, lastStop(folder, owner)))
+    setLastStop(folder, owner, position);
+}
+
+/** Why a replica must not start, if its file is an older copy. Such a replica has forgotten votes or puts. */
+export function whyOutdated(folder, owner) {
+  const stop = lastStop(folder, owner);
+  const position = stop && intactPosition(folder, owner);
+  if (position === undefined || !isBehind(position, stop)) return undefined;
+
+  return (
+    `${fileOf(folder, owner.replica)} is an older copy: it ends at ${positionText(position)}, ` +
+    `but the replica stopped at ${positionText(stop)}.`
+  );
+}
+
+const positionText = ({ term, lastIndex }) => `term ${term}, index ${lastIndex}`;
+
+/** The leader of a later term may have shortened the log. */
+function isBehind({ term, lastIndex }, stop) {
+  if (stop === undefined) return false;
+  return term === stop.term ? lastIndex < stop.lastIndex : term < stop.term;
+}
+
+function intactPosition(folder, owner) {
+  try {
+    return positionOf(fileOf(folder, owner.replica), owner);
+  } catch (error) {
+    // The replica reports the problem when it starts.
+    if (error instanceof DamagedFile || error.code !== undefined) return undefined;
+    throw error;
+  }
+}
+
+/** The recorded positions by the replicas' names, or `undefined` unless the folder names this cluster. */
+function stopsIn(folder, cluster) {
+  const text = readIfPresent(join(folder, CREATED));
+  if (idIn(text) !== cluster) return undefined;
+
+  const stops = new Map();
+  for (const { groups } of text.matchAll(STOPPED)) {
+    stops.set(groups.name, { term: Number(groups.term), lastIndex: Number(groups.lastIndex) });
+  }
+  return stops;
+}
+
+const lastStop = (folder, { cluster, replica }) => stopsIn(folder, cluster)?.get(nameOf(replica));
+
+function setLastStop(folder, { cluster, replica }, position) {
+  const stops = stopsIn(folder, cluster);
+  if (stops === undefined) return;
+  stops.set(nameOf(replica), position);
+
+  const lines = [...stops].map(([name, stop]) => `${name} stopped at ${positionText(stop)}\n`);
+  const text = `${cluster}\n${lines.sort().join('')}`;
+  replaceAtomically(join(folder, CREATED), (descriptor) => fs.writeFileSync(descriptor, text));
 }
 
 /** How many sessions the cluster keeps. Files of release 1.9 and earlier do not say, and have the library's default. */
@@ -157,7 +226,7 @@ function inspect(folder, replica) {
   }
 }
 
-/** Reads a file that has only an ID. PowerShell saves such a file as UTF-16, which adds zeros. */
+/** Reads a small file of ASCII text. PowerShell saves such a file as UTF-16, which adds zeros. */
 function readIfPresent(file) {
   try {
     return fs.readFileSync(file, 'utf8').replaceAll('\0', '');
@@ -180,6 +249,7 @@ export function replaceFile(folder, owner) {
   }
 
   createState(file, owner);
+  setLastStop(folder, owner, { term: 0, lastIndex: 0 });
   return kept;
 }
 

@@ -12,8 +12,10 @@ import {
   lockFolder,
   nameOf,
   prepareFiles,
+  recordStop,
   replaceFile,
   sessionsKeptIn,
+  whyOutdated,
 } from './cluster-folder.mjs';
 import { reasonOf } from './state-file.mjs';
 import { Relay } from './udp-relay.mjs';
@@ -161,6 +163,15 @@ class Processes extends EventEmitter {
     // Two processes must never write to one file.
     if (this.isRunning(id)) return;
 
+    const owner = { cluster: this.#id, replica: id };
+    const outdated = usingFolder(this.#folder, () => whyOutdated(this.#folder, owner));
+    if (outdated !== undefined) {
+      this.#damaged.add(id);
+      console.error(`${nameOf(id)} cannot start: ${outdated}`);
+      return;
+    }
+
+    const secret = randomUUID();
     const peers = REPLICAS.filter((other) => other !== id);
     const args = [String(this.relay.port), id, ...peers];
     const child = fork(new URL('udp-replica.mjs', import.meta.url), args, {
@@ -169,6 +180,7 @@ class Processes extends EventEmitter {
         STATE: fileOf(this.#folder, id),
         RAFT: JSON.stringify(RAFT),
         RAFT_CLUSTER: this.#id,
+        RAFT_SECRET: secret,
       },
       // Node would pass on this program's options, such as --inspect with its port.
       execArgv: [],
@@ -184,6 +196,7 @@ class Processes extends EventEmitter {
 
     // The process may also be killed from another terminal.
     const exited = once(child, 'close').then(() => {
+      this.#recordStop(owner);
       this.relay.remove(id);
       this.#running.delete(id);
       if (this.#leader.id === id) this.#leader.id = undefined;
@@ -193,13 +206,21 @@ class Processes extends EventEmitter {
       this.emit('down', id);
     });
     this.#running.set(id, { child, exited });
-    this.relay.add(id);
+    this.relay.add(id, secret);
 
     const ready = new Promise((resolve) => this.relay.once(`hello ${id}`, resolve));
     await Promise.race([ready, exited]);
 
     // A replica can ignore this signal only once it has loaded its code.
     if (child.signalCode === 'SIGHUP' && !this.#stopped) await this.start(id);
+  }
+
+  #recordStop(owner) {
+    try {
+      recordStop(this.#folder, owner);
+    } catch (error) {
+      console.error(`Cannot record where ${nameOf(owner.replica)} stopped: ${reasonOf(error)}`);
+    }
   }
 
   /** Starts these replicas, and says what to do about damaged files. */

@@ -166,8 +166,8 @@ export async function readCommands(processes) {
   const isTerminal = process.stdin.isTTY;
   const lines = createInterface({ input: process.stdin, output: isTerminal ? process.stdout : undefined });
 
-  // Ctrl+C also works while a command waits. The replicas notice that we are gone, and exit.
-  lines.on('SIGINT', () => process.exit(130));
+  // Ctrl+C also works while a command waits.
+  lines.on('SIGINT', () => processes.stop().then(() => process.exit(130)));
 
   let isOpen = true;
   lines.on('close', () => (isOpen = false));

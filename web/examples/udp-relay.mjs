@@ -26,13 +26,17 @@ export class Relay extends EventEmitter {
   #socket = createSocket(SOCKET_OPTIONS);
   /** The running replicas by ID. Each has a port once it has said hello. */
   #ports = new Map();
+  /** What each replica's hello must have, so that no other program can take its place while it starts. */
+  #secrets = new Map();
   /** For the clients in other processes, if any may connect. */
   #clientSocket;
   /** Where each of those clients last sent from, by its ID. */
   #clients = new Map();
 
   async listen() {
-    this.#socket.on('message', (datagram, sender) => this.#receive(datagram, sender.port));
+    this.#socket.on('message', (datagram, sender) => {
+      if (sender.address === LOOPBACK) this.#receive(datagram, sender.port);
+    });
     this.#socket.bind(0, LOOPBACK);
     await once(this.#socket, 'listening');
   }
@@ -60,7 +64,8 @@ export class Relay extends EventEmitter {
     return this.#ports.get(id);
   }
 
-  add(id) {
+  add(id, secret) {
+    this.#secrets.set(id, secret);
     this.#ports.set(id, undefined);
   }
 
@@ -75,6 +80,8 @@ export class Relay extends EventEmitter {
 
     // A replica's first message tells us its port. After that, we accept its messages only from there.
     if (message.type === 'hello' && this.portOf(message.src) === undefined) {
+      if (message.secret !== this.#secrets.get(message.src)) return;
+
       this.#ports.set(message.src, port);
       this.emit(`hello ${message.src}`);
       return;

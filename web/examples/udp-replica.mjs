@@ -2,6 +2,7 @@
 // A Raft replica as a UDP server: `node udp-replica.mjs PORT ID OTHER_ID…`. This is an example, not a database.
 //
 // It exchanges one JSON object per datagram with a relay at PORT on 127.0.0.1: udp-relay.mjs, or the course's grader.
+// It ignores datagrams from anywhere else.
 // With STATE=FILE it keeps its durable state there and recovers from it on restart. Without STATE, never restart it: it
 // would have forgotten its votes. A missing FILE is created, so never delete it either. RAFT=JSON replaces the settings below.
 
@@ -9,10 +10,8 @@ import { createSocket } from 'node:dgram';
 import { existsSync, realpathSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { InvitationRequest, Replica } from '../dist/raft-playground.mjs';
-import { ChangedFile, DamagedFile, openState, reasonOf, streamState } from './state-file.mjs';
+import { ChangedFile, DamagedFile, reasonOf, streamState } from './state-file.mjs';
 import { outliveTerminal } from './terminal.mjs';
-
-export { openState };
 
 /** A datagram holds 65,507 bytes. A request must leave room for the fields of the AppendEntries that will carry it. */
 const MAX_REQUEST_BYTES = 64_000;
@@ -42,7 +41,8 @@ export const COURSE_SETTINGS = {
  * Runs a replica until `stop` is called. `kept` are the writes from before a restart; `keep` must make new writes
  * durable before it returns, and `check` must throw if the earlier ones are gone. If either throws, the replica stops
  * and calls `failed`. `sessions_kept` and `join` are the options of `Replica`. With `size`, which returns the number of
- * stored bytes, the replica compacts its log and gives `keep` a `whole` write.
+ * stored bytes, the replica compacts its log and gives `keep` a `whole` write. With `secret`, its `hello` proves to
+ * the relay that this is the replica.
  */
 export async function host({
   port,
@@ -55,6 +55,7 @@ export async function host({
   size,
   sessions_kept,
   join,
+  secret,
   failed,
 }) {
   const replica = new Replica({ id, peers, raft, durable: kept, sessions_kept, join }, performance.now());
@@ -184,9 +185,14 @@ export async function host({
     socket.close();
   }
 
-  socket.on('message', (datagram) => receive(datagram.toString()));
+  // Any program on this machine can send to this socket, but only the relay decides who may use the store.
+  socket.on('message', (datagram, sender) => {
+    if (sender.port === port && sender.address === '127.0.0.1') receive(datagram.toString());
+  });
   await new Promise((resolve) => socket.bind(0, '127.0.0.1', resolve));
-  carryOut(replica.hello());
+
+  const hello = replica.hello();
+  carryOut({ ...hello, messages: hello.messages.map((message) => ({ ...message, secret })) });
 
   return { replica, configure, requestInvitation, stop };
 }
@@ -243,7 +249,7 @@ async function main([port, id, ...peers]) {
   // The launcher decides whether the store goes on after its terminal has closed.
   if (hasLauncher) outliveTerminal();
 
-  const { STATE: file, RAFT: settings, RAFT_CLUSTER: cluster } = process.env;
+  const { STATE: file, RAFT: settings, RAFT_CLUSTER: cluster, RAFT_SECRET: secret } = process.env;
 
   function exitWith(problem, isDamaged) {
     if (hasLauncher && cluster !== undefined) {
@@ -267,7 +273,7 @@ async function main([port, id, ...peers]) {
     const raft = settings === undefined ? COURSE_SETTINGS : JSON.parse(settings);
     const failed = (error) => exitWith(`has stopped, because ${whyStopped(file, error)}`, false);
 
-    const hosted = await host({ port: Number(port), id, peers, raft, failed, ...state });
+    const hosted = await host({ port: Number(port), id, peers, raft, secret, failed, ...state });
     if (cluster !== undefined) process.on('message', (change) => changeVoters(hosted, change));
   } catch (error) {
     const isDamaged = error instanceof DamagedFile || error.place?.startsWith('options.durable');

@@ -69,6 +69,50 @@ test('a changed digit stops only its replica, which "replace" rebuilds', () => {
   expect(type(['kill S1', 'get balance']).stdout).toMatch(/^Three.*"100"/s);
 });
 
+test('an older copy of one file counts as damaged, but a copy of the whole folder does not', () => {
+  const [home, backup] = [join(folder, 'home'), join(folder, 'backup')];
+  const args = [home];
+  type(['put color red'], { args });
+  cpSync(home, backup, { recursive: true });
+
+  // Only S1 and S2 have this put, so the older S2 and S3 could elect a leader without it.
+  expect(type(['kill S3', 'put color green'], { args }).stdout).toMatch(/^ok/m);
+  cpSync(join(backup, 'S2.jsonl'), join(home, 'S2.jsonl'));
+
+  for (const commands of [['get color'], ['get color', 'replace S2']]) {
+    const { stdout, stderr } = type(commands, { args });
+    expect(stderr).toMatch(/S2 cannot start: .* is an older copy: .*\nType "replace S2"/);
+    expect(stdout).toMatch(/^Two of three.*"green"/s);
+  }
+  expect(type(['kill S1', 'get color'], { args }).stdout).toMatch(/^Three.*"green"/s);
+
+  cpSync(backup, home, { recursive: true });
+  expect(type(['get color'], { args }).stdout).toMatch(/^Three.*"red"/s);
+});
+
+test("no other program can take a starting replica's place at the relay", () => {
+  const program = `
+    import { createSocket } from 'node:dgram';
+    import { once } from 'node:events';
+    import { Relay } from './udp-relay.mjs';
+
+    const relay = new Relay();
+    await relay.listen();
+    relay.add('0001', 'right');
+    const ready = once(relay, 'hello 0001');
+
+    const [stranger, replica] = [createSocket('udp4'), createSocket('udp4')];
+    for (const [socket, secret] of [[stranger, undefined], [stranger, 'wrong'], [replica, 'right']]) {
+      const hello = JSON.stringify({ src: '0001', type: 'hello', secret });
+      await new Promise((resolve) => socket.send(hello, relay.port, '127.0.0.1', resolve));
+    }
+
+    await ready;
+    console.log(relay.portOf('0001') === replica.address().port);
+    for (const socket of [relay, stranger, replica]) socket.close();`;
+  expect(runProgram(program)).toBe('true\n');
+});
+
 test('cas takes and releases a lock, and delete removes a key', () => {
   const session = [
     ['cas lock "" ann lee', 'ok'],

@@ -24,12 +24,14 @@ interface State {
 interface Example {
   COURSE_SETTINGS: unknown;
   host: (how: { port: number; id: string; peers: string[] } & Partial<State>) => Promise<Hosted>;
-  openState: (file: string) => State;
 }
 const { Exam } = (await import(built.href)) as typeof Library;
-const { COURSE_SETTINGS, host, openState } = (await import(
+const { COURSE_SETTINGS, host } = (await import(
   new URL('../../examples/udp-replica.mjs', import.meta.url).href
 )) as Example;
+const { openState } = (await import(new URL('../../examples/state-file.mjs', import.meta.url).href)) as {
+  openState: (file: string) => State;
+};
 
 const IDS = ['0000', '0001', '0002', '0003', '0004'];
 const CLIENT = '0015';
@@ -275,4 +277,36 @@ test('messages that arrive together share one sync, and no message leaves before
   expect(syncs.length).toBeLessThan(10);
   hosted.stop();
   socket.close();
+});
+
+test('a replica ignores every sender but its relay', async () => {
+  const [relay, stranger] = [createSocket('udp4'), createSocket('udp4')];
+  await new Promise<void>((resolve) => relay.bind(0, '127.0.0.1', resolve));
+
+  const hello = once(relay, 'message');
+  const hosted = await host({ port: relay.address().port, id: '0000', peers: ['0001'] });
+  const [, { port }] = (await hello) as [Buffer, { port: number }];
+
+  // On loopback, the first datagram is in the replica's socket before the second is sent.
+  for (const [socket, term] of [
+    [stranger, 9000],
+    [relay, 7],
+  ] as const) {
+    const heartbeat = {
+      type: 'AppendEntries',
+      term,
+      prevLogIndex: 0,
+      prevLogTerm: 0,
+      entries: [],
+      leaderCommit: 0,
+    };
+    const text = JSON.stringify({ src: '0001', dst: '0000', leader: '0001', ...heartbeat });
+    await new Promise((resolve) => socket.send(text, port, '127.0.0.1', resolve));
+  }
+
+  await expect.poll(() => hosted.replica.status().term).toBeGreaterThan(0);
+  expect(hosted.replica.status().term).toBe(7);
+  hosted.stop();
+  relay.close();
+  stranger.close();
 });
