@@ -1,13 +1,17 @@
-import type {
-  History,
-  HistoryOperation,
-  LinearizabilityOptions,
-  LinearizabilityReport,
-} from '../../src/engine/pkg/raft_playground.js';
+import type { History, LinearizabilityOptions } from '../../src/engine/pkg/raft_playground.js';
 import { check_linearizable } from '../../src/engine/pkg/raft_playground.js';
 import { withoutAnnotations } from '../../src/sources/histories/history';
 import { MAX_HISTORY_BYTES } from '../../src/sources/histories/limits';
 import { readJepsen } from '../../src/sources/histories/jepsen';
+import {
+  DOUBTS,
+  judgeReadings,
+  LENIENT,
+  STRICT,
+  type Judged,
+  type Question,
+  type Reading,
+} from '../../src/sources/histories/readings';
 import { oneFile, reading, whole } from '../arguments';
 import { command } from '../command';
 import { flag, list, value } from '../options';
@@ -15,8 +19,8 @@ import { loadCore } from '../core';
 import { readText } from '../files';
 import { advice } from './advice';
 import { readInitial } from './initial';
-import { inWords } from './text';
-import { print, Progress, warn } from '../output';
+import { count, inWords } from './text';
+import { print, Progress } from '../output';
 import { Failure, FOUND, OK, WRONG } from '../status';
 
 export const lin = command({
@@ -34,6 +38,14 @@ export const lin = command({
       'VALUE',
       'the value before the first operation: VALUE for every key, KEY=VALUE for one, or @FILE with a JSON object',
     ),
+    nil: value(
+      'empty|ignored',
+      "whether Jepsen's :read of nil means that the key had no value, or says nothing",
+    ),
+    numbers: value(
+      'distinct|as-text',
+      'whether the number 4 differs from the string "4" in Jepsen\'s history',
+    ),
     budget: value('STEPS', 'give up after this many steps (default: 1000000, or ten per operation)'),
     all: flag('print the full order'),
     json: flag('print the report and its operations as JSON'),
@@ -50,17 +62,20 @@ export const lin = command({
     if (values.budget !== undefined)
       options.budget = whole('budget', values.budget, 1, Number.MAX_SAFE_INTEGER);
     if (values.initial !== undefined) options.initial = await readInitial(values.initial);
+    const chosen = { ...choice('nil', values.nil), ...choice('numbers', values.numbers) };
     const text = await readText(file, MAX_HISTORY_BYTES);
     // An empty file usually means that its writer failed, so it must not pass as linearizable.
     if (text.trim() === '') throw new Failure(`${file}: it is empty`);
     await loadCore();
     const progress = new Progress();
     progress.write(`checking ${file} …`);
-    const [report, operations, notes] = checked(file, text, options);
+    const judged = await checked(file, text, options, chosen);
     progress.clear();
-    const inJson = () => `${JSON.stringify({ ...report, operations })}\n`;
-    await print(values.json ? inJson() : inWords(report, operations, values.all) + advice(report));
-    for (const note of notes) warn(note);
+
+    const { report, operations, dependsOn } = judged;
+    const inJson = () =>
+      `${JSON.stringify({ ...report, ...(dependsOn.length > 0 && { dependsOn }), operations })}\n`;
+    await print(values.json ? inJson() : textOf(judged, values.all));
     return { linearizable: OK, 'not linearizable': FOUND, unknown: WRONG }[report.verdict];
   },
 });
@@ -70,19 +85,39 @@ function model(name: string): 'store' | 'register' {
   throw new Failure(`--model is "${name}": expected store or register`);
 }
 
-/** The report on a history, the operations that it refers to, and notes on how the file was read. */
-function checked(
+function choice(question: Question, word: string | undefined): Partial<Reading> {
+  if (word === undefined) return {};
+
+  const allowed: string[] = [STRICT[question], LENIENT[question]];
+  if (!allowed.includes(word))
+    throw new Failure(`--${question} is "${word}": expected ${allowed.join(' or ')}`);
+  return { [question]: word };
+}
+
+async function checked(
   file: string,
   text: string,
   options: LinearizabilityOptions,
-): [LinearizabilityReport, HistoryOperation[], string[]] {
+  chosen: Partial<Reading>,
+): Promise<Judged> {
   if (isOurs(file, text)) {
     // The core parses first, since its errors name the place.
     const report = reading(file, () => check_linearizable(withoutAnnotations(text), options));
-    return [report, (JSON.parse(text) as History).operations, []];
+    return { report, operations: (JSON.parse(text) as History).operations, dependsOn: [] };
   }
-  const { operations, notes } = readJepsen(file, text);
-  return [reading(file, () => check_linearizable({ operations }, options)), operations, notes];
+
+  return judgeReadings(
+    (how) => readJepsen(file, text, how),
+    (operations) => reading(file, () => check_linearizable({ operations }, options)),
+    chosen,
+  );
+}
+
+function textOf({ report, operations, dependsOn }: Judged, all: boolean | undefined): string {
+  if (dependsOn.length === 0) return inWords(report, operations, all) + advice(report);
+
+  const doubts = dependsOn.map((question) => `${DOUBTS[question]}\n`);
+  return `unknown: ${count(operations.length, 'operation')}\n${doubts.join('')}`;
 }
 
 /** Our format is a JSON object. A JSON list of objects counts too: someone meant it as ours. */

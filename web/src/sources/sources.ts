@@ -1,6 +1,7 @@
 /** Opens what happened elsewhere: finds out what each file is, and makes one playback of them. */
 import { isBadInput } from '../engine/core/core';
 import { tooLarge } from '../files/decoded';
+import type { LinearizabilityOptions, LinearizabilityReport } from '../engine/pkg/raft_playground.js';
 import type { History } from '../engine/protocol/protocol';
 import type { EventOf, Playback } from '../engine/playback/events';
 import { isPlayback, LARGEST_PLAYBACK, readPlayback } from '../engine/playback/format';
@@ -11,7 +12,9 @@ import {
   withoutAnnotations,
   type Annotated,
 } from './histories/history';
+import { readJepsen } from './histories/jepsen';
 import { MAX_HISTORY_BYTES } from './histories/limits';
+import { DOUBTS, judgeReadings } from './histories/readings';
 import { textOf, Unreadable, type Input } from './input';
 import { clusterOf } from './logs/cluster/cluster';
 import { playbackOfLogs } from './logs/playback';
@@ -27,8 +30,11 @@ export interface Opened {
   notes: string[];
 }
 
-/** Throws the core's complaint if a text is no history in `lin`'s JSON. */
-export type Validate = (text: string) => Promise<void>;
+/** The core's checker. It throws a complaint if a text is no history in `lin`'s JSON. */
+export type Check = (
+  history: History | string,
+  options?: LinearizabilityOptions,
+) => Promise<LinearizabilityReport>;
 
 type Content = { playback: Playback } | { history: Annotated } | { bands: EventOf<'band'>[] };
 
@@ -37,7 +43,7 @@ interface Source {
   recognises(start: string): boolean;
   /** The most characters. */
   largest: number;
-  read(name: string, text: string, validate: Validate): Content | Promise<Content>;
+  read(name: string, text: string, check: Check): Content | Promise<Content>;
 }
 
 const SOURCES: readonly Source[] = [
@@ -53,8 +59,8 @@ const SOURCES: readonly Source[] = [
   {
     recognises: (start) => /^\s*\{\s*"(?:operations|initial|annotations)"/.test(start),
     largest: MAX_HISTORY_BYTES,
-    async read(_, text, validate) {
-      await validate(withoutAnnotations(text));
+    async read(_, text, check) {
+      await check(withoutAnnotations(text), { budget: 1 });
       const { annotations = [], ...history } = JSON.parse(text) as History & { annotations?: unknown };
       return { history: { ...history, bands: bandsOfAnnotations(annotations), isTimed: true } };
     },
@@ -67,7 +73,17 @@ const SOURCES: readonly Source[] = [
   {
     recognises: (start) => /[\s,;]:invoke\b| jepsen\.(?:core|cli)\b/.test(start),
     largest: MAX_HISTORY_BYTES,
-    read: (name, text) => ({ history: timedJepsen(name, text) }),
+    async read(name, text, check) {
+      const history = timedJepsen(name, text);
+      if (history.questions.length === 0) return { history };
+
+      const { dependsOn } = await judgeReadings(
+        (reading) => readJepsen(name, text, reading),
+        (operations) => check({ operations }),
+      );
+      if (dependsOn.length > 0) history.doubt = dependsOn.map((question) => DOUBTS[question]).join(' ');
+      return { history };
+    },
   },
 ];
 
@@ -99,7 +115,7 @@ async function readEach(inputs: readonly Input[], read: (input: Input) => Promis
 async function scanLog(scan: Scan, name: string, text: AsyncIterable<string>): Promise<void> {
   if (await scan.read(name, text)) return;
   throw new Unreadable(
-    'no line mentions Raft in etcd, Consul, Nomad or Vault. Servers log their elections at info level',
+    'we found no line about Raft in etcd, Consul, Nomad or Vault. Servers log their elections at info level',
   );
 }
 
@@ -142,7 +158,7 @@ async function peeked(
   return [start.slice(0, START), all()];
 }
 
-export async function openSources(inputs: readonly Input[], validate: Validate): Promise<Opened> {
+export async function openSources(inputs: readonly Input[], check: Check): Promise<Opened> {
   const scan = new Scan();
   const notes: string[] = [];
   const contents: (Content & { name: string })[] = [];
@@ -153,7 +169,7 @@ export async function openSources(inputs: readonly Input[], validate: Validate):
     let text = '';
     for await (const piece of pieces)
       if ((text += piece).length > source.largest) throw new Unreadable(tooLarge(source.largest));
-    contents.push({ name: input.name, ...(await source.read(input.name, text, validate)) });
+    contents.push({ name: input.name, ...(await source.read(input.name, text, check)) });
   });
   const bands = contents.flatMap((content) => ('bands' in content ? content.bands : []));
   const [first, ...others] = contents.filter((content) => 'history' in content || 'playback' in content);
@@ -168,7 +184,6 @@ export async function openSources(inputs: readonly Input[], validate: Validate):
   if (scan.streams.length > 0)
     notes.push('There are server logs too: open them separately to see why a leader was lost.');
   if ('playback' in first) return { playback: first.playback, notes };
-  notes.push(...(first.history.notes ?? []));
   if (!first.history.isTimed) notes.push('This history has no times: its entries are shown 1 ms apart.');
   return {
     playback: playbackOfHistory(first.name, { ...first.history, bands: [...first.history.bands, ...bands] }),

@@ -20,9 +20,9 @@ async function outcomeOf(job: Job): Promise<Outcome> {
     if (read - reported >= total / 50) globalThis.postMessage({ progress: (reported = read) / total });
   };
   const inputs = job.files.map((file) => ({ name: file.name, bytes: bytesOfBlob(file, onRead) }));
-  const opened = await openSources(inputs, async (history) => {
+  const opened = await openSources(inputs, async (history, options) => {
     await loadWasm();
-    check_linearizable(history, { budget: 1 });
+    return check_linearizable(history, options);
   });
   return { opened };
 }

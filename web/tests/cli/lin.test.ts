@@ -142,7 +142,7 @@ test('Jepsen histories are read in every format', async () => {
     [...entries, ['1', ':ok', ':read', last]].map((entry) => entry.join('\t')).join('\n');
   for (const form of [edn, text]) {
     expect((await lin(['-'], form('1'))).status).toBe(0);
-    expect((await lin(['-'], form('nil'))).status, 'of this read nothing is known').toBe(0);
+    expect((await lin(['-'], form('nil'))).status, 'the meaning of this read decides').toBe(2);
     expect((await lin(['-'], form('2'))).status).toBe(1);
   }
 });
@@ -217,10 +217,35 @@ test('the built module checks a history in Node', async () => {
   expect(() => checkLinearizable({} as History)).toThrow(/^history: /);
 });
 
-test('lin keeps its verdict, but says when a value is both a number and a string', async () => {
-  const history = '0 :invoke :write 4\n0 :ok :write 4\n1 :invoke :read nil\n1 :ok :read "4"\n';
-  const { status, stderr } = await lin(['-'], history);
+const WRITE = '0 :invoke :write 4\n0 :ok :write 4\n';
+const readOf = (value: string): string => `1 :invoke :read nil\n1 :ok :read ${value}\n`;
 
-  expect(status).toBe(0);
-  expect(stderr).toContain('both as the number 4 and as the string "4"');
+test.for([
+  { found: 'nil', option: '--nil', strict: 'empty', lenient: 'ignored' },
+  { found: '"4"', option: '--numbers', strict: 'distinct', lenient: 'as-text' },
+])('a read of $found after a write of 4 is unknown until $option decides', async (row) => {
+  const { found, option, strict, lenient } = row;
+  const history = WRITE + readOf(found);
+
+  const { status, stdout } = await lin(['-'], history);
+  expect(status).toBe(2);
+  expect(stdout).toMatch(/^unknown: /);
+  expect(new Set(stdout.match(/--\w+/g))).toEqual(new Set([option]));
+
+  expect((await lin(['-', option, strict], history)).status).toBe(1);
+  expect((await lin(['-', option, lenient], history)).status).toBe(0);
+  expect((await lin(['-', option, 'maybe'], history)).stderr).toContain(`expected ${strict} or ${lenient}`);
+});
+
+test.for([
+  { history: readOf('nil') + WRITE + readOf('4'), status: 0 },
+  { history: WRITE + readOf('nil') + readOf('"4"') + readOf('5'), status: 1 },
+  { history: WRITE + WRITE.replaceAll('4', '"4"') + readOf('"4"'), status: 0 },
+])('a verdict that holds for every reading needs no option: $status', async ({ history, status }) => {
+  expect((await lin(['-'], history)).status).toBe(status);
+});
+
+test('--json names every option on which the verdict depends', async () => {
+  const { stdout } = await lin(['-', '--json'], WRITE + readOf('nil') + readOf('"4"'));
+  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unknown', dependsOn: ['numbers', 'nil'] });
 });

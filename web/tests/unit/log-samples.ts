@@ -165,7 +165,9 @@ export const inputOf = (name: string, file: string | Buffer): Input => ({
 
 export async function open(files: (string | Buffer)[], prefix = 'file') {
   const inputs = files.map((file, i) => inputOf(`${prefix}${i + 1}.log`, file));
-  const { report, ...rest } = await openSources(inputs, () => Promise.resolve());
+  const { report, ...rest } = await openSources(inputs, () =>
+    Promise.reject(new Error('logs need no checker')),
+  );
   return {
     ...rest,
     report: report!,

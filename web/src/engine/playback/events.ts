@@ -33,6 +33,8 @@ export interface Header {
   skips?: [at: number, length: number][];
   /** What keys hold before the first request: one value for all, or one for each. */
   initial?: InitialValues;
+  /** Why the history gets no verdict. */
+  doubt?: string;
   /** The explanation of a recorded `go test`. `debugger/formats/recorded-test.ts` checks and reads it. */
   test?: unknown;
   /** The report of a failed step of the Rust lab. `debugger/formats/lab-report.ts` checks and reads it. */

@@ -97,6 +97,7 @@ export const mistakeInHeader = (header: unknown): string | null =>
     epoch: optional(WHOLE),
     zone: optional(['a whole number of minutes', Number.isSafeInteger]),
     skips: optional(listOf(pairOf(WHOLE, WHOLE))),
+    doubt: optional(TEXT),
     initial: optional(
       either(TEXT, [
         'an object of strings',

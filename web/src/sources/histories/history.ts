@@ -5,6 +5,7 @@ import type { EventOf, Playback, PlaybackEvent } from '../../engine/playback/eve
 import { isObject } from '../../engine/playback/format';
 import { Unreadable } from '../input';
 import { readJepsen, type Entry } from './jepsen';
+import { LENIENT, type ReadHistory } from './readings';
 
 type Band = EventOf<'band'>;
 
@@ -13,7 +14,8 @@ export interface Annotated extends History {
   bands: Band[];
   /** False if the file only gives the order of its entries. */
   isTimed: boolean;
-  notes?: string[];
+  /** Why it has no verdict, whatever the checker says about `operations`. */
+  doubt?: string;
 }
 
 /** The core refuses keys that it does not know. A text that is no JSON stays, so that the core can say where. */
@@ -48,11 +50,11 @@ export function bandsOfAnnotations(list: unknown): Band[] {
 const STEP = 1000;
 
 /** The order of the file decides, as for `lin`: a time that contradicts it is moved. */
-export function timedJepsen(file: string, text: string): Annotated {
+export function timedJepsen(file: string, text: string): Annotated & ReadHistory {
   const times: number[] = [];
   const nemesis: Entry[] = [];
   let [now, isTimed] = [-1, false];
-  const { operations, notes } = readJepsen(file, text, (entry) => {
+  const { operations, questions } = readJepsen(file, text, LENIENT, (entry) => {
     const time = Math.round(entry.time ?? NaN);
     isTimed ||= Number.isSafeInteger(time);
     now = Number.isSafeInteger(time) ? Math.max(now + 1, time) : now < 0 ? 0 : now + STEP;
@@ -63,7 +65,7 @@ export function timedJepsen(file: string, text: string): Annotated {
     operation.invoked = times[operation.invoked]!;
     if (operation.returned !== null) operation.returned = times[operation.returned]!;
   }
-  return { operations, bands: bandsOfNemesis(nemesis), isTimed, notes };
+  return { operations, bands: bandsOfNemesis(nemesis), isTimed, questions };
 }
 
 /** Whether the function `f` ends the fault that `began`. By itself `start` begins a fault, but after `kill` it ends one. */
@@ -123,7 +125,7 @@ export function* eventsOf(operations: readonly HistoryOperation[]): Generator<Pl
 /** A history that begins later than this many µs has the times of a wall clock, and is moved to 0. */
 const LATEST_START = 3_600_000_000;
 
-export function playbackOfHistory(title: string, { operations, initial, bands }: Annotated): Playback {
+export function playbackOfHistory(title: string, { operations, initial, bands, doubt }: Annotated): Playback {
   const events = [...eventsOf(operations), ...bands].sort((one, other) => one.at - other.at);
   const first = events[0]?.at ?? 0;
   if (first > LATEST_START || first < 0) {
@@ -133,5 +135,8 @@ export function playbackOfHistory(title: string, { operations, initial, bands }:
   const clients = [...new Set(operations.map(({ client }) => client))].sort(
     new Intl.Collator('en', { numeric: true }).compare,
   );
-  return { header: { title, members: [], clients, ...(initial === undefined ? {} : { initial }) }, events };
+  const header: Playback['header'] = { title, members: [], clients };
+  if (initial !== undefined) header.initial = initial;
+  if (doubt !== undefined) header.doubt = doubt;
+  return { header, events };
 }

@@ -1,7 +1,8 @@
-import type { History, HistoryOperation } from '../../engine/pkg/raft_playground.js';
+import type { HistoryOperation } from '../../engine/pkg/raft_playground.js';
 import { stampOf } from '../logs/dialects/lines';
 import { Edn } from './edn';
 import { Unreadable } from '../input';
+import { LENIENT, type Question, type ReadHistory, type Reading } from './readings';
 import { shown, ValueTexts } from './value-texts';
 
 // Histories as Jepsen writes them, in the order of time: each entry is an invocation, or its completion by the same
@@ -22,10 +23,7 @@ const ops: Readonly<Record<string, HistoryOperation['op']>> = {
   delete: 'delete',
 };
 
-/**
- * A `:read` that returned nil is one of which nothing is known: the models of registers in Knossos take it so, since a read
- * is invoked with nil, and may come back with it. A `:get` is one of a store, which has found nothing.
- */
+/** A `:get` that returned nil has found nothing, but the meaning of such a `:read` depends on the model. */
 const isEmptyRead = (f: string, value: unknown): boolean => value === null && (f === 'read' || f === 'r');
 
 const types = ['invoke', 'ok', 'fail', 'info'] as const;
@@ -55,15 +53,11 @@ type Pair = [invocation: Entry, completion?: Entry];
 export function readJepsen(
   file: string,
   text: string,
+  reading: Reading = LENIENT,
   onEntry?: (entry: Entry) => void,
-): History & { notes: string[] } {
+): ReadHistory {
   try {
-    const pairs = pairsOf(text, onEntry);
-    const isKeyed = pairs.every(([invocation]) => hasTuple(invocation));
-
-    const texts = { key: new ValueTexts(), value: new ValueTexts() };
-    const operations = pairs.map((pair) => operation(pair, isKeyed, text, texts));
-    return { operations, notes: notesOn(texts) };
+    return historyOf(pairsOf(text, onEntry), text, reading);
   } catch (thrown) {
     if (thrown instanceof Unreadable) throw new Unreadable(`${file}: ${thrown.message}`);
     throw thrown;
@@ -72,15 +66,31 @@ export function readJepsen(
 
 type Texts = Record<'key' | 'value', ValueTexts>;
 
-function notesOn(texts: Texts): string[] {
-  const notes: string[] = [];
-  for (const [what, { ambiguous }] of Object.entries(texts)) {
-    if (ambiguous === undefined) continue;
-    notes.push(
-      `This history has a ${what} both as the number ${ambiguous} and as the string "${ambiguous}". They count as equal here, but Jepsen tells them apart, so its verdict may differ.`,
-    );
+function historyOf(pairs: Pair[], text: string, { nil, numbers }: Reading): ReadHistory {
+  const isKeyed = pairs.every(([invocation]) => hasTuple(invocation));
+  const convert = (texts: Texts) => pairs.map((pair) => operation(pair, isKeyed, text, texts));
+
+  const texts = { key: new ValueTexts(), value: new ValueTexts() };
+  let operations = convert(texts);
+  const questions: Question[] = [];
+
+  if (texts.key.ambiguous.size + texts.value.ambiguous.size > 0) {
+    questions.push('numbers');
+    if (numbers === 'distinct') {
+      operations = convert({
+        key: new ValueTexts(texts.key.ambiguous),
+        value: new ValueTexts(texts.value.ambiguous),
+      });
+    }
   }
-  return notes;
+
+  const emptyReads = operations.filter(({ result }, nth) => isEmptyRead(pairs[nth]![0].f, result));
+  if (emptyReads.length > 0) questions.push('nil');
+  for (const read of nil === 'ignored' ? emptyReads : []) {
+    read.outcome = 'unknown';
+    delete read.result;
+  }
+  return { operations, questions };
 }
 
 /** The operations that did not fail, in the order in which they ended. */
@@ -248,7 +258,6 @@ function operation(
   const returned = completion?.type === 'ok' ? completion.at : null;
   if (op === 'get' && returned !== null) {
     const found = answer(completion!, isKeyed, text);
-    if (isEmptyRead(f, found)) return { ...of, returned, outcome: 'unknown' };
     return { ...of, result: texts.value.of(found), returned, outcome: 'ok' };
   }
   const outcome = returned === null ? 'unknown' : 'ok';
@@ -282,6 +291,8 @@ function written(
     return found;
   };
   if (op === 'get' || op === 'delete') return {};
+  // An appended number becomes part of a string.
+  if (op === 'append' && typeof value === 'number') return { value: needed(String(value)) };
   if (op !== 'compare_and_set') return { value: needed(value) };
   if (!Array.isArray(value) || value.length !== 2) {
     throw complain(`:value is ${shown(value)}: a cas needs [expected new]`);

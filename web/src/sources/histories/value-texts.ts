@@ -6,11 +6,17 @@ const TOO_LONG = `its values take more than ${MAX_HISTORY_BYTES / 1e6} MB as tex
 
 /** Converts the values of one history, or its keys. */
 export class ValueTexts {
-  /** The first text that came from both a number and a string. */
-  ambiguous: string | undefined;
+  /** The texts that came from both a number and a string. */
+  readonly ambiguous = new Set<string>();
 
+  readonly #distinct: ReadonlySet<string>;
   readonly #typeByNumeral = new Map<string, string>();
   #length = 0;
+
+  /** A number whose text is in `distinct` gets another text than the equal string. */
+  constructor(distinct: ReadonlySet<string> = new Set()) {
+    this.#distinct = distinct;
+  }
 
   /** Null for nil. */
   of(value: unknown): string | null {
@@ -23,8 +29,9 @@ export class ValueTexts {
     if (/^-?\d/.test(text)) {
       const type = typeof value === 'string' ? 'string' : 'number';
       const earlier = this.#typeByNumeral.get(text) ?? type;
-      if (earlier !== type) this.ambiguous ??= text;
+      if (earlier !== type) this.ambiguous.add(text);
       this.#typeByNumeral.set(text, type);
+      if (type === 'number' && this.#distinct.has(text)) return `the number ${text}`;
     }
     return text;
   }

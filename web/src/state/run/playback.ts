@@ -61,8 +61,10 @@ let checker: CoreWorker | undefined;
 /** Checks in a worker, since it can take seconds. */
 async function checked(
   operations: HistoryOperation[],
-  { initial }: Playback['header'],
+  { initial, doubt }: Playback['header'],
 ): Promise<LinearizabilityReport> {
+  if (doubt !== undefined) return { verdict: 'unknown', keys: [] };
+
   if (!checker?.isOpen) checker = new CoreWorker();
   const options = initial === undefined ? {} : { initial };
   const reply = await checker.call('checkLinearizable', [{ operations }, options]).catch(() => null);

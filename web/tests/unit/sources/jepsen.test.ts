@@ -66,7 +66,7 @@ test('tuples may hold all parts of a cas, and the maps may be in a vector', () =
   ]);
 });
 
-test('a read of nil gives no information, and a get of nil means the key was absent', () => {
+test('by default, a read of nil gives no information, and a get of nil means the key was absent', () => {
   const found = (f: string, value: string) =>
     read(`{:process 0 :type :invoke :f ${f} :value nil} {:process 0 :type :ok :f ${f} :value ${value}}`)[0];
   expect(found(':read', 'nil')).toEqual({
@@ -195,9 +195,9 @@ test.for([
   { written: '[0 "-1.5"]', found: '[0 -1.5]', count: 1 },
   { written: '[4 "4"]', found: '[4 "4"]', count: 0 },
   { written: '[0 4]', found: '[0 "5"]', count: 0 },
-])('a write of $written and a read of $found give $count notes', ({ written, found, count }) => {
+])('a write of $written and a read of $found raise $count questions', ({ written, found, count }) => {
   const text = `0 :invoke :write ${written}\n1 :invoke :read ${found}\n1 :ok :read ${found}\n`;
-  expect(readJepsen('history.txt', text).notes).toHaveLength(count);
+  expect(readJepsen('history.txt', text).questions).toHaveLength(count);
 });
 
 test.for([24, 150])('a value with %i nested maps is refused before its text is built', (depth) => {

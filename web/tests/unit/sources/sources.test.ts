@@ -15,7 +15,9 @@ const instance = (await realCore())();
 
 async function tapeOf(...texts: string[]): Promise<Tape> {
   const inputs = texts.map((text) => ({ name: 'file', bytes: bytesOfBlob(new Blob([text])) }));
-  const { playback } = await openSources(inputs, (text) => Promise.resolve(void check_linearizable(text)));
+  const { playback } = await openSources(inputs, (history, options) =>
+    Promise.resolve(check_linearizable(history, options)),
+  );
   return new Tape(playback.header, playback.events);
 }
 
@@ -79,4 +81,12 @@ test('a run of our own, written as a playback, ends with the same terms and logs
   }
   expect(tape.faults).toEqual(expect.arrayContaining(core.faults()));
   expect(operationsOf(tape)).toHaveLength(core.history().operations.length);
+});
+
+test('a Jepsen history gets no verdict on the page if a read of nil decides it', async () => {
+  const write = '0 :invoke :write 1\n0 :ok :write 1\n';
+  const read = '1 :invoke :read nil\n1 :ok :read nil\n';
+
+  expect((await tapeOf(write + read)).header.doubt).toContain('--nil empty');
+  expect((await tapeOf(read + write)).header.doubt).toBeUndefined();
 });
