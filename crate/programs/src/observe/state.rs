@@ -17,9 +17,32 @@ pub struct State {
     pub commit: usize,
     /// How many entries its saved snapshot covers.
     pub snapshot: usize,
+    /// What the program's own variable holds. It may count in another way than `commit`.
+    pub commit_variable: CommitVariable,
+    /// Whether the program only notes that it has voted. `vote` then names the replica itself.
+    pub is_vote_flag: bool,
+}
+
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum CommitVariable {
+    /// The protocol prescribes that it counts the committed entries.
+    #[default]
+    Count,
+    Number(i64),
+    /// A value such as `None`.
+    NoNumber,
 }
 
 impl State {
+    /// The value to show beside the name `commitIndex`, if it is a number.
+    pub const fn own_commit_index(&self) -> Option<i64> {
+        match self.commit_variable {
+            CommitVariable::Count => Some(self.commit as i64),
+            CommitVariable::Number(index) => Some(index),
+            CommitVariable::NoNumber => None,
+        }
+    }
+
     pub fn end(&self) -> LogEnd {
         LogEnd { term: self.log.last().and_then(|entry| entry.term), length: self.log.len() }
     }

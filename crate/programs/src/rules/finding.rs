@@ -111,7 +111,8 @@ pub enum Explanation {
         entry: usize,
     },
     CommitPastLog {
-        commit: usize,
+        /// As the program counts.
+        commit: i64,
     },
     /// `leader` appended the entry at this line, committed it, and no longer had it after a restart.
     OwnEntryNotSaved {

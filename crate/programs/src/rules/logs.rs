@@ -204,7 +204,8 @@ impl Logs {
         }
         let tally = step.voters.tally(self.held_by(index, log[index]));
         let (place, earlier) = self.lines_of_commit(step, index);
-        let past_log = Explanation::CommitPastLog { commit: step.before.commit };
+        let past_log =
+            Explanation::CommitPastLog { commit: step.before.own_commit_index().unwrap_or_default() };
         let mut report =
             |kind| findings.push(step.counted(tally, kind, place.clone()).after(past_log, earlier.clone()));
         let holders = tally.count;

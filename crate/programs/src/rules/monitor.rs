@@ -115,7 +115,8 @@ impl Monitor {
         let Some(Address::Replica(id)) = finding.process else { return finding };
         let (Replica { state, beliefs, .. }, voters) = (&self.replicas[id.index()], self.voters[id.index()]);
         if self.sight.has(Need::LOG) && state.commit > state.log.len() && fails_to_apply(&finding) {
-            let past_log = Explanation::CommitPastLog { commit: state.commit };
+            let past_log =
+                Explanation::CommitPastLog { commit: state.own_commit_index().unwrap_or_default() };
             finding = finding.after(past_log, self.logs.commit_past_log(id));
         }
         // A former leader keeps its indexes, but most no longer act on them.

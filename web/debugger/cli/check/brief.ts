@@ -43,15 +43,14 @@ function generalAdvice(place: Brief['place'], next: readonly NextQuestion[]): st
 /** The problem of any check, with the parts of a brief that it does not have yet. */
 export function briefed(
   problem: CheckProblem,
-  { stages, result }: CheckState,
+  { problemStage, result }: CheckState,
   pathOf: PathOf,
 ): BriefedProblem {
   const { text, excerpt, bug, next = [] } = problem;
-  const failed = stages.find(({ status }) => status === 'failed');
   const place = placeOnDisk(excerpt, pathOf);
 
   return {
-    error: failed ? `The check “${failed.title}” fails.` : text,
+    error: problemStage ? `The check “${problemStage.title}” fails.` : text,
     finding: result === 'broken' ? text : null,
     place,
     advice: bug?.rule ?? generalAdvice(place, next),

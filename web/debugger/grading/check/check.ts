@@ -68,6 +68,8 @@ export interface Part {
 export interface CheckState extends Omit<PartResult, 'obstacle' | 'failure'> {
   /** Undefined until the check has ended. */
   result?: SearchVerdict;
+  /** The stage that `problem` comes from. An earlier one may have failed too, without ending the check. */
+  problemStage?: CheckStage | undefined;
   activity: string;
   previous?: Retry | undefined;
   otherFailures?: OtherFailure[];
@@ -138,6 +140,7 @@ export async function runCheck(
     const otherFailures = obstacle ? [] : others.map(summaryOf);
     return update({
       problem,
+      problemStage: failedStageOf(shown),
       replay,
       playback,
       otherFailures,
@@ -160,11 +163,11 @@ function withProgress({ problem, ...retry }: Retried, earlier: KnownFailure, cod
   return isComparable && keyOfProblem(problem) !== earlier.key ? { ...retry, isProgress: true } : retry;
 }
 
-function knownFailureIn(
-  { stages, problem, failure, replay }: PartResult,
-  code: string,
-): KnownFailure | undefined {
-  const stage = stages.find(({ status }) => status === 'failed');
+const failedStageOf = ({ stages }: PartResult) => stages.find(({ status }) => status === 'failed');
+
+function knownFailureIn(shown: PartResult, code: string): KnownFailure | undefined {
+  const { problem, failure, replay } = shown;
+  const stage = failedStageOf(shown);
   if (!failure || !stage || !problem) return undefined;
 
   return { ...failure, stage: stage.id, message: problem.text, key: keyOfProblem(problem), code, replay };

@@ -6,7 +6,7 @@ use std::rc::Rc;
 use crate::engine::message::Names;
 use crate::engine::process::{Key, SourceLocation, VariableChange};
 use crate::observe::observation::Tracked;
-use crate::observe::state::{Entry, LineAt, Lines, State};
+use crate::observe::state::{CommitVariable, Entry, LineAt, Lines, State};
 use crate::observe::variables::{Meaning, PeerIndex};
 use crate::raft::NodeId;
 
@@ -82,7 +82,10 @@ impl Reader {
                 lines.vote = place.or(lines.vote.take());
             }
             Meaning::CommitIndex => {
-                let index = text.parse::<i64>().ok().filter(|&index| index != layout.no_commit);
+                let number = text.parse::<i64>().ok();
+                self.state.commit_variable = number.map_or(CommitVariable::NoNumber, CommitVariable::Number);
+
+                let index = number.filter(|&index| index != layout.no_commit);
                 let count = index.map_or(0, |index| index.saturating_add(layout.commit_offset));
                 self.state.commit = usize::try_from(count).unwrap_or_default();
                 lines.commit.extend(place.map(|place| LineAt { index: self.state.commit, place }));
@@ -93,6 +96,7 @@ impl Reader {
             }
         }
         self.state.vote = self.vote.in_term(self.state.term);
+        self.state.is_vote_flag = layout.vote_is_flag;
     }
 
     pub fn take_peer_indexes(

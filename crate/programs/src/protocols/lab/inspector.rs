@@ -8,7 +8,7 @@ use crate::engine::rpc::RpcKind;
 use crate::observe::naming::{names_last_index, names_previous_index};
 use crate::observe::observation::{Acceptance, Claim, Observation, Receipt, Tracked};
 use crate::observe::sight::Need;
-use crate::observe::state::{Entry, LineAt, Lines, State};
+use crate::observe::state::{CommitVariable, Entry, LineAt, Lines, State};
 use crate::observe::variables::Meaning;
 use crate::raft::NodeId;
 use crate::rules::monitor::Monitor;
@@ -471,6 +471,7 @@ impl Inspector {
         if profile.has(Meaning::Term) {
             self.noted_votes.entry((id, term, vote)).or_insert_with(|| lines.vote.clone());
         }
+        let commit_variable = CommitVariable::Number(commit);
         let commit = usize::try_from(commit.saturating_sub(profile.no_commit)).unwrap_or_default();
         let runs_ahead = process.may_install && commit <= self.placement.compacted.len();
         State {
@@ -480,6 +481,8 @@ impl Inspector {
             log,
             commit: if profile.has(Meaning::CommitIndex) && !runs_ahead { commit } else { before.commit },
             snapshot,
+            commit_variable,
+            is_vote_flag: false,
         }
     }
 

@@ -254,7 +254,7 @@ impl Inspector {
             vote: node_of(now.vote, self.all),
             log: node.log.iter().take(index_of(now.last)).copied().collect(),
             commit: index_of(now.commit),
-            snapshot: 0,
+            ..State::default()
         };
         let is_kept =
             |&index: &usize| before.log.get(index).is_some_and(|old| state.log.get(index) == Some(old));

@@ -250,9 +250,9 @@ fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subje
                 let [was, is] = [before, after].map(|state| value_of(past, part, state, change.unchanged));
                 // A new term has cleared the old vote at another line.
                 if part == Part::Vote && before.term != after.term {
-                    return format!("{} is now {is}", name_of(part));
+                    return format!("{} is now {is}", name_of(part, after));
                 }
-                format!("{} was {was}, is {is}", name_of(part))
+                format!("{} was {was}, is {is}", name_of(part, after))
             };
             let parts = Vec::from_iter(parts_at(past, moment, change, place).into_iter().map(describe));
             (!parts.is_empty()).then(|| parts.join("; "))
@@ -286,10 +286,11 @@ fn label(past: &Past<'_>, moment: usize, place: &SourceLocation, subject: &Subje
     }
 }
 
-const fn name_of(part: Part) -> &'static str {
+const fn name_of(part: Part, state: &State) -> &'static str {
     match part {
         Part::Term => "term",
         Part::Role => "role",
+        Part::Vote if state.is_vote_flag => "vote",
         Part::Vote => "votedFor",
         Part::Log => "log",
         Part::Commit => "commitIndex",
@@ -300,13 +301,14 @@ fn value_of(past: &Past<'_>, part: Part, state: &State, unchanged: usize) -> Str
     match part {
         Part::Term => state.term.map_or_else(|| "unknown".into(), |term| term.to_string()),
         Part::Role => if state.leads { "leader" } else { "not leader" }.into(),
+        Part::Vote if state.is_vote_flag => if state.vote.is_some() { "given" } else { "not given" }.into(),
         Part::Vote => match state.vote {
             Some(id) if id.index() < past.names.replicas.len() => past.names.of(id).into(),
             Some(id) => id.0.to_string(),
             None => "nobody".into(),
         },
         Part::Log => values::log(past, state, unchanged),
-        Part::Commit => state.commit.to_string(),
+        Part::Commit => state.own_commit_index().map_or_else(|| "not set".into(), |index| index.to_string()),
     }
 }
 
@@ -326,7 +328,7 @@ fn state_between(past: &Past<'_>, process: Address, start: usize, end: usize) ->
     ];
     let describe = |&(part, _): &(Part, Need)| {
         let [was, is] = [before, &after].map(|state| value_of(past, part, state, unchanged));
-        let name = if part == Part::Role { String::new() } else { format!("{} ", name_of(part)) };
+        let name = if part == Part::Role { String::new() } else { format!("{} ", name_of(part, &after)) };
         name + &changed(&was, &is)
     };
     let sees_log = past.sees_logs(end);

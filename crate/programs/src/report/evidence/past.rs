@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::engine::message::{Message, Names};
 use crate::observe::journal::{Happening, Record};
 use crate::observe::sight::Sight;
-use crate::observe::state::State;
+use crate::observe::state::{CommitVariable, State};
 use crate::raft::NodeId;
 use crate::scenario::Json;
 use crate::sim::Address;
@@ -32,8 +32,16 @@ pub(super) fn is_receipt(record: &Record) -> bool {
     matches!(&record.what, Happening::Receives(message) if !message.name.is_empty())
 }
 
-static UNKNOWN: State =
-    State { term: None, leads: false, vote: None, log: Vec::new(), commit: 0, snapshot: 0 };
+static UNKNOWN: State = State {
+    term: None,
+    leads: false,
+    vote: None,
+    log: Vec::new(),
+    commit: 0,
+    snapshot: 0,
+    commit_variable: CommitVariable::NoNumber,
+    is_vote_flag: false,
+};
 
 impl<'a> Past<'a> {
     /// The number of records that came before a finding.
