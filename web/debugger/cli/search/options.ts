@@ -52,7 +52,7 @@ const FOR_PROGRAMS = {
 };
 
 const FOR_BUILT_IN = grouped('For the built-in Raft', {
-  'built-in': flag('search the built-in Raft, even if this folder contains yours'),
+  'built-in': flag('search the built-in Raft instead of yours'),
   rule: value('NAME', 'turn off this Raft rule'),
   defence: value('NAME', 'turn off this defense'),
   'keep-cluster': flag('with a rule or defense off, keep the cluster and its settings fixed'),

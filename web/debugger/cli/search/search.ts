@@ -1,16 +1,13 @@
 import { stat } from 'node:fs/promises';
 import { encodingOf } from '../../../src/files/decoded';
-import { OFFERED_FAULTS } from '../../grading/found-schedule';
-import { HOST_FAULTS } from '../../../src/grading/search-ours';
 import { isSource } from '../../../src/share/program-files';
 import { command, type Call } from '../../../cli/command';
 import { beginningOf } from '../../../cli/files';
-import { warn } from '../../../cli/output';
 import { filesIn } from '../programs/read-program';
-import { protocolAt, raftHere } from '../protocols';
+import { raftHere } from '../protocols';
 import { Failure } from '../../../cli/status';
 import { inBuiltIn } from './built-in';
-import { builtInOption, programOption, SEARCH_OPTIONS, type SearchValues } from './options';
+import { builtInOption, programOption, SEARCH_OPTIONS } from './options';
 import { inPrograms } from './programs';
 import { Stage } from './stage';
 
@@ -19,7 +16,7 @@ export const search = command({
   summary: 'Find bugs in your Raft, in Go, Python or JavaScript',
   usage: '[PATH...] [options]',
   description:
-    "Runs your Raft under crashes, partitions and delays, and reports each bug with its line and a small schedule that reproduces it. A final summary lists the most likely bug first; a terminal shows only that one in full. Ctrl+C prints the bugs so far. Several paths produce a table.\n\nStart with check, which ends with a short search. Use search to find more of the bugs that your tests miss. Use test when one of your Go tests fails, and for a sharded key-value service.\n\nWithout a path, it searches the current folder's Raft, or else the built-in one. Your code runs without a sandbox.",
+    "Runs your Raft under crashes, partitions and delays, and reports each bug with its line and a small schedule that reproduces it. A final summary lists the most likely bug first; a terminal shows only that one in full. Ctrl+C prints the bugs so far. Several paths produce a table.\n\nStart with check, which ends with a short search. Use search to find more of the bugs that your tests miss. Use test when one of your Go tests fails, and for a sharded key-value service.\n\nWithout a path, it searches the current folder's Raft. Your code runs without a sandbox.",
   operands: {
     PATH: 'a folder with a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft or TinyKV; a Python or JavaScript program for CS 3700, as a file, folder or zip; or a scenario for the built-in Raft',
   },
@@ -38,14 +35,7 @@ export const search = command({
     const { values, positionals } = call;
     const paths = await programsIn(call);
     const misplaced = paths ? builtInOption(values) : programOption(values);
-    if (misplaced !== undefined) throw new Failure(whyMisplaced(misplaced, call, paths !== undefined));
-    if (
-      !paths &&
-      positionals.length === 0 &&
-      builtInOption(values) === undefined &&
-      values.faults === undefined
-    )
-      warn('This folder has no Raft that the search recognizes, so it searches the built-in Raft.');
+    if (misplaced !== undefined) throw new Failure(whyMisplaced(misplaced, paths !== undefined));
     const stage = new Stage();
     try {
       return await (paths ? inPrograms(values, paths, stage) : inBuiltIn(values, positionals, stage));
@@ -69,7 +59,11 @@ async function programsIn({ values, positionals, rest }: SearchCall): Promise<st
     return areScenarios.includes(false) ? withoutInterpreter(positionals) : undefined;
   if (builtInOption(values) !== undefined) return undefined;
   const here = await raftHere();
-  return here === undefined || (await asksForHostFaults(values, here)) ? undefined : [here];
+  if (here !== undefined) return [here];
+
+  throw new Failure(
+    'This folder has no Raft that the search recognizes. Add its folder or file to your command. For a CS 3700 program in another language, use check. To search the built-in Raft, add --built-in.',
+  );
 }
 
 /** A folder may be called `python` or `node`. */
@@ -90,18 +84,7 @@ async function isScenario(path: string): Promise<boolean> {
   return new TextDecoder(encodingOf(start)).decode(start).trimStart().startsWith('{');
 }
 
-/** Whether `--faults` names faults that the built-in Raft has and the program here has not. */
-async function asksForHostFaults({ faults }: SearchValues, path: string): Promise<boolean> {
-  if (faults === undefined) return false;
-  const named = faults.split(',').map((word) => word.trim());
-  const areAmong = (known: readonly string[]): boolean => named.every((word) => known.includes(word));
-  const takesFaults = (await protocolAt(path)).search.options.includes('faults');
-  return areAmong(HOST_FAULTS) && !(takesFaults && areAmong(OFFERED_FAULTS));
-}
-
-function whyMisplaced(option: string, { values, positionals }: SearchCall, isProgram: boolean): string {
+function whyMisplaced(option: string, isProgram: boolean): string {
   if (isProgram) return `--${option} is for the built-in Raft, so it cannot be used with a program`;
-  if (positionals.length > 0 || builtInOption(values) !== undefined)
-    return `--${option} is for your own code, not for the built-in Raft`;
-  return `--${option} is for your own code, but this folder has no Raft that the search recognizes. Add its folder or file to your command`;
+  return `--${option} is for your own code, not for the built-in Raft`;
 }

@@ -84,15 +84,20 @@ test('the current folder is searched only if it holds a Raft that we recognize',
   });
 });
 
+test.each(['', '--first', '--faults wipes'])(
+  'search %s never takes the built-in Raft for a missing one',
+  async (more) => {
+    write({ 'Raft.java': 'class Raft {}' });
+    expect(await cli(`search --seeds 1 ${more}`.trim())).toMatchObject({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('--built-in') as string,
+    });
+  },
+);
+
 test('a result on the built-in Raft says so, also in a folder with a lab', async () => {
   const whose = 'the built-in Raft, not your code';
-  expect(await cli('search --seeds 1')).toMatchObject({
-    stdout: expect.stringContaining(whose) as string,
-    stderr: expect.stringContaining('so it searches the built-in Raft') as string,
-  });
-  expect((await cli('search --first')).stderr).toContain(
-    'this folder has no Raft that the search recognizes',
-  );
   writeLab('.', 2025);
   write({ scenario: '{"replicas": 3}', 'test.json': '{"lifetime": 5, "replicas": 3, "requests": 5}' });
   for (const more of [
@@ -100,7 +105,7 @@ test('a result on the built-in Raft says so, also in a folder with a lab', async
     '--built-in',
     '--rule MajorityOfVoters',
     '--defence RefuseEmptyDisk',
-    '--faults wipes',
+    '--built-in --faults wipes',
   ])
     expect((await cli(`search --seeds 1 ${more}`)).stdout, more).toContain(whose);
   expect((await cli('grade test.json')).stdout).toContain(whose);
