@@ -2,7 +2,7 @@
 import { compare_failure_rates, type RunCounts } from '../../core/pkg/raft_debugger.js';
 import { pathKey } from '../../../cli/paths';
 import { Failure } from '../../../cli/status';
-import { inRecord, readJson, readSection, writeSection } from '../record/folder-record';
+import { readSection, writeSection } from '../record/folder-record';
 import type { SelectedTest } from './pattern';
 import { TALLY, readResults } from './read';
 import {
@@ -13,7 +13,7 @@ import {
   type Tally,
   type TestResult,
 } from './results';
-import { fitsRule, FLAG, TEXT, listOf, objectOf } from '../../../src/engine/playback/rules';
+import { FLAG, TEXT, objectOf } from '../../../src/engine/playback/rules';
 
 const countsOf = ({ passed, failed, noVerdict, notTried }: Tally): RunCounts => ({
   passed,
@@ -66,12 +66,6 @@ interface Version {
 
 const VERSION = objectOf({ test: TEXT, code: TEXT, runs: TALLY, settles: FLAG });
 
-/** Earlier releases had a file of their own for this. */
-function releasedVersions(folder: string): unknown {
-  const stored = readJson(inRecord(folder, 'history.json'));
-  return fitsRule(stored, listOf(VERSION)) ? stored : [];
-}
-
 const MAX_VERSIONS = 2000;
 
 /** Remembers how often each test of a folder failed on each version of its code. */
@@ -86,7 +80,7 @@ export class History {
     this.#folder = folder;
     this.#code = code;
     this.#plan = plan;
-    this.#versions = (readSection(folder, 'samples', VERSION) ?? releasedVersions(folder)) as Version[];
+    this.#versions = readSection(folder, 'samples', VERSION) as Version[];
   }
 
   /**

@@ -31,7 +31,7 @@ export const inRecord = (folder: string, ...names: string[]): string =>
   join(allRecords(), nameFor(folder), ...names);
 
 /** Undefined if the file is missing or damaged. */
-export function readJson(file: string): unknown {
+function readJson(file: string): unknown {
   try {
     return JSON.parse(readCached(file));
   } catch {
@@ -44,10 +44,10 @@ function readRecord(folder: string): Record<string, unknown> {
   return isObject(record) && record['version'] === VERSION ? record : { version: VERSION };
 }
 
-/** The section's items that fit the rule. Undefined if it was never written. */
-export function readSection(folder: string, section: Section, rule: Rule): unknown[] | undefined {
+/** The section's items that fit the rule. */
+export function readSection(folder: string, section: Section, rule: Rule): unknown[] {
   const items = readRecord(folder)[section];
-  return Array.isArray(items) ? items.filter((item) => fitsRule(item, rule)) : undefined;
+  return Array.isArray(items) ? items.filter((item) => fitsRule(item, rule)) : [];
 }
 
 export function writeSection(folder: string, section: Section, items: readonly object[]): void {

@@ -1,8 +1,6 @@
 /** Counts the runs and failures of each Go test, across edits. The core decides what they show, so it must be loaded. */
 import { judge_fix, needs_more_failures } from '../../core/pkg/raft_debugger.js';
 import {
-  fitsRule,
-  FLAG,
   listOf,
   objectOf,
   oneOf,
@@ -12,7 +10,7 @@ import {
   wholeNumber,
 } from '../../../src/engine/playback/rules';
 import type { SelectedTest } from '../go-test/pattern';
-import { inRecord, readJson, readSection, writeSection } from './folder-record';
+import { readSection, writeSection } from './folder-record';
 
 /** The ways to run a test. Each has its own failure rate. */
 const MODES = ['plain', 'race', 'slow', 'rules'] as const;
@@ -89,8 +87,7 @@ export class TestRecord {
     this.#folder = folder;
     this.#code = code;
 
-    const stored =
-      (readSection(folder, 'tests', ENTRY) as TestEntry[] | undefined) ?? releasedEntries(folder);
+    const stored = readSection(folder, 'tests', ENTRY) as TestEntry[];
     this.#entries = stored.map((entry) => (entry.code === code ? entry : { ...entry, code, passed: 0 }));
   }
 
@@ -185,32 +182,4 @@ export class TestRecord {
     });
     writeSection(this.#folder, 'tests', entries);
   }
-}
-
-const RELEASED = objectOf({ test: TEXT, seed: COUNT, isSlow: FLAG, breaksRule: optional(FLAG) });
-
-/** Earlier releases kept only the last rare failure, in a file of its own. */
-function releasedEntries(folder: string): TestEntry[] {
-  const stored = readJson(inRecord(folder, 'check.json'));
-  if (!fitsRule(stored, RELEASED)) return [];
-
-  const { test, seed, isSlow, breaksRule } = stored as {
-    test: string;
-    seed: number;
-    isSlow: boolean;
-    breaksRule?: boolean;
-  };
-  let mode: Mode = isSlow ? 'slow' : 'plain';
-  if (breaksRule) mode = 'rules';
-
-  const failure = {
-    seed,
-    message: 'It failed in an earlier check.',
-    code: '',
-    keys: [],
-    failed: 1,
-    passed: 0,
-    passedSince: 0,
-  };
-  return [{ name: test, mode, code: '', passed: 0, nextSeed: seed + 1, failure }];
 }

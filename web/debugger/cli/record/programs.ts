@@ -1,19 +1,11 @@
-/** Keeps the `CheckRecord` of each program in a folder. The core must be loaded. */
-import { relative, resolve } from 'node:path';
+/** Keeps the `CheckRecord` of each program in a folder. */
+import { relative } from 'node:path';
 import type { Playback } from '../../../src/engine/playback/events';
 import { linesOf } from '../../../src/engine/playback/format';
 import { listOf, objectOf, optional, TEXT, WHOLE, wholeNumber } from '../../../src/engine/playback/rules';
-import { milestoneRuns } from '../../grading/check/milestones';
-import {
-  recordFor,
-  titleOfBug,
-  titleOfTest,
-  type CheckRecord,
-  type KnownFailure,
-} from '../../grading/check/record';
-import { foundIn } from '../../grading/found-schedule';
+import { recordFor, type CheckRecord, type KnownFailure } from '../../grading/check/record';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
-import { inCache, readCached, removeCached, writeCached } from '../user-cache';
+import { readCached, removeCached, writeCached } from '../user-cache';
 import { inRecord, readSection, shortHash, writeSection } from './folder-record';
 
 interface StoredProgram extends CheckRecord {
@@ -55,7 +47,7 @@ export class ProgramRecord {
       stored?.failures.map((failure) => ({ ...failure, replay: replayIn(this.#fileOf(failure)) })) ?? [];
     this.record = {
       ...recordFor(shortHash(code), stored),
-      failures: stored ? this.#saved : releasedFailures(main),
+      failures: this.#saved,
     };
   }
 
@@ -86,7 +78,7 @@ export class ProgramRecord {
   }
 
   #all(): StoredProgram[] {
-    return (readSection(this.folder, 'programs', PROGRAM) ?? []) as StoredProgram[];
+    return readSection(this.folder, 'programs', PROGRAM) as StoredProgram[];
   }
 
   #fileOf({ title }: KnownFailure): string {
@@ -97,20 +89,4 @@ export class ProgramRecord {
 function replayIn(file: string): SharedProgram | undefined {
   const read = readProgramFile(readCached(file));
   return 'files' in read ? read : undefined;
-}
-
-/** Earlier releases kept only the last failing run, in a file of its own. */
-function releasedFailures(main: string): KnownFailure[] {
-  const replay = replayIn(inCache('check', `${shortHash(resolve(main))}.program.json`));
-  if (!replay?.test) return [];
-
-  const known = { message: 'It failed in an earlier check.', key: '', code: '', seed: replay.seed, replay };
-  const found = foundIn(replay);
-  if (found) return [{ ...known, stage: 'search', title: titleOfBug(found.fault.name) }];
-
-  const { name } = replay.test;
-  const milestone = milestoneRuns()
-    .flatMap(({ stages }) => stages)
-    .find(({ id }) => name === `milestone ${id}`);
-  return [{ ...known, stage: milestone?.id ?? 'tests', title: milestone?.title ?? titleOfTest(name) }];
 }

@@ -7,7 +7,6 @@ import * as search from '../../cli/lab/build';
 import { lastPartInReach } from '../../cli/lab/check/lab-parts';
 import * as outline from '../../cli/lab/check/outline';
 import type { PackageOutline } from '../../runtimes/go/instrument';
-import { SCHEDULER_VERSION } from '../../runtimes/go/sim/library';
 import { CompileError, Failure, NoCompiler } from '../../../cli/status';
 import * as engine from '../../cli/go-test/engine/build';
 import type { CodePlace, RunRequest, SlowPlace, TestRun } from '../../cli/go-test/engine/types';
@@ -332,19 +331,6 @@ test('a second check has new seeds, unless its record is damaged, and names the 
 
   write({ [inRecord('raft', 'record.json')]: '{"version": 1, "tests": [{"name": 3}, null], "programs": 7}' });
   expect(await slowSeeds()).toEqual(first);
-});
-
-test('the rare failure and the samples that an earlier release has stored still count', async () => {
-  const test = JSON.stringify(['TestElection3A', '', false, 600, SCHEDULER_VERSION]);
-  const runs = { passed: 1, failed: 9, skipped: 0, noVerdict: 0, notTried: 0 };
-  write({
-    [inRecord('raft', 'check.json')]: '{"test": "TestAgree3B", "seed": 9001, "isSlow": false}',
-    [inRecord('raft', 'history.json')]: JSON.stringify([{ test, code: 'old', runs, settles: false }]),
-  });
-  agreementFails((seed) => seed === 9001);
-
-  expect(await stagesOf('check raft --minutes 1')).toMatchObject({ 'last-failure': 'failed' });
-  expect((await run('test raft --run Election')).stdout).toContain('failed 9 of 10');
 });
 
 /** Lets each recorded run show this report, as a lead or as a broken rule. */
