@@ -168,6 +168,7 @@ mod tests {
                 at: Micros::ZERO,
                 action,
                 leader: None,
+                voters: NodeSet::default(),
                 is_by_role: true,
                 has_regions: false,
             };

@@ -56,14 +56,13 @@ pub fn describe(steps: &[Step]) -> Vec<String> {
 /// What each replica of an action stands for. `earlier` has the words for those that a repair may refer to.
 fn names_in(step: &Step, earlier: &mut BTreeMap<(Aspect, NodeId), String>) -> BTreeMap<NodeId, String> {
     let aspect = aspect_of(step);
+    let has_followers = step.is_by_role && !step.has_regions && step.name() != "add";
     let mut names = BTreeMap::new();
 
     for id in replicas_in(&step.action) {
         let role = match step.leader {
             Some(leader) if step.is_by_role && leader == id => Some(("the", "leader")),
-            Some(_) if step.is_by_role && !step.has_regions && step.name() != "add" => {
-                Some(("a", "follower"))
-            }
+            Some(_) if has_followers && step.voters.contains(id) => Some(("a", "follower")),
             _ => None,
         };
         let mut name = role.map_or_else(|| id.to_string(), |(article, role)| format!("{article} {role}"));
