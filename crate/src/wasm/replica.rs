@@ -60,7 +60,10 @@ export interface Membership {
 
 /// A cluster member for another program to run: see [`StandaloneReplica`]. Times are in ms on the host's clock.
 #[wasm_bindgen]
-pub struct Replica(StandaloneReplica);
+pub struct Replica {
+    member: StandaloneReplica,
+    room: Room,
+}
 
 #[wasm_bindgen]
 impl Replica {
@@ -92,13 +95,13 @@ impl Replica {
         // A replica must never start from only some of its writes.
         match thrown {
             Some(error) => Err(error),
-            None => member.map(Self).map_err(refusal),
+            None => member.map(|member| Self { member, room }).map_err(refusal),
         }
     }
 
     /// The first message of a replica.
     pub fn hello(&self) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.hello())
+        shown(&self.member.hello())
     }
 
     /// Takes a message: an object, or the text of a datagram.
@@ -107,17 +110,18 @@ impl Replica {
         #[wasm_bindgen(unchecked_param_type = "unknown")] message: &JsValue,
         now: f64,
     ) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.receive(&json_text(message), now))
+        self.room.keep_ahead();
+        shown(&self.member.receive(&json_text(message), now))
     }
 
     /// Does what is due by now.
     pub fn tick(&mut self, now: f64) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.tick(now))
+        shown(&self.member.tick(now))
     }
 
     /// Transfers the leadership, if this replica leads.
     pub fn transfer(&mut self, to: &str, now: f64) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.transfer(to, now))
+        shown(&self.member.transfer(to, now))
     }
 
     /// Changes the membership, if this replica leads.
@@ -126,12 +130,12 @@ impl Replica {
         #[wasm_bindgen(unchecked_param_type = "Membership")] membership: &JsValue,
         now: f64,
     ) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.configure(&json_text(membership), now))
+        shown(&self.member.configure(&json_text(membership), now))
     }
 
     /// Replaces the applied entries by a snapshot.
     pub fn compact(&mut self, now: f64) -> Result<Ts<Output>, JsValue> {
-        shown(&self.0.compact(now))
+        shown(&self.member.compact(now))
     }
 
     /// Asks for an invitation. JavaScript keeps the request's `term` and `round`, and gets their new values back.
@@ -143,28 +147,28 @@ impl Replica {
         round: f64,
         now: f64,
     ) -> Result<JsValue, JsValue> {
-        let mut request = self.0.new_invitation_request(id).map_err(refusal)?;
+        let mut request = self.member.new_invitation_request(id).map_err(refusal)?;
         request.round = (Term(term as u64), Round(round as u64));
 
-        let (output, invitation) = self.0.request_invitation(&mut request, now);
-        let join = invitation.map(|invitation| self.0.join_option(invitation));
+        let (output, invitation) = self.member.request_invitation(&mut request, now);
+        let join = invitation.map(|invitation| self.member.join_option(invitation));
         Ok((output, join, request.round).serialize(&Serializer::json_compatible())?)
     }
 
     /// The committed voters, if this replica leads and is ready for a membership change.
     #[wasm_bindgen(unchecked_return_type = "Wire.Address[] | null")]
     pub fn voters(&self) -> Result<JsValue, JsValue> {
-        Ok(self.0.voters().serialize(&Serializer::json_compatible())?)
+        Ok(self.member.voters().serialize(&Serializer::json_compatible())?)
     }
 
     /// All durable state as one write.
     #[wasm_bindgen(unchecked_return_type = "Wire.Write")]
     pub fn durable(&self) -> Result<JsValue, JsValue> {
-        Ok(self.0.durable().serialize(&Serializer::json_compatible())?)
+        Ok(self.member.durable().serialize(&Serializer::json_compatible())?)
     }
 
     /// Role, term, vote and indexes.
     pub fn status(&self) -> Result<Ts<Status>, JsValue> {
-        shown(&self.0.status())
+        shown(&self.member.status())
     }
 }
