@@ -31,7 +31,10 @@ export async function readScenario(instance: Instance, file: string): Promise<Sc
   const text = await readText(file, RUN_FILE.largest);
   const kind = kindOf(text);
   if (kind === 'run') return sameRun(instance, file, runIn(file, text));
-  if (kind === 'other') return { file, text };
+  if (kind === 'other') {
+    reading(file, () => instance.checkNewValues(text, 'scenario'));
+    return { file, text };
+  }
   if (kind === 'marks') throw new Failure(`${file}: this is a file of marks, not a scenario`);
   throw new Failure(`${file}: this is ${kind === 'exercise' ? 'an' : 'a'} ${kind}, not a scenario`);
 }

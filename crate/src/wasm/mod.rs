@@ -61,6 +61,19 @@ pub use start::start;
 
 use wasm_bindgen::prelude::*;
 
+/// Checks a scenario, an action or a replica's options that somebody enters now, as an object or its JSON.
+///
+/// # Errors
+/// A `BadInput` for a value that only saved runs may have. Any other mistake is left to the reader of that input.
+#[wasm_bindgen]
+pub fn check_new_values(
+    #[wasm_bindgen(unchecked_param_type = "unknown")] input: &JsValue,
+    place: &str,
+) -> Result<(), JsValue> {
+    let Ok(json) = crate::scenario::Json::parse(&convert::json_text(input)) else { return Ok(()) };
+    crate::scenario::check_new_values(&json, place).map_err(convert::refusal)
+}
+
 /// A random seed from 0 to 2^32 − 1, short enough to read out loud.
 ///
 /// # Errors

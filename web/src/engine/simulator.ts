@@ -92,6 +92,7 @@ export class Simulator {
   #answer(request: Request): Reply {
     switch (request.type) {
       case 'open':
+        if (request.isNew) this.#instance.checkNewValues(request.text, 'scenario');
         if (request.keepsBranches && this.#run) return this.#reopen(this.#run, request.text, request.to ?? 0);
         return this.#open(request.text, request.seed, request.actions ?? [], request.to ?? 0);
       case 'seed':
@@ -302,6 +303,8 @@ export class Simulator {
     if ('message' in action && queue.slotOf(action.message) === -1) {
       return { type: 'refused', why: { place: 'message', message: 'it is no longer in flight' } };
     }
+    if (action.do === 'tune') this.#instance.checkNewValues(action, 'action');
+
     const at = queue.stamp();
     const stamped: Stamped = endsScript ? { at, action, endsScript } : { at, action };
     timeline.act(stamped);

@@ -41,6 +41,21 @@ export function checkReplicas(names: unknown, place: string): void {
   for (const [nth, name] of names.entries()) checkReplica(name, `${place}[${nth}]`);
 }
 
+/** The arguments after a call's own, without the key and the collection that `forEach` and `map` add. */
+export function extraArguments(rest: readonly unknown[]): unknown[] {
+  const [key, collection] = rest;
+  const isOfArray = typeof key === 'number' && Array.isArray(collection);
+  const isCallback =
+    rest.length === 2 && (isOfArray || collection instanceof Set || collection instanceof Map);
+
+  return isCallback ? [] : rest.filter((argument) => argument !== undefined);
+}
+
+/** A call that ignored an argument would let a test pass without the fault that it names. */
+export function checkNoMore(rest: readonly unknown[], call: string, takes: string): void {
+  if (extraArguments(rest).length > 0) throw new Refused({ place: call, message: `it takes ${takes}` });
+}
+
 /** A promise and the text "false" are both truthy, so a wait for either would be over at once. */
 export function checkedBoolean(result: unknown, place: string): boolean {
   if (typeof result === 'boolean') return result;

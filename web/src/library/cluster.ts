@@ -4,10 +4,20 @@ import type { History } from '../engine/pkg/raft_playground.js';
 import type { Action } from '../engine/protocol/protocol';
 import { fragmentOf, readLink } from '../share/link';
 import type { SharedRun } from '../share/shared-run';
-import { checkDuration, checkReplica, checkReplicas, checkText, isObject, jsonCopy } from './arguments';
+import {
+  checkDuration,
+  checkNoMore,
+  checkReplica,
+  checkReplicas,
+  checkText,
+  extraArguments,
+  isObject,
+  jsonCopy,
+} from './arguments';
 import { clientOf, DEFAULT_TIMEOUT_MS, type Call, type CallResult, type ClusterClient } from './client';
 import { waitFor, waitUntil } from './conditions';
 import { configure } from './configure';
+import { core } from './core';
 import { Driver } from './driver';
 import { elect } from './elect';
 import { Refused, refusing } from './refused';
@@ -39,6 +49,7 @@ export class Cluster {
    */
   constructor(scenario: object = {}) {
     this.#scenario = JSON.stringify(withDefaults(jsonCopy(scenario, 'scenario')));
+    refusing(() => core.checkNewValues(this.#scenario, 'scenario'));
     this.#driver = new Driver(this.#scenario);
 
     const { replicas, clients } = this.#driver.read((run) => run.settings());
@@ -65,36 +76,43 @@ export class Cluster {
    * With `pre_vote`, `check_quorum` or leases, voters refuse candidates for one election timeout after they heard a
    * leader. This call waits that out if the leader is gone, and rejects if it is alive.
    */
-  async elect(replica: string): Promise<void> {
-    checkReplica(replica, 'replica');
+  elect(replica: string): Promise<void>;
+  async elect(replica: string, ...rest: unknown[]): Promise<void> {
+    checkOneReplica(replica, rest, 'elect');
     await elect(this.#driver, replica);
   }
 
   /** Stops a replica, which loses everything that is not durable. */
-  crash(replica: string): void {
-    checkReplica(replica, 'replica');
+  crash(replica: string): void;
+  crash(replica: string, ...rest: unknown[]): void {
+    checkOneReplica(replica, rest, 'crash');
     this.act({ do: 'crash', replica });
   }
 
-  restart(replica: string): void {
-    checkReplica(replica, 'replica');
+  restart(replica: string): void;
+  restart(replica: string, ...rest: unknown[]): void {
+    checkOneReplica(replica, rest, 'restart');
     this.act({ do: 'restart', replica });
   }
 
   /** Stops a replica's process. It keeps its memory, and messages to it wait. */
-  pause(replica: string): void {
-    checkReplica(replica, 'replica');
+  pause(replica: string): void;
+  pause(replica: string, ...rest: unknown[]): void {
+    checkOneReplica(replica, rest, 'pause');
     this.act({ do: 'pause', replica });
   }
 
   /** Lets a paused replica go on. */
-  resume(replica: string): void {
-    checkReplica(replica, 'replica');
+  resume(replica: string): void;
+  resume(replica: string, ...rest: unknown[]): void {
+    checkOneReplica(replica, rest, 'resume');
     this.act({ do: 'resume', replica });
   }
 
   /** Cuts the link from one replica to another, in that direction only. `heal` or a new `partition` ends that. */
-  cut(from: string, to: string): void {
+  cut(from: string, to: string): void;
+  cut(from: string, to: string, ...rest: unknown[]): void {
+    checkNoMore(rest, 'cut', 'only the two ends of one link');
     checkReplica(from, 'from');
     checkReplica(to, 'to');
     if (from === to) throw new Refused({ place: 'to', message: `expected another replica than ${from}` });
@@ -102,19 +120,27 @@ export class Cluster {
     this.act({ do: 'cut', links: [[from, to]] });
   }
 
-  /** Cuts these replicas off from the others, instead of any earlier partition. Clients still reach every replica. */
-  partition(side: readonly string[]): void {
-    checkReplicas(side, 'side');
+  /**
+   * Cuts each list of replicas off from all others, instead of any earlier partition. The replicas in no list stay
+   * together. Clients still reach every replica.
+   */
+  partition(side: readonly string[], ...otherSides: (readonly string[])[]): void {
+    const sides = [side, ...extraArguments(otherSides)] as string[][];
+    for (const one of sides) checkReplicas(one, 'side');
 
-    const others = this.replicas.filter((replica) => !side.includes(replica));
-    if (side.length === 0 || others.length === 0) {
+    const named = new Set(sides.flat());
+    const others = this.replicas.filter((replica) => !named.has(replica));
+    const groups = others.length > 0 ? [...sides, others] : sides;
+    if (groups.length < 2 || sides.some((one) => one.length === 0)) {
       throw new Refused({ place: 'side', message: 'expected some of the replicas, but not all' });
     }
-    this.act({ do: 'partition', groups: [[...side], others] });
+    this.act({ do: 'partition', groups });
   }
 
   /** Heals all links. */
-  heal(): void {
+  heal(): void;
+  heal(...rest: unknown[]): void {
+    checkNoMore(rest, 'heal', 'no arguments, and heals all links');
     this.act({ do: 'heal' });
   }
 
@@ -123,7 +149,9 @@ export class Cluster {
    * again after a refusal or a change of leader. After 10 s, rejects with an `Unavailable`, but the change may still
    * happen. A removed replica keeps running.
    */
-  async configure(voters: readonly string[]): Promise<void> {
+  configure(voters: readonly string[]): Promise<void>;
+  async configure(voters: readonly string[], ...rest: unknown[]): Promise<void> {
+    checkNoMore(rest, 'configure', 'only one array of voters');
     checkReplicas(voters, 'voters');
     if (voters.length === 0) throw new Refused({ place: 'voters', message: 'expected at least one replica' });
 
@@ -141,8 +169,13 @@ export class Cluster {
    * Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid, but stays silent if
    * Raft refuses it. To change the members, use `configure`.
    */
-  act(action: Action): void {
-    this.#driver.act(jsonCopy(action, 'action'));
+  act(action: Action): void;
+  act(action: Action, ...rest: unknown[]): void {
+    checkNoMore(rest, 'act', 'only one action');
+
+    const copy = jsonCopy(action, 'action');
+    if (copy.do === 'tune') refusing(() => core.checkNewValues(copy, 'action'));
+    this.#driver.act(copy);
   }
 
   /** Waits in virtual time. */
@@ -278,6 +311,11 @@ async function serve(driver: Driver, client: string, { op, to, timeoutMs }: Call
   if (result.outcome === 'ok' || result.outcome === 'fail') driver.lastCall.succeed();
   else driver.lastCall.fail({ kind: 'request', request: number, at: driver.now });
   return result;
+}
+
+function checkOneReplica(replica: string, rest: readonly unknown[], call: string): void {
+  checkReplica(replica, 'replica');
+  checkNoMore(rest, call, 'only one replica, so call it once for each');
 }
 
 function names(letter: string, count: number): string[] {

@@ -1,6 +1,6 @@
 import type { CompareResult } from '../engine/jobs/compare';
 import { SeedComparison, type CompareOptions } from '../engine/pkg/raft_playground.js';
-import './core';
+import { core } from './core';
 import { refusing } from './refused';
 
 export type { CompareResult };
@@ -19,6 +19,7 @@ export type {
  */
 export function compare(scenario: object | string, options: CompareOptions = {}): CompareResult {
   const text = typeof scenario === 'string' ? scenario : JSON.stringify(scenario);
+  refusing(() => core.checkNewValues(text, 'scenario'));
   const comparison = refusing(() => new SeedComparison(text, options));
 
   try {

@@ -42,6 +42,7 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
   if (typeof text !== 'string')
     throw new Refused({ place: 'scenario', message: 'expected an object or its JSON' });
 
+  refusing(() => core.checkNewValues(text, 'scenario'));
   const run = refusing(() => core.open(text, seed));
   const queue = new Queue(run, core.memory);
   let hasTrapped = false;

@@ -164,6 +164,7 @@ export class Replica {
 /** Passes the writes one by one, because a long log does not fit into one string. */
 function startCore(options: Options, now: number): Core {
   const { durable, ...others } = { ...options };
+  core.checkNewValues(others, 'options');
   if (isIterable(durable)) return new Core(others, durable, core.freshSeed(), now);
 
   // There are no writes, or the options are invalid and the core will say why.

@@ -236,7 +236,7 @@ async function openScenario(text: string, file?: File): Promise<boolean> {
 /** Opens a user's scenario or test file. A test file also joins the list of tests. */
 export async function openOwn(text: string, file?: File): Promise<BadInput | null> {
   const name = file?.name.replace(/\.json$/, '') ?? nameOfPasted(text);
-  const why = await openText(text, name, file && { from: file.name });
+  const why = await openText(text, name, { isNew: true, ...(file && { from: file.name }) });
   if (why === null && isTestFile(text)) storeTest(name, text);
   return why;
 }

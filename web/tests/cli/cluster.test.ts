@@ -397,3 +397,50 @@ test('a link keeps the last 20 failed requests and changes before its last call,
     earlierCount: 24,
   });
 });
+
+test('a call with more replicas than it takes throws, and changes nothing', async () => {
+  const { cluster } = start();
+  const loose = cluster as unknown as Record<string, (...names: unknown[]) => unknown>;
+  const before = cluster.hash;
+
+  for (const call of ['crash', 'restart', 'pause', 'resume', 'cut', 'heal']) {
+    expect(() => loose[call]!('S1', 'S2', 'S3'), call).toThrow(Refused);
+  }
+  expect(() => loose['pause']!('S1', 500)).toThrow('only one replica');
+  await expect(loose['elect']!('S1', 'S2')).rejects.toThrow(Refused);
+  await expect(loose['configure']!(['S1'], ['S2'])).rejects.toThrow(Refused);
+  expect(cluster.hash).toBe(before);
+});
+
+test.for([[['S1', 'S2', 'S3']], [new Set(['S1', 'S2', 'S3'])]])(
+  'forEach can call crash: %o',
+  async ([names]) => {
+    const { cluster, client } = start();
+    names!.forEach(cluster.crash.bind(cluster));
+    await expect(client.put('x', '1')).rejects.toThrow(Unavailable);
+  },
+);
+
+test('a partition has a group for each list, and one for the other replicas', async () => {
+  const { cluster, client } = start();
+  cluster.partition(['S1', 'S2'], ['S3', 'S4'], ['S5']);
+  await expect(client.put('x', '1')).rejects.toThrow(Unavailable);
+
+  cluster.partition(['S1'], ['S2']);
+  await client.put('x', '2');
+  expect(() => cluster.partition(['S1', 'S2'], ['S2'])).toThrow(Refused);
+});
+
+test.for([{ raft: { resend_ms: 0.001 } }, { asking: { retry_ms: 0.999 } }])(
+  'a new pause below 1 ms is refused: %o',
+  (settings) => {
+    const reason = /_ms: 0\.\d+ is not allowed: expected 0, or at least 1 ms/;
+
+    expect(() => new Cluster(settings)).toThrow(reason);
+    expect(() => new Cluster({ actions: [{ at_ms: 1, do: 'tune', ...settings }] })).toThrow(reason);
+    expect(() => new Cluster().act({ do: 'tune', ...settings })).toThrow(reason);
+    expect(() => library.measure(settings)).toThrow(reason);
+    expect(() => library.compare(settings)).toThrow(reason);
+    expect(() => new library.Replica({ id: '0001', peers: [], ...settings }, 0)).toThrow(reason);
+  },
+);

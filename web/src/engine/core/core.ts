@@ -54,6 +54,8 @@ export interface Instance {
   isNewest(): boolean;
   /** A cluster at time 0, in which nothing has happened yet. Throws a BadInput. */
   open(text: string, seed: number | undefined): Core;
+  /** Throws a BadInput if a new scenario or action has a value that only saved runs may have. */
+  checkNewValues(input: object | string, place: string): void;
   freshSeed(): number;
 }
 

@@ -1,5 +1,6 @@
 import initialize, {
   __wbg_reset_state,
+  check_new_values,
   fresh_seed,
   initSync,
   setRestLoader,
@@ -44,6 +45,7 @@ export async function loadWasm(files?: CoreFiles): Promise<() => Instance> {
       memory: exportsInUse().memory,
       isNewest: () => mine === instances,
       open: (text, seed) => new Simulation(text, seed),
+      checkNewValues: (input, place) => check_new_values(input, place),
       freshSeed: () => fresh_seed(),
     };
   };

@@ -30,6 +30,8 @@ export type Request =
       to?: number;
       from?: string;
       keepsBranches?: boolean;
+      /** Whether the user has just given us this text, and no saved run depends on it. */
+      isNew?: boolean;
     }
   /** Applies to every run that is opened until the next `hold`, or else to the open run alone. */
   | { type: 'hold'; hold: Hold | null; isForOpenRun?: true }

@@ -205,6 +205,8 @@ export interface At {
   to?: number;
   /** Takes over the branches of the run on screen, with their actions. */
   keepsBranches?: boolean;
+  /** Whether the user has just given us this text, and no saved run depends on it. */
+  isNew?: boolean;
   /** The name of the file, for the message if it is refused. */
   from?: string;
 }

@@ -106,6 +106,7 @@ describe('the real core', () => {
         return {
           memory: instance.memory,
           isNewest: () => instance.isNewest(),
+          checkNewValues: (input: object | string, place: string) => instance.checkNewValues(input, place),
           freshSeed: () => instance.freshSeed(),
           open(file, seed) {
             const core = instance.open(file, seed);
