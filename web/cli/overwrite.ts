@@ -100,6 +100,8 @@ function contentOfJson(text: string): Content | undefined {
       return { what: 'an exercise' };
     case 'marks':
       return { what: 'a file of marks' };
+    case 'progress':
+      return { what: 'a learner’s progress' };
     case 'run':
       return { what: 'a saved run' };
     case 'program':

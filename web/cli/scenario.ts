@@ -35,7 +35,8 @@ export async function readScenario(instance: Instance, file: string): Promise<Sc
     reading(file, () => instance.checkNewValues(text, 'scenario'));
     return { file, text };
   }
-  if (kind === 'marks') throw new Failure(`${file}: this is a file of marks, not a scenario`);
+  if (kind === 'marks' || kind === 'progress')
+    throw new Failure(`${file}: this is a file of ${kind}, not a scenario`);
   throw new Failure(`${file}: this is ${kind === 'exercise' ? 'an' : 'a'} ${kind}, not a scenario`);
 }
 

@@ -9,6 +9,7 @@ import './forced-colors.css';
 import './zoomed.css';
 import './ui/notices.css';
 import { bufferDrops } from './panels/early-drop';
+import { setProgressLoader } from './panels/own-progress';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/browser/storage';
@@ -18,6 +19,7 @@ import { watchForTranslation } from './ui/translation/watch';
 
 setActivityLoader(() => import('./lessons/state/addresses'));
 setDebuggerLoader(() => import('../debugger/page'));
+setProgressLoader(() => import('./lessons/progress-file/on-page'));
 setSubmissionLoader(() => import('./lessons/assignment/continue-submission'));
 
 function showPage(root: HTMLElement): void {

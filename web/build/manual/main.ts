@@ -2,6 +2,7 @@
 import { readStorage, THEME_KEY } from '../../src/state/browser/storage.ts';
 import { redirectToTranslation, startLanguageSwitch } from '../../src/state/browser/language.ts';
 import { completeCommands } from './commands.ts';
+import { passDroppedProgress } from '../../src/site/progress-drop.ts';
 import { startSearch } from '../../src/site/search-box.ts';
 import '../../src/tokens.css';
 import './manual.css';
@@ -9,6 +10,7 @@ import '../../src/site/header.css';
 import '../../src/site/header-menu.css';
 
 redirectToTranslation();
+passDroppedProgress('../index.html#learn');
 
 const theme = readStorage(THEME_KEY);
 if (theme !== null) document.documentElement.dataset['theme'] = theme;

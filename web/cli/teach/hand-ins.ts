@@ -6,6 +6,7 @@ import { BadZip, Budget, type Bytes } from '../../src/files/zip';
 import type { MetadataFile } from '../../src/grading/class/gradescope-metadata';
 import {
   isJudged,
+  PROGRESS_IS_NO_SUBMISSION,
   isMetadataFile,
   isSystemFile,
   isJsonOrZip,
@@ -128,6 +129,11 @@ export interface Read {
 export function handInsAmong(read: readonly Read[]): Read[] {
   return read.filter(({ file, text }) => {
     if (file === '-' || isJudged(text)) return true;
+
+    if (typeof text === 'string' && kindOf(text) === 'progress') {
+      warn(`${plain(file)}: ${PROGRESS_IS_NO_SUBMISSION}`);
+      return false;
+    }
 
     const isMarks = typeof text === 'string' && kindOf(text) === 'marks';
     const advice = isMarks

@@ -97,6 +97,9 @@ export const atRisk = computed(() =>
 /** Opens the next program. Set while it waits for the user to decide about code that the browser has refused. */
 export const postponed = signal<(() => void) | null>(null);
 
+/** A step's code in this browser and in an opened file. Set until the student has chosen one. */
+export const rivalVersions = signal<{ here: Work; ofFile: Work } | null>(null);
+
 export function saveAsFile(work: Work): void {
   const name = fileName(work.program.peek()?.main.replace(/\.\w+$/, '') ?? '', 'replica');
   download(`${name}.program.json`, 'application/json', work.record.file);

@@ -3,7 +3,7 @@ import { computed, effect, untracked } from '@preact/signals';
 import type { BadInput } from '../../src/engine/protocol/protocol';
 import { readStep, type Step } from '../../src/grading/steps';
 import { gatherFolder, describeLeftOut, type Gathered } from '../runtimes/gather';
-import type { Language, Program } from '../../src/files/program';
+import { languageOf, type Language, type Program } from '../../src/files/program';
 import { programIn, withFiles } from '../../src/share/program-files';
 import { Loading } from '../../src/ui/loading';
 import { onDemand } from '../../src/ui/on-demand';
@@ -18,6 +18,8 @@ import {
 import { DESTINATIONS } from '../../src/site/destinations';
 import { notify, notifyError } from '../../src/state/browser/notices';
 import { importOrNotify } from '../../src/state/browser/parts';
+import { storeCodingLanguage } from '../../src/state/learner/coding-language';
+import type { WorkRecord } from '../../src/state/learner/program-records';
 import { rememberStep } from '../../src/state/learner/step-titles';
 import {
   availableFor,
@@ -30,16 +32,27 @@ import {
   postponed,
   reopen,
   replace,
+  rivalVersions,
   tab,
   whenStored,
 } from './draft';
 import { emptyStage, refillUnless } from './empty-stage';
 import { forgetRun, onStage } from './running';
 import { followAgain, followBuilds } from './go/served';
-import { stepKey, type Work } from './storage/work';
-import { add, openWork, remove, sync, workOnStep, works, worksOnStep } from './storage/works';
+import { programIn as programInFile, stepKey, type Work } from './storage/work';
+import {
+  add,
+  addDated,
+  flush,
+  openWork,
+  remove,
+  sync,
+  workOnStep,
+  works,
+  worksOnStep,
+} from './storage/works';
 import { studentOf, type Owner } from '../../src/lessons/answers/owner';
-import { isAvailable } from './storage/owned';
+import { isAvailable, ownerOfStep } from './storage/owned';
 
 const BENCH = {
   name: 'Your program',
@@ -144,8 +157,31 @@ function openGathered({ main, texts, leftOut }: Gathered): void {
   if (notice !== null) notify(notice);
 }
 
-export const openProgramFile = (text: string, name?: string): Promise<boolean> =>
-  openShared(readProgramFile(text), name);
+export async function openProgramFile(text: string, name?: string): Promise<boolean> {
+  const read = readProgramFile(text);
+  const isCodeOfStep = 'files' in read && read.step !== undefined && read.typed === true;
+  if (!isCodeOfStep) return openShared(read, name);
+
+  await switchTo(() => takeAsCodeOfStep(read));
+  return true;
+}
+
+/** If the step has other code, that stays its code until the student has chosen. */
+function takeAsCodeOfStep(program: SharedProgram): void {
+  const owner = ownerOfStep(program.step);
+  const [here] = worksOnStep(program.step, owner);
+  const differs = here !== undefined && !isSameCode(here.program.peek()!, program);
+
+  if (differs) {
+    addDated(program, owner, here.changedAt - 1);
+  } else {
+    add(program, true, owner);
+    storeCodingLanguage(languageOf(program));
+  }
+
+  show(program);
+  rivalVersions.value = differs ? { here, ofFile: openWork.peek()! } : null;
+}
 
 export const openProgramLink = async (fragment: string): Promise<boolean> =>
   openShared(await readProgramLink(fragment));
@@ -236,6 +272,47 @@ export async function storeCodeOfStep(
     forgetRun();
     reopen(stored);
   }
+}
+
+/** Everyone's programs, with the edits that the browser has refused to store. */
+export async function allRecords(): Promise<WorkRecord[]> {
+  await loaded;
+  await sync();
+  return works.peek().map(({ record }) => record);
+}
+
+/** Adds the programs of a progress file, and replaces none. Returns whether a step already had other code. */
+export async function addSavedPrograms(
+  saved: readonly { file: string; changedAt: number; owner: Owner }[],
+): Promise<boolean> {
+  await loaded;
+  await sync();
+
+  const before = works.peek();
+  let hasTwoVersions = false;
+  for (const { file, changedAt, owner } of saved) {
+    const program = programInFile(file);
+    if (!program || !addDated(program, owner, changedAt) || program.step === undefined) continue;
+
+    hasTwoVersions ||= worksOnStep(program.step, owner).some(
+      (work) => before.includes(work) && !isSameCode(work.program.peek()!, program),
+    );
+  }
+
+  showLatestOfStep();
+  await flush();
+  return hasTwoVersions;
+}
+
+/** Otherwise the next key in the editor would make the older code the latest again. */
+function showLatestOfStep(): void {
+  const open = openWork.peek();
+  const step = draft.peek()?.step;
+  const latest = open && step !== undefined ? worksOnStep(step, open.owner)[0] : undefined;
+  if (!latest || latest === open) return;
+
+  forgetRun();
+  reopen(latest);
 }
 
 /** Deletes all of a student's programs. False if one is left. */

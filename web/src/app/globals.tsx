@@ -1,5 +1,5 @@
 /** Page-wide parts that load once the cluster runs: shortcuts, drop and paste, announcements, lessons and places. */
-import { useSignalEffect } from '@preact/signals';
+import { untracked, useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { Announcer } from '../panels/announcer';
 import { SeekProgress } from '../panels/seek-progress';
@@ -9,7 +9,9 @@ import { onDemand } from '../ui/on-demand';
 import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
 import { ViewSwitch } from '../stage/view/view-switch';
 import { isStoredByNewerVersion } from '../state/browser/storage';
-import { notify } from '../state/browser/notices';
+import { saveProgress } from '../panels/own-progress';
+import { isProgressUnsaved } from '../state/learner/progress';
+import { dismiss, notify } from '../state/browser/notices';
 import { activityOnStage, learning } from '../state/learner/learning';
 import { narration } from '../state/run/run';
 import { highlightLinked } from '../panels/highlight';
@@ -37,6 +39,16 @@ function showTitle(): void {
   document.title = parts.join(' · ');
 }
 
+function warnWhileUnsaved(): (() => void) | undefined {
+  if (!isProgressUnsaved.value) return undefined;
+
+  const text = 'This browser cannot save your progress, because its storage is full or blocked.';
+  const warning = untracked(() =>
+    notify(text, 'info', { text: 'Save my progress', press: () => void saveProgress() }),
+  );
+  return () => dismiss(warning);
+}
+
 export function Globals() {
   // As early as possible: Safari lets a key copy a link only within its own event, not when it is replayed.
   useLayoutEffect(() => {
@@ -61,6 +73,7 @@ export function Globals() {
     if (openDialog.value === 'lessons' || openDialog.value === 'teach') learning.value = true;
   });
   useSignalEffect(showTitle);
+  useSignalEffect(warnWhileUnsaved);
 
   const place = openPlace.value;
   return (

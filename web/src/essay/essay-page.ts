@@ -4,6 +4,7 @@ import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure } from './mount';
 import { trackProgress } from './progress';
+import { mountUnsavedWarning } from './unsaved-warning';
 
 export function startEssay(): void {
   const figures = [...document.querySelectorAll('figure.simulation')];
@@ -12,6 +13,7 @@ export function startEssay(): void {
   for (const figure of document.querySelectorAll('figure.cases')) watchCases(figure);
   for (const figure of document.querySelectorAll('figure.closing-puzzle')) watchPuzzle(figure);
   trackProgress(players);
+  mountUnsavedWarning();
   addEventListener('hashchange', focusTarget);
   addEventListener('hashchange', revealOptionalLevel);
   addEventListener('hashchange', replaceUnknownParagraph);

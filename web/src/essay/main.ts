@@ -1,4 +1,5 @@
 /** The script of the essay, the glossary, the lecture and its notes. Their text shows without it. */
+import { passDroppedProgress } from '../site/progress-drop';
 import { startSearch } from '../site/search-box';
 import { redirectToTranslation, startLanguageSwitch } from '../state/browser/language';
 import { keepFocus } from '../ui/focus';
@@ -24,6 +25,7 @@ const isLeaving = redirectToTranslation();
 startLanguageSwitch();
 watchForTranslation();
 keepFocus();
+passDroppedProgress('index.html#learn');
 if (page === 'essay' && !isLeaving) startEssay();
 if (page === 'lecture') startLecture();
 document.querySelector('#print')?.addEventListener('click', () => print());

@@ -17,7 +17,7 @@ import { embedded, writeStorage } from '../state/browser/storage';
 export { course };
 
 /** Students share the assignment's text, which can be large. */
-function addToList(assignment: Course): void {
+export function addToList(assignment: Course): void {
   writeWork(assignmentKey(identityOf(assignment)), JSON.stringify(assignment), { asksBeforeClosing: false });
   markListed(listedKey(identityOf(assignment)));
 }
@@ -25,9 +25,6 @@ function addToList(assignment: Course): void {
 function markListed(key: string): void {
   if (readWork(key) === null) writeWork(key, 'yes', { asksBeforeClosing: false });
 }
-
-export const listedAssignments = (): Course[] =>
-  storedAssignments().filter((one) => readWork(listedKey(identityOf(one))) !== null);
 
 // Earlier releases stored only one assignment.
 const latest = embedded ? null : storedCourse();

@@ -6,14 +6,17 @@ import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
 import { isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
+import { isProgressFile } from '../files/progress-file';
 import { isTestFile } from '../files/test-file';
 import { dismiss, dismissBad, notices, notify } from '../state/browser/notices';
 import { storeTest, nameOfPasted } from '../state/learner/own-tests';
 import { importOrNotify } from '../state/browser/parts';
 import { filesForTeach } from '../state/places/teach-part';
-import { openDialog } from '../ui/dialogs';
+import { runsSeen } from '../state/run/run';
+import { openDialog, openPlace } from '../ui/dialogs';
 import { openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';
+import { openProgress } from './own-progress';
 import { submissions, type SubmittedFile } from './own-submission';
 import { programs } from './programs';
 import { openShared } from './share/opening';
@@ -22,9 +25,16 @@ import { openShared } from './share/opening';
 const MAX_ERRORS_SHOWN = 5;
 
 /** The last file stays on the stage. Errors come at the end, since each opened file dismisses notices. */
-export async function openFiles(given: readonly File[], environments: readonly string[] = []): Promise<void> {
-  if (given.length === 0) notify('No files were found.', 'bad');
-  if (tookSalt(given)) return;
+export async function openFiles(
+  chosen: readonly File[],
+  environments: readonly string[] = [],
+): Promise<void> {
+  if (chosen.length === 0) notify('No files were found.', 'bad');
+  if (tookSalt(chosen)) return;
+
+  const given = await withProgressOpened(chosen);
+  if (given.length === 0) return;
+
   // A program's folder often holds the zip in which it was handed in.
   if (await tookProgram(given, environments)) return;
   const hasZip = given.some(({ name }) => isZipName(name));
@@ -49,6 +59,22 @@ export async function openFiles(given: readonly File[], environments: readonly s
   if ((files.length < 2 && !hasZip) || wrong.length === 0) return;
   dismissBad();
   notifyErrors(wrong);
+}
+
+/** Returns the other files. */
+async function withProgressOpened(files: readonly File[]): Promise<File[]> {
+  const others: File[] = [];
+  for (const file of files) {
+    if (await isProgressFile(file)) await openProgress(file);
+    else others.push(file);
+  }
+  return others;
+}
+
+/** A place such as Learn would hide what has opened. */
+function revealIf(hasOpened: boolean): boolean {
+  if (hasOpened && openPlace.peek() !== null) openDialog.value = null;
+  return hasOpened;
 }
 
 /** Only a teacher has a salt, so her place gets all the files. */
@@ -127,7 +153,10 @@ async function tookFromElsewhere(files: readonly File[]): Promise<boolean> {
   for (const file of files) {
     const start = await startOf(file);
     if (!/\.(?:log|edn|t?gz|xz|zst|bz2|tar|journal)$/.test(file.name) && !isFromElsewhere(start)) continue;
+
+    const before = runsSeen.peek();
     await (await importOrNotify(() => import('./sources/open')))?.openElsewhere(files);
+    revealIf(runsSeen.peek() !== before);
     return true;
   }
   return false;
@@ -146,13 +175,13 @@ async function tookProgram(files: readonly File[], environments: readonly string
   }
   if (isGo && !isReplica) {
     (await programs())?.explainGo();
-    return true;
+    return revealIf(true);
   }
   const isProjectFile = (file: File): boolean =>
     sources.includes(file) || /(^|\/)(makefile|\d*kvstore)$/i.test(file.name);
   if (sources.length === 0 || !(isReplica || files.every(isProjectFile))) return false;
   await (await programs())?.openSources(files, environments);
-  return true;
+  return revealIf(true);
 }
 
 /** More files than this are a class, not one student's work. */
@@ -203,9 +232,9 @@ let handIn = 0;
 async function openByContent(text: string, file?: File): Promise<boolean> {
   switch (kindOf(text)) {
     case 'run':
-      return openShared(readRunFile(text), file?.name);
+      return revealIf(await openShared(readRunFile(text), file?.name));
     case 'program':
-      return (await programs())?.openProgramFile(text, file?.name) ?? false;
+      return revealIf((await (await programs())?.openProgramFile(text, file?.name)) ?? false);
     case 'course':
       return openCourseFile(text, file?.name);
     case 'exercise':
@@ -220,8 +249,11 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
     case 'marks':
       notify('This file has a teacher’s marks: drop it under “Teach”, “Submissions”.');
       return false;
+    case 'progress':
+      await openProgress(file ?? new File([text], 'The pasted text'));
+      return false;
     case 'other':
-      return openScenario(text, file);
+      return revealIf(await openScenario(text, file));
   }
 }
 

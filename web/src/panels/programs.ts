@@ -7,6 +7,7 @@ import type { Step } from '../grading/steps';
 import type { Language, Program } from '../files/program';
 import type { CourseStep } from '../share/course';
 import { importOrNotify } from '../state/browser/parts';
+import type { WorkRecord } from '../state/learner/program-records';
 import type { Owner } from '../state/learner/student';
 
 interface Programs {
@@ -25,6 +26,8 @@ interface Programs {
   ): Promise<(Program & { changedAt?: number }) | null>;
   storeCodeOfStep(step: CourseStep, code: Program, owner: Owner): Promise<void>;
   removeCodeOf(student: string): Promise<boolean>;
+  allRecords(): Promise<WorkRecord[]>;
+  addSavedPrograms(saved: readonly { file: string; changedAt: number; owner: Owner }[]): Promise<boolean>;
 }
 
 interface Parts {

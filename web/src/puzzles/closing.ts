@@ -1,6 +1,7 @@
 /** The log puzzles that close three chapters, and how far the learner is with each. */
 import type { Refusable } from '../engine/core/core';
-import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
+import { objectIn } from '../state/browser/saved-work';
+import { noteProgress, readProgress, writeProgress } from '../state/learner/progress';
 import type { GeneratedPuzzle, PuzzleAnswer, PuzzleSpec } from './types';
 
 interface PuzzleKind {
@@ -75,12 +76,12 @@ export const CLOSING_PUZZLES: Record<string, ClosingPuzzle> = {
 const kindsOf = (chapter: string): string[] => Object.keys(CLOSING_PUZZLES[chapter]!.kinds);
 
 /** Holds an object such as `{"figure-8": {"kinds": ["one-unsafe"], "needed": 1, "lastAnswer": "3"}}`. */
-const STORAGE_KEY = 'raft-playground.closing-puzzles';
+const STORED_AS = 'closing-puzzles';
 
 /** Version 1.5 stored only `needed`, up to this number. */
 const MAX_NEEDED_IN_1_5 = 3;
 
-const stored = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
+const stored = (): Record<string, unknown> => objectIn(readProgress(STORED_AS));
 
 const storedFor = (chapter: string) => (stored()[chapter] ?? {}) as Record<string, unknown>;
 
@@ -145,7 +146,7 @@ export function recordPuzzle(chapter: string, kind: string, answer: PuzzleAnswer
   // A miss starts over, and asks for its kind twice.
   const kinds = isRight ? left.filter((_, nth) => nth !== left.indexOf(kind)) : [...kindsOf(chapter), kind];
   const progress = { kinds, needed: kinds.length, lastAnswer: isRight ? keyOf(answer) : null };
-  writeWork(STORAGE_KEY, JSON.stringify({ ...stored(), [chapter]: progress }), { asksBeforeClosing: false });
+  writeProgress(STORED_AS, JSON.stringify({ ...stored(), [chapter]: progress }));
 }
 
-export const resetClosingPuzzles = (): void => void writeWork(STORAGE_KEY, null);
+export const resetClosingPuzzles = (): void => noteProgress(STORED_AS, null);

@@ -19,6 +19,8 @@ interface Round {
   answer: PuzzleAnswer | null;
   /** Null until the solution is shown. */
   result: PuzzleGrade | 'gave up' | null;
+  /** Set if the learner had seen the solution before this answer. */
+  isRepeated?: boolean;
 }
 
 const round = signal<Round | null>(null);
@@ -49,8 +51,8 @@ export async function beginPractice(limits: PuzzleLimits, question?: PuzzleSpec[
 
 function finish(now: Round, result: PuzzleGrade | 'gave up'): void {
   if (round.peek() !== now) return;
-  recordAttempt(now.spec.question, now.spec.difficulty, result !== 'gave up' && result.score === 1);
-  round.value = { ...now, result };
+  const isCounted = recordAttempt(now.spec, result !== 'gave up' && result.score === 1);
+  round.value = { ...now, result, isRepeated: !isCounted && result !== 'gave up' };
 }
 
 async function check(now: Round): Promise<void> {
@@ -112,7 +114,12 @@ export function Practice({ limits, explore }: PracticeProps) {
         reveal={result !== null}
         onAnswer={(given) => (round.value = { ...now, answer: given })}
       >
-        <div role="status">{result !== null && result !== 'gave up' && <Feedback {...result} />}</div>
+        <div role="status">
+          {result !== null && result !== 'gave up' && <Feedback {...result} />}
+          {now.isRepeated && (
+            <p>You have seen this puzzle’s solution before, so this answer does not count.</p>
+          )}
+        </div>
         {/* The same buttons before and after the answer, so that they keep the focus. */}
         <div class="puzzle-row">
           <button

@@ -1,6 +1,7 @@
 /** Which ideas of "You are the replica" the learner has shown that she can apply. It is stored only in the browser. */
 import type { ReplicaBranch } from '../engine/pkg/raft_playground';
-import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
+import { objectIn } from '../state/browser/saved-work';
+import { noteProgress, readProgress, writeProgress } from '../state/learner/progress';
 import { branchesOf, ideaOf, ideasOf } from './branches';
 
 interface BranchProgress {
@@ -15,12 +16,12 @@ const AT_FIRST: BranchProgress = { needed: 1, misses: 0 };
 const MAX_NEEDED = 4;
 
 /** Holds an object such as `{"branch conflict": {"needed": 2, "misses": 1}, "taught RequestVote": true}`. */
-const STORAGE_KEY = 'raft-playground.replica';
+const STORED_AS = 'replica';
 
-const stored = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
+const stored = (): Record<string, unknown> => objectIn(readProgress(STORED_AS));
 
 function store(field: string, value: unknown): void {
-  writeWork(STORAGE_KEY, JSON.stringify({ ...stored(), [field]: value }), { asksBeforeClosing: false });
+  writeProgress(STORED_AS, JSON.stringify({ ...stored(), [field]: value }));
 }
 
 const fieldsOf = (name: string) => (stored()[name] ?? {}) as Record<string, unknown>;
@@ -93,4 +94,4 @@ export const wasTaught = (controls: string): boolean => stored()[`taught ${contr
 
 export const markTaught = (controls: string): void => store(`taught ${controls}`, true);
 
-export const resetIdeas = (): void => void writeWork(STORAGE_KEY, null);
+export const resetIdeas = (): void => noteProgress(STORED_AS, null);

@@ -57,7 +57,7 @@ export function readFile<T extends FileExtras>(
 /** In bytes. That of a Raft in Go holds its WebAssembly. */
 export const LARGEST_PROGRAM_FILE = 20_000_000;
 
-export type FileKind = 'run' | 'program' | 'course' | 'hand-in' | 'exercise' | 'marks' | 'other';
+export type FileKind = 'run' | 'program' | 'course' | 'hand-in' | 'exercise' | 'marks' | 'progress' | 'other';
 
 /** Detects a file's kind by its keys, in any order. For damaged or truncated JSON, uses the first key. */
 export function kindOf(text: string): FileKind {
@@ -66,6 +66,7 @@ export function kindOf(text: string): FileKind {
     value = JSON.parse(text);
   } catch {
     if (/^\s*\{\s*"(raft_playground_)?marks"\s*:/.test(text)) return 'marks';
+    if (/^\s*\{\s*"raft_playground_progress"\s*:/.test(text)) return 'progress';
     const [, first] = /^\s*\{\s*"(raft_playground_run|raft_playground_course|course)"\s*:/.exec(text) ?? [];
     return first === undefined ? 'other' : first === 'raft_playground_run' ? 'run' : 'course';
   }
@@ -76,6 +77,7 @@ export function kindOf(text: string): FileKind {
   if ('raft_playground_program' in value) return 'program';
   if ('raft_playground_course' in value) return 'course';
   if ('raft_playground_marks' in value) return 'marks';
+  if ('raft_playground_progress' in value) return 'progress';
   const { id, title, kind, scenario, asks } = value as Record<string, unknown>;
   const names = [id, title, kind].every((name) => typeof name === 'string');
   const hasRun = typeof scenario === 'string' || typeof scenario === 'object';

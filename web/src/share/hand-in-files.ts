@@ -45,9 +45,12 @@ export function skippedMessage(count: number): string {
   return `${files} skipped: submissions must end in .zip or .json`;
 }
 
-/** Everything but courses, exercises, steps and marks is judged, since someone submitted it as a hand-in. */
+/** Everything but courses, exercises, steps, marks and progress is judged, since someone submitted it as a hand-in. */
 export const isJudged = (text: string | NoText | null): boolean =>
-  typeof text !== 'string' || !['course', 'exercise', 'program', 'marks'].includes(kindOf(text));
+  typeof text !== 'string' || !['course', 'exercise', 'program', 'marks', 'progress'].includes(kindOf(text));
+
+export const PROGRESS_IS_NO_SUBMISSION =
+  'this is a learner’s progress, not a submission. Ask for the file from “Save submission”';
 
 /** Whether the text is a hand-in of code, even a damaged one. */
 export const isCode = (text: string): boolean => /[{,]\s*"raft_playground_code"\s*:/.test(text);

@@ -1,8 +1,10 @@
 /** The assignments in this browser, and the one that this tab has open. `panels/course.ts` joins and leaves them. */
 import { signal } from '@preact/signals';
+import { identityOf } from '../share/assignment-id';
 import { readCourse, type Course } from '../share/course';
 import { readWork, workKeys } from '../state/browser/saved-work';
 import { embedded, readStorageOnReload } from '../state/browser/storage';
+import { listedKey } from '../state/learner/student';
 
 /** In `localStorage`, the assignment that a new tab opens. In `sessionStorage`, the identity of this tab's. */
 export const COURSE_KEY = 'raft-playground.course';
@@ -32,3 +34,7 @@ export function storedAssignments(): Course[] {
   const all = keys.flatMap((key) => storedCourse(key) ?? []);
   return all.sort((one, other) => one.title.localeCompare(other.title, 'en', { numeric: true }));
 }
+
+/** The current student's assignments. */
+export const listedAssignments = (): Course[] =>
+  storedAssignments().filter((one) => readWork(listedKey(identityOf(one))) !== null);

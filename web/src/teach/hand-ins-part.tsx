@@ -69,7 +69,7 @@ export function HandIns() {
   const Shown = VIEWS[shown];
 
   return (
-    <DropHere take={takeDrop}>
+    <DropHere take={takeDrop} isGrader>
       {results.value.length === 0 && (
         <Intro title="Grade your students’ files">
           Every answer is checked again on your machine, so you don’t have to trust what a student’s page

@@ -2,13 +2,31 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
+import { isProgressFile } from '../files/progress-file';
+import { passedProgress } from '../state/places/passed-progress';
 
 interface DropHereProps {
   take(transfer: DataTransfer): void;
+  /** A grader gets a learner's progress file too, and says that it is no submission. */
+  isGrader?: boolean;
   children: ComponentChildren;
 }
 
-export function DropHere({ take, children }: DropHereProps) {
+async function takeUnlessProgress(transfer: DataTransfer, take: DropHereProps['take']): Promise<void> {
+  const [file, ...others] = transfer.files;
+  if (!file?.name.endsWith('.json') || others.length > 0) {
+    take(transfer);
+    return;
+  }
+
+  // The browser empties the event's own transfer while the file is read.
+  const copy = new DataTransfer();
+  copy.items.add(file);
+  if (await isProgressFile(file)) passedProgress.value = file;
+  else take(copy);
+}
+
+export function DropHere({ take, isGrader = false, children }: DropHereProps) {
   const box = useRef<HTMLDivElement>(null);
   const over = useSignal(false);
   useEffect(() => {
@@ -26,7 +44,10 @@ export function DropHere({ take, children }: DropHereProps) {
     listen('drop', (e) => {
       e.preventDefault();
       over.value = false;
-      if (e.dataTransfer) take(e.dataTransfer);
+      if (!e.dataTransfer) return;
+
+      if (isGrader) take(e.dataTransfer);
+      else void takeUnlessProgress(e.dataTransfer, take);
     });
     return () => off.abort();
   }, [take]);

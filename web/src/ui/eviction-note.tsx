@@ -3,7 +3,8 @@ import { useEffect } from 'preact/hooks';
 import { checkPersistence, isPersistent } from '../state/browser/persistence';
 
 const SENTENCES = {
-  progress: 'This browser may delete your progress if space runs low or you stay away for a week.',
+  progress:
+    'This browser may delete your progress if space runs low or you stay away for a week, so save it as a file.',
   answers:
     'This browser may delete your answers if space runs low or you stay away for a week, so save a submission.',
   salt: 'This browser may delete your salt if space runs low or you stay away for a week, so save it as a file.',

@@ -124,6 +124,7 @@ async function loadTab() {
     ...(await import('../../src/lessons/state/resume')),
     ...(await import('../../src/panels/course')),
     ...(await import('../../src/panels/programs')),
+    ...(await import('../../src/site/assignment')),
     ...(await import('../../src/state/browser/notices')),
     ...(await import('../../src/state/browser/saved-work')),
   };

@@ -39,7 +39,7 @@ import { findInProgram } from '../checks/search';
 import { Tests } from '../checks/tests';
 import { Variables } from '../variables';
 import { Whole } from '../whole';
-import { StorageWarning } from '../storage/work-list';
+import { StorageWarning, VersionQuestion } from '../storage/work-list';
 import { openWork } from '../storage/works';
 
 adopt(shared);
@@ -108,6 +108,7 @@ export function Workbench() {
         </button>
       </div>
       <StorageWarning />
+      <VersionQuestion />
       {isOverview ? <Overview /> : null}
       {program ? (
         // It is only hidden behind the overview, so that the editor keeps what can be undone.

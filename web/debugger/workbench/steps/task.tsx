@@ -5,10 +5,17 @@ import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
 import { languageOf } from '../../../src/files/program';
 import { digestOfCode } from '../../../src/lessons/answers/code';
-import { compareSavedCode, savedMessage, watchSavedFile } from '../../../src/lessons/answers/saved-files';
+import {
+  compareSavedCode,
+  noteSavedFile,
+  savedContentOf,
+  savedMessage,
+  watchSavedFile,
+} from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
 import { MAX_TAG_LENGTH, studentName } from '../../../src/lessons/state/current';
 import { NameQuestion } from '../../../src/lessons/assignment/name-question';
+import '../../../src/lessons/assignment/watch-submission';
 import { Prose } from '../../../src/lessons/card/prose';
 import { course } from '../../../src/panels/course';
 import { idOfStep, type Course } from '../../../src/share/course';
@@ -111,6 +118,16 @@ async function saveAssignment(assignment: Course, step: Step): Promise<void> {
 // Until a step's code has passed Check, each edit changes the assignment's answer.
 draft.subscribe(compareSavedCode);
 
+const savedKeyOfOpenWork = (): string => `program ${openWork.value?.id}`;
+
+watchSavedFile('step', {
+  isOutdated() {
+    const saved = savedContentOf(savedKeyOfOpenWork());
+    if (saved === null || draft.value === null) return false;
+    return digestOfCode(draft.value) !== saved.digests['code'] || studentName.value.trim() !== saved.name;
+  },
+});
+
 function saveStep(step: Step, name: string): void {
   const { main, files } = draft.peek()!;
   const file = `${step.id}-${fileName(name, 'hand-in')}.json`;
@@ -120,14 +137,7 @@ function saveStep(step: Step, name: string): void {
     codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
   );
 
-  const work = openWork.peek();
-  const saved = digestOfCode({ main, files });
-  watchSavedFile(`step ${step.id}`, {
-    isOutdated() {
-      if (openWork.value !== work || draft.value === null) return false;
-      return digestOfCode(draft.value) !== saved || studentName.value.trim() !== name;
-    },
-  });
+  noteSavedFile(savedKeyOfOpenWork(), { code: digestOfCode({ main, files }) });
   notify(savedMessage(file), 'good');
 }
 

@@ -1,6 +1,6 @@
 /** Programs in `localStorage`: those that release 0.1 kept there, and backups of edits that a closing tab had not stored. */
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
-import { isRecord, type WorkRecord } from './database';
+import { isRecord, type WorkRecord } from '../../../src/state/learner/program-records';
 
 const OLD_OPEN = 'raft-playground.program';
 const OLD_EARLIER = 'raft-playground.earlier-programs';

@@ -3,12 +3,14 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { readProgramFile } from '../../../src/share/shared-program';
 import { readStep } from '../../../src/grading/steps';
+import { languageOf } from '../../../src/files/program';
+import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
 import { plural } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
-import { atRisk, postponed, reopen, saveAsFile, whenStored } from '../draft';
+import { atRisk, postponed, reopen, rivalVersions, saveAsFile, whenStored } from '../draft';
 import { forgetRun } from '../running';
 import type { Work } from './work';
-import { openWork, refusal, remove, sync, works } from './works';
+import { add, openWork, refusal, remove, sync, works } from './works';
 import { isAvailable } from './owned';
 
 const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
@@ -199,6 +201,32 @@ export function StorageWarning() {
           <button onClick={save}>Save as a file</button>
         </div>
       )}
+    </div>
+  );
+}
+
+export function VersionQuestion() {
+  const rivals = rivalVersions.value;
+  if (rivals === null || rivals.ofFile !== openWork.value) return null;
+
+  function continueWith(work: Work): void {
+    const program = work.program.peek()!;
+    rivalVersions.value = null;
+    storeCodingLanguage(languageOf(program));
+    if (work !== openWork.peek()) forgetRun();
+    reopen(add(program, true, work.owner));
+  }
+
+  return (
+    <div class="bench-warning" role="alert">
+      <p>
+        <b>This browser has other code for this step.</b> Which version do you want to continue with? Both
+        stay under “Steps and programs”.
+      </p>
+      <div class="bench-row">
+        <button onClick={() => continueWith(rivals.ofFile)}>The file’s code</button>
+        <button onClick={() => continueWith(rivals.here)}>This browser’s code</button>
+      </div>
     </div>
   );
 }

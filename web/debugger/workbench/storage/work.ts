@@ -3,7 +3,7 @@ import { signal, type Signal } from '@preact/signals';
 import type { Program } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { firstTitleOf } from '../../../src/state/learner/step-titles';
-import type { WorkRecord } from './database';
+import type { WorkRecord } from '../../../src/state/learner/program-records';
 import { ORIGINAL_OWNER, type Owner } from '../../../src/lessons/answers/owner';
 
 export const isSameCode = (one: Program, other: Program): boolean =>

@@ -7,7 +7,7 @@ import { batch, signal } from '@preact/signals';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { writeStorage } from '../../../src/state/browser/storage';
 import { notify } from '../../../src/state/browser/notices';
-import { readAll, update, type WorkRecord } from './database';
+import { readAll, update, type WorkRecord } from '../../../src/state/learner/program-records';
 import { backups, storeBackup, oldPrograms } from './local-programs';
 import { haveSameCode, isSameCode, isSameWork, newId, programIn, stepKey, Work } from './work';
 import {
@@ -248,6 +248,18 @@ export function add(program: SharedProgram, isOwn = false, owner = ownerOfStep(p
     list([work, ...works.peek()]);
     void flush();
   }
+  return work;
+}
+
+/** Stores code that its owner wrote elsewhere, with its own date. Returns null if it is stored already. */
+export function addDated(program: SharedProgram, owner: Owner, changedAt: number): Work | null {
+  const known = find(program, owner);
+  if (known?.isOwn) return null;
+
+  const work = add(program, true, owner);
+  work.changedAt = changedAt;
+  list();
+  askForPersistence();
   return work;
 }
 

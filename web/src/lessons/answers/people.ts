@@ -3,10 +3,10 @@ import { batch, signal } from '@preact/signals';
 import { programs } from '../../panels/programs';
 import { randomId } from '../../share/assignment-id';
 import { course } from '../../site/assignment';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { workKeys, writeWork } from '../../state/browser/saved-work';
 import {
   allStudents,
-  FIRST_STUDENT,
+  hasLearnedAnything,
   nameOfStudent,
   prefixOfStudent,
   renameStudent,
@@ -14,16 +14,21 @@ import {
   switchStudent,
   studentName,
 } from '../../state/learner/student';
-import { answerIn, nameIn } from './store';
+import { storedKeysOf } from './stored-work';
 import { isSameTag } from './task';
 
 /** A new name that waits for the student to say what it means. */
 export const pendingName = signal<string | null>(null);
 
-/** Asks whether the work without a name in this browser is by the student who made the dropped file. */
-export const unnamedWorkQuestion = signal<{ name: string; reply(isSame: boolean): Promise<void> } | null>(
-  null,
-);
+interface UnnamedWorkQuestion {
+  name: string;
+  /** Set if the file's work has no name. Otherwise, it is the work in this browser. */
+  isOfFile?: boolean;
+  reply(isSame: boolean): Promise<void>;
+}
+
+/** Asks whether some work without a name is by this student. A dropped file raises the question. */
+export const unnamedWorkQuestion = signal<UnnamedWorkQuestion | null>(null);
 
 student.subscribe(() => {
   pendingName.value = null;
@@ -38,7 +43,7 @@ export function studentNamed(name: string): string | undefined {
 /** Whether this may be someone else, who must not get the current student's work. */
 export function mayBeAnotherPerson(name: string): boolean {
   if (studentName.peek().trim() === '' || studentNamed(name) !== undefined) return false;
-  return course.peek() !== null || hasRecords();
+  return course.peek() !== null || hasRecords() || hasLearnedAnything();
 }
 
 /** Whether the current student has begun any assignment. */
@@ -72,18 +77,11 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
 /** Deletes the student's name, answers, drafts, programs and progress. False if some code is left. */
 export async function removeStudent(): Promise<boolean> {
   const id = student.peek();
-  const name = studentName.peek();
   if (!(await (await programs())?.removeCodeOf(id))) return false;
 
-  const isLast = allStudents().every((other) => other === id);
-
-  function isOwn(key: string): boolean {
-    if (SHARED_PROGRESS_KEY.test(key)) return isLast;
-    return key.startsWith(prefixOfStudent(id)) || LAST_CHECK_KEY.test(key) || isOriginalKeyOf(key, id, name);
-  }
-
+  const keys = [...storedKeysOf(id), ...workKeys().filter((key) => LAST_CHECK_KEY.test(key))];
   batch(() => {
-    for (const key of workKeys().filter(isOwn)) writeWork(key, null);
+    for (const key of keys) writeWork(key, null);
     if (student.peek() === id) switchStudent(randomId());
   });
   return true;
@@ -91,28 +89,3 @@ export async function removeStudent(): Promise<boolean> {
 
 /** The results of the last test run and search quote the program. Whoever ran them can run them again. */
 const LAST_CHECK_KEY = /^raft-playground\.(program-results|known-bugs)$/;
-
-/** What was read and practiced in this browser. It is never graded, and all students share it. */
-const SHARED_PROGRESS_KEY =
-  /^raft-playground\.((essay|earlier-marks|practice|replica|last-activity)$|what-if-answered )/;
-
-const PROGRESS_KEY = /^raft-playground\.(tag$|lessons$|steps-solved$|step-passed |task-\w+ step )/;
-
-/** Ends with a name, if the task depends on one. */
-const TASK_KEY =
-  /^raft-playground\.(?:task-answer|task-draft|answer) (?:exercise \w+|\w* (?:puzzles|replica)-\S+|\w* \{.*\}|\S+) (.*)$/s;
-
-/** Under earlier releases, several people may have written to these keys. The answers of the others stay. */
-function isOriginalKeyOf(key: string, id: string, name: string): boolean {
-  if (PROGRESS_KEY.test(key)) return id === FIRST_STUDENT;
-
-  const nameInKey = TASK_KEY.exec(key)?.[1];
-  if (nameInKey === undefined) return false;
-  if (nameInKey !== '') return isSameTag(nameInKey, name);
-
-  // The first student's submissions contain this answer, whoever gave it.
-  if (id !== FIRST_STUDENT) return false;
-  const stored = objectIn(readWork(key));
-  const author = nameIn(answerIn(stored['answer'] ?? stored));
-  return author === '' || isSameTag(author, name);
-}

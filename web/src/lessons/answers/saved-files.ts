@@ -1,6 +1,8 @@
-/** The submissions that this tab has saved, and the reminder to save again once an answer changes. */
+/** The submissions that a student has saved, and the reminder to save again once an answer changes. */
 import { computed, signal, untracked } from '@preact/signals';
 import { dismiss, notices, notify } from '../../state/browser/notices';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { prefixOfStudent, student, studentName } from '../../state/learner/student';
 
 export const SAVE_AGAIN = 'The saved file lacks your latest change, so save your submission again.';
 
@@ -8,6 +10,25 @@ const SUBMIT_NEWEST =
   'Submit the newest file: if you saved before, your browser may add a number to its name.';
 
 export const savedMessage = (file: string): string => `Saved as ${file}. ${SUBMIT_NEWEST}`;
+
+/** What a saved file holds, in digests. It is stored, so that the reminder outlasts a reload. */
+interface SavedContent {
+  name: string;
+  digests: Record<string, unknown>;
+}
+
+const contentKey = (key: string): string => `${prefixOfStudent(student.value)}saved-file ${key}`;
+
+export function noteSavedFile(key: string, digests: Record<string, string | null>): void {
+  const content: SavedContent = { name: studentName.peek().trim(), digests };
+  writeWork(contentKey(key), JSON.stringify(content), { asksBeforeClosing: false });
+}
+
+/** Null if the current student has saved no such file. */
+export function savedContentOf(key: string): SavedContent | null {
+  const { name, digests } = objectIn(readWork(contentKey(key)));
+  return typeof name === 'string' && typeof digests === 'object' ? { name, digests: { ...digests } } : null;
+}
 
 interface SavedFile {
   /** Reads signals. False while another student or other work is open. */

@@ -1,15 +1,15 @@
-/** Says where a learner's progress is kept, or that it is not. */
+/** Says if the browser may delete a learner's progress, or cannot store it. */
 import { canStore } from '../../state/browser/storage';
 import { isStorageRefusing } from '../../state/browser/saved-work';
 import { EvictionNote } from '../../ui/eviction-note';
 
 export function StorageNote() {
   const isFailing = isStorageRefusing.value || !canStore();
-  if (!isFailing) return <EvictionNote of="progress" otherwise="Your progress stays in this browser." />;
+  if (!isFailing) return <EvictionNote of="progress" />;
 
   return (
     <p class="quiet-text">
-      This browser’s storage is full or blocked, so new progress lasts only until you close the page.
+      This browser’s storage is full or blocked, so save your progress before you close the page.
     </p>
   );
 }

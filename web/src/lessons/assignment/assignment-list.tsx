@@ -1,6 +1,7 @@
 /** The student's assignments, apart from the open one. */
-import { course, forgetCourse, listedAssignments, openCourse } from '../../panels/course';
+import { course, forgetCourse, openCourse } from '../../panels/course';
 import { identityOf } from '../../share/assignment-id';
+import { listedAssignments } from '../../site/assignment';
 import { Icon } from '../../ui/icons';
 
 export function AssignmentList() {

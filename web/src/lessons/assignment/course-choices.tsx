@@ -24,9 +24,10 @@ export function UnnamedWork() {
   const question = unnamedWorkQuestion.value;
   if (question === null) return null;
 
+  const place = question.isOfFile ? 'The file has' : 'This browser already has';
   return (
     <div class="name-question" role="alert">
-      <p>{`This browser already has work without a name. Did ${question.name} do that work too?`}</p>
+      <p>{`${place} work without a name. Did ${question.name} do that work too?`}</p>
       <button onClick={() => void question.reply(true)}>Yes, combine them</button>
       <button onClick={() => void question.reply(false)}>No, keep them apart</button>
     </div>

@@ -46,7 +46,15 @@ export function CourseList() {
     if (now !== null) void importOrNotify(bundledExercises).then((all) => (bundled.value = all ?? []));
   }, [now]);
   useEffect(() => () => void (openCourseTask.value = null), []);
-  if (now === null) return <PeopleOutsideAssignment />;
+  if (now === null) {
+    return (
+      <>
+        <UnnamedWork />
+        <PeopleOutsideAssignment />
+      </>
+    );
+  }
+
   const isGraded = idsOfTasks(now).length > 0;
 
   // An answer given now could end up in someone else's record, or be replaced by the open choice.

@@ -2,7 +2,13 @@
 import { useSignal } from '@preact/signals';
 import { leaveActivity } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
-import { allStudents, nameOfStudent, student, studentName } from '../../state/learner/student';
+import {
+  allStudents,
+  hasLearnedAnything,
+  nameOfStudent,
+  student,
+  studentName,
+} from '../../state/learner/student';
 import { continueAs, hasRecords, removeStudent } from '../answers/people';
 import { focusName } from './course-submit';
 
@@ -39,7 +45,7 @@ export function WorkingAs() {
 /** A student who has left the assignment can still remove their work, and the others can return to theirs. */
 export function PeopleOutsideAssignment() {
   const isShared = allStudents().some((id) => id !== student.value);
-  if (!isShared && !(studentName.value !== '' && hasRecords())) return null;
+  if (!isShared && !(studentName.value !== '' && (hasRecords() || hasLearnedAnything()))) return null;
 
   return (
     <section class="course" aria-label="Your work">
@@ -73,8 +79,8 @@ export function CoursePeople() {
               {studentName.value === '' ? 'Remove your work?' : `Remove the work of “${studentName.value}”?`}
             </b>{' '}
             This deletes your answers, drafts and code in every assignment, all your other programs, and your
-            progress in lessons. You cannot undo it, so save each submission first. Downloaded files stay on
-            the computer.
+            progress in chapters and lessons. You cannot undo it, so save your progress first. Downloaded
+            files stay on the computer.
           </p>
           <button onClick={() => (asked.value = null)}>Cancel</button>
           <button class="danger" onClick={() => void remove()}>

@@ -1,11 +1,13 @@
 /** Notices when an assignment's answers differ from those in its saved submission. */
-import { signal } from '@preact/signals';
+import { effect, signal, untracked } from '@preact/signals';
+import { idOfStep, type Course } from '../../share/course';
+import { digest } from '../../share/digest';
 import { course } from '../../site/assignment';
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { studentName } from '../../state/learner/student';
-import { codeOf, digestOfCode } from '../answers/code';
+import { codeOf, codeTaskOf, digestOfCode } from '../answers/code';
 import { ownerIn, type Owner } from '../answers/owner';
-import { watchSavedFile } from '../answers/saved-files';
+import { compareSavedCode, noteSavedFile, savedContentOf, watchSavedFile } from '../answers/saved-files';
 import { answerIn } from '../answers/store';
 import { answerPrefix, type CodeTask } from '../answers/task';
 
@@ -16,38 +18,58 @@ export interface UncheckedStep {
   digest: string | null;
 }
 
-export function watchSubmission(owner: Owner, unchecked: readonly UncheckedStep[]): void {
-  const saved = answersOf(owner);
-  const savedName = studentName.peek();
+const draftName = (id: string): string => `draft ${id}`;
+
+export function noteSubmission(owner: Owner, unchecked: readonly UncheckedStep[]): void {
+  const drafts = unchecked.map((step) => [draftName(step.task.id), step.digest] as const);
+  noteSavedFile(owner, Object.fromEntries([...answersOf(owner), ...drafts]));
+}
+
+function watchSubmission({ steps = [] }: Course, owner: Owner): void {
   const hasCodeChanged = signal(false);
-  const isOpen = (): boolean => ownerIn(course.value) === owner;
+  const savedIfOpen = () => (ownerIn(course.value) === owner ? savedContentOf(owner) : null);
 
   watchSavedFile(owner, {
     isOutdated() {
-      if (!isOpen()) return false;
+      const saved = savedIfOpen();
+      if (saved === null) return false;
+      if (hasCodeChanged.value || studentName.value.trim() !== saved.name) return true;
 
-      // A student who has removed their work from this computer has nothing to save.
-      const answers = answersOf(owner);
-      if (answers.size === 0) return false;
-      if (studentName.value !== savedName) return true;
-
-      const keys = [...answers.keys(), ...saved.keys()];
-      return hasCodeChanged.value || keys.some((key) => answers.get(key) !== saved.get(key));
+      return [...answersOf(owner)].some(([name, answer]) => answer !== (saved.digests[name] ?? null));
     },
 
     async compareCode() {
-      if (!isOpen() || hasCodeChanged.peek()) return;
+      const saved = savedIfOpen();
+      if (saved === null || hasCodeChanged.peek()) return;
 
-      for (const { task, digest } of unchecked) {
-        const { draft } = await codeOf(task);
-        if (draft !== null && digestOfCode(draft) !== digest) hasCodeChanged.value = true;
+      for (const step of steps.filter((one) => draftName(idOfStep(one)) in saved.digests)) {
+        const { draft } = await codeOf(codeTaskOf(step, owner));
+        if (draft !== null && digestOfCode(draft) !== saved.digests[draftName(idOfStep(step))])
+          hasCodeChanged.value = true;
       }
     },
   });
 }
 
-/** Only the answers' texts, because a record's other fields change without a new answer. */
-function answersOf(owner: Owner): Map<string, string | undefined> {
-  const keys = workKeys().filter((key) => key.startsWith(answerPrefix(owner)));
-  return new Map(keys.map((key) => [key, answerIn(objectIn(readWork(key))['answer'])?.text]));
+/** Only the digests of the answers' texts, because a record's other fields change without a new answer. */
+function answersOf(owner: Owner): Map<string, string | null> {
+  const prefix = answerPrefix(owner);
+  const digestAt = (key: string): string | null => {
+    const answer = answerIn(objectIn(readWork(key))['answer']);
+    return answer && digest(answer.text);
+  };
+
+  const keys = workKeys().filter((key) => key.startsWith(prefix));
+  return new Map(keys.map((key) => [key.slice(prefix.length), digestAt(key)]));
 }
+
+// The submission may have been saved before a reload, or in another tab.
+effect(() => {
+  const assignment = course.value;
+  if (assignment === null || savedContentOf(ownerIn(assignment)) === null) return;
+
+  untracked(() => {
+    watchSubmission(assignment, ownerIn(assignment));
+    compareSavedCode();
+  });
+});

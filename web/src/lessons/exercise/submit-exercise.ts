@@ -1,5 +1,6 @@
 /** Adds the attempt on the stage to the submission, and saves the file. */
 import { course } from '../../panels/course';
+import { digest } from '../../share/digest';
 import { download, fileName } from '../../ui/download';
 import { dismissBad } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
@@ -7,7 +8,7 @@ import { markDownloaded, objectIn } from '../../state/browser/saved-work';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, workIn } from '../answers/exercise-draft';
 import { chooseAnswer, namesOtherRule } from '../answers/replace';
-import { savedMessage, watchSavedFile } from '../answers/saved-files';
+import { noteSavedFile, savedContentOf, savedMessage, watchSavedFile } from '../answers/saved-files';
 import { scored } from '../answers/score';
 import { answerOf, isWorse, restorePrevious, type Answer } from '../answers/store';
 import { answerKey, draftKey } from '../answers/task';
@@ -28,6 +29,7 @@ import { hasQuestions } from './scenario';
 import { isOnStage } from './stage';
 import { isMet } from './verdict';
 import { pendingName } from '../answers/people';
+import '../assignment/watch-submission';
 
 /** Predictions can change until the run has continued, so they must not be judged before. */
 export const isUnlocked = (at: CurrentExercise): boolean =>
@@ -113,7 +115,7 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
   if (text === null) return;
   const name = `${exercise.id}-${fileName(studentName.peek(), 'hand-in')}.json`;
   download(name, 'application/json', text);
-  watchHandIn(exercise, text);
+  noteSavedFile(answerKey(taskOf(exercise)), { work: digest(workToSave(exercise)), file: digest(text) });
   dismissBad();
   const open = countUnmet(exercise, text);
   const rest = open > 0 ? ` Goals not met yet: ${open} of ${exercise.goal.length}.` : '';
@@ -123,28 +125,32 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
 }
 
 /** Outside an assignment, the file has the attempt on the stage. With a teacher's questions, it has the stored answer. */
-function watchHandIn(exercise: CurrentExercise, file: string): void {
+function workToSave(exercise: CurrentExercise): string {
   const task = taskOf(exercise);
-  const key = answerKey(task);
+  const stored = hasQuestions(exercise) ? answerOf(task) : null;
+  return stored?.text ?? workIn(storedDraft(task));
+}
 
-  function currentWork(): string {
-    const stored = hasQuestions(exercise) ? answerOf(task) : null;
-    return stored?.text ?? workIn(storedDraft(task));
-  }
-  const saved = currentWork();
-  const savedName = studentName.peek();
+function watchHandIn(exercise: CurrentExercise): void {
+  const key = answerKey(taskOf(exercise));
 
   watchSavedFile(key, {
     isOutdated() {
       const isOpen = openExercise.value !== null && answerKey(taskOf(openExercise.value)) === key;
-      if (!isOpen) return false;
-      if (studentName.value !== savedName) return true;
+      const saved = isOpen ? savedContentOf(key) : null;
+      if (saved === null) return false;
+      if (studentName.value.trim() !== saved.name) return true;
 
       // Saving may store the file as the first answer. Work that was removed leaves nothing to save.
-      return ![saved, file, ''].includes(currentWork());
+      const work = workToSave(exercise);
+      return work !== '' && !Object.values(saved.digests).includes(digest(work));
     },
   });
 }
+
+openExercise.subscribe((exercise) => {
+  if (exercise) watchHandIn(exercise);
+});
 
 /** Counts the goal parts that the student's page knows to be unmet. Most hand-ins list them in `claim`. */
 export function countUnmet({ goal, kind }: CurrentExercise, handIn: string): number {

@@ -11,7 +11,8 @@ import {
   resetEssay,
   wasMissed,
 } from '../../state/learner/essay';
-import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
+import { noteProgress, readProgress } from '../../state/learner/progress';
 import { resetEarlierMarks, wasEarnedEarlier } from './earlier-marks';
 
 export type ChapterTasks = Pick<Activity, 'id' | 'tasks'>;
@@ -29,9 +30,9 @@ export const anchorOf = ({ kind, id }: Requirement): string =>
   `${kind === 'level' ? 'challenge' : kind}-${id}`;
 
 /** Holds an object such as `{"copies": true, "log": false}`. */
-const STORAGE_KEY = 'raft-playground.chapter-marks';
+const STORED_AS = 'chapter-marks';
 
-const storedMarks = (): Record<string, unknown> => objectIn(readWork(STORAGE_KEY));
+const storedMarks = (): Record<string, unknown> => objectIn(readProgress(STORED_AS));
 
 function wasEarned(id: string): boolean {
   const mark = storedMarks()[id];
@@ -77,7 +78,7 @@ export function storeMark(tasks: ChapterTasks): void {
   const isEarned = hasMark(tasks);
   if (marks[tasks.id] === isEarned) return;
 
-  writeWork(STORAGE_KEY, JSON.stringify({ ...marks, [tasks.id]: isEarned }), { asksBeforeClosing: false });
+  noteProgress(STORED_AS, JSON.stringify({ ...marks, [tasks.id]: isEarned }));
 }
 
 export function resetChapters(): void {
@@ -85,5 +86,5 @@ export function resetChapters(): void {
   resetIdeas();
   resetClosingPuzzles();
   resetEarlierMarks();
-  writeWork(STORAGE_KEY, null);
+  noteProgress(STORED_AS, null);
 }

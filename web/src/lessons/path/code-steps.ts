@@ -4,7 +4,8 @@ import { STEPS } from '../../grading/steps';
 import type { Language } from '../../files/program';
 import { programs } from '../../panels/programs';
 import { storeCodingLanguage, storedCodingLanguage } from '../../state/learner/coding-language';
-import { readWork, writeWork } from '../../state/browser/saved-work';
+import { readWork } from '../../state/browser/saved-work';
+import { storeAchievement } from '../../state/learner/progress';
 import { openDialog } from '../../ui/dialogs';
 import { leaveActivity } from '../../state/learner/learning';
 import { student, studentKey } from '../../state/learner/student';
@@ -16,7 +17,7 @@ export const solvedCodeSteps = (who = student.value): string[] =>
 
 export function solveCodeStep(id: string, who = student.peek()): void {
   const solved = new Set([...solvedCodeSteps(who), id]);
-  writeWork(solvedKeyOf(who), [...solved].join(' '), { asksBeforeClosing: false });
+  storeAchievement(solvedKeyOf(who), [...solved].join(' '));
 }
 
 /** The step that waits for the student's choice of language. */

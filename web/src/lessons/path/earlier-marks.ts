@@ -3,10 +3,11 @@ import { ideasOf } from '../../replica/branches';
 import { hadLearnedEarlier } from '../../replica/progress';
 import { wasAnswered, wasAssisted } from '../../site/position';
 import { chapterNumber, chaptersRead, isAnsweredRight } from '../../state/learner/essay';
-import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
+import { noteProgress, readProgress } from '../../state/learner/progress';
 
 /** Version 1.4 kept the marks of its predecessors here, as in `{"chapters": ["copies"]}`. */
-const STORAGE_KEY = 'raft-playground.earlier-marks';
+const STORED_AS = 'earlier-marks';
 
 const LEVELS_IN_1_4: Record<string, string[]> = {
   log: ['vote-twice'],
@@ -26,7 +27,7 @@ const areWon = (levels: string[] = []): boolean =>
   levels.every((level) => wasAnswered(level) && !wasAssisted(level));
 
 function wasEarnedBefore14(id: string): boolean {
-  const { chapters } = objectIn(readWork(STORAGE_KEY));
+  const { chapters } = objectIn(readProgress(STORED_AS));
   if (Array.isArray(chapters)) return chapters.includes(id);
 
   return isAnsweredRight(`${id}.1`) && areWon(LEVELS_BEFORE_1_4[id]);
@@ -44,5 +45,5 @@ export const wasEarnedEarlier = (id: string): boolean =>
 
 /** An empty list, so that an essay that is open in another tab earns nothing by the oldest rule. */
 export function resetEarlierMarks(): void {
-  writeWork(STORAGE_KEY, JSON.stringify({ chapters: [] }), { asksBeforeClosing: false });
+  noteProgress(STORED_AS, JSON.stringify({ chapters: [] }));
 }

@@ -2,16 +2,20 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
+import { openProgress, saveProgress } from '../../panels/own-progress';
 import { pickFile } from '../../panels/scenario-list';
 import { addressOf, PRACTICE_PREFIX, type Activity } from '../../site/activity';
 import { Intro } from '../../site/cards';
 import { CORE } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
+import { takePassedProgress } from '../../site/progress-drop';
+import { notify } from '../../state/browser/notices';
 import { openCourseTask } from '../../state/places/course-task';
 import { chapterNumber } from '../../state/learner/essay';
 import { practiceFilter } from '../../state/places/practice-filter';
 import { AskFirst } from '../../ui/fields';
 import { isFocusFree } from '../../ui/focus';
+import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { StorageNote } from '../answers/storage-note';
 import { hasBegunChapter } from './chapter-progress';
@@ -31,7 +35,16 @@ const CORE_MINUTES = CORE.reduce((sum, { minutes }) => sum + minutes, 0);
 /** To the nearest half hour. */
 const CORE_HOURS = Math.round(CORE_MINUTES / 30) / 2;
 
+function openPassedProgress(): void {
+  const passed = takePassedProgress();
+  if (passed === null) return;
+
+  if (passed.text === null) notify(`${passed.name} could not be opened there. Drop it on this page.`, 'bad');
+  else void openProgress(new File([passed.text], passed.name));
+}
+
 export function Learn() {
+  useEffect(openPassedProgress, []);
   useEffect(() => () => void (awaitsLanguage.value = null), []);
 
   // The button that opens an assignment is gone once it is open.
@@ -86,7 +99,11 @@ export function Learn() {
       </nav>
       {practiced && <PracticeDialog chapter={practiced} close={() => setPracticed(null)} />}
       <div class="learn-end">
-        <StorageNote />
+        <button onClick={() => void saveProgress()}>
+          <Icon name="save" />
+          Save my progress
+        </button>
+        <button onClick={pickFile}>Open my progress…</button>
         {hasBegunPath() && (
           <AskFirst
             look="quiet"
@@ -98,6 +115,7 @@ export function Learn() {
           </AskFirst>
         )}
         <ManualLink topic="learn" text="How the path works" />
+        <StorageNote />
       </div>
     </div>
   );

@@ -2,6 +2,7 @@
 import { computed, untracked } from '@preact/signals';
 import type { ExerciseKind, ForWhom } from '../../engine/protocol/exercise-protocol';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { storeAchievement } from '../../state/learner/progress';
 import { digest } from '../../share/digest';
 import { student, studentKey } from '../../state/learner/student';
 import { studentOf, type Owner } from '../answers/owner';
@@ -15,9 +16,9 @@ export const progress = computed(() => read(student.value));
 
 export const doneIn = (lesson: string): readonly number[] => progress.value[lesson] ?? [];
 
-export function finish(lesson: string, step: number, id = student.peek()): void {
-  const done = untracked(() => read(id))[lesson] ?? [];
-  if (!done.includes(step)) set(lesson, [...done, step], id);
+export function finish(lesson: string, step: number): void {
+  const done = untracked(() => read(student.value))[lesson] ?? [];
+  if (!done.includes(step)) set(lesson, [...done, step]);
 }
 
 /** The steps whose question got a wrong answer. */
@@ -26,8 +27,8 @@ export const missedIn = (lesson: string): readonly number[] => doneIn(`missed ${
 export const markMissed = (lesson: string, step: number): void => finish(`missed ${lesson}`, step);
 
 export function startOver(lesson: string): void {
-  if (missedIn(lesson).length > 0) set(`missed ${lesson}`, [], student.peek());
-  set(lesson, [], student.peek());
+  if (missedIn(lesson).length > 0) set(`missed ${lesson}`, []);
+  set(lesson, []);
 }
 
 /** An exercise from a course or the page, with its student and kind. */
@@ -39,8 +40,14 @@ export interface Solvable extends ForWhom {
 export const isSolved = (exercise: Solvable): boolean =>
   [solvedKey(exercise), legacySolvedKey(exercise)].some((name) => doneIn(name).length > 0);
 
-export const solve = (exercise: Solvable): void =>
-  finish(solvedKey(exercise), 0, exercise.owner && studentOf(exercise.owner));
+/** The stored answer has its own warning if the browser refuses it, and a submission brings this mark back. */
+export function solve(exercise: Solvable): void {
+  const id = exercise.owner ? studentOf(exercise.owner) : student.peek();
+  const name = solvedKey(exercise);
+  if (untracked(() => read(id))[name]?.length) return;
+
+  writeWork(keyOf(id), storedWith(name, [0], id), { asksBeforeClosing: false });
+}
 
 /**
  * The storage key of a solved exercise, stable for as long as its hand-in stays valid. The id is not enough:
@@ -64,9 +71,12 @@ function judgedOf(exercise: string): string {
 const legacySolvedKey = ({ exercise, key = '' }: ForWhom): string => `exercise ${digest(key + exercise)}`;
 
 /** Leaves alone what other tabs and later versions have stored. */
-function set(lesson: string, steps: readonly number[], id: string): void {
-  const all = { ...untracked(() => readStored(id)), [lesson]: steps };
-  writeWork(keyOf(id), JSON.stringify(all), { asksBeforeClosing: false });
+function storedWith(lesson: string, steps: readonly number[], id: string): string {
+  return JSON.stringify({ ...untracked(() => readStored(id)), [lesson]: steps });
+}
+
+function set(lesson: string, steps: readonly number[]): void {
+  storeAchievement(keyOf(student.peek()), storedWith(lesson, steps, student.peek()));
 }
 
 function read(id: string): Progress {

@@ -18,6 +18,11 @@ const refused = signal<ReadonlyMap<string, RefusedWrite>>(new Map());
 /** Whether storage is full or blocked, as far as this page's writes have shown. */
 export const isStorageRefusing = computed(() => refused.value.size > 0);
 
+/** The keys of the work that closing the page would lose. */
+export const keysAtRisk = computed(() =>
+  [...refused.value].filter(([, { isAtRisk }]) => isAtRisk).map(([key]) => key),
+);
+
 /** Reads anew each time. Unlike a cached value, it is right even before another tab's event has arrived. */
 class LiveValue<Value> {
   readonly #source: Signal<{ read(): Value }>;
@@ -141,6 +146,6 @@ if (typeof addEventListener === 'function') {
 
   addEventListener('beforeunload', (event) => {
     flush(refused.peek());
-    if ([...refused.peek().values()].some(({ isAtRisk }) => isAtRisk)) event.preventDefault();
+    if (keysAtRisk.peek().length > 0) event.preventDefault();
   });
 }

@@ -1,5 +1,6 @@
 /** The essay "Raft from scratch" as the playground knows it: its addresses, its chapters, and the reader's progress. */
-import { objectIn, readWork, writeWork } from '../browser/saved-work';
+import { objectIn } from '../browser/saved-work';
+import { noteProgress, readProgress, writeProgress } from './progress';
 
 export const ESSAY_LINK = 'raft.html';
 export const LECTURE_LINK = 'lecture.html';
@@ -26,14 +27,14 @@ export type ChapterId = (typeof CHAPTERS)[number]['id'];
 /** From 1. */
 export const chapterNumber = (id: string): number => CHAPTERS.findIndex((chapter) => chapter.id === id) + 1;
 
-const STORAGE_KEY = 'raft-playground.essay';
+const STORED_AS = 'essay';
 
 /** The ids of the chapters that were read in this browser. Only the rules page and earlier releases' marks depend on it. */
 export const chaptersRead = (): string[] => storedList('read');
 
 export function markChapterRead(id: string): void {
   const read = chaptersRead();
-  if (!read.includes(id)) store({ read: [...read, id] });
+  if (!read.includes(id)) noteProgress(STORED_AS, storedWith({ read: [...read, id] }));
 }
 
 /** The essay's text gives each question its ID. */
@@ -48,7 +49,7 @@ interface Attempts {
 }
 
 const storedAttempts = (): Record<string, unknown> => ({
-  ...(objectIn(readWork(STORAGE_KEY))['missed'] ?? {}),
+  ...(objectIn(readProgress(STORED_AS))['missed'] ?? {}),
 });
 
 const countIn = (value: unknown): number => (Number.isInteger(value) ? Math.max(0, Number(value)) : 0);
@@ -82,18 +83,17 @@ export function recordAnswer(id: string, isRight: boolean): void {
 
   const missed = storedAttempts();
   if (after.misses > 0) missed[id] = { ...after, tries: before.tries + 1 };
-  store({ right, missed });
+  writeProgress(STORED_AS, storedWith({ right, missed }));
 }
 
-export const resetEssay = (): void => void writeWork(STORAGE_KEY, null);
+export const resetEssay = (): void => noteProgress(STORED_AS, null);
 
 function storedList(name: 'read' | 'right'): string[] {
-  const list = objectIn(readWork(STORAGE_KEY))[name];
+  const list = objectIn(readProgress(STORED_AS))[name];
   return Array.isArray(list) ? list.filter((id) => typeof id === 'string') : [];
 }
 
 /** Preserves the fields that a later version has stored. */
-function store(fields: { read: string[] } | { right: string[]; missed: Record<string, unknown> }): void {
-  const all = { ...objectIn(readWork(STORAGE_KEY)), ...fields };
-  writeWork(STORAGE_KEY, JSON.stringify(all), { asksBeforeClosing: false });
+function storedWith(fields: { read: string[] } | { right: string[]; missed: object }): string {
+  return JSON.stringify({ ...objectIn(readProgress(STORED_AS)), ...fields });
 }

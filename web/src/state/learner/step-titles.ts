@@ -14,6 +14,11 @@ const titleKey = ({ id, title }: StepName): string => `raft-playground.step-titl
 
 export const firstTitleOf = (step: StepName): string => readWork(titleKey(step)) ?? step.title;
 
+/** Takes over what another browser knows of a step. */
+export function rememberFirstTitle(step: StepName, firstTitle: string): void {
+  if (readWork(titleKey(step)) === null) writeWork(titleKey(step), firstTitle, { asksBeforeClosing: false });
+}
+
 /** A known title is never reassigned, because work may be stored under it. */
 export function rememberStep(step: StepName, starterFiles: Readonly<Record<string, string>>): void {
   const starter = fingerprintOf(starterFiles);

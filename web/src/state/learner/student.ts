@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import { readWork, workKeys, writeWork } from '../browser/saved-work';
 
-const SITE = 'raft-playground.';
+export const SITE = 'raft-playground.';
 const CURRENT_KEY = `${SITE}current-student`;
 
 /** Releases up to 1.1 knew only one student, who keeps their keys. */
@@ -29,7 +29,30 @@ export function renameStudent(name: string, id = student.peek()): void {
   writeWork(studentKey('tag', id), name || null, { asksBeforeClosing: false });
 }
 
+/** Names the student who has the progress keys without a prefix. Up to release 1.11, everyone shared those. */
+const PROGRESS_HEIR_KEY = `${SITE}progress-heir`;
+
+const progressHeir = (): string => readWork(PROGRESS_HEIR_KEY) ?? student.value;
+
+/** Where a student's progress on the learning path is stored. Nothing has to move, so a full storage loses none. */
+export function progressKey(name: string, id = student.value): string {
+  return (id === progressHeir() ? SITE : prefixOfStudent(id)) + name;
+}
+
+const LEARNED = /^((essay|closing-puzzles|practice|repaired-logs|replica)$|what-if-answered )/;
+
+/** Whether `progressKey` is the key for this name. */
+export const isProgressName = (name: string): boolean =>
+  LEARNED.test(name) || /^(chapter-marks|earlier-marks|last-activity)$/.test(name);
+
+/** Whether the student has read or answered anything on the path. */
+export function hasLearnedAnything(id = student.value): boolean {
+  const prefix = progressKey('', id);
+  return workKeys().some((key) => key.startsWith(prefix) && LEARNED.test(key.slice(prefix.length)));
+}
+
 export function switchStudent(id: string): void {
+  writeWork(PROGRESS_HEIR_KEY, progressHeir(), { asksBeforeClosing: false });
   writeWork(CURRENT_KEY, id, { asksBeforeClosing: false });
 }
 
@@ -46,5 +69,6 @@ export function markHasPrograms(id: string): void {
 export function allStudents(): string[] {
   const ids = workKeys().flatMap((key) => /^raft-playground\.student (\w+) (?!listed )/.exec(key)?.[1] ?? []);
   if (nameOfStudent(FIRST_STUDENT) !== '') ids.push(FIRST_STUDENT);
+  if (hasLearnedAnything(progressHeir())) ids.push(progressHeir());
   return [...new Set(ids)];
 }

@@ -11,6 +11,7 @@ import { examine, inquire } from '../../lessons/exercise/examiner';
 import { COURSE_LIMITS, type Course } from '../../share/course';
 import { readCourseFile } from '../../share/course-link';
 import { kindOf } from '../../share/format';
+import { PROGRESS_IS_NO_SUBMISSION } from '../../share/hand-in-files';
 import { beginningOf, type Dropped } from '../../panels/dropped';
 import { spellingFor } from '../../share/salt-spellings';
 import type { ExerciseReply } from '../../engine/jobs/core-client';
@@ -69,7 +70,8 @@ export async function courseFilesIn(
     const read = await beginningOf(one);
     const text = typeof read === 'string' ? read : '';
     const isCourse = kindOf(text) === 'course';
-    if (one.name.includes('/') || !(alone || isCourse)) wrong.push(untrustedMessage(one.name));
+    if (kindOf(text) === 'progress') wrong.push(`${one.name}: ${PROGRESS_IS_NO_SUBMISSION}`);
+    else if (one.name.includes('/') || !(alone || isCourse)) wrong.push(untrustedMessage(one.name));
     else if (kindOf(text) === 'marks')
       await take(one, await readDropped(one, MARKS_FILE.maxBytes, readMarksFile));
     else await take(one, isCourse ? await courseIn(one) : await exerciseIn(text));

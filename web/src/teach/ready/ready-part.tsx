@@ -37,7 +37,7 @@ const takeDrop = (transfer: DataTransfer): void => void filesOfDrop(transfer).th
 
 export function Ready() {
   return (
-    <DropHere take={takeDrop}>
+    <DropHere take={takeDrop} isGrader>
       <div class="ready">
         <div class="ready-head">
           <div class="ready-intro">

@@ -1,7 +1,7 @@
 /** The IndexedDB database of programs. Every function rejects if the browser refuses. */
 import { openDB, type DBSchema, type IDBPDatabase } from 'idb';
-import { embedded, isStoredByNewerVersion } from '../../../src/state/browser/storage';
-import type { Owner } from '../../../src/state/learner/student';
+import { embedded, isStoredByNewerVersion } from '../browser/storage';
+import type { Owner } from './student';
 
 /** One piece of work. Later versions may add fields, which a write keeps. */
 export interface WorkRecord {

@@ -1,0 +1,472 @@
+/** A progress file moves all of one person's work, and never lowers a browser's. `PROGRESS_SEEDS=50` tries more seeds. */
+import { readFileSync } from 'node:fs';
+import { describe, expect, test, vi } from 'vitest';
+import { askExercise } from '../../../src/engine/jobs/ask-exercise';
+import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
+import { STEPS } from '../../../src/grading/steps';
+import type { Course } from '../../../src/share/course';
+import { isJudged } from '../../../src/share/hand-in-files';
+import { programFile, UNPLAYED } from '../../../src/share/shared-program';
+import { randomBelow, seeds } from '../../../tests/unit/random';
+import {
+  COURSE,
+  LOSES_DATA,
+  RELEASED,
+  STOPPING_RUN,
+  StudentBrowser,
+  WHAT_IF,
+} from '../../../tests/unit/student-browser';
+import { openWithEditor } from './editor-tab';
+
+vi.mock('../../../src/lessons/exercise/examiner', () => {
+  const examine = (question: ExerciseQuestion) => Promise.resolve(askExercise(question));
+  const inquire = (question: ExerciseQuestion) => examine(question).then((answer) => ({ answer }));
+  return { examine, inquire };
+});
+
+const NAMES = ['Dana Fox', 'Omar Diaz'];
+
+/** The first is from an earlier release, whose assignments inherit the first student's practice. */
+const ASSIGNMENTS: Course[] = [COURSE, { ...COURSE, identity: 'week-4', title: 'Week 4' }];
+
+const storedText = (name: string): string =>
+  readFileSync(new URL(`../../../tests/stored/${name}`, import.meta.url), 'utf8');
+
+async function openLearn(stored: Record<string, string> = {}) {
+  const browser = new StudentBrowser(stored);
+  const tab = await openWithEditor(browser);
+  tab.leaveCourse();
+
+  const learn = {
+    ...(await import('../../../src/lessons/path/chapter-progress')),
+    ...(await import('../../../src/lessons/path/code-steps')),
+    ...(await import('../../../src/lessons/path/path-progress')),
+    ...(await import('../../../src/lessons/progress-file/format')),
+    ...(await import('../../../src/lessons/progress-file/on-page')),
+    ...(await import('../../../src/lessons/state/progress')),
+    ...(await import('../../../src/puzzles/closing')),
+    ...(await import('../../../src/puzzles/progress')),
+    ...(await import('../../../src/replica/branches')),
+    ...(await import('../../../src/replica/progress')),
+    ...(await import('../../../src/site/catalog')),
+    ...(await import('../../../src/site/position')),
+    ...(await import('../../../src/state/learner/essay')),
+    ...(await import('../../../src/state/learner/student')),
+  };
+  const { download } = await import('../../../src/ui/download');
+
+  return {
+    browser,
+    tab,
+    learn,
+    open: (content: BlobPart) => learn.openProgress(new File([content], 'raft-progress.json')),
+    lastNotice: () => tab.notices.value.at(-1)?.text,
+    async save(): Promise<string> {
+      await learn.saveProgress();
+      return (vi.mocked(download).mock.lastCall![2] as Blob).text();
+    },
+    everything: async () => ({ storage: new Map(browser.storage), code: await tab.editor.allRecords() }),
+  };
+}
+
+type Page = Awaited<ReturnType<typeof openLearn>>;
+
+function sitDown({ tab }: Page, name: string): void {
+  tab.enterName(name);
+  if (tab.pendingName.value !== null) tab.addStudent(name);
+}
+
+async function writeCode({ tab, learn }: Page, text: string, passes = false): Promise<void> {
+  const { editor } = tab;
+  const step = STEPS[0]!;
+  await editor.whenStored(() => editor.openStep(step, 'javascript'));
+  editor.change({ typed: true, files: { [editor.draft.value!.main]: text } });
+  if (!passes) return;
+
+  tab.storePassedCode(tab.codeTaskOf({ id: step.id }, editor.openWork.value!.owner), editor.draft.value!);
+  learn.solveCodeStep(step.id);
+}
+
+function finishFirstChapter({ learn }: Page): void {
+  const chapter = learn.CORE[0]!;
+  learn.storeMark(chapter);
+  for (const { id } of chapter.tasks!) learn.recordAnswer(id, true);
+  learn.storeMark(chapter);
+}
+
+/** One random piece of work by the current person. */
+async function work(page: Page, below: (limit: number) => number): Promise<void> {
+  const { tab, learn } = page;
+  const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)]!;
+  const isRight = below(4) > 0;
+  const chapter = pick(learn.CORE.slice(0, 5));
+  const assignment = pick(ASSIGNMENTS);
+
+  function inEssay(answer: () => void): void {
+    learn.storeMark(chapter);
+    answer();
+    learn.setLastActivity(chapter.key);
+    learn.markChapterRead(chapter.id);
+    learn.storeMark(chapter);
+  }
+
+  const moves: (() => unknown)[] = [
+    () => inEssay(() => chapter.tasks!.forEach(({ id }) => learn.recordAnswer(id, below(8) > 0))),
+    () => inEssay(() => learn.markWon(pick(learn.ACTIVITIES.filter(({ isLevel }) => isLevel)).id, !isRight)),
+    () => {
+      for (const branch of learn.branchesOf(learn.ideasOf(pick([4, 5]))))
+        inEssay(() => learn.recordCase(branch, below(8) > 0 ? undefined : branch));
+    },
+    () =>
+      inEssay(() =>
+        learn.recordPuzzle(
+          'log',
+          'possible',
+          { question: 'possible', possible: true, reason: null },
+          isRight,
+        ),
+      ),
+    () =>
+      learn.recordAttempt({ version: 2, question: 'winners', difficulty: 'easy', seed: below(9) }, isRight),
+    () => {
+      const { id, steps = 1 } = pick(learn.ACTIVITIES.filter(({ kind }) => kind === 'lesson').slice(0, 2));
+      if (!isRight) learn.markMissed(id, 0);
+      for (let step = below(2); step < steps; step++) learn.finish(id, step);
+    },
+    () => writeCode(page, `// ${below(1000)}`, isRight),
+    () => tab.leaveCourse(),
+    () => {
+      tab.openCourse(assignment);
+      tab.pickWinners(below(2), [below(3)]);
+    },
+    () => {
+      tab.openCourse(assignment);
+      return tab.changeResponse(tab.task(WHAT_IF), isRight ? LOSES_DATA : { ...LOSES_DATA, moves: [] });
+    },
+    async () => {
+      tab.openCourse(assignment);
+      await tab.enter('stop-the-cluster');
+      await tab.settle();
+      await tab.perform(
+        isRight ? STOPPING_RUN : { ...STOPPING_RUN, actions: STOPPING_RUN.actions.slice(0, 1) },
+      );
+      await tab.add();
+      tab.exercise.value = null;
+    },
+  ];
+  await pick(moves)();
+}
+
+/** What Learn shows to the current person, with each assignment's answers and each step's code. */
+async function learnPageOf({ tab, learn }: Page) {
+  const bundled = await tab.bundledExercises();
+  const codeIn = async (assignment: Course | null) => {
+    const { draft, passed } = await tab.codeOf(tab.codeTaskOf({ id: STEPS[0]!.id }, tab.ownerIn(assignment)));
+    return { draft: draft?.files, passed: passed?.files };
+  };
+
+  const assignments = [];
+  for (const assignment of tab.listedAssignments()) {
+    const tasks = tab.exercisesOf(assignment, bundled, tab.studentName.value).map(({ known }) => known!.task);
+    for (const task of tasks) await tab.migrate(task);
+
+    const answers = tasks.map((task) => [tab.statusOf(task).label, tab.answerOf(task)?.text]);
+    assignments.push({ title: assignment.title, answers, code: await codeIn(assignment) });
+  }
+
+  return {
+    name: tab.studentName.value,
+    activities: learn.ACTIVITIES.map((activity) => [activity.key, learn.progressOf(activity).label]),
+    left: learn.CORE.map((chapter) => learn.requirementsOf(chapter)),
+    next: learn.activityToContinue()?.address,
+    code: await codeIn(null),
+    assignments,
+  };
+}
+
+const SEEDS = seeds(Number(process.env['PROGRESS_SEEDS'] ?? 4));
+
+test.for(SEEDS)('two people get the same Learn page and code in an empty browser: seed %i', async (seed) => {
+  const below = randomBelow(seed);
+  const shared = await openLearn();
+  for (const name of NAMES) shared.tab.addStudent(name);
+  // The first student of a browser has keys of a different form.
+  if (below(2) === 0) shared.tab.continueAs(shared.learn.FIRST_STUDENT, 'Kim Lee');
+  const people = shared.learn.allStudents().map((id) => shared.learn.nameOfStudent(id));
+
+  for (let turn = 0; turn < 40; turn++) {
+    sitDown(shared, people[below(people.length)]!);
+    await work(shared, below);
+  }
+
+  const saved = [];
+  for (const name of people) {
+    sitDown(shared, name);
+    saved.push({ page: await learnPageOf(shared), file: await shared.save() });
+  }
+
+  const other = await openLearn();
+  for (const { file } of saved) {
+    await other.open(file);
+    const once = await other.everything();
+    await other.open(file);
+    const twice = await other.everything();
+    expect(twice).toEqual(once);
+  }
+
+  for (const { page } of saved) {
+    sitDown(other, page.name);
+    const arrived = await learnPageOf(other);
+    // An open assignment joins the list of whoever sits down next.
+    const titles = page.assignments.map(({ title }) => title);
+    const assignments = arrived.assignments.filter(({ title }) => titles.includes(title));
+    expect({ ...arrived, assignments }).toEqual(page);
+  }
+});
+
+test.for(SEEDS)('a file lowers nothing, and its second opening changes nothing: seed %i', async (seed) => {
+  const below = randomBelow(seed);
+  async function browserWithWork(): Promise<Page> {
+    const page = await openLearn();
+    sitDown(page, NAMES[0]!);
+    for (let turn = 0; turn < 25; turn++) await work(page, below);
+    return page;
+  }
+
+  async function achievementsOf({ tab, learn }: Page) {
+    const records = await tab.editor.allRecords();
+    return [
+      ...learn.ACTIVITIES.filter((activity) => learn.progressOf(activity).isDone).map(({ key }) => key),
+      ...learn.CORE.flatMap(learn.requirementsOf).flatMap(({ kind, id, left }) =>
+        left === 0 ? `${kind} ${id}` : [],
+      ),
+      ...records.filter(({ isOwn }) => isOwn).map(({ file }) => /\/\/ \d+/.exec(file)?.[0]),
+    ];
+  }
+
+  const laptop = await browserWithWork();
+  const [inFile, file] = [await achievementsOf(laptop), await laptop.save()];
+
+  const desktop = await browserWithWork();
+  const before = await achievementsOf(desktop);
+  await desktop.open(file);
+  const [after, once] = [await achievementsOf(desktop), await desktop.everything()];
+  expect(after).toEqual(expect.arrayContaining([...before, ...inFile]));
+
+  await desktop.open(file);
+  const twice = await desktop.everything();
+  expect(twice).toEqual(once);
+});
+
+describe('people', () => {
+  const chaptersDone = ({ learn }: Page): number => learn.CORE.filter(learn.hasMark).length;
+
+  test('another person starts empty, and resets only their own progress', async () => {
+    const page = await openLearn();
+    finishFirstChapter(page);
+    sitDown(page, 'Dana Fox');
+    expect(chaptersDone(page)).toBe(1);
+
+    sitDown(page, 'Omar Diaz');
+    expect(chaptersDone(page)).toBe(0);
+    page.learn.resetPath();
+
+    sitDown(page, 'Dana Fox');
+    expect(chaptersDone(page)).toBe(1);
+  });
+
+  test('what everyone shared in release 1.11 goes to the current person', async () => {
+    const page = await openLearn({
+      'raft-playground.tag': 'Dana Fox',
+      'raft-playground.student 0123456789abcdef tag': 'Omar Diaz',
+      'raft-playground.current-student': '0123456789abcdef',
+      'raft-playground.chapter-marks': '{"one-server":true}',
+      'raft-playground.essay': '{"read":["one-server"]}',
+    });
+    expect(chaptersDone(page)).toBe(1);
+
+    sitDown(page, 'Dana Fox');
+    expect(chaptersDone(page)).toBe(0);
+    await page.tab.removeStudent();
+
+    sitDown(page, 'Omar Diaz');
+    expect(chaptersDone(page)).toBe(1);
+  });
+
+  test('the page asks whether work without a name is by the file’s author', async () => {
+    const laptop = await openLearn();
+    sitDown(laptop, 'Dana Fox');
+    const file = await laptop.save();
+
+    const library = await openLearn();
+    finishFirstChapter(library);
+    await library.open(file);
+    await library.tab.unnamedWorkQuestion.value!.reply(false);
+    expect([library.tab.studentName.value, chaptersDone(library)]).toEqual(['Dana Fox', 0]);
+
+    library.tab.continueAs(library.learn.allStudents().find((id) => id !== library.learn.student.value)!);
+    expect(chaptersDone(library)).toBe(1);
+  });
+});
+
+describe('the file', () => {
+  async function fileWithWork(): Promise<string> {
+    const page = await openLearn();
+    sitDown(page, 'Dana Fox');
+    finishFirstChapter(page);
+    await writeCode(page, '// Dana’s code');
+    return page.save();
+  }
+
+  test('of release 2.0 opens', async () => {
+    const page = await openLearn();
+    await page.open(storedText('raft-progress-2.0.json'));
+    expect(page.lastNotice()).toBe('Opened the progress of Dana Fox: 1 finished chapter and 1 program.');
+  });
+
+  test('carries the answers that release 1.0 stored', async () => {
+    const old = await openLearn(RELEASED.storage);
+    old.tab.openCourse(COURSE);
+    const [before, file] = [await learnPageOf(old), await old.save()];
+
+    const other = await openLearn();
+    await other.open(file);
+    const after = await learnPageOf(other);
+    expect(after.assignments).toEqual(before.assignments);
+  });
+
+  test('has nothing of a teacher’s, and is no submission', async () => {
+    const sealed = JSON.stringify({ id: 'own', title: 'Own', kind: 'schedule', sealed: 'SECRET keys' });
+    const page = await openLearn({
+      'raft-playground.salt abc': 'SECRET salt',
+      'raft-playground.marks abc': 'SECRET marks',
+      'raft-playground.draft': 'SECRET draft',
+    });
+    page.tab.openCourse({ ...COURSE, exercises: [{ text: sealed }], steps: [] });
+
+    const file = await page.save();
+    expect(file).not.toContain('SECRET');
+    expect([isJudged(file), isJudged(file.slice(0, 200))]).toEqual([false, false]);
+  });
+
+  test('cannot write what is not a learner’s work', async () => {
+    const page = await openLearn();
+    const saved = page.learn.readProgressFile(await fileWithWork());
+    if ('place' in saved) throw new Error(saved.message);
+
+    const target = await openLearn();
+    const foreign = { 'salt abc': 'FORGED', 'current-student': 'FORGED', tag: 'FORGED', version: 'FORGED' };
+    await target.open(page.learn.progressFileOf({ ...saved, work: foreign }));
+    expect([...target.browser.storage.values()]).not.toContain('FORGED');
+  });
+
+  test('opens with a byte order mark, in UTF-16, and with other line ends', async () => {
+    const file = await fileWithWork();
+    const pretty = JSON.stringify(JSON.parse(file), null, 2).replaceAll('\n', '\r\n');
+
+    for (const content of [
+      `\ufeff${file}`,
+      pretty,
+      new Uint8Array(Buffer.from(`\ufeff${pretty}`, 'utf16le')),
+    ]) {
+      const page = await openLearn();
+      await page.open(content);
+      expect(page.lastNotice()).toMatch(/^Opened the progress of Dana Fox: 1 finished chapter/);
+    }
+  });
+
+  test('is refused if it is too new or too large', async () => {
+    const file = await fileWithWork();
+    const page = await openLearn();
+
+    await page.open(file.replace('"raft_playground_progress":1', '"raft_playground_progress":2'));
+    expect(page.lastNotice()).toContain('was made by a newer version');
+    await page.open(file + ' '.repeat(30_000_000));
+    expect(page.lastNotice()).toContain('is larger than the 30 MB limit');
+  });
+
+  test.for(SEEDS)('changes nothing if it is damaged: seed %i', async (seed) => {
+    const below = randomBelow(seed);
+    const file = (await fileWithWork()).trimEnd();
+    const page = await openLearn();
+    const before = await page.everything();
+
+    for (let round = 0; round < 100; round++) {
+      const at = below(file.length);
+      const rest = below(2) === 0 ? '' : (file[at] === '7' ? '8' : '7') + file.slice(at + 1);
+      await page.open(file.slice(0, at) + rest);
+      expect(page.lastNotice(), `at ${at}`).toMatch(/Your progress has not changed\.$/);
+    }
+    const after = await page.everything();
+    expect(after).toEqual(before);
+  });
+
+  test.for(SEEDS)('leaves Learn working whatever its entries hold: seed %i', async (seed) => {
+    const below = randomBelow(seed);
+    const page = await openLearn();
+    sitDown(page, 'Dana Fox');
+    finishFirstChapter(page);
+    const saved = page.learn.readProgressFile(await page.save());
+    if ('place' in saved) throw new Error(saved.message);
+
+    const names = [
+      'essay',
+      'chapter-marks',
+      'closing-puzzles',
+      'replica',
+      'practice',
+      'lessons',
+      'task-answer x ',
+    ];
+    const fields = [
+      'read',
+      'right',
+      'missed',
+      'log',
+      'branch conflict',
+      'idea 4',
+      'seen',
+      'answer',
+      '__proto__',
+    ];
+    const values = ['null', '-1', '"text"', '[]', '[null]', '{}', '{"needed":"x","kinds":7}', 'false'];
+    const junk = (): string => `{"${fields[below(fields.length)]}":${values[below(values.length)]}}`;
+
+    for (let round = 0; round < 30; round++) {
+      const entries = names.map((name): [string, string] => [
+        name,
+        below(5) === 0 ? values[below(values.length)]! : junk(),
+      ]);
+      await page.open(page.learn.progressFileOf({ ...saved, work: Object.fromEntries(entries) }));
+      const { activities } = await learnPageOf(page);
+      expect(activities).toContainEqual([page.learn.CORE[0]!.key, 'Got it right']);
+    }
+  });
+});
+
+describe('a step’s saved code', () => {
+  const step = STEPS[0]!.id;
+  const saved = (text: string): string =>
+    programFile({ ...UNPLAYED, typed: true, step, main: `${step}.js`, files: { [`${step}.js`]: text } });
+  const codeOf = async ({ tab }: Page) =>
+    (await tab.editor.codeOfStep(step, tab.ownerIn(null)))?.files[`${step}.js`];
+
+  test('becomes the code of that step in another browser', async () => {
+    const page = await openLearn();
+    await page.tab.editor.openProgramFile(saved('// from the laptop'));
+
+    const code = await codeOf(page);
+    expect([code, page.tab.editor.rivalVersions.value]).toEqual(['// from the laptop', null]);
+  });
+
+  test('raises a question if the step has other code, and both stay', async () => {
+    const page = await openLearn();
+    await writeCode(page, '// from here');
+    await page.tab.editor.openProgramFile(saved('// from the laptop'));
+
+    const code = await codeOf(page);
+    expect(code).toBe('// from here');
+    expect(page.tab.editor.rivalVersions.value).not.toBeNull();
+    expect(page.tab.editor.worksOnStep(step)).toHaveLength(2);
+  });
+});

@@ -1,0 +1,40 @@
+/**
+ * Stores what the page otherwise derives from earlier releases' keys. Those keys do not travel in a progress file,
+ * and a file's entries must not hide what they give.
+ */
+import { listedAssignments } from '../../site/assignment';
+import { CORE } from '../../site/catalog';
+import { readWork, writeWork } from '../../state/browser/saved-work';
+import { studentName } from '../../state/learner/student';
+import { codeOf, codeTaskOf } from '../answers/code';
+import { migrate } from '../answers/migrate';
+import { ownerIn } from '../answers/owner';
+import { readDraft } from '../answers/store';
+import { draftKey, type Answerable } from '../answers/task';
+import { exercisesOf } from '../assignment/course-tasks';
+import type { BundledExercise } from '../exercise/bundled-exercises';
+import { storeMark } from '../path/chapter-progress';
+
+/** The exercises of all of the current student's assignments. */
+export function assignedTasks(bundled: readonly BundledExercise[]): { title: string; task: Answerable }[] {
+  const tasks = listedAssignments().flatMap((one) => exercisesOf(one, bundled, studentName.peek()));
+  return tasks.flatMap(({ known }) => known ?? []);
+}
+
+export function storeAllMarks(): void {
+  for (const chapter of CORE) storeMark(chapter);
+}
+
+export async function completeRecords(bundled: readonly BundledExercise[]): Promise<void> {
+  storeAllMarks();
+
+  for (const { task } of assignedTasks(bundled)) {
+    await migrate(task);
+    const draft = readDraft(task);
+    if (draft !== readWork(draftKey(task))) writeWork(draftKey(task), draft, { asksBeforeClosing: false });
+  }
+
+  for (const assignment of listedAssignments()) {
+    for (const step of assignment.steps ?? []) await codeOf(codeTaskOf(step, ownerIn(assignment)));
+  }
+}

@@ -1,0 +1,132 @@
+/**
+ * Which stored texts go into a progress file, and how each joins the text that a browser already has. No rule lowers
+ * the browser's progress, and applying one twice changes nothing. A name without a rule is never saved or opened, so
+ * a file cannot touch what a teacher has stored.
+ */
+import type { ReplicaBranch } from '../../engine/pkg/raft_playground';
+import { tallyIn } from '../../puzzles/progress';
+import { neededFor } from '../../replica/progress';
+import { ASSISTED } from '../../site/position';
+import { objectIn } from '../../state/browser/saved-work';
+import { answerIn } from '../answers/store';
+
+/** `ours` is the current student's text in this browser, and `theirs` is the file's. */
+type Rule = (ours: string, theirs: string) => string;
+
+type Fields = Record<string, unknown>;
+
+const fieldsIn = (value: unknown): Fields => (typeof value === 'object' ? { ...value } : {});
+
+const listIn = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
+
+const union = (ours: unknown, theirs: unknown): unknown[] => [
+  ...new Set([...listIn(ours), ...listIn(theirs)]),
+];
+
+/** Joins two objects. Our value is undefined for a field that only the file has. */
+function joinFields(
+  ours: Fields,
+  theirs: Fields,
+  join: (our: unknown, their: unknown, name: string) => unknown,
+): Fields {
+  const joined = Object.entries(theirs).map(([name, their]) => {
+    const our = Object.hasOwn(ours, name) ? ours[name] : undefined;
+    return [name, join(our, their, name)] as const;
+  });
+  return { ...ours, ...Object.fromEntries(joined) };
+}
+
+function byField(join: Parameters<typeof joinFields>[2]): Rule {
+  return (ours, theirs) => JSON.stringify(joinFields(objectIn(ours), objectIn(theirs), join));
+}
+
+/** Takes the value with less left to do. */
+function closerToDone(our: unknown, their: unknown, leftIn: (fields: Fields) => unknown): unknown {
+  return our === undefined || Number(leftIn(fieldsIn(their))) < Number(leftIn(fieldsIn(our))) ? their : our;
+}
+
+const keepOurs: Rule = (ours) => ours;
+
+function joinEssay(ourText: string, theirText: string): string {
+  const [ours, theirs] = [objectIn(ourText), objectIn(theirText)];
+
+  const missed = joinFields(fieldsIn(ours['missed']), fieldsIn(theirs['missed']), (our, their, id) => {
+    if (listIn(ours['right']).includes(id)) return our;
+    if (listIn(theirs['right']).includes(id)) return their;
+    return closerToDone(our, their, ({ misses, streak }) => Number(misses) - Number(streak));
+  });
+
+  const lists = { read: union(ours['read'], theirs['read']), right: union(ours['right'], theirs['right']) };
+  return JSON.stringify({ ...theirs, ...ours, ...lists, missed });
+}
+
+const joinCases = byField((our, their, name) => {
+  if (name.startsWith('idea '))
+    return closerToDone(our, their, ({ traps, twins }) => Number(traps) + Number(twins));
+  if (!name.startsWith('branch ')) return our ?? their;
+
+  // A branch can be finished without an entry of its own.
+  const isFinished = neededFor(name.slice('branch '.length) as ReplicaBranch) === 0;
+  return closerToDone(
+    our ?? (isFinished ? { needed: 0, misses: 0 } : undefined),
+    their,
+    ({ needed }) => needed,
+  );
+});
+
+/** The counts are not added up, because the file may hold the same attempts as the browser. */
+const joinPractice = byField((our, their, name) => {
+  if (name === 'seen') return union(our, their);
+
+  const [ours, theirs] = [tallyIn(our), tallyIn(their)];
+  return { tried: Math.max(ours.tried, theirs.tried), solved: Math.max(ours.solved, theirs.solved) };
+});
+
+function joinLessons(ourText: string, theirText: string): string {
+  const ours = objectIn(ourText);
+
+  const joined = joinFields(ours, objectIn(theirText), (our, their, name) => {
+    // A miss elsewhere does not spoil a step that was finished here.
+    const finished = name.startsWith('missed ') ? listIn(ours[name.slice('missed '.length)]) : [];
+    const added = listIn(their).filter((step) => !finished.includes(step));
+    return union(our, added);
+  });
+  return JSON.stringify(joined);
+}
+
+/** The answer that scores more wins. `open.ts` asks the student about those that score the same. */
+function joinRecord(ourText: string, theirText: string): string {
+  const ours = objectIn(ourText);
+  const [our, their] = [answerIn(ours['answer']), answerIn(objectIn(theirText)['answer'])];
+  if (their === null || (our !== null && our.score >= their.score)) return ourText;
+
+  return JSON.stringify({ ...ours, answer: their, previous: ours['previous'] ?? our });
+}
+
+const isBlank = (draft: string): boolean => objectIn(draft)['blank'] === true;
+
+const RULES: [RegExp, Rule][] = [
+  [/^essay$/, joinEssay],
+  [/^chapter-marks$/, byField((our, their) => our === true || their === true)],
+  [/^closing-puzzles$/, byField((our, their) => closerToDone(our, their, ({ needed }) => needed))],
+  [/^replica$/, joinCases],
+  [/^practice$/, joinPractice],
+  [/^(repaired-logs|last-activity)$/, keepOurs],
+  [/^what-if-answered /, (ours, theirs) => (ours === ASSISTED ? theirs : ours)],
+  [/^lessons$/, joinLessons],
+  [/^steps-solved$/, (ours, theirs) => union(ours.split(' '), theirs.split(' ')).join(' ')],
+  [/^(in [a-z0-9-]+ )?task-answer /, joinRecord],
+  [/^(in [a-z0-9-]+ )?task-draft /, (ours, theirs) => (isBlank(ours) && !isBlank(theirs) ? theirs : ours)],
+];
+
+const ruleFor = (name: string): Rule | undefined => RULES.find(([pattern]) => pattern.test(name))?.[1];
+
+/** An open prediction stays in its browser, or a student could watch its run there and then answer it elsewhere. */
+export function isPortable(name: string, text: string): boolean {
+  return ruleFor(name) !== undefined && !(name.includes('task-draft ') && 'draw' in objectIn(text));
+}
+
+/** The text to store for a portable name. */
+export function joinedText(name: string, ours: string | null, theirs: string): string {
+  return ours === null || ours === theirs ? theirs : ruleFor(name)!(ours, theirs);
+}

@@ -1,0 +1,11 @@
+/** Saves and opens a learner's progress. That code is a layer above the panels, so `main.tsx` says how to load it. */
+import { importOrNotify } from '../state/browser/parts';
+
+let load: () => Promise<{ saveProgress(): Promise<void>; openProgress(file: File): Promise<void> }>;
+
+export const setProgressLoader = (loader: typeof load): void => void (load = loader);
+
+export const saveProgress = async (): Promise<void> => (await importOrNotify(load))?.saveProgress();
+
+export const openProgress = async (file: File): Promise<void> =>
+  (await importOrNotify(load))?.openProgress(file);
