@@ -22,6 +22,7 @@ interface StateFile {
   DamagedFile: new () => Error;
   createState: (file: string, owner: Owner, lines?: Buffer) => void;
   openState: (file: string, owner: Owner) => State;
+  positionOf: (file: string, owner: Owner) => { term: number; lastIndex: number };
 }
 interface ClusterFolder {
   REPLICAS: string[];
@@ -32,7 +33,9 @@ interface ClusterFolder {
 
 const example = (name: string): Promise<unknown> =>
   import(new URL(`../../examples/${name}`, import.meta.url).href);
-const { ChangedFile, DamagedFile, createState, openState } = (await example('state-file.mjs')) as StateFile;
+const { ChangedFile, DamagedFile, createState, openState, positionOf } = (await example(
+  'state-file.mjs',
+)) as StateFile;
 const { REPLICAS, fileOf, lockFolder, prepareFiles } = (await example('cluster-folder.mjs')) as ClusterFolder;
 
 /** Written by release 1.1.0. */
@@ -417,4 +420,33 @@ test('a folder of release 1.10 opens with its number of sessions, also where onl
     );
     expect(new library.Replica(options, 0).durable().sessions_kept).toBe(5);
   }
+});
+
+test("a file's position is always its replica's, also after truncations and snapshots", () => {
+  const replica = new library.Replica({ id: '0001', peers: ['0002'] }, 0);
+  createState(file, OWNER);
+  const { keep } = openState(file, OWNER);
+
+  function append(term: number, [prevLogIndex, prevLogTerm]: number[], count: number, leaderCommit: number) {
+    const entries = Array.from({ length: count }, () => ({ term, key: 'x', value: '1' }));
+    const fields = { term, prevLogIndex, prevLogTerm, entries, leaderCommit };
+    return replica.receive({ src: '0002', dst: '0001', leader: '0002', type: 'AppendEntries', ...fields }, 0)
+      .writes;
+  }
+
+  const steps = [
+    () => append(1, [0, 0], 9, 2),
+    () => [replica.durable()],
+    () => append(2, [3, 1], 2, 2),
+    () => replica.compact(0).writes,
+    () => [replica.durable()],
+    () => append(3, [5, 2], 0, 2),
+    () => append(3, [5, 2], 1, 2),
+  ];
+  for (const step of steps) {
+    keep(step());
+    const { term, lastLogIndex } = replica.status();
+    expect(positionOf(file, OWNER)).toEqual({ term, lastIndex: lastLogIndex });
+  }
+  expect(positionOf(file, OWNER)).toEqual({ term: 3, lastIndex: 6 });
 });
