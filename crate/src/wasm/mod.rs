@@ -46,6 +46,7 @@ mod simulation;
 mod stalls;
 mod start;
 mod types;
+mod uploads;
 pub mod views;
 mod what_if;
 

@@ -10,6 +10,7 @@ const CRATES = [
   'playground-sim',
   'playground-programs',
   'playground-puzzle',
+  'playground-uploads',
   'playground-what-if',
 ];
 

@@ -248,6 +248,24 @@ mod tests {
     }
 
     #[test]
+    fn canvas_teams_keep_their_names_and_their_modules() {
+        let individually = [
+            "leeann_4101_90001_lib.rs",
+            "leeann_4101_90002_log.rs",
+            "ngbo_4102_90001_lib.rs",
+            "ngbo_4102_90002_log.rs",
+        ];
+        let expected = [
+            "leeann [4101] leeann_4101_90001_lib.rs as lib.rs log.rs",
+            "ngbo [4102] ngbo_4102_90001_lib.rs as lib.rs log.rs",
+        ];
+        assert_eq!(students_of("members", &individually), expected);
+
+        let expected = ["team_1 [4101] team_1_4101_90001_lib.rs as lib.rs"];
+        assert_eq!(students_of("team", &["team_1_4101_90001_lib.rs"]), expected);
+    }
+
+    #[test]
     fn names_that_only_look_like_those_of_canvas_keep_their_rows() {
         for files in [
             ["lab_2026_1204_ann.rs", "lab_2026_1204_bo.rs"],

@@ -11,20 +11,20 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 use std::sync::{Mutex, mpsc};
 use std::time::Duration;
-use std::{env, fs, thread};
+use std::{env, fs, io, thread};
 
 use class::Student;
 use project::Grader;
 use table::Row;
 
 const USAGE: &str = "\
-Usage: cargo run -p playground-lab --bin grade -- FOLDER GRADES.csv [--time-limit SECONDS]
+Usage: cargo run -p playground-lab --bin grade -- FOLDER GRADES.csv --unsandboxed [--time-limit SECONDS]
 
 FOLDER is the unpacked download from Moodle or Canvas, or has one subfolder or one .rs file for each student.
 Each step may take 120 seconds, unless you set another limit.";
 
 const NO_SANDBOX: &str = "There is no sandbox: each student's code runs with your rights, and can read or change your \
-    files. Use a container or a virtual machine for code that you do not trust.";
+    files. Grade in a container or a virtual machine, and add --unsandboxed there.";
 
 /// The longest step of a correct Raft takes under ten seconds. The rest is for a slow or busy machine.
 const TIME_LIMIT: Duration = Duration::from_secs(120);
@@ -48,6 +48,7 @@ fn main() -> ExitCode {
 
 fn read_options(arguments: &[PathBuf]) -> Result<Options, String> {
     let (mut paths, mut time_limit) = (Vec::new(), TIME_LIMIT);
+    let mut is_unsandboxed = false;
 
     let mut arguments = arguments.iter();
     while let Some(argument) = arguments.next() {
@@ -57,22 +58,40 @@ fn read_options(arguments: &[PathBuf]) -> Result<Options, String> {
             time_limit = Duration::from_secs(
                 seconds.ok_or("--time-limit needs a whole number of seconds, 1 or more.")?,
             );
+        } else if argument == Path::new("--unsandboxed") {
+            is_unsandboxed = true;
         } else {
             paths.push(argument.clone());
         }
     }
 
-    // The file is overwritten, so it must not be a student's source that the shell has put there for a `*`.
+    // The shell may have put students' sources there for a `*`.
     match <[PathBuf; 2]>::try_from(paths) {
-        Ok([folder, csv]) if uploads::has_extension(&csv, "csv") => Ok(Options { folder, csv, time_limit }),
-        _ => Err(format!("{USAGE}\n\n{NO_SANDBOX}")),
+        Ok([_, csv]) if !uploads::has_extension(&csv, "csv") => Err(USAGE.into()),
+        Ok(_) if !is_unsandboxed => Err(NO_SANDBOX.into()),
+        Ok([folder, csv]) => Ok(Options { folder, csv, time_limit }),
+        Err(_) => Err(format!("{USAGE}\n\n{NO_SANDBOX}")),
+    }
+}
+
+/// The file may be a gradebook, or an earlier table with the teacher's own notes.
+fn check_replaceable(csv: &Path) -> Result<(), String> {
+    let shown = csv.display();
+    match fs::read(csv) {
+        Ok(bytes) if bytes.is_empty() || str::from_utf8(&bytes).is_ok_and(table::is_unchanged) => Ok(()),
+        Ok(_) => Err(format!(
+            "{shown} is not a table from this command, or it was edited since. Name a new file, or delete this one."
+        )),
+        Err(error) if error.kind() == io::ErrorKind::NotFound => Ok(()),
+        Err(error) => Err(format!("Cannot read {shown}: {error}")),
     }
 }
 
 fn grade_class(Options { folder, csv, time_limit }: &Options) -> Result<(), String> {
+    check_replaceable(csv)?;
     let students = class::read(folder)?;
     let count = students.len();
-    eprintln!("{NO_SANDBOX}\nStudents in {}: {count}. Compiling the checks first.", folder.display());
+    eprintln!("Students in {}: {count}. Compiling the checks first.", folder.display());
 
     let grader = Grader::prepare(*time_limit)?;
     let mut rows = Vec::from_iter(students.iter().map(Row::not_graded));

@@ -1,5 +1,7 @@
 //! One student's results, and the CSV file of them all.
 
+use regex_lite::Regex;
+
 use crate::class::Student;
 use crate::uploads::Owner;
 
@@ -80,10 +82,34 @@ impl Row {
     }
 }
 
-pub fn csv(rows: &[Row]) -> String {
+fn header() -> String {
     let steps = String::from_iter((1..=STEPS).map(|step| format!("step {step},")));
-    let mut text =
-        format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id\r\n");
+    format!("{BYTE_ORDER_MARK}student,{steps}first report,details,source,steps passed,platform id\r\n")
+}
+
+/// Whether this is what [`csv`] writes. A spreadsheet that saves the file quotes its cells differently.
+pub fn is_unchanged(table: &str) -> bool {
+    let text = r#""(?:[^"]|"")*""#;
+    let row = format!(
+        r"^{text},((?:(?:passed|failed|timed out|not run),){{{STEPS}}}){text},{text},{text},(\d?),{text}\r\n"
+    );
+    let row = Regex::new(&row).expect("the pattern is valid");
+
+    let Some(mut rest) = table.strip_prefix(&header()) else { return false };
+    while let Some(cells) = row.captures(rest) {
+        // The teacher may have corrected a count, or filled in an empty one.
+        let has_run = !cells[1].starts_with("not run");
+        let is_counted = has_run && cells[2] == cells[1].matches("passed").count().to_string();
+        if !is_counted && !cells[2].is_empty() {
+            return false;
+        }
+        rest = &rest[cells[0].len()..];
+    }
+    rest.is_empty()
+}
+
+pub fn csv(rows: &[Row]) -> String {
+    let mut text = header();
 
     for row in rows {
         let Row { owner, source, steps, problem, .. } = row;
@@ -123,7 +149,31 @@ fn cell(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::cell;
+    use super::{Owner, Problem, Row, STEPS, StepResult, cell, csv, is_unchanged};
+
+    #[test]
+    fn only_a_table_that_nobody_has_added_to_may_be_replaced() {
+        let row = |result, is_graded| Row {
+            owner: Owner { name: "Lee, \"Ann\"".into(), platform_id: "7".into() },
+            source: "lib.rs".into(),
+            steps: [result; STEPS],
+            problem: Some(Problem::new("Title", "Two\r\nlines")),
+            is_graded,
+        };
+        let table = csv(&[row(StepResult::Passed, true), row(StepResult::NotRun, false)]);
+        assert!(is_unchanged(&table));
+
+        for edited in [
+            "Name,Grade\r\nAnn,5\r\n".into(),
+            table.replace("platform id", "platform id,note"),
+            table.replace("\"7\"\r\n", "\"7\",late\r\n"),
+            table.replace(",6,", ",5,"),
+            table.replace(",,", ",0,"),
+            table.clone() + "Bo,by email\r\n",
+        ] {
+            assert!(!is_unchanged(&edited), "{edited}");
+        }
+    }
 
     #[test]
     fn a_name_stays_text() {
