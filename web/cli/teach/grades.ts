@@ -5,12 +5,15 @@ import {
   columnNamed,
   fillGradebook,
   gradeColumns,
+  maximumOf,
+  type Answers,
   type GradeColumn,
 } from '../../src/grading/class/gradebook';
 import { rounded } from '../../src/grading/class/counting';
 import type { Marks } from '../../src/grading/class/marks';
 import { keyOfName } from '../../src/grading/class/names';
 import { MAX_ROSTER_BYTES, rosterIn, withClues, type Roster } from '../../src/grading/class/roster';
+import { columnDoubts } from '../../src/grading/class/column-doubts';
 import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/roster-cells';
 import { rosterInFile } from '../../src/grading/class/roster-file';
 import type { ColumnChoice } from '../../src/grading/class/roster-layout';
@@ -32,6 +35,8 @@ import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
 import { cluesOf, needsAcceptance } from '../../src/grading/class/students';
+import { refuseUnknownAssignment } from './homework';
+import { matchOptions, waitingLines, withChosenMatches, type MatchChoices } from './matches';
 import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
 
 export const gradeOptions = {
@@ -42,6 +47,9 @@ export const gradeOptions = {
     "a column of the roster with the students' own names or IDs, by its heading or number",
   ),
   column: value('NAME', "the roster's column to fill in or add (default: the assignment's)"),
+  ...matchOptions,
+  scale: value('yes|no', "whether to scale the totals, if the roster's column has another maximum"),
+  'decimal-mark': value('point|comma', 'the decimal mark of a roster with semicolons that shows none'),
   feedback: value('FOLDER', 'also write a text file per student, with the reason for each score'),
   latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
   'accept-other-versions': flag(
@@ -49,7 +57,8 @@ export const gradeOptions = {
   ),
 };
 
-export interface GradeOutput {
+export interface GradeOutput extends MatchChoices {
+  answers: Answers;
   file: string;
   feedback: string | undefined;
   /** For the feedback. */
@@ -73,6 +82,12 @@ function columnIn(roster: Roster, name?: string, assignment?: AssignmentSummary)
   return columnFor(roster, assignment?.title ?? '', most);
 }
 
+function columnList(rows: Roster['rows'], header: number): string {
+  const width = widthOf(rows);
+  const head = rows[header] ?? rows.find((row) => row.length === width)!;
+  return head.map((cell, column) => `${column + 1} "${cell}"`).join(', ');
+}
+
 /** The columns that `--student-column` names. The row that has their headings is the header. */
 function choiceIn({ rows, header: known }: Roster, names: readonly string[], file: string): ColumnChoice {
   const columnsNamed = (name: string, row: number): number[] =>
@@ -89,8 +104,7 @@ function choiceIn({ rows, header: known }: Roster, names: readonly string[], fil
     const found = isNumber(name) ? [Number(name) - 1] : columnsNamed(name, header ?? known);
     if (found.length === 1 && found[0]! >= 0 && found[0]! < width) return found[0]!;
 
-    const head = rows[header ?? known] ?? rows.find((row) => row.length === width)!;
-    const all = head.map((cell, column) => `${column + 1} "${cell}"`).join(', ');
+    const all = columnList(rows, header ?? known);
     const cause = found.length > 1 ? 'several columns have the heading' : 'there is no column';
     throw new Failure(
       plain(`${file}: ${cause} "${name}". Give --student-column a heading or a number: ${all}`),
@@ -116,6 +130,16 @@ async function readRosterFile(file: string, gradesFile: string): Promise<Roster>
   return roster;
 }
 
+function meaningOf<Meaning>(
+  option: string,
+  word: string | undefined,
+  meanings: Record<string, Meaning>,
+): Meaning | undefined {
+  if (word === undefined) return undefined;
+  if (Object.hasOwn(meanings, word)) return meanings[word];
+  throw new Failure(`--${option} must be ${Object.keys(meanings).join(' or ')}`);
+}
+
 /** Reads the roster and chooses its column, so that a mistake shows before any grading. */
 export async function gradeOutputOf(
   values: Values<typeof gradeOptions>,
@@ -126,7 +150,14 @@ export async function gradeOutputOf(
     feedback: values.feedback,
     countsLatest: values.latest === true,
     acceptsOtherVersions: values['accept-other-versions'] === true,
+    matches: values.match ?? [],
+    confirmsSuggestions: values['confirm-suggestions'] === true,
+    answers: {
+      scales: meaningOf('scale', values.scale, { yes: true, no: false }),
+      decimalMark: meaningOf('decimal-mark', values['decimal-mark'], { point: '.', comma: ',' } as const),
+    },
   };
+  if (file === undefined && values.match) throw new Failure('--match needs --grades FILE');
   if (file === undefined && (choices.countsLatest || choices.acceptsOtherVersions)) {
     throw new Failure('--latest and --accept-other-versions need --grades FILE');
   }
@@ -137,8 +168,9 @@ export async function gradeOutputOf(
   }
 
   if (rosterFile === undefined) {
-    if (name !== undefined) throw new Failure('--column needs --roster');
-    if (studentColumns) throw new Failure('--student-column needs --roster');
+    const forRoster = ['column', 'student-column', 'confirm-suggestions', 'scale', 'decimal-mark'] as const;
+    const misplaced = forRoster.find((option) => values[option] !== undefined && values[option] !== false);
+    if (misplaced) throw new Failure(`--${misplaced} needs --roster`);
     return file === undefined ? undefined : { file, ...choices };
   }
   if (file === undefined) throw new Failure('--roster needs --grades FILE, for the copy with the grades');
@@ -212,28 +244,26 @@ export function missingResults(results: readonly Result[], marks: Marks, grades?
   }));
 }
 
-/** What the page would ask about the columns. */
-function columnDoubts({ gradebook }: GradeOutput): string[] {
-  if (!gradebook || gradebook.choice || gradebook.roster.doubts.length === 0) return [];
+/** The page would ask which columns name the student. */
+function refuseDoubtfulColumns({ gradebook }: GradeOutput): void {
+  const doubts = gradebook && !gradebook.choice ? columnDoubts(gradebook.roster) : [];
+  if (doubts.length === 0) return;
 
-  const advice = "Check the totals, or name the students' own columns with --student-column NAME";
-  return [...gradebook.roster.doubts.map((doubt) => `Warning: ${doubt}`), advice];
+  const { rows, header } = gradebook!.roster;
+  const advice = `No gradebook was written. Give --student-column the heading or number of each column with the students' own names or IDs: ${columnList(rows, header)}`;
+  throw new Failure([...doubts, advice].map(plain).join('\n'));
 }
 
-/**
- * Lists on standard error what the teacher should check, and the options that would help. Returns the doubts about
- * matches, which are printed last.
- */
+/** Lists on standard error what the teacher should check, and the options that would help. */
 function warnOfRemarks(
   { students, strays }: Sheet,
   { gradebook, countsLatest, acceptsOtherVersions }: GradeOutput,
-): string[] {
-  const doubts: string[] = [];
+): void {
   for (const { name, entry, total, remarks, missing } of students) {
-    const leftOut = gradebook && entry === null && total !== null ? ` (${total} points, not entered)` : '';
+    // The totals that wait for a match are listed last.
+    const waits = gradebook !== undefined && entry === null;
     for (const { kind, text } of remarks) {
-      if (gradebook && kind === 'unclear match') doubts.push(`Warning: ${name}${leftOut}: ${text}`);
-      else warn(plain(`${name}${leftOut}: ${text}`));
+      if (!waits || kind !== 'unclear match') warn(plain(`${name}: ${text}`));
     }
 
     // Unlike the sheet, a gradebook has no column for this.
@@ -254,36 +284,33 @@ function warnOfRemarks(
   } else if (unsettled.length > 0 && !countsLatest) {
     warn('To count the latest of conflicting answers instead, add --latest');
   }
-
-  if (doubts.length === 0) return [];
-  return [
-    ...doubts,
-    'To match by hand, choose the student on the page under Teach, press "Save marks", and pass that file with --marks',
-  ];
 }
 
-/** Adds to `doubts` what the teacher should check about who is who. */
+/** Adds to `doubts` the totals that wait for the teacher. */
 export async function writeGrades(
   results: readonly Result[],
   wanted: GradeOutput,
   titles: ReadonlyMap<string, string>,
   doubts: string[],
 ): Promise<void> {
-  const { feedback, gradebook, skipped, marks, countsLatest, acceptsOtherVersions } = wanted;
+  const { feedback, gradebook, skipped, countsLatest, acceptsOtherVersions } = wanted;
+  refuseUnknownAssignment(results);
+  refuseDoubtfulColumns(wanted);
+
   const assignment = assignmentOf(results);
   if (!assignment)
     warn('The assignment is unknown, so every submitted task counts. Pass it to verify with --exercise');
 
   const rows = rowsOf(results);
-  const choices = {
-    roster: gradebook?.roster,
-    skipped,
-    marks,
-    countsLatest,
-    acceptsOtherVersion: () => acceptsOtherVersions,
-  };
-  const sheet = sheetOf(rows, { ...syllabusOf(results, titles), ...choices });
-  doubts.push(...warnOfRemarks(sheet, wanted), ...columnDoubts(wanted));
+  const roster = gradebook?.roster ?? null;
+  const choices = { roster, skipped, countsLatest, acceptsOtherVersion: () => acceptsOtherVersions };
+  const sheetWith = (marks: Marks, shown = titles) =>
+    sheetOf(rows, { ...syllabusOf(results, shown), ...choices, marks });
+
+  const marks = withChosenMatches(wanted.marks ?? new Map(), wanted, roster, sheetWith);
+  const sheet = sheetWith(marks);
+  warnOfRemarks(sheet, wanted);
+  doubts.push(...waitingLines(sheet, roster));
 
   await writeSheet(sheet, wanted);
   if (feedback === undefined) return;
@@ -292,18 +319,15 @@ export async function writeGrades(
   if (assignment?.tests !== undefined) return writeFeedback(feedback, sheet, '');
 
   const allTitles = new Map([...(await titlesForStudents(sheet, wanted.graded?.own)), ...titles]);
-  const titled = sheetOf(rows, { ...syllabusOf(results, allTitles), ...choices });
-  await writeFeedback(feedback, titled, assignment?.title ?? '', wanted.graded);
+  await writeFeedback(feedback, sheetWith(marks, allTitles), assignment?.title ?? '', wanted.graded);
 }
 
-/** Says how the roster was read, and how to change that. */
-function notesOnColumns(roster: Roster, { students }: Sheet, choice: ColumnChoice | undefined): string[] {
+/** Says how the roster was read. */
+function notesOnColumns(roster: Roster, { students }: Sheet): string[] {
   const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
   if (used === '') return ['No column is used to match students. Name one with --student-column NAME'];
 
-  const isCertain = choice !== undefined || roster.isSettled;
-  const advice = isCertain ? '' : '. If these are not their own names or IDs, add --student-column NAME';
-  const notes = [`Students are matched by ${used}${advice}`];
+  const notes = [`Students are matched by ${used}`];
 
   // Headings that we don't know look like a student who submitted nothing.
   const first = students.find(({ entry }) => entry === roster.entries[0]);
@@ -315,15 +339,27 @@ function notesOnColumns(roster: Roster, { students }: Sheet, choice: ColumnChoic
   return notes;
 }
 
-async function writeSheet(sheet: Sheet, { file, gradebook }: GradeOutput): Promise<void> {
+async function writeSheet(sheet: Sheet, { file, gradebook, answers }: GradeOutput): Promise<void> {
   if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + sheetAsCsv(sheet));
 
-  const { roster, column, choice } = gradebook;
-  const { text, filled, warnings } = fillGradebook(roster, sheet, column);
+  const { roster, column } = gradebook;
+  const { text, questions, filled, warnings } = fillGradebook(roster, sheet, column, answers);
+  if (text === null) {
+    const asks = {
+      scales: `"${column.heading}" is out of ${maximumOf(roster, column)}, but the totals are out of ${sheet.most}. Add --scale yes to scale them, or --scale no to enter them as they are.`,
+      decimalMark:
+        'The roster has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.',
+    };
+    const open = questions.filter((question) => answers[question] === undefined);
+    throw new Failure(
+      [...open.map((question) => plain(asks[question])), 'No gradebook was written.'].join('\n'),
+    );
+  }
+
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
 
-  for (const note of notesOnColumns(roster, sheet, choice)) warn(plain(note));
+  for (const note of notesOnColumns(roster, sheet)) warn(plain(note));
 
   const which = column.index === null ? 'the new column' : 'the column';
   warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${which} "${column.heading}"`));

@@ -14,6 +14,7 @@ import {
   isExecutable,
   questionNotes,
   questionsIn,
+  DEFAULT_VISIBILITY,
   SETTINGS_FILE,
   VISIBILITIES,
   zipOf,
@@ -33,6 +34,7 @@ import { loadCore } from '../core';
 import { exercises, titlesOf } from './exercises';
 import { readText, writeOutput, writeText, writing } from '../files';
 import { filesIn, textOf, skippedNote, type Read } from './hand-ins';
+import { homeworkOf } from './homework';
 import { print, warn } from '../output';
 import { checkOutputs } from '../overwrite';
 import { asFile, asGradescope } from './results';
@@ -46,17 +48,18 @@ export const gradescope = command({
   summary: 'Write an autograder for Gradescope',
   usage: 'TARGET [options]',
   description:
-    'Writes a Gradescope autograder: setup.sh, run_autograder and the files they need. To grade code, name its steps with --expect or --exercise. The autograder stops a minute before its timeout, to write the results.',
+    'Writes a Gradescope autograder: setup.sh, run_autograder and the files they need. Name its tasks with --exercise, --homework or --expect. The autograder stops a minute before its timeout, to write the results.',
   operands: { TARGET: 'a zip to upload, or a new folder' },
   options: {
     ...saltOptions,
     expect: list('ID', 'a required exercise, which scores 0 if it is missing'),
     exercise: inputs('your own exercise or step, or an assignment containing them'),
+    homework: value('PART', 'a ready homework: 1, 2, 3 or lecture'),
     points: value('N', 'points per exercise, unless the assignment sets them (default: 10)'),
     minutes: value('N', "the autograder's timeout in Gradescope (default: 10)"),
     visibility: value(
       'WHEN',
-      `when students see results: ${VISIBILITIES.join(', ')} (default: visible, or after_due_date if you ask your own questions)`,
+      `when students see results: ${VISIBILITIES.join(', ')} (default: ${DEFAULT_VISIBILITY})`,
     ),
     grade: hidden(input('the submission to grade')),
     out: hidden(output('grades', 'the results')),
@@ -72,12 +75,18 @@ export const gradescope = command({
     }
     if (target.endsWith('.zip'))
       await checkOutputs([{ name: 'gradescope', path: target, kind: 'autograder' }], []);
+    if (!values.exercise && !values.expect && values.homework === undefined)
+      throw new Failure(
+        'gradescope needs the tasks and their points: pass --homework, --exercise or --expect',
+      );
+
+    const salt = await saltOf(values);
+    const homework = homeworkOf(values.homework, salt);
     const { own, earlier, salts, pointsByTask, assignment } = await exercises(
       values.exercise ?? [],
-      await saltOf(values),
+      salt,
+      homework,
     );
-    // A student who sees each result at once can try every choice.
-    const visibility = values.visibility ?? (questionsIn(own).length > 0 ? 'after_due_date' : undefined);
     const settings = {
       salts,
       expected: await known(values.expect ?? Object.keys(pointsByTask ?? {}), own),
@@ -85,7 +94,7 @@ export const gradescope = command({
       minutes: whole('minutes', values.minutes ?? String(DEFAULT_MINUTES), 2, 40),
       own,
       ...(earlier.length > 0 && { earlier }),
-      ...(visibility !== undefined && { visibility: visibilityOf(visibility) }),
+      visibility: visibilityOf(values.visibility ?? DEFAULT_VISIBILITY),
       ...(assignment?.names && { assignments: assignment.names }),
       ...(pointsByTask && { pointsByTask }),
     };

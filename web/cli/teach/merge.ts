@@ -6,6 +6,7 @@ import { isMissing } from '../../src/grading/class/sheet';
 import type { Result, ShardNumber, TaskOverride } from '../../src/grading/results';
 import { isValidPoints } from '../../src/share/course';
 import { command, type Command } from '../command';
+import { loadCore } from '../core';
 import { readText } from '../files';
 import { output, type Values } from '../options';
 import { plain, warn } from '../output';
@@ -108,6 +109,9 @@ async function mergeShards(
   const isLost = cutOff.some((name) => name === undefined || !results.has(pathKey(name)));
   if (sorted.every(isResult)) {
     if (wantsGrades) checkComplete(numbers, isLost);
+
+    // The core reads the names of uploads.
+    await loadCore();
     const grades = wantsGrades ? await gradeOutputOf(values, assignmentOf(sorted)) : undefined;
     checkMarkable(sorted, marksInFiles);
     const marks = latestMarks([...marksInShards, ...marksInFiles.values()]);

@@ -14,6 +14,7 @@ import { pointsOf, type Points } from '../../src/share/course';
 import { flag, inputs, output } from '../options';
 import { checkWritable, writeText } from '../files';
 import { gradeOptions, missingResults, withRosterFor, writeGrades, type GradeOutput } from './grades';
+import { refuseUnknownAssignment } from './homework';
 import { itemLines } from './marks';
 import { plain, print, warn } from '../output';
 import { Failure, FOUND, OK } from '../status';
@@ -85,7 +86,7 @@ function titlesIn(results: readonly Result[]): ReadonlyMap<string, string> {
 
 const submitted = (results: readonly Result[]): Result[] => results.filter((result) => !isMissing(result));
 
-/** Writes the files, and returns an error for each write that failed. Adds to `doubts` those about who is who. */
+/** Writes the files, and returns an error for each write that failed. Adds to `doubts` the totals that wait. */
 async function written(
   results: readonly Result[],
   { csv, gradescope }: Wanted,
@@ -96,10 +97,22 @@ async function written(
   const writes = [
     ...(grades ? [writeGrades(submitted(results), grades, titles, doubts)] : []),
     ...(csv === undefined ? [] : [writeText(csv, csv === '-' ? asCsv(results) : asCsvFile(results))]),
-    ...(gradescope === undefined ? [] : [writeText(gradescope, asFile(asGradescope(results, { titles })))]),
+    ...(gradescope === undefined ? [] : [writeReport(gradescope, results, titles)]),
   ];
   const ended = await Promise.allSettled(writes);
-  return ended.flatMap((one) => (one.status === 'rejected' ? [(one.reason as Failure).message] : []));
+  const failures = ended.flatMap((one) =>
+    one.status === 'rejected' ? [(one.reason as Failure).message] : [],
+  );
+  return [...new Set(failures)];
+}
+
+async function writeReport(
+  file: string,
+  results: readonly Result[],
+  titles: ReadonlyMap<string, string>,
+): Promise<void> {
+  refuseUnknownAssignment(results);
+  await writeText(file, asFile(asGradescope(results, { titles })));
 }
 
 export const asFile = (report: object): string => `${JSON.stringify(report, null, 2)}\n`;

@@ -6,6 +6,7 @@ import { identifiersOf, unjudged, unread, type Result } from '../../src/grading/
 import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { command, type Command } from '../command';
+import { loadCore } from '../core';
 import { newerNodeAdvice, NODE_TOO_OLD } from '../node-version';
 import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
@@ -64,6 +65,8 @@ export const verify = (projects?: WholeProjects): Command =>
         throw new Failure("a shard has only some of each student's files: pass --grades to merge instead");
       }
 
+      // The core reads the names of uploads.
+      await loadCore();
       return (await projects?.verify(positionals, values)) ?? verifyAnswers(positionals, values);
     },
   });
@@ -92,7 +95,7 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
   if (results.length === 0 && values.shard === undefined) {
     throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
   }
-  if (!course.assignment) suggestHomework(results);
+  if (!course.assignment && !grades && values.gradescope === undefined) suggestHomework(results);
   if (course.pointsByTask) {
     // A task that the course does not have is worth nothing.
     for (const result of results) result.max_points = pointsOf(course.pointsByTask, result.exercise, 0);

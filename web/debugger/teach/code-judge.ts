@@ -1,5 +1,6 @@
 /** Judges hand-ins of code on the page. The judge runs here, and each program in a sandbox of its own. */
-import { loadCoreOnPage, loadPlaygroundCoreOnPage } from '../core/on-page';
+import { loadPlaygroundCoreOnPage } from '../../src/engine/core/on-page';
+import { loadCoreOnPage } from '../core/on-page';
 import { firstFailure, type FirstFailure } from './first-failure';
 import type { Result } from '../../src/grading/results';
 import type { FailedRun } from '../grading/failed-run';

@@ -12,6 +12,9 @@ export const VISIBILITIES = ['visible', 'after_due_date', 'after_published', 'hi
 
 export type Visibility = (typeof VISIBILITIES)[number];
 
+/** A student who sees each result at once can try every answer. */
+export const DEFAULT_VISIBILITY: Visibility = 'after_due_date';
+
 /** The course settings stored in the autograder. */
 export interface AutograderSettings {
   salts: Spellings;

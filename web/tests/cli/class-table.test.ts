@@ -54,6 +54,9 @@ function answerTo(question: ExerciseQuestion): unknown {
   return structuredClone(verdicts.get(key));
 }
 
+// The test loads the core itself.
+vi.mock('../../src/engine/core/on-page', () => ({ loadPlaygroundCoreOnPage: () => Promise.resolve() }));
+
 vi.mock('../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;

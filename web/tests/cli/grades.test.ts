@@ -163,8 +163,8 @@ test('--student-column chooses among columns that disagree, and a match by hand 
 
   for (const command of [verify, ['merge', shard]]) {
     const proposed = await call([...command, ...grades]);
-    expect(proposed.stderr).toContain('Students are matched by “Name”');
-    expect(proposed.stderr).toMatch(/Warning: .*“Name”.*“Aluno”.*\n.*--student-column NAME\n$/);
+    expect(proposed).toMatchObject({ status: 2, stdout: '' });
+    expect(proposed.stderr).toMatch(/“Name”.*“Aluno”[^]*--student-column .*: 1 "Aluno", 2 "Name"\n$/);
 
     for (const column of ['aluno', '1']) {
       const { stdout, stderr } = await call([
@@ -176,13 +176,57 @@ test('--student-column chooses among columns that disagree, and a match by hand 
         marks,
       ]);
       expect(stdout.match(/\d$/gm)?.slice(-3), stderr).toEqual(['3', '1', '2']);
-      expect(stderr).not.toContain('Warning');
+      expect(stderr).not.toContain('wait for you');
     }
   }
 
   const unknown = await call([...verify, ...grades, '--student-column', 'Nome']);
   expect(unknown).toMatchObject({ status: 2, stdout: '' });
   expect(unknown.stderr).toContain('there is no column "Nome"');
+});
+
+test('a suggested match waits, and the printed option confirms it', async () => {
+  const uploads = zipOf({
+    'a.json': answered('Bob', [true, true, true]),
+    'b.json': answered('Annie Lee', [true, false, false]),
+    'c.json': answered('Carl Doe', [true, true, false]),
+  });
+  const zip = await write('suggested/all.zip', uploads);
+  const verify = ['verify', zip, '--exercise', course, '--roster', await write('suggested/list.csv', ROSTER)];
+  const graded = (...options: string[]) => call([...verify, '--grades', '-', ...options]);
+  const totalsIn = ({ stdout }: { stdout: string }) => stdout.match(/(?<=,)\d?$/gm);
+
+  const waiting = await graded();
+  expect(totalsIn(waiting)).toEqual(['', '', '', '2', '']);
+  expect(waiting.stderr).toContain('Totals that wait for you: 2');
+  expect(waiting.stderr).toMatch(/--match "\S+a\.json=Bob Stone"/);
+
+  const confirmed = await graded('--confirm-suggestions', '--match', `${zip}/a.json=Bob Stone`);
+  expect(totalsIn(confirmed)).toEqual(['1', '', '3', '2', '']);
+  expect(totalsIn(await graded('--match', `${zip}/c.json=row 6`))).toEqual(['', '', '', '', '2']);
+  expect(totalsIn(await graded('--match', `${zip}/c.json=nobody`))).toEqual(['', '', '', '', '']);
+  expect((await graded('--match', `${zip}=Bob Stone`)).stderr).toContain('has 3 submissions');
+});
+
+test('no total is written whose meaning is unknown', async () => {
+  const made_for = { identity: '0123456789abcdef', title: 'Week 5', tasks: [SET] };
+  const named = JSON.stringify({ ...(JSON.parse(answered('Ann Lee', [true])) as object), made_for });
+  for (const output of ['--grades', '--gradescope']) {
+    const unknown = await call(['verify', await write('meaning/named.json', named), output, '-']);
+    expect(unknown).toMatchObject({ status: 2, stdout: '' });
+    expect(unknown.stderr).toContain('--exercise');
+  }
+
+  const upload = await write('meaning/a.json', answered('Ann Lee', [true, false, false]));
+  const list = await write('meaning/list.csv', 'Name;Week 5\nPoints Possible;10\nAnn Lee;\n');
+  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+
+  expect((await call(verify)).stderr).toContain('--scale yes');
+  expect((await call([...verify, '--scale', 'no'])).stdout).toContain('Ann Lee;1\n');
+  expect(await call([...verify, '--scale', 'yes'])).toMatchObject({ status: 2, stdout: '' });
+  expect((await call([...verify, '--scale', 'yes', '--decimal-mark', 'comma'])).stdout).toContain(
+    'Ann Lee;3,33\n',
+  );
 });
 
 test('students who upload the assignment itself or an empty zip are listed, with no total', async () => {

@@ -225,7 +225,8 @@ describe('verify', () => {
         '"Week 5" has a different salt',
       ],
       [['gradescope', join(folder, 'none', 'x.zip')], 'x.zip: no such file or directory'],
-      [['gradescope', join(handIns, 'note.txt')], 'note.txt: file already exists'],
+      [['gradescope', join(handIns, 'note.txt'), '--homework', '1'], 'note.txt: file already exists'],
+      [['gradescope', join(folder, 'x.zip')], 'pass --homework, --exercise or --expect'],
     ] as const) {
       // The bundle is made of the built files.
       const { status, stderr } = await (args[0] === 'gradescope'
@@ -367,7 +368,9 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
     // An exercise that a student submits does not count.
     { score: 0, max_score: 0, output: expect.stringContaining('unreadable') as string },
     { name: 'figure-8', score: 0, max_score: 10, status: 'failed', output: 'nothing was submitted' },
+    { name: 'Your upload', visibility: 'visible' },
   ]);
+  expect(graded).toMatchObject({ visibility: 'after_due_date' });
 });
 
 test('with two versions of an assignment, verify names the files that gave the keys and the points', async () => {

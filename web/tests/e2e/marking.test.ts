@@ -161,7 +161,7 @@ test('a class list is decoded, confirmed, matched by hand and saved', async ({ o
   await press(page, 'Use these columns');
 
   await press(page, 'Choose the student…');
-  await page.getByLabel('Who is Peggy?').selectOption({ label: 'Margaret Lee (row 3)' });
+  await page.getByLabel('Who is Peggy?').selectOption({ label: 'Margaret Lee (008, row 3)' });
   await expectAccessible();
   await press(page, 'Match');
   const fromText = await gradebook();

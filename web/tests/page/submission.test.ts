@@ -71,8 +71,7 @@ test('a student answers her own puzzles, and one file earns their points', async
     .setInputFiles([
       { name: 'class.csv', buffer: Buffer.from('Name\nAnn <i>Lee\nBob\n'), mimeType: 'text/csv' },
     ]);
-  await dialog.getByRole('button', { name: 'Choose the student…' }).click();
-  await dialog.getByRole('button', { name: 'Match', exact: true }).click();
+  await dialog.getByRole('button', { name: 'Confirm all with a single candidate (1)' }).click();
   await dialog.getByText('typed “Ann”').waitFor();
   await expect.poll(() => dialog.getByRole('button', { name: 'Save gradebook' }).isDisabled()).toBe(true);
   await dialog.getByRole('button', { name: 'Use these columns' }).click();

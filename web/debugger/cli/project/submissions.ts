@@ -9,7 +9,6 @@ import {
   type GradescopeSubmission,
 } from '../../../src/grading/class/gradescope-metadata';
 import { indexBy } from '../../../src/grading/class/index-by';
-import { ownFileName } from '../../../src/grading/class/upload-names';
 import { uploadersOf, type Uploader } from '../../../src/grading/class/uploaders';
 import { isMetadataFile } from '../../../src/share/hand-in-files';
 import { reading } from '../../../cli/files';
@@ -157,12 +156,16 @@ async function submissionsAmong(all: readonly TreeNode[]): Promise<Submission[]>
   const attempts = indexBy(uploads, ({ uploader: { key, platform, order } }) => [
     platform === 'Canvas' ? key : `${key} ${order}`,
   ]);
-  for (const attempt of attempts.values()) submissions.push(...projectsOf(attempt.map(({ node }) => node)));
+  const ownNames = new Map(uploads.map(({ node, uploader }) => [node, uploader.ownName || node.name]));
+  for (const attempt of attempts.values()) {
+    const nodes = attempt.map(({ node }) => node);
+    submissions.push(...projectsOf(nodes, ownNames));
+  }
   return submissions;
 }
 
 /** Each folder or zip of one student is a project, and so are their single files together. */
-function projectsOf(uploads: readonly TreeNode[]): Submission[] {
+function projectsOf(uploads: readonly TreeNode[], ownNames: ReadonlyMap<TreeNode, string>): Submission[] {
   // Moodle puts a student's comment into a folder of its own.
   const withFiles = uploads.filter(({ name }) => !name.includes('_assignsubmission_onlinetext'));
   const nodes = withFiles.length > 0 ? withFiles : uploads;
@@ -172,7 +175,7 @@ function projectsOf(uploads: readonly TreeNode[]): Submission[] {
   // Of two files with one name, the later one counts.
   loose.sort((one, other) => one.name.localeCompare(other.name, 'en', { numeric: true }));
 
-  const renamed = loose.map((node) => ({ ...node, name: ownFileName(node.name) }));
+  const renamed = loose.map((node) => ({ ...node, name: ownNames.get(node)! }));
   if (projects.length === 0 || renamed.some(({ name }) => isCode(name))) projects.push(renamed);
   return projects.map((own) => ({ path: own[0]!.path, tag: '', nodes: own }));
 }

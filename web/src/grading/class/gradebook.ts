@@ -4,6 +4,7 @@ import { keyOfName, wordsOf } from './names';
 import { formatOf, PLATFORMS, type Table } from './platforms';
 import type { Roster } from './roster';
 import { headingOf, isEmptyRow, isPointsRow, numberInCell, widthOf } from './roster-cells';
+import { rounded } from './counting';
 import type { Sheet } from './sheet';
 
 export interface GradeColumn {
@@ -39,8 +40,21 @@ export function gradeColumns(roster: Roster): GradeColumn[] {
 }
 
 /** What the platform says the assignment is worth; NaN if it does not say. */
-function maximumOf(roster: Roster, { index }: GradeColumn): number {
-  return index === null ? Number.NaN : formatOf(roster.platform).maximum(index, tableOf(roster));
+export function maximumOf(roster: Roster, { index }: GradeColumn): number {
+  if (index === null) return Number.NaN;
+
+  // Google Classroom has a row "Points" above the students.
+  const above = roster.rows.slice(roster.header + 1, roster.entries[0]!.row);
+  const pointsRow = above.find((row) => headingOf(row[0] ?? '') === 'points');
+  if (pointsRow) return numberInCell(pointsRow[index]);
+
+  return formatOf(roster.platform).maximum(index, tableOf(roster));
+}
+
+/** A column for extra credit is out of 0, and takes points as they are. */
+export function hasOtherMaximum(roster: Roster, column: GradeColumn, most: number): boolean {
+  const maximum = maximumOf(roster, column);
+  return maximum > 0 && most > 0 && maximum !== most;
 }
 
 export const canAddColumn = ({ platform }: Roster): boolean => formatOf(platform).newColumn !== null;
@@ -90,18 +104,44 @@ const isExcused = (cell = ''): boolean => /^(ex|exempt)$/i.test(cell.trim());
 
 /** Leaves "-", "-2" and "- good work" alone: the platform would import the apostrophe as a change. */
 function guarded(cell: string, isName: boolean): string {
-  const canCompute = /[=＝|]|\w[(（]|^\s*[@＠]|^\s*[+-]\w+[+*]/.test(cell);
+  const canCompute = /[=＝|]|\w[(（]|^\s*[@＠]|^\s*[+-]\w+[+*]|^\s*[+-].*\b\$?[a-z]{1,3}\$?\d/i.test(cell);
   return canCompute || (isName && !isBlank(cell)) ? withoutFormulas(cell) : cell;
 }
 
+export type DecimalMark = '.' | ',';
+
+/** What only the teacher knows about her gradebook. */
+export interface Answers {
+  /** Whether totals are scaled to the column's maximum, if that differs. */
+  scales?: boolean | undefined;
+  decimalMark?: DecimalMark | undefined;
+}
+
 export interface Gradebook {
-  text: string;
+  /** Null until the teacher has answered every question. */
+  text: string | null;
+  /** The answers that this gradebook depends on. */
+  questions: (keyof Answers)[];
   /** How many students got a grade. */
   filled: number;
   warnings: string[];
 }
 
-export function fillGradebook(roster: Roster, { students, most }: Sheet, column: GradeColumn): Gradebook {
+/** Undefined for a list with semicolons that has only whole numbers. Its spreadsheet may read 4.5 as a date. */
+function decimalMarkOf({ platform, delimiter, rows }: Roster): DecimalMark | undefined {
+  if (platform !== null || delimiter === ',') return '.';
+
+  const has = (pattern: RegExp): boolean => rows.some((row) => row.some((cell) => pattern.test(cell.trim())));
+  if (has(/^-?\d+,\d\d?$/)) return ',';
+  return delimiter !== ';' || has(/^-?\d+\.\d\d?$/) ? '.' : undefined;
+}
+
+export function fillGradebook(
+  roster: Roster,
+  { students, most }: Sheet,
+  column: GradeColumn,
+  answers: Answers = {},
+): Gradebook {
   const { platform, header, studentColumns } = roster;
   const format = formatOf(platform);
   const rows = roster.rows.map((row) =>
@@ -115,11 +155,16 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
     while (row.length < Math.max(width, index + 1)) row.push('');
   }
 
-  const hasDecimalCommas =
-    !format.needsDecimalPoint &&
-    roster.delimiter !== ',' &&
-    rows.some((row) => row.some((cell) => /^\d+,\d\d?$/.test(cell)));
-  const written = (points: number): string => String(points).replace('.', hasDecimalCommas ? ',' : '.');
+  const questions = new Set<keyof Answers>();
+  if (hasOtherMaximum(roster, column, most)) questions.add('scales');
+  const factor = questions.has('scales') && answers.scales ? maximumOf(roster, column) / most : 1;
+
+  const ownMark = decimalMarkOf(roster);
+  function written(points: number): string {
+    if (ownMark === undefined && !Number.isInteger(points)) questions.add('decimalMark');
+    return String(points).replace('.', ownMark ?? answers.decimalMark ?? '.');
+  }
+
   if (column.index === null) {
     if (header >= 0) rows[header]![index] = withoutFormulas(column.heading);
     const pointsRow = rows.find(isPointsRow);
@@ -137,27 +182,23 @@ export function fillGradebook(roster: Roster, { students, most }: Sheet, column:
       if (!isBlank(before)) warnings.push(`${name} keeps the earlier “${before}”.`);
       continue;
     }
-    if (!isBlank(before) && numberInCell(before) !== total)
-      warnings.push(`${name}: ${total} replaces “${before}”.`);
-    row[index] = written(total);
+
+    const grade = factor === 1 ? total : rounded(total * factor);
+    if (!isBlank(before) && numberInCell(before) !== grade)
+      warnings.push(`${name}: ${grade} replaces “${before}”.`);
+    row[index] = written(grade);
     filled += 1;
   }
 
   if (format.lastColumn) endRowsWith(format.lastColumn, rows.slice(header));
-  return { text: fileOf(roster, rows), filled, warnings };
+  const isAnswered = [...questions].every((question) => answers[question] !== undefined);
+  return { text: isAnswered ? fileOf(roster, rows) : null, questions: [...questions], filled, warnings };
 }
 
 function importWarnings(roster: Roster, column: GradeColumn, most: number): string[] {
   const { platform, entries } = roster;
   const format = formatOf(platform);
   const warnings: string[] = [];
-
-  const maximum = maximumOf(roster, column);
-  if (!Number.isNaN(maximum) && maximum !== most) {
-    warnings.push(
-      `“${column.heading}” is out of ${maximum}, but these grades are out of ${most}. They are not scaled, so change the maximum on your platform and export again.`,
-    );
-  }
 
   const advice =
     column.index === null ? format.newColumn?.advice?.(most) : format.warningFor?.(column.heading);

@@ -4,13 +4,7 @@ import { readFile, type FileExtras } from '../../share/format';
 import { integerAt, objectAt, textAt, ValidationError } from '../../share/untrusted';
 import { isOverride, MAX_ID_LENGTH, questionOf, WHOLE_TASK, type Mark } from './marks';
 
-export const MARKS_FILE = { name: 'raft_playground_marks', version: 3, holds: 'marks', maxBytes: 20_000_000 };
-
-/** Has only marks for written answers. Earlier releases read it, and must refuse a file whose overrides they would skip. */
-const FIRST_VERSION = 1;
-
-/** Has no matches. */
-const SECOND_VERSION = 2;
+export const MARKS_FILE = { name: 'raft_playground_marks', version: 4, holds: 'marks', maxBytes: 20_000_000 };
 
 export const MAX_COMMENT_LENGTH = 2_000;
 
@@ -37,11 +31,8 @@ export function fieldsOfMark(mark: Mark): object {
 
 /** One mark per line. */
 export function marksFileOf(marks: readonly Mark[]): string {
-  let version = marks.some(({ kind }) => kind !== 'written') ? SECOND_VERSION : FIRST_VERSION;
-  if (marks.some(({ kind }) => kind === 'match')) version = MARKS_FILE.version;
-
   const lines = marks.map((mark) => JSON.stringify(fieldsOfMark(mark)));
-  return `{"${MARKS_FILE.name}":${version},"${MARKS_FILE.holds}":[\n${lines.join(',\n')}\n]}\n`;
+  return `{"${MARKS_FILE.name}":${MARKS_FILE.version},"${MARKS_FILE.holds}":[\n${lines.join(',\n')}\n]}\n`;
 }
 
 export function readMarksFile(text: string): Mark[] | BadInput {
@@ -71,7 +62,8 @@ export function markAt(value: unknown, place: string): Mark {
     if (!Array.isArray(fields['ids'])) throw new ValidationError(`${place}.ids`, 'is missing or not a list');
 
     const ids = fields['ids'].map((id, nth) => textAt(id, `${place}.ids[${nth}]`, MAX_ID_LENGTH));
-    const to = { name: text('name'), ids, place: text('place') };
+    const team = optionalText('team');
+    const to = { name: text('name'), ids, place: text('place'), ...(team !== undefined && { team }) };
     const id = { assignment: text('assignment'), task: '', submitter: text('submitter') };
     return { kind: 'match', ...id, to, share, comment: '', at };
   }

@@ -55,10 +55,12 @@ export interface MatchId extends OfTask {
   submitter: string;
 }
 
-/** The roster's row that gets a submitter's work. */
+/** The roster's row that gets a submitter's work. With a share of 0, no row gets it. */
 export interface MatchedRow {
   name: string;
   ids: string[];
+  /** Set if all members of this team get the work. */
+  team?: string | undefined;
   /** The roster's digest and the row's index. */
   place: string;
 }

@@ -14,6 +14,15 @@ export function wordsOf(name: string): string[] {
 /** A name without spaces and punctuation, which exports may drop. */
 export const lettersOf = (name: string): string => wordsOf(name).join('');
 
+/** Unicode does not split these into a letter and an accent. In Turkish, the lower case of "YILMAZ" is "yılmaz". */
+const PLAIN_LETTERS: Record<string, string> = { ı: 'i', ł: 'l', ø: 'o', đ: 'd', ß: 'ss', æ: 'ae' };
+
+export const plainWordsOf = (name: string): string[] =>
+  wordsOf(name).map((word) => word.replace(/[ıłøđßæ]/g, (letter) => PLAIN_LETTERS[letter]!));
+
+/** Equal for two spellings of a whole name that differ only in order, letter case and accents. */
+export const wholeNameOf = (name: string): string => plainWordsOf(name).sort().join(' ');
+
 /** More words than this are not a name, and rotating them would take quadratic time. */
 const MAX_WORDS = 12;
 
@@ -22,15 +31,30 @@ const MAX_WORDS = 12;
  * "leeann" all have the form "leeann".
  */
 export function formsOf(name: string): string[] {
-  // In Turkish, the lower case of "YILMAZ" is "yılmaz".
-  const words = wordsOf(name.replaceAll('ı', 'i'));
+  const words = plainWordsOf(name);
   if (words.length > MAX_WORDS) return [words.join('')];
   return words.map((_, first) => [...words.slice(first), ...words.slice(0, first)].join(''));
 }
 
+/** "Xiaoming Li" is "Xiao Ming Li", but "Lin An" is not "Li Nan". */
 export function isSameName(one: string, other: string): boolean {
+  const [words, otherWords] = [plainWordsOf(one), plainWordsOf(other)];
+  if (words.length === otherWords.length) return words.length > 0 && wholeNameOf(one) === wholeNameOf(other);
+
   const forms = formsOf(one);
   return formsOf(other).some((form) => forms.includes(form));
+}
+
+/** Whether each word begins another word of the name, as in "Alex Kim" and "Kim, Alexander J.". */
+export function isShortFor(typed: string, name: string): boolean {
+  const left = plainWordsOf(name);
+  const longestFirst = plainWordsOf(typed).sort((one, other) => other.length - one.length);
+  for (const word of longestFirst) {
+    const nth = left.includes(word) ? left.indexOf(word) : left.findIndex((own) => own.startsWith(word));
+    if (nth < 0) return false;
+    left.splice(nth, 1);
+  }
+  return longestFirst.length > 0;
 }
 
 const isInitial = (word: string): boolean => /^[\p{Ll}\p{N}]$/u.test(word);
@@ -58,7 +82,7 @@ export function isSimilarName(typed: string, name: string): boolean {
 
 const ID = /[\d@]/;
 
-const piecesOf = (typed: string): string[] => keyOfName(typed).split(/[\s,;:()<>#/]+/);
+export const piecesOf = (typed: string): string[] => keyOfName(typed).split(/[\s,;:()<>#/]+/);
 
 /** Students often type an ID or an email address beside their name, or instead of it. */
 export const idsIn = (typed: string): string[] => piecesOf(typed).filter((piece) => ID.test(piece));
@@ -67,6 +91,15 @@ export const withoutIds = (typed: string): string =>
   piecesOf(typed)
     .filter((piece) => !ID.test(piece))
     .join(' ');
+
+/** Whether two IDs look as if one office had issued them. A typist may drop or add a digit. */
+export function areOfOneKind(one: string, other: string): boolean {
+  if (one.includes('@') || other.includes('@')) return one.includes('@') && other.includes('@');
+
+  const countDigits = (id: string): number => id.replace(/\D/g, '').length;
+  const hasLetters = (id: string): boolean => /\p{L}/u.test(id);
+  return hasLetters(one) === hasLetters(other) && Math.abs(countDigits(one) - countDigits(other)) <= 1;
+}
 
 const MAX_JOINED_LENGTH = 100;
 

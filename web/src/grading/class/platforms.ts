@@ -1,19 +1,10 @@
-/** Everything in which learning platforms differ: their exports of uploads, and their gradebooks. */
+/** How learning platforms' gradebooks differ, and how they name a student. `crate/uploads` reads their file names. */
+import type { UploadPlatform } from '../../engine/pkg/raft_playground.js';
 import { headingOf, isPointsRow, numberInCell } from './roster-cells';
-import {
-  blackboardUploads,
-  brightspaceUpload,
-  canvasUploads,
-  gradescopeUpload,
-  moodleUpload,
-  type Upload,
-} from './upload-names';
 
-export type PlatformName = 'Gradescope' | 'Brightspace' | 'Blackboard' | 'Canvas' | 'Moodle';
+export type PlatformName = UploadPlatform;
 
 interface Platform {
-  /** Reads the names in one folder. Null for each that is no upload. */
-  uploadsIn(files: readonly string[], folder: string): (Upload | null)[];
   /** How an uploader is found on the roster. */
   matchBy: 'number' | 'number and name' | 'username' | 'email' | 'name';
   /** Whether the export writes "leeann" for Ann Lee. */
@@ -44,7 +35,6 @@ export interface GradebookFormat {
   /** The delimiters that the importer reads; undefined keeps the file's own. */
   delimiters?: readonly string[];
   needsQuotes?: true;
-  needsDecimalPoint?: true;
   /** A column that must end every row. */
   lastColumn?: { heading: string; cell: string };
 }
@@ -66,16 +56,13 @@ const BLACKBOARD_COLUMN = /(\[[^[\]]*\]\s*)?\|\d+\s*$/;
 /** `Week 5 Points Grade <Numeric MaxPoints:100 Weight:10>` */
 const BRIGHTSPACE_COLUMN = /\sPoints\s+Grade\s*(<Numeric.*>\s*)?$/i;
 
-/** If the names in a folder fit several platforms equally well, the first one here wins. */
 export const PLATFORMS: Record<PlatformName, Platform> = {
   Gradescope: {
-    uploadsIn: (files, folder) => files.map((file) => gradescopeUpload(file, folder)),
     matchBy: 'email',
   },
 
   // See "Importing grades" in D2L's Brightspace Community.
   Brightspace: {
-    uploadsIn: (files) => files.map(brightspaceUpload),
     matchBy: 'name',
     gradebook: {
       label: 'Brightspace gradebook',
@@ -95,7 +82,6 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
 
   // See "Uploading or Downloading Grade Center Items for Working Offline" in Blackboard's help.
   Blackboard: {
-    uploadsIn: blackboardUploads,
     matchBy: 'username',
     acrossExports: 'id',
     gradebook: {
@@ -124,7 +110,6 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
 
   // See lib/gradebook_importer.rb in Canvas's source.
   Canvas: {
-    uploadsIn: canvasUploads,
     matchBy: 'number',
     joinsNames: true,
     gradebook: {
@@ -140,7 +125,6 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
   },
 
   Moodle: {
-    uploadsIn: (files) => files.map(moodleUpload),
     // Moodle names a group's upload like a student's, with the group's number.
     matchBy: 'number and name',
     acrossExports: 'name',
@@ -156,7 +140,6 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
       maximum: (_, table) => numberInCell(table.body[0]?.[moodleMaximumColumn(table)]),
       newColumn: null,
       delimiters: [',', ';'],
-      needsDecimalPoint: true,
     },
   },
 };

@@ -124,9 +124,16 @@ function nameColumnsAmong(
   ].filter((columns) => columns.length > 0 && isWithin(columns, chosen));
 
   // "Ann" is not enough where another column has the rest of her name.
+  const countFitting = (columns: number[]): number =>
+    fits.find((fit) => fit.columns.join() === columns.join())?.submitters.size ?? 0;
+  const completes = (other: number[], columns: number[]): boolean =>
+    other === headed.preferred ||
+    hasPartsOfNames(body, columns) ||
+    countFitting(other) >= countFitting(columns);
   const isHalf = (columns: number[]): boolean =>
-    hasPartsOfNames(body, columns) &&
-    all.some((other) => other.length > columns.length && isWithin(columns, other));
+    all.some(
+      (other) => other.length > columns.length && isWithin(columns, other) && completes(other, columns),
+    );
   const whole = all.filter((columns) => !isHalf(columns));
   return whole.length > 0 ? whole : [chosen.filter(hasText)];
 }

@@ -90,9 +90,14 @@ function teamColumnIn(platform: PlatformName | null, table: Table): number {
   const [named = -1] = columnsLike(TEAM_HEADING, table.head);
   if (named >= 0 || platform !== 'Moodle') return named;
 
-  // In any language, the group comes before the grade (mod/assign/gradingtable.php). Without groups, this finds the
-  // status, which is no upload's name.
-  return table.head.findIndex((_, column) => formatOf(platform).takesGrades(column, table)) - 1;
+  // In any language, the group comes between the status and the grade (mod/assign/gradingtable.php).
+  const grade = table.head.findIndex((_, column) => formatOf(platform).takesGrades(column, table));
+  const [status] = columnsLike(/^status$/, table.head);
+  if (status !== undefined) return status === grade - 1 ? -1 : grade - 1;
+
+  // A status is repeated. Without groups, a name or an email address stands in its place.
+  const texts = new Set(table.body.map((cells) => cells[grade - 2]));
+  return texts.size < table.body.length ? grade - 1 : -1;
 }
 
 const NO_CLUES: Clues = { submitters: [], platforms: [], title: '' };
@@ -250,5 +255,19 @@ function labelOf(cells: Cells, { studentColumns }: Layout): string {
 export const nameOfEntry = ({ row, name, ids, label }: RosterEntry): string =>
   name || (label ?? ids[0] ?? `row ${row + 1}`);
 
+/** The IDs that a student may type. Moodle's and Canvas's own numbers can equal another student's by chance. */
+export function schoolIdsOf({ ids, platformId }: RosterEntry, platform: PlatformName | null): string[] {
+  const hasOwnNumbers = platform === 'Moodle' || platform === 'Canvas';
+  const isOwnNumber = (id: string): boolean => id.replace(/^\D+/, '') === platformId;
+  return ids.filter((id) => !hasOwnNumbers || !isOwnNumber(id));
+}
+
+export const idOfEntry = ({ platformId, ids }: RosterEntry): string => platformId || (ids[0] ?? '');
+
 /** Tells two students of the same name apart. */
-export const labelOfEntry = (entry: RosterEntry): string => `${nameOfEntry(entry)} (row ${entry.row + 1})`;
+export function labelOfEntry(entry: RosterEntry): string {
+  const name = nameOfEntry(entry);
+  const ids = [...new Set([idOfEntry(entry), ...entry.ids])].filter((id) => id !== '' && id !== name);
+  const shown = ids.filter((id) => !/\s/.test(id)).slice(0, 2);
+  return `${name} (${[...shown, `row ${entry.row + 1}`].join(', ')})`;
+}

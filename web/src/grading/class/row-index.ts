@@ -1,6 +1,16 @@
 /** Reads the names and IDs in a roster's row, and finds the rows that a name or an ID fits. */
 import { indexBy, lookUp } from './index-by';
-import { endsOf, formsOf, idsIn, isSimilarName, keyOfName, wordsOf } from './names';
+import {
+  endsOf,
+  formsOf,
+  idsIn,
+  isSameName,
+  isSimilarName,
+  keyOfName,
+  wholeNameOf,
+  withoutIds,
+  wordsOf,
+} from './names';
 import { canBeName, idIn, isId, textIn, type Cells } from './roster-cells';
 
 export interface NamedRow {
@@ -25,14 +35,20 @@ export function nameIn(cells: Cells, columns: readonly number[]): string {
   return textIn(cells, withText);
 }
 
+/** With the name alone, if a cell has an ID beside it. */
+const spellingsOf = ({ names }: NamedRow): string[] =>
+  names.flatMap((name) => (idsInCell(name).length > 0 ? [name, withoutIds(name)] : [name]));
+
 export class RowIndex<Row extends NamedRow> {
   readonly #byId: Map<string, Row[]>;
   readonly #byName: Map<string, Row[]>;
+  readonly #byForm: Map<string, Row[]>;
   readonly #byWord: Map<string, Row[]>;
 
-  constructor(rows: readonly Row[]) {
-    this.#byId = indexBy(rows, ({ ids }) => ids);
-    this.#byName = indexBy(rows, ({ names }) => names.flatMap(formsOf));
+  constructor(rows: readonly Row[], idsOf = (row: Row): readonly string[] => row.ids) {
+    this.#byId = indexBy(rows, idsOf);
+    this.#byName = indexBy(rows, (row) => spellingsOf(row).map(wholeNameOf).filter(Boolean));
+    this.#byForm = indexBy(rows, (row) => spellingsOf(row).flatMap(formsOf));
     this.#byWord = indexBy(rows, ({ names }) => names.flatMap(wordsOf));
   }
 
@@ -40,8 +56,12 @@ export class RowIndex<Row extends NamedRow> {
     return lookUp(this.#byId, ids);
   }
 
+  /** The rows with this whole name. */
   named(name: string): Row[] {
-    return this.#byName.size === 0 ? [] : lookUp(this.#byName, formsOf(name));
+    if (this.#byName.size === 0) return [];
+
+    const isSame = (row: Row): boolean => spellingsOf(row).some((own) => isSameName(own, name));
+    return this.#byName.get(wholeNameOf(name)) ?? lookUp(this.#byForm, formsOf(name)).filter(isSame);
   }
 
   /** The rows in which the whole text is a name or an ID. */

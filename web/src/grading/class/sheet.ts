@@ -31,7 +31,8 @@ import {
   type Answered,
 } from './reasons';
 import { withExportsJoined, withOthersSetAside } from './set-aside';
-import { identify, submitterKeysOf, type Identified, type Matching, type Remark } from './students';
+import { identify, type Identified, type Matching, type Remark } from './students';
+import { submitterKeysOf } from './submitters';
 import { isReceipt } from './upload-names';
 import { isForOtherAssignment, type AssignmentName } from '../../share/assignment-id';
 
@@ -71,7 +72,7 @@ export interface Cell extends Counted<Row> {
 export interface Student extends Identified<Row> {
   /** One for each column; null without a file, unless the teacher has set its points. */
   cells: (Cell | null)[];
-  /** Null without a submission, if unjudged work might raise it, or until the teacher accepts another version. */
+  /** Null without a submission, if unjudged work might raise it, or while it waits for the teacher. */
   total: number | null;
   /** The points for the work that could be judged. */
   earned: number;
@@ -319,6 +320,8 @@ function graded(
     remarks.push({ kind: 'not graded', text: 'None of the submitted tasks is in this assignment.' });
   }
 
+  isBlank ||= student.withClassmateName.length > 0;
+
   const unmarked = assigned
     .filter(({ result }) => countUnmarked(result) > 0 && result.items!.some(isUnmarkedText))
     .map(({ title }) => `“${title}”`);
@@ -462,7 +465,11 @@ function sharedNameRemarks({ submitters }: Identified<Row>, cells: readonly Cell
       .some(
         ({ alike, group, score }) => (alike > 0 && group === 0) || (rule === 'best' && score < result.score),
       );
-  if (submitters.some(({ uploader }) => uploader) || !cells.some(isDoubtful)) return [];
+  if (
+    submitters.some(({ uploader }) => uploader) ||
+    !cells.some((cell) => cell.files.length > 1 && isDoubtful(cell))
+  )
+    return [];
   const text = 'Several files under this name answer the same task. Check that they are from one student.';
   return [{ kind: 'unclear match', text }];
 }

@@ -1,27 +1,31 @@
 /** Canvas and Moodle export one upload for a whole team, under the team's name. Only the roster can list its members. */
 import { indexBy } from './index-by';
 import { fitsName, keyOfName, lettersOf, shareAWord } from './names';
-import type { Roster, RosterEntry } from './roster';
+import { labelOfEntry, nameOfEntry, type Roster, type RosterEntry } from './roster';
 import type { Uploader } from './uploaders';
 
-/** Returns a function that lists an upload's team. The list is empty unless exactly one team fits. */
-export function teamFinder(roster: Roster): (uploader: Uploader) => RosterEntry[] {
-  const byLetters = indexBy(roster.entries, ({ team }) => (team ? [lettersOf(team)] : []));
-
-  return ({ platform, id, name }) => {
-    if (name === '' || (platform !== 'Canvas' && platform !== 'Moodle')) return [];
-
-    const members = byLetters.get(lettersOf(name)) ?? [];
-    const teams = indexBy(members, ({ team = '' }) => [keyOfName(team)]);
-    const all = [...teams.values()];
-
-    // Canvas adds the number of one member, while Moodle adds the team's own.
-    if (platform === 'Canvas' && roster.platform === 'Canvas')
-      return all.find((team) => team.some(({ platformId }) => platformId === id)) ?? [];
-    if (all.length === 1) return members;
-    return platform === 'Moodle' ? (teams.get(keyOfName(name)) ?? []) : [];
-  };
+/** One student, or all members of a team. */
+export interface Recipient {
+  entries: RosterEntry[];
+  team?: string;
 }
+
+export function teamsOf({ entries }: Roster): Recipient[] {
+  const byName = indexBy(entries, ({ team }) => (team ? [keyOfName(team)] : []));
+  return Array.from(byName.values(), (members) => ({ entries: members, team: members[0]!.team! }));
+}
+
+export const labelOfRecipient = ({ entries, team }: Recipient): string =>
+  team === undefined ? labelOfEntry(entries[0]!) : `Team “${team}” (${entries.map(nameOfEntry).join('; ')})`;
+
+/** Returns a function that lists the teams with a name. Platforms drop its punctuation, so there may be several. */
+export function teamFinder(roster: Roster): (name: string) => Recipient[] {
+  const byLetters = indexBy(teamsOf(roster), ({ team = '' }) => [lettersOf(team)]);
+  return (name) => (lettersOf(name) === '' ? [] : (byLetters.get(lettersOf(name)) ?? []));
+}
+
+export const areTeammates = (one: RosterEntry, other: RosterEntry): boolean =>
+  one.team !== undefined && keyOfName(one.team) === keyOfName(other.team ?? '');
 
 /** Whether Canvas has filed a team's upload under this member's number. */
 export function standsForTeam({ name }: RosterEntry, uploader: Uploader | undefined): boolean {

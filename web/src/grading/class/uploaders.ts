@@ -2,14 +2,31 @@
  * Finds who uploaded each file, from the names that platforms give to files and folders. The outermost
  * such name counts, because a student chooses all the names inside an upload.
  */
+import type { Upload } from '../../engine/pkg/raft_playground.js';
 import { segmentsOf, type GradescopeSubmission, type SubmittersByFolder } from './gradescope-metadata';
 import { indexBy } from './index-by';
 import { fitsName, keyOfName, tidy, type Person } from './names';
-import { PLATFORM_NAMES, PLATFORMS, type PlatformName } from './platforms';
-import type { Upload } from './upload-names';
+import type { PlatformName } from './platforms';
+import { uploadsIn } from './upload-names';
 
-export interface Uploader extends Upload {
+/** The name is empty if the export leaves it out. The IDs are the school's, and never a platform's own number. */
+export interface Uploader extends Person {
   platform: PlatformName;
+  /** The same for all uploads of one student. Stored marks have it. */
+  key: string;
+  /** The platform's number or username for the student, or else the school's ID. */
+  id: string;
+  /** Empty if the upload has no number or username of the platform. */
+  platformId: string;
+  /** Higher for a later upload, if the export tells. */
+  order?: number | undefined;
+  isLate?: boolean;
+  /** False for a pattern that people also use for their own files, such as `ds_3700_5_all.zip`. */
+  isCertain: boolean;
+  /** The name that the student gave the file. */
+  ownName?: string;
+  /** The path under which the platform imports this student's feedback from a zip, if it can. */
+  feedbackPath?: string | undefined;
 }
 
 interface SubmittedFile {
@@ -18,27 +35,35 @@ interface SubmittedFile {
   gradescope?: GradescopeSubmission;
 }
 
-function uploaderOn(platform: PlatformName, upload: Upload): Uploader {
-  return { ...upload, platform, key: `${platform} ${upload.key}`, name: tidy(upload.name) };
+function uploaderOf(upload: Upload): Uploader {
+  const { platform, key, id, schoolIds, isLate, isCertain, ownName } = upload;
+  return {
+    platform,
+    key: `${platform} ${key}`,
+    id: id || (schoolIds[0] ?? key),
+    platformId: id,
+    ids: schoolIds,
+    name: tidy(upload.name),
+    order: upload.order ?? undefined,
+    isLate,
+    isCertain,
+    ownName,
+    feedbackPath: upload.feedbackPath ?? undefined,
+  };
 }
 
 /** The names in one folder that look like uploads, each with its uploaders. */
 type Candidates = Map<string, Uploader[]>;
 
 function candidatesIn(folder: string, names: readonly string[], known: SubmittersByFolder): Candidates {
-  // A student can make one name fit a second platform, but not the names beside it.
-  const readings = PLATFORM_NAMES.map((platform) => {
-    const uploads = PLATFORMS[platform].uploadsIn(names, folder);
-    return { platform, uploads, count: uploads.filter(Boolean).length };
-  });
-  readings.sort((one, other) => other.count - one.count);
+  const uploads = uploadsIn(folder, names);
 
   const candidates: Candidates = new Map();
   for (const [nth, name] of names.entries()) {
     const submitters = known.get(name);
-    const reading = readings.find(({ uploads }) => uploads[nth]);
+    const upload = uploads[nth];
     if (submitters) candidates.set(name, gradescopeUploaders(name, submitters));
-    else if (reading) candidates.set(name, [uploaderOn(reading.platform, reading.uploads[nth]!)]);
+    else if (upload) candidates.set(name, [uploaderOf(upload)]);
   }
   return candidates;
 }
@@ -48,7 +73,8 @@ function gradescopeUploaders(submission: string, submitters: readonly Person[]):
   const order = Number(submission.replace(/\D/g, ''));
   return submitters.map(({ name, ids }) => {
     const id = ids[0] ?? `${submission} ${name}`;
-    return uploaderOn('Gradescope', { id, key: id, name, ids, order, isCertain: true });
+    const platform = 'Gradescope';
+    return { platform, key: `${platform} ${id}`, id, platformId: '', name, ids, order, isCertain: true };
   });
 }
 

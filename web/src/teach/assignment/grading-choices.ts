@@ -3,7 +3,7 @@
  * to another. None of this is stored.
  */
 import { computed, signal } from '@preact/signals';
-import type { Visibility } from '../../grading/autograder';
+import { DEFAULT_VISIBILITY, type Visibility } from '../../grading/autograder';
 import type { GradeColumn } from '../../grading/class/gradebook';
 import type { Result } from '../../grading/results';
 import { droppedCourse, gradedIdentity, isReadyHomework, setUpCourse } from './graded-assignment';
@@ -11,6 +11,8 @@ import { droppedCourse, gradedIdentity, isReadyHomework, setUpCourse } from './g
 interface Choices {
   /** The gradebook's column, once the teacher has chosen it or saved grades in it. */
   column: GradeColumn | null;
+  /** Whether totals are scaled. The answer holds only for the two maximums that the teacher saw. */
+  scaling: { from: number; to: number; scales: boolean } | null;
   countsLatest: boolean;
   /** Whether feedback has the right answers, with reasons and solutions. The teacher may want to use her tasks again. */
   showsAnswers: boolean;
@@ -22,10 +24,11 @@ interface Choices {
 
 const DEFAULTS: Choices = {
   column: null,
+  scaling: null,
   countsLatest: false,
   showsAnswers: false,
   accepted: new Set(),
-  visibility: 'after_due_date',
+  visibility: DEFAULT_VISIBILITY,
 };
 
 const byAssignment = signal<ReadonlyMap<string, Choices>>(new Map());

@@ -5,7 +5,7 @@ import { plural } from '../../ui/format';
 import { gradedIdentity, isReadyHomework, results } from '../assignment/graded-assignment';
 import { chooseOwn, chooseReady, judge } from '../submissions/hand-ins';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
-import { isComplete } from '../submissions/sheet-state';
+import { isComplete, lacksAssignment } from '../submissions/sheet-state';
 
 /** Students' files can name any number of them. */
 const MAX_LISTED = 5;
@@ -20,7 +20,10 @@ const others = computed(() => {
   // An unknown derived identity may be a practice link, or the graded assignment under an earlier title.
   return named
     .filter((one) => one.name.identity !== graded || isAmbiguous(one))
-    .filter(({ name, isOwn, ready }) => isOwn || ready !== undefined || !isDerived(name.identity));
+    .filter(
+      ({ name, isOwn, ready }) =>
+        isOwn || ready !== undefined || !isDerived(name.identity) || lacksAssignment.value,
+    );
 });
 
 function gradeInstead({ name, isOwn, ready }: NamedAssignment): void {
@@ -47,7 +50,7 @@ export function OtherAssignments() {
               {labelOf(other)}
             </button>
           ) : (
-            'This browser doesn’t have its tasks and points. Drop the assignment’s file here by itself, and enter its salt.'
+            'This browser doesn’t have its tasks and points, so it cannot give their totals. Drop the assignment’s file here by itself, and enter its salt.'
           )}
         </li>
       ))}

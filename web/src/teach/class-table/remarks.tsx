@@ -1,10 +1,6 @@
 /** What the teacher should check before publishing the grades, by kind. */
-import { useSignal } from '@preact/signals';
-import { useLayoutEffect, useRef } from 'preact/hooks';
-import { handMatch } from '../../grading/class/hand-matches';
-import { labelOfEntry, type RosterEntry } from '../../grading/class/roster';
 import { hasOrderedConflict, hasWorseAnswerCounted, type Student } from '../../grading/class/sheet';
-import { nameOfSubmitter, needsAcceptance, type Remark } from '../../grading/class/students';
+import { needsAcceptance, type Remark } from '../../grading/class/students';
 import { Switch } from '../../ui/fields';
 import { count } from '../../ui/format';
 import { choices, choose, isAccepted, setAccepted } from '../assignment/grading-choices';
@@ -13,7 +9,6 @@ import { OfferedMarks, offeredMarks } from '../marking/offered-marks';
 import { classQuestions } from '../marking/overrule';
 import { hasMarking, MarkingRemarks } from '../marking/status';
 import { isComplete, roster, sheet } from '../submissions/sheet-state';
-import { setMarks } from '../submissions/stored-marks';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
@@ -34,10 +29,16 @@ const HEADINGS: [Remark['kind'], string][] = [
   ['set aside', 'Set aside'],
 ];
 
+/** Work that waits for a match is in the table of matches instead. */
+function textsOf({ entry, remarks }: Student, kind: Remark['kind']): string[] {
+  if (kind === 'unclear match' && roster.value !== null && entry === null) return [];
+  return remarks.filter((remark) => remark.kind === kind).map(({ text }) => text);
+}
+
 export function Remarks() {
   const { students } = sheet.value;
-  const hasAny =
-    hasMarking() || offeredMarks.value.length > 0 || students.some(({ remarks }) => remarks.length > 0);
+  const hasRemarks = HEADINGS.some(([kind]) => students.some((student) => textsOf(student, kind).length > 0));
+  const hasAny = hasMarking() || offeredMarks.value.length > 0 || hasRemarks;
   if (!isComplete.value || !hasAny) return null;
   return (
     <section class="grades-remarks" aria-label="Check before you publish" tabIndex={0}>
@@ -46,15 +47,12 @@ export function Remarks() {
       {HEADINGS.map(([kind, heading]) => (
         <RemarksOfKind key={kind} {...{ kind, heading }} />
       ))}
-      <ChosenMatches />
     </section>
   );
 }
 
 function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: string }) {
-  const textsOf = ({ remarks }: Student): string[] =>
-    remarks.flatMap((remark) => (remark.kind === kind ? remark.text : []));
-  const students = sheet.value.students.filter((student) => textsOf(student).length > 0);
+  const students = sheet.value.students.filter((student) => textsOf(student, kind).length > 0);
   if (students.length === 0) return null;
   return (
     <>
@@ -67,8 +65,7 @@ function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: strin
         {kind === 'conflict' ? <ConflictChoice students={students} /> : null}
         {students.map((student) => (
           <li key={student.key}>
-            <b>{student.name}:</b> {textsOf(student).join(kind === 'conflict' ? '\n' : ' ')}{' '}
-            {kind === 'unclear match' && student.entry === null ? <RowChoice student={student} /> : null}
+            <b>{student.name}:</b> {textsOf(student, kind).join(kind === 'conflict' ? '\n' : ' ')}{' '}
             {needsAcceptance(kind) ? <AcceptButton student={student} /> : null}
           </li>
         ))}
@@ -137,78 +134,5 @@ function ConflictChoice({ students }: { students: readonly Student[] }) {
         Count the latest upload instead of the worse answer
       </Switch>
     </li>
-  );
-}
-
-/** Null takes the match back. */
-function chooseRow(submitter: string, { files }: Student, entry: RosterEntry | null): void {
-  setMarks(handMatch(submitter, files, roster.value!, entry));
-}
-
-/** Lists the roster only on request: a list for every unclear match could be millions of options. */
-function RowChoice({ student }: { student: Student }) {
-  const isOpen = useSignal(false);
-  const row = useSignal('');
-  const select = useRef<HTMLSelectElement>(null);
-  useLayoutEffect(() => select.current?.focus(), [isOpen.value]);
-  if (roster.value === null) return null;
-
-  const open = (): void => {
-    row.value = student.candidates.length === 1 ? String(student.candidates[0]!.row) : '';
-    isOpen.value = true;
-  };
-  if (!isOpen.value)
-    return (
-      <button class="go" onClick={open}>
-        Choose the student…
-      </button>
-    );
-
-  const { entries } = roster.value;
-  const chosen = entries.find((entry) => String(entry.row) === row.value);
-  const likeliestFirst = [...new Set([...student.candidates, ...entries])];
-  return (
-    <>
-      <select
-        ref={select}
-        aria-label={`Who is ${student.name}?`}
-        value={row.value}
-        onChange={(e) => (row.value = e.currentTarget.value)}
-      >
-        <option value="">Choose…</option>
-        {likeliestFirst.map((entry) => (
-          <option key={entry.row} value={entry.row}>
-            {labelOfEntry(entry)}
-          </option>
-        ))}
-      </select>{' '}
-      <button disabled={!chosen} onClick={() => chooseRow(student.key, student, chosen!)}>
-        Match
-      </button>
-    </>
-  );
-}
-
-function ChosenMatches() {
-  const matches = sheet.value.students.flatMap((student) =>
-    student.submitters
-      .filter(({ key }) => student.matchedByHand.includes(key))
-      .map((submitter) => ({ student, submitter })),
-  );
-  if (matches.length === 0) return null;
-  return (
-    <>
-      <h3>Matched by you ({count(matches.length)})</h3>
-      <ul>
-        {matches.map(({ student, submitter }) => (
-          <li key={submitter.key}>
-            <b>{student.name}:</b> gets the work of “{nameOfSubmitter(submitter)}”.{' '}
-            <button class="go" onClick={() => chooseRow(submitter.key, student, null)}>
-              Undo
-            </button>
-          </li>
-        ))}
-      </ul>
-    </>
   );
 }

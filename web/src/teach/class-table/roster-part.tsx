@@ -29,6 +29,7 @@ import {
   roster,
 } from '../submissions/sheet-state';
 import { EncodingChoice } from './encoding-choice';
+import { GradebookQuestions } from './gradebook-questions';
 import { StudentColumns } from './student-columns';
 
 export function RosterPart() {
@@ -92,7 +93,7 @@ function Gradebook({ of }: { of: Roster }) {
         </span>
       </p>
       <ColumnChoice of={of} />
-      <button class="primary" disabled={!canSaveTotals.value || !filled} onClick={exportGradebook}>
+      <button class="primary" disabled={!canSaveTotals.value || !filled?.text} onClick={exportGradebook}>
         <Icon name="save" />
         Save gradebook
       </button>
@@ -101,6 +102,7 @@ function Gradebook({ of }: { of: Roster }) {
       </button>
       <FileNote />
       {of.isSettled || results.value.length === 0 ? null : <StudentColumns of={of} />}
+      <GradebookQuestions />
       {filled && filled.warnings.length > 0 ? (
         <ul aria-label="Before you import" tabIndex={0}>
           {filled.warnings.map((warning, nth) => (

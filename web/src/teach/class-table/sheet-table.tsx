@@ -21,6 +21,7 @@ import { AlikeMark, Details } from './details';
 import { Marking, TaskPoints } from '../marking/marking';
 import { openedAnswer, openedFile, show, showCell } from '../marking/queue';
 import { Outcome, Verdict } from './verdict';
+import { Matches } from './matches';
 import { Remarks } from './remarks';
 import { isComplete, sheet } from '../submissions/sheet-state';
 import { PAGE_SIZE } from './table';
@@ -43,6 +44,7 @@ export function SheetTable() {
     <div class="grades">
       <div class="grades-main">
         <Strays of={strays} />
+        <Matches />
         <Remarks />
         {students.length > 0 ? (
           <>

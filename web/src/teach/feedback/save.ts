@@ -16,7 +16,7 @@ import { keyOfCourse } from '../submissions/graded-puzzles';
 import { choices } from '../assignment/grading-choices';
 import { judgedWith, linked, textOfHandIn } from '../submissions/hand-ins';
 import { linkOf } from '../assignment/share-course';
-import { assignmentTitle, roster, sheet, textOfExercise } from '../submissions/sheet-state';
+import { assignmentTitle, sheet, textOfExercise } from '../submissions/sheet-state';
 import { feedbackPage } from './page';
 import { feedbackPaths } from './paths';
 
@@ -39,7 +39,7 @@ async function zippedPages(sources: Sources, onProgress: OnProgress): Promise<Bl
 
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   const zip = new Zip((_, chunk) => void chunks.push(new Uint8Array(chunk)));
-  const paths = feedbackPaths(students, roster.peek());
+  const paths = feedbackPaths(students);
   for (const [done, student] of students.entries()) {
     onProgress(done, students.length);
     const page = strToU8(feedbackPage(await feedbackFor(student)));

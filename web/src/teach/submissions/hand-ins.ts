@@ -1,5 +1,6 @@
 /** The dropped hand-ins and their results. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
+import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import { readMetadata, submissionAt, type SubmittersByFolder } from '../../grading/class/gradescope-metadata';
 import { marksForClass } from '../../grading/class/mark-owners';
@@ -174,7 +175,23 @@ if (typeof addEventListener === 'function') {
   });
 }
 
+/** The core reads the names of uploads, which the table needs at once. Returns whether it has loaded. */
+async function loadReader(): Promise<boolean> {
+  preparing.value = 'Reading the files…';
+  try {
+    await loadPlaygroundCoreOnPage();
+    return true;
+  } catch {
+    wrong.value = ['The grader could not be loaded. Check your connection, and drop the files again.'];
+    return false;
+  } finally {
+    preparing.value = null;
+  }
+}
+
 export async function take(found: Found): Promise<void> {
+  if (!(await loadReader())) return;
+
   const saltFiles = found.files.filter(isSaltFile);
   const rosters = rostersAmong(found.files).filter((file) => !saltFiles.includes(file));
   wrong.value = await takeRoster(rosters);

@@ -1,4 +1,4 @@
-/** The roster on the page. Only the teacher's choice of columns is stored. */
+/** The roster on the page. Only the teacher's choices of columns and of the decimal mark are stored. */
 import { batch, computed, signal } from '@preact/signals';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { tooLarge, UnknownEncoding } from '../../files/decoded';
@@ -11,6 +11,7 @@ import {
 } from '../../grading/class/roster';
 import { rosterInFile } from '../../grading/class/roster-file';
 import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
+import type { DecimalMark } from '../../grading/class/gradebook';
 import type { ColumnChoice } from '../../grading/class/roster-layout';
 import { uploadersOf } from '../../grading/class/uploaders';
 import type { Dropped } from '../../panels/dropped';
@@ -95,6 +96,18 @@ export function confirmColumns({ rows, header, studentColumns: columns, doubts }
     draftColumns.value = null;
     confirmedDoubts.value = doubts;
   });
+}
+
+const DECIMAL_MARK_KEY = 'raft-playground.decimal-mark';
+
+/** It depends on the teacher's spreadsheet, so it holds for all lists that show none. */
+export const decimalMark = computed((): DecimalMark | undefined => {
+  const stored = readWork(DECIMAL_MARK_KEY);
+  return stored === '.' || stored === ',' ? stored : undefined;
+});
+
+export function setDecimalMark(mark: DecimalMark): void {
+  writeWork(DECIMAL_MARK_KEY, mark, { asksBeforeClosing: false });
 }
 
 /** A table in a folder, or with an uploader in its name, is a student's file. */

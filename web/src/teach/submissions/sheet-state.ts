@@ -1,10 +1,11 @@
 /** The sheet of the hand-ins on the page. */
 import { computed } from '@preact/signals';
-import { columnFor, fillGradebook } from '../../grading/class/gradebook';
+import { columnFor, fillGradebook, maximumOf, type Answers } from '../../grading/class/gradebook';
 import { withClues } from '../../grading/class/roster';
 import type { Clues } from '../../grading/class/roster-layout';
 import { missingWithPoints, sheetAsCsv, sheetOf } from '../../grading/class/sheet';
 import { cluesOf } from '../../grading/class/students';
+import { matchedWorkIn } from '../../grading/class/suggestions';
 import { asCsvFile } from '../../grading/results';
 import { STEPS } from '../../grading/steps';
 import { generatedSetOf } from '../../share/generated-set';
@@ -25,7 +26,14 @@ import {
   gradingSalt,
   skippedFiles,
 } from './hand-ins';
-import { confirmedColumns, confirmedDoubts, draftColumns, rosterAlone, rosterFile } from './roster-state';
+import {
+  confirmedColumns,
+  confirmedDoubts,
+  decimalMark,
+  draftColumns,
+  rosterAlone,
+  rosterFile,
+} from './roster-state';
 import { bundled, tasksSetUp } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
@@ -103,7 +111,14 @@ export const awaitsColumns = computed(() => {
   return draftColumns.value !== null || roster.value === proposedRoster.value;
 });
 
-export const canSaveTotals = computed(() => canExport.value && !awaitsColumns.value);
+/** Whether the submissions name an assignment whose points are unknown here. Their totals would mean nothing. */
+export const lacksAssignment = computed(
+  () => (droppedCourse.value ?? setUpCourse.value) === null && results.value.some(({ made_for }) => made_for),
+);
+
+export const canSaveTotals = computed(
+  () => canExport.value && !awaitsColumns.value && !lacksAssignment.value,
+);
 
 export const sheet = computed(() => {
   const tasks = droppedCourse.value ?? setUpCourse.value;
@@ -115,13 +130,14 @@ export const sheet = computed(() => {
     points: tasks?.points,
     roster: roster.value,
     skipped: isComplete.value ? skippedFiles.value : [],
-    canAsk: true,
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
     marks: currentMarks.value,
     acceptsOtherVersion: isAccepted,
   });
 });
+
+export const matchedWork = computed(() => matchedWorkIn(sheet.value, roster.value !== null));
 
 export function exportSheet(): void {
   download('sheet.csv', 'text/csv', `\ufeff${sheetAsCsv(sheet.value)}`);
@@ -139,16 +155,29 @@ export const gradeColumn = computed(() => {
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
+/** The most points in the sheet, and in the gradebook's column. */
+export const maximums = computed(() => ({
+  from: sheet.value.most,
+  to: roster.value && gradeColumn.value ? maximumOf(roster.value, gradeColumn.value) : Number.NaN,
+}));
+
+export const gradebookAnswers = computed((): Answers => {
+  const { scaling } = choices.value;
+  const isCurrent = scaling?.from === maximums.value.from && scaling.to === maximums.value.to;
+  return { scales: isCurrent ? scaling.scales : undefined, decimalMark: decimalMark.value };
+});
+
 /** The roster with the grades, once everything is graded and its column is known. */
 export const gradebook = computed(() => {
   if (!canExport.value || roster.value === null || gradeColumn.value === null) return null;
-  return fillGradebook(roster.value, sheet.value, gradeColumn.value);
+  return fillGradebook(roster.value, sheet.value, gradeColumn.value, gradebookAnswers.value);
 });
 
 export function exportGradebook(): void {
-  if (!gradebook.value || !canSaveTotals.value) return;
+  const text = gradebook.value?.text;
+  if (!text || !canSaveTotals.value) return;
 
   const stem = rosterFile.value?.name.replace(/\.\w+$/, '') ?? 'roster';
-  download(`${stem}-graded.csv`, 'text/csv', gradebook.value.text);
+  download(`${stem}-graded.csv`, 'text/csv', text);
   if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
 }

@@ -12,6 +12,10 @@ import { NoText } from '../../../src/files/decoded';
 import { unjudged, unread, type Result } from '../../../src/grading/results';
 import { isJudged } from '../../../src/share/hand-in-files';
 import { skipWithout } from '../../system';
+import { realCore } from '../real-core';
+
+vi.mock('../../../cli/core', () => ({ loadCore: () => Promise.resolve() }));
+await realCore();
 
 const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...unjudged(file, ''),

@@ -6,6 +6,9 @@ import type { ColumnChoice } from '../../../src/grading/class/roster-layout';
 import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
 import { cluesOf } from '../../../src/grading/class/students';
 import { unjudged, type Result } from '../../../src/grading/results';
+import { realCore } from '../real-core';
+
+await realCore();
 
 const submission = (file: string, tag: string, points: number): Result => ({
   ...unjudged(file, ''),
@@ -73,7 +76,7 @@ test.each([
   for (const list of listsWith(headings)) {
     const { totals, text, roster } = graded(list);
     expect(totals, list).toEqual([1, 2, 3]);
-    expect(text.split('\n')[0], list).toMatch(/Week 3$/);
+    expect(text!.split('\n')[0], list).toMatch(/Week 3$/);
     expect(roster.doubts, list).toEqual([]);
   }
 });
@@ -196,7 +199,7 @@ test('a second surname does not take the grade of a student who has it as her fi
 
 test.each([
   ['mtknr;nachname;vorname\n7001;Lee;Ann\n7002;Ng;Bo\nend;;', '7001', '7002'],
-  ['Student Name,ID\n"Lee, Ann M.",B7001\n"Ng, Bo",B7002', 'Ann Lee', 'Bo K. Ng'],
+  ['Student Name,ID\n"Lee, Ann M.",B7001\n"Ng, Bo",B7002', 'M. Ann Lee', 'Bo K. Ng b7002'],
   ['序号,学号,姓名\n1,7001,张伟\n2,7002,王芳', '7001张伟', '王芳_7002'],
   ['Nr,Navn\ns7001,Ann Lee\ns7002,Bo Ng', 'Ann Lee-s7001', 's7002+Bo Ng'],
   [
@@ -268,7 +271,7 @@ test('Brightspace’s uploads keep their order if underscores separate the ID, t
   const { totals, sheet } = graded(list, [upload(4), upload(3)]);
   expect(totals).toEqual([2, null]);
   expect(sheet.students[0]!.files.map(({ uploaders }) => uploaders[0]?.order)).toEqual(
-    [4, 3].map((day) => Date.UTC(2026, 11, day, 9, 5)),
+    [4, 3].map((day) => Number(`2026120${day}0905`)),
   );
 });
 

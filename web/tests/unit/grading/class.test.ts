@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { migratedResult } from '../../../cli/teach/earlier-results';
 import { counted } from '../../../src/grading/class/counting';
-import { columnFor, fillGradebook, newColumn } from '../../../src/grading/class/gradebook';
+import { columnFor, fillGradebook, newColumn, type Answers } from '../../../src/grading/class/gradebook';
 import { readMetadata } from '../../../src/grading/class/gradescope-metadata';
 import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
 import { rowsOf, sheetOf, skippedFile, type Syllabus } from '../../../src/grading/class/sheet';
@@ -11,6 +11,9 @@ import { cluesOf } from '../../../src/grading/class/students';
 import { unjudged, type Result } from '../../../src/grading/results';
 import { isLocalAddress } from '../../../src/share/local-address';
 import { randomBelow, seeds } from '../random';
+import { realCore } from '../real-core';
+
+await realCore();
 
 /** Null is an unanswered puzzle. */
 const puzzles = (file: string, tag: string, ...scores: (number | null)[]): Result => ({
@@ -38,9 +41,9 @@ const summary = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
 
 const rosterOf = (text: string) => readRoster(text) as Roster;
 
-function filledIn(text: string, results: Result[]) {
+function filledIn(text: string, results: Result[], answers?: Answers) {
   const roster = withClues(rosterOf(text), cluesOf(rowsOf(results), 'Week 5'));
-  return fillGradebook(roster, sheet(results, { roster }), columnFor(roster, 'Week 5', 5)!);
+  return fillGradebook(roster, sheet(results, { roster }), columnFor(roster, 'Week 5', 5)!, answers);
 }
 
 test('answers combine per puzzle, with exact partial credit, and the worse of two counts', () => {
@@ -82,7 +85,7 @@ describe('students', () => {
       puzzles('leeann_1_7_a.json', 'Ann Lee', 1),
       puzzles('doecarl_2_8_a.zip/leeann_1_7_a.json', 'Ann Lee', 0),
     ];
-    expect(summary(results)).toEqual(['Ann Lee (leeann) | 5', 'doecarl | 0 | other name']);
+    expect(summary(results)).toEqual(['Ann Lee (leeann) | 5', 'doecarl | blank | classmate’s name']);
   });
 
   test('are never matched on part of a name or a shared name', () => {
@@ -130,7 +133,8 @@ describe('students', () => {
     });
     const roster = rosterOf('Name,ID\nAnn Lee,1\nDana Lee,2');
     expect(summary([upload(1, 'Ann Lee', '2'), upload(2, 'Eve Kim', '2')], { roster })).toEqual([
-      'Ann Lee | 5',
+      'Ann Lee | blank | no submission',
+      'Ann Lee | 5 | unclear match',
       'Dana Lee | blank | no submission',
       'Eve Kim | 5 | unclear match',
     ]);
@@ -189,6 +193,7 @@ describe('the gradebook', () => {
   test('from Canvas changes only in the grades, and keeps excused students and earlier grades', () => {
     expect(filledIn(canvas(''), uploads)).toEqual({
       text: canvas('2.5'),
+      questions: [],
       filled: 1,
       warnings: ['Lee, Ann keeps the earlier “EX”.', 'Roe, Dana keeps the earlier “4”.'],
     });
@@ -204,11 +209,25 @@ describe('the gradebook', () => {
   ])('from Moodle goes by the participant number: %s', (head, word) => {
     const worksheet = (grade: string) =>
       `${head}\r\n${word}8,Bob S,a@x.org,,,100.00,-\r\n${word}9,Bob S,b@x.org,,${grade},100.00,-\r\n`;
-    const { text, warnings } = filledIn(worksheet(''), [
-      puzzles('Bob S_9_assignsubmission_file/a.json', 'Bob', 1),
-    ]);
-    expect(text).toBe(worksheet('5'));
-    expect(warnings).toEqual([expect.stringContaining('out of 100, but these grades are out of 5')]);
+    const upload = puzzles('Bob S_9_assignsubmission_file/a.json', 'Bob', 0.7);
+    expect(filledIn(worksheet(''), [upload])).toMatchObject({ text: null, questions: ['scales'] });
+    expect(filledIn(worksheet(''), [upload], { scales: true }).text).toBe(worksheet('70'));
+    expect(filledIn(worksheet(''), [upload], { scales: false }).text).toBe(worksheet('3.5'));
+  });
+
+  test('asks for the decimal mark only if a list with semicolons shows none, and a total needs one', () => {
+    const list = (quiz: string, grade = '') => `Name;Quiz;Week 5\nAnn Lee;${quiz};${grade}\n`;
+    const half = [puzzles('a', 'Ann Lee', 0.5)];
+
+    expect(filledIn(list('7'), half)).toMatchObject({ text: null, questions: ['decimalMark'] });
+    expect(filledIn(list('7'), half, { decimalMark: ',' }).text).toBe(list('7', '2,5'));
+    expect(filledIn(list('7.5'), half, { decimalMark: ',' }).text).toBe(list('7.5', '2.5'));
+    expect(filledIn(list('7'), [puzzles('a', 'Ann Lee', 1)]).text).toBe(list('7', '5'));
+  });
+
+  test('guards references to cells, and leaves numbers and remarks as they are', () => {
+    const list = 'Name,A,B,C,D,E\nAnn Lee,+A1,-A1-B1,-2,+1.5,- good work';
+    expect(filledIn(list, []).text).toContain("Ann Lee,'+A1,'-A1-B1,-2,+1.5,- good work,");
   });
 
   test.each([
@@ -256,8 +275,9 @@ describe('the gradebook', () => {
           roster,
           sheet(uploads, { roster }),
           columnFor(roster, '=x', 5) ?? newColumn(roster, '=x'),
+          { scales: false, decimalMark: '.' },
         );
-        const cells = Papa.parse<string[]>(text, { delimiter: roster.delimiter }).data.flat();
+        const cells = Papa.parse<string[]>(text!, { delimiter: roster.delimiter }).data.flat();
         expect(cells.filter((cell) => cell.startsWith('='))).toEqual([]);
       }
     },
@@ -267,7 +287,7 @@ describe('the gradebook', () => {
 describe('Blackboard', () => {
   const attempt = (user: string, title = 'Week 5') => `${title}_${user}_attempt_2026-12-04-10-00-00_a.json`;
 
-  test('gets quoted cells, matched by username, and a warning about its maximum', () => {
+  test('gets quoted cells, matched by username, and scaled to its maximum', () => {
     const head = [
       'Last Name',
       'First Name',
@@ -278,9 +298,8 @@ describe('Blackboard', () => {
     const rows = (grade: string) => [head, ['Lee', 'Ann', 'alee', '', grade], ['Lee', 'Ann', 'lee', '', '']];
     const exported = Papa.unparse(rows('Needs Grading'), { delimiter: '\t' });
 
-    const { text, warnings } = filledIn(exported, [puzzles(attempt('ALee'), 'Ann', 1)]);
-    expect(text).toBe(`${Papa.unparse(rows('5'), { quotes: true })}\r\n`);
-    expect(warnings).toEqual([expect.stringContaining('out of 100, but these grades are out of 5')]);
+    const { text } = filledIn(exported, [puzzles(attempt('ALee'), 'Ann', 1)], { scales: true });
+    expect(text).toBe(`${Papa.unparse(rows('100'), { quotes: true })}\r\n`);
   });
 
   test.each(['Week 5', 'Quiz_3_1'])('keeps usernames with underscores apart under the title %s', (title) => {
@@ -312,11 +331,11 @@ describe('Brightspace', () => {
     expect(filledIn(gradebook('', ''), [upload]).text).toBe(gradebook('Week 5 Points Grade,', '5,'));
   });
 
-  test('gets its own column filled, and a warning about its maximum', () => {
+  test('gets its own column filled, and scaled to its maximum', () => {
     const heading = 'Week 5 Points Grade <Numeric MaxPoints:10 Weight:5>,';
-    const { text, warnings } = filledIn(gradebook(heading, ','), [upload]);
-    expect(text).toBe(gradebook(heading, '5,'));
-    expect(warnings).toEqual([expect.stringContaining('out of 10,')]);
+    expect(filledIn(gradebook(heading, ','), [upload], { scales: true }).text).toBe(
+      gradebook(heading, '10,'),
+    );
   });
 
   test('leaves namesakes to the teacher', () => {
@@ -414,10 +433,17 @@ describe('teams', () => {
   test.each([
     ['Group', 'Team 1.1', 'Team 11', 'Team 1.1_5', 'Team 11_6'],
     ['Ryhmä', 'R&D: a_b', 'Team Lee', 'RD a b_7', 'Team Lee_5'],
+    ['Group', 'Ann & Bo', 'Blue', 'Ann amp; Bo_7', 'Blue_5'],
     ['Group', '第一组', 'Default group', '第一组_9', 'Default group'],
   ])('on Moodle share a grade: %s, %s', (heading, one, other, oneFolder, otherFolder) => {
     const roster = worksheet(heading, one, one, other);
     expect(summary(moodle(oneFolder, otherFolder), { roster })).toEqual(GRADES);
+  });
+
+  test('that the worksheet lacks do not go to the participant with their number', () => {
+    const roster = rosterOf('Identifier,Status,Group,Grade,Maximum grade\nParticipant 5,,Blue,,5.00');
+    const { students } = sheet([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], { roster });
+    expect(students.find(({ entry }) => entry)!.total).toBeNull();
   });
 
   test('with the same name are not mixed up', () => {

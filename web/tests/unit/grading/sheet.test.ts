@@ -5,6 +5,9 @@ import { codeHandInFile } from '../../../src/share/shared-program';
 import { answerIn } from '../../../src/grading/answer';
 import { rowsOf, sheetAsCsv, sheetOf, type Syllabus } from '../../../src/grading/class/sheet';
 import { randomBelow, seeds } from '../random';
+import { realCore } from '../real-core';
+
+await realCore();
 
 const result = (tag: string, exercise: string, score: number, more: Partial<Result> = {}): Result => ({
   ...unjudged(`${exercise}-${tag}.json`, ''),
@@ -86,7 +89,7 @@ describe('the sheet', () => {
     ];
     expect(lines(results).slice(1)).toEqual([
       'ada (ada),1,1,2,2,,"Canvas marked the upload as late. No points were deducted.; Vote: alike, group 1",1',
-      'bob,missing,1,1,2,Split,"Uploaded work made under another student’s name, “ada”.; Vote: alike, group 1",2',
+      'bob,missing,1,,2,Split,"Uploaded work made under another student’s name, “ada”. The total stays blank until you confirm it.; Vote: alike, group 1",2',
     ]);
   });
 

@@ -2,6 +2,9 @@
 import { describe, expect, test } from 'vitest';
 import { asCsv, unjudged, type Result } from '../../../src/grading/results';
 import { randomBelow, seeds } from '../random';
+import { realCore } from '../real-core';
+
+await realCore();
 
 const result = (more: Partial<Result>): Result => ({ ...unjudged('a.json', ''), tag: 'ada', ...more });
 

@@ -30,6 +30,9 @@ import { rememberShared } from '../../../../src/teach/salts/shared-version';
 import { KEYS, SALT, sealed, STRAGGLER } from '../../../straggler';
 import { realCore } from '../../real-core';
 
+// The test loads the core itself.
+vi.mock('../../../../src/engine/core/on-page', () => ({ loadPlaygroundCoreOnPage: () => Promise.resolve() }));
+
 vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;

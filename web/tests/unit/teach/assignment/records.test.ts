@@ -9,6 +9,9 @@ import { identityOf, type AssignmentName } from '../../../../src/share/assignmen
 import { courseFileOf } from '../../../../src/share/course-link';
 import { PUZZLES, StudentBrowser } from '../../student-browser';
 import { dumpOf, QUIZ, STUDENT } from '../../dumps';
+import { realCore } from '../../real-core';
+
+await realCore();
 
 vi.mock('../../../../src/lessons/exercise/examiner', () => {
   const examine = (question: ExerciseQuestion) => Promise.resolve(askExercise(question));

@@ -2,9 +2,12 @@
 import { expect, test } from 'vitest';
 import { readRoster, type Roster } from '../../../../src/grading/class/roster';
 import { rowsOf, sheetOf, skippedFile } from '../../../../src/grading/class/sheet';
-import { canvasUploads } from '../../../../src/grading/class/upload-names';
+import { uploadsIn } from '../../../../src/grading/class/upload-names';
 import { unjudged, type Result } from '../../../../src/grading/results';
 import { feedbackPaths } from '../../../../src/teach/feedback/paths';
+import { realCore } from '../../real-core';
+
+await realCore();
 
 const resultOf = (upload: string): Result => ({
   ...unjudged(`download.zip/${upload}`, ''),
@@ -16,7 +19,7 @@ const resultOf = (upload: string): Result => ({
 function pathsFor(uploads: string[], roster: Roster | null = null): string[] {
   const { students } = sheetOf(rowsOf(uploads.map(resultOf)), { set: ['task'], titles: new Map(), roster });
   const withFiles = students.filter(({ files }) => files.length > 0);
-  return feedbackPaths(withFiles, roster);
+  return feedbackPaths(withFiles);
 }
 
 test.each([
@@ -48,16 +51,14 @@ Participant 5,Cy Wu,No submission,Blue,,100.00
 `) as Roster;
 const TEAMS = readRoster('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as Roster;
 
-test('on Moodle, a team’s feedback goes to its members, and not to the participant with the team’s number', () => {
-  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], WORKSHEET)).toEqual([
-    'Participant_3_assignsubmission_file_/feedback.html',
-    'Participant_4_assignsubmission_file_/feedback.html',
+test.each([WORKSHEET, TEAMS])('on Moodle, a team’s feedback keeps the team’s number', (roster) => {
+  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], roster)).toEqual([
+    'Red_5_assignsubmission_file/feedback.html',
+    'Red_5_assignsubmission_file/feedback-2.html',
   ]);
-});
-
-test('Moodle gets no number that may be a team’s', () => {
-  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], TEAMS)).toEqual(['ann-lee.html', 'bo-ng.html']);
-  expect(pathsFor(['Green_5_assignsubmission_file/a.json'], WORKSHEET)).toEqual(['green-5.html']);
+  expect(pathsFor(['Green_5_assignsubmission_file/a.json'], roster)).toEqual([
+    'Green_5_assignsubmission_file/feedback.html',
+  ]);
 });
 
 test.each([WORKSHEET, TEAMS])('a student’s own upload keeps its prefix with a roster', (roster) => {
@@ -83,9 +84,9 @@ test('on Canvas, a typed text is an upload that cannot be graded, and takes no f
     total: null,
     remarks: [{ kind: 'late' }, { kind: 'not graded' }],
   });
-  expect(feedbackPaths(students, null)).toEqual(['leeann_77_9044_feedback.html', 'ngbo-78.html']);
+  expect(feedbackPaths(students)).toEqual(['leeann_77_9044_feedback.html', 'ngbo-78.html']);
 });
 
 test('a name like that of a typed text is no upload without others from Canvas', () => {
-  expect(canvasUploads(['chapter_1_text.html', 'raft.py'])).toEqual([null, null]);
+  expect(uploadsIn('', ['chapter_1_text.html', 'raft.py'])).toEqual([undefined, undefined]);
 });

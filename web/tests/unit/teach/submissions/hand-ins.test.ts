@@ -5,6 +5,9 @@ import { asCsv, unjudged, type Result } from '../../../../src/grading/results';
 import { rowsOf } from '../../../../src/grading/class/sheet';
 import { sortedBy } from '../../../../src/teach/class-table/table';
 import { judgeAll, CrashRetryQueue, type HandIn } from '../../../../src/teach/submissions/judges';
+import { realCore } from '../../real-core';
+
+await realCore();
 
 const result = (file: string, more: Partial<Result> = {}): Result => ({
   ...unjudged(file, ''),

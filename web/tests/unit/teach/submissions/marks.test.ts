@@ -83,7 +83,6 @@ test('the sheet names an answer that is not a number, and keeps it as text', () 
 test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (seed %i)', (seed) => {
   const below = randomBelow(seed);
   const marks: Mark[] = [{ ...markFor(graded(), 0.25), comment: '“Größe” <b> 盐' }];
-  expect(marksFileOf(marks)).toContain('"raft_playground_marks":1');
 
   const given = { assignment: 'a', task: 't', share: 1, comment: '', at: 2 };
   marks.push(
@@ -100,13 +99,12 @@ test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (see
     { ...given, kind: 'missing', name: 'Ana' },
     { ...given, kind: 'accepted', question: 'q', digest: '0a' },
   );
-  expect(marksFileOf(marks)).toContain('"raft_playground_marks":2');
 
   const to = { name: 'Ana Lima', ids: ['s1001'], place: '0a 1' };
   marks.push({ ...given, task: '', kind: 'match', submitter: 'typed ana', to });
 
   const text = marksFileOf(marks);
-  expect(text).toContain('"raft_playground_marks":3');
+  expect(text).toContain('"raft_playground_marks":4');
   expect(readMarksFile(text)).toEqual(marks);
 
   for (let round = 0; round < 500; round++) {

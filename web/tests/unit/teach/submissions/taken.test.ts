@@ -16,6 +16,9 @@ import { realCore } from '../../real-core';
 
 const judging = vi.hoisted(() => ({ onJudge: (): void => undefined }));
 
+// The test loads the core itself.
+vi.mock('../../../../src/engine/core/on-page', () => ({ loadPlaygroundCoreOnPage: () => Promise.resolve() }));
+
 vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;

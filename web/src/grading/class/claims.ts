@@ -1,0 +1,176 @@
+/** What one submitter's names and IDs prove about the roster's rows, before the other submitters are considered. */
+import { areOfOneKind, isSameName, isSimilarName, keyOfName, lettersOf, plainWordsOf } from './names';
+import { PLATFORMS } from './platforms';
+import { schoolIdsOf, type Roster, type RosterEntry } from './roster';
+import { fitsEntry, RosterIndex, type Reading } from './roster-index';
+import type { Submitter } from './submitters';
+import { areTeammates, teamFinder, type Recipient } from './teams';
+import type { Uploader } from './uploaders';
+
+export interface Claim {
+  /** Undefined unless a proof fits exactly one student or team, and nothing points elsewhere. */
+  proven?: Recipient | undefined;
+  by: 'platform ID' | 'ID' | 'name';
+  /** Everybody to whom an ID, a whole name or a folder points. */
+  leads: Recipient[];
+}
+
+/** A shorter text, such as "A", is more likely an initial than a team's name. */
+const MIN_TYPED_TEAM_LENGTH = 3;
+
+const alone = (entry: RosterEntry): Recipient => ({ entries: [entry] });
+
+const onlyOne = <One>(all: readonly One[]): One | undefined => (all.length === 1 ? all[0] : undefined);
+
+/** Canvas joins a name's words, so a word may be within another. */
+function sharesAWord(name: string, { names }: RosterEntry): boolean {
+  const words = plainWordsOf(name);
+  const isShared = (own: string): boolean =>
+    words.length === 1 ? words[0]!.startsWith(own) || words[0]!.endsWith(own) : words.includes(own);
+  return names.flatMap(plainWordsOf).some((own) => own.length > 1 && isShared(own));
+}
+
+const isLatin = (name: string): boolean => /\p{Script=Latin}/u.test(name);
+
+/** A name in another script cannot be compared. */
+function isStranger(name: string, entry: RosterEntry): boolean {
+  const canCompare = name !== '' && entry.names.some((own) => isLatin(own) === isLatin(name));
+  return canCompare && !fitsEntry(name, entry) && !sharesAWord(name, entry);
+}
+
+export class Claims {
+  readonly index: RosterIndex;
+  readonly #roster: Roster;
+  readonly #teamsNamed: (name: string) => Recipient[];
+
+  constructor(roster: Roster) {
+    this.index = new RosterIndex(roster);
+    this.#roster = roster;
+    this.#teamsNamed = teamFinder(roster);
+  }
+
+  of(submitter: Submitter): Claim {
+    const { uploader } = submitter;
+    const personal = this.#byWhatWasTyped(submitter);
+    const onPlatform = uploader && this.#byPlatformId(uploader);
+    const team = this.#byTeamName(submitter, onPlatform);
+
+    const claim = team ?? onPlatform ?? personal;
+    return { ...claim, leads: [...claim.leads, ...personal.leads] };
+  }
+
+  /** Undefined unless the roster is this platform's own list. An uploader whom it lacks is somebody else. */
+  #byPlatformId(uploader: Uploader): Claim | undefined {
+    const { platform, platformId, ids, name } = uploader;
+    const { matchBy } = PLATFORMS[platform];
+    const hasId = matchBy === 'username' || (matchBy !== 'name' && /^\d+$/.test(platformId));
+    if (platform !== this.#roster.platform || !hasId) return undefined;
+
+    const rows = this.index.withPlatformId(matchBy === 'username' ? ids : [platformId]);
+    const own = rows.filter((entry) => matchBy !== 'number and name' || this.#hasName(entry, name));
+    const plausible = rows.filter((entry) => own.includes(entry) || sharesAWord(name, entry));
+    return { proven: onlyOne(own.map(alone)), by: 'platform ID', leads: plausible.map(alone) };
+  }
+
+  /**
+   * Moodle numbers teams and participants alike. It writes a student's name into both the download and the worksheet,
+   * under a heading in any language. With anonymous marking, both have its word for "Participant" instead.
+   */
+  #hasName({ row, platformId, team }: RosterEntry, name: string): boolean {
+    const isSpelling = (cell: string): boolean =>
+      isSameName(cell, name) ||
+      isSimilarName(name, cell) ||
+      lettersOf(cell) === lettersOf(name + platformId) ||
+      lettersOf(cell) === lettersOf(name);
+
+    const cells = this.#roster.rows[row]!.map((cell) => cell.trim());
+    const teamColumn = team === undefined ? -1 : cells.lastIndexOf(team);
+    return name === '' || cells.some((cell, column) => column !== teamColumn && isSpelling(cell));
+  }
+
+  /** Undefined if the work does not have a team's name. */
+  #byTeamName({ uploader, typed }: Submitter, onPlatform: Claim | undefined): Claim | undefined {
+    const hasTeamUploads = uploader?.platform === 'Canvas' || uploader?.platform === 'Moodle';
+    const typedName = typed.find(
+      (one) => lettersOf(one).length >= MIN_TYPED_TEAM_LENGTH && /\p{L}/u.test(one),
+    );
+    const name = (uploader ? hasTeamUploads && uploader.name : typedName) || '';
+
+    const teams = this.#teamsNamed(name);
+    if (teams.length === 0) return undefined;
+
+    // Canvas adds the number of one member, while Moodle adds the team's own.
+    const member = onPlatform?.proven?.entries[0];
+    const hasMemberNumber = onPlatform !== undefined && uploader?.platform === 'Canvas';
+    let fitting = hasMemberNumber ? teams.filter(({ entries }) => member && entries.includes(member)) : teams;
+    if (fitting.length > 1 && uploader?.platform !== 'Canvas')
+      fitting = fitting.filter(({ team = '' }) => keyOfName(team) === keyOfName(name));
+
+    // A team may be named after a student, whose own upload looks the same.
+    const team = onlyOne(fitting);
+    const students = this.index.named(name);
+    const isClear = students.every((student) => team?.entries.every((entry) => entry === student));
+    return {
+      proven: isClear ? team : undefined,
+      by: onPlatform ? 'platform ID' : 'name',
+      leads: [...teams, ...students.map(alone), ...(team ? [] : (onPlatform?.leads ?? []))],
+    };
+  }
+
+  #byWhatWasTyped({ uploader, typed, folder }: Submitter): Claim {
+    const ofAccount = uploader ? [this.index.readIds(uploader.ids), this.index.read(uploader.name)] : [];
+    const ofFolder = folder === undefined ? undefined : this.index.readFolder(folder);
+    const ofFiles = typed.map((text) => this.index.read(text));
+    const all = [...ofAccount, ...(ofFolder ? [ofFolder] : []), ...ofFiles];
+
+    const inFolder = folder === undefined ? [] : this.index.namedIn(folder);
+    const leads = [...all.flatMap(({ byId, byName }) => [...byId, ...byName]), ...inFolder].map(alone);
+
+    // The members of a team may each upload the file that one of them made.
+    const accountRows = ofAccount.flatMap(({ byId, byName }) => [...byId, ...byName]);
+    const isOfTeammate = (reading: Reading): boolean =>
+      ofFiles.includes(reading) &&
+      [...reading.byId, ...reading.byName].some(
+        (entry) => !accountRows.includes(entry) && accountRows.some((own) => areTeammates(own, entry)),
+      );
+    const readings = all.filter((reading) => !isOfTeammate(reading));
+
+    const byId = readings.flatMap((reading) => reading.byId);
+    const by = byId.length > 0 ? 'ID' : 'name';
+    const fitting = new Set(by === 'ID' ? byId : readings.flatMap(({ byName }) => byName));
+    const allowed = [...fitting].filter((one) => readings.every((reading) => this.#allows(reading, one)));
+
+    // A platform may leave out the middle name that the student has typed.
+    const isShortened = (one: RosterEntry): boolean =>
+      by === 'name' && this.index.withLongerName(one).some((longer) => allowed.includes(longer));
+    const entry = onlyOne(allowed.filter((one) => !isShortened(one)));
+    if (!entry) return { by, leads };
+
+    // An ID that fits outweighs a mistyped one, but not the one that the school gave the uploader.
+    const withIds = by === 'ID' ? ofAccount : readings;
+
+    // An account's email address comes from the school, so its name may be any nickname.
+    const logins = uploader?.ids.filter((id) => id.includes('@')) ?? [];
+    const hasLogin = this.index.withId(logins).includes(entry);
+
+    const pointsElsewhere =
+      withIds.some((reading) => this.#hasOtherId(entry, reading)) ||
+      (!hasLogin && isStranger(uploader?.name ?? '', entry)) ||
+      (inFolder.length > 0 && !inFolder.includes(entry));
+    return { proven: pointsElsewhere ? undefined : alone(entry), by, leads };
+  }
+
+  /** False if the reading names other rows instead. A nickname that fits nobody allows every row. */
+  #allows({ name, byId, byName }: Reading, entry: RosterEntry): boolean {
+    if (byId.length > 0 && !byId.includes(entry)) return false;
+    if (name === '') return byName.length === 0 || byName.includes(entry);
+    if (byName.includes(entry) || fitsEntry(name, entry)) return true;
+
+    return byName.length === 0 && (sharesAWord(name, entry) || this.index.similarTo(name).length === 0);
+  }
+
+  #hasOtherId(entry: RosterEntry, { ids, byId }: Reading): boolean {
+    const own = schoolIdsOf(entry, this.#roster.platform);
+    return byId.length === 0 && ids.some((id) => own.some((other) => areOfOneKind(id, other)));
+  }
+}
