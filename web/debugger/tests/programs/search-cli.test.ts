@@ -309,3 +309,15 @@ test('a file that is not executable is told chmod +x', ({ skip }) => {
     'as ./kvstore, and first run:\n  chmod +x ./kvstore\n',
   );
 });
+
+test('a report shows commitIndex as the program counts it', () => {
+  // This variable is one less than the number of committed entries.
+  const shifted = sourceOf(edited('javascript', 'copies.length + 1', 'copies.length + 3'))
+    .replace('commitIndex = 0', 'commitIndex = -1')
+    .replace(/this\.commitIndex(?! [-+]?= )/g, '(this.commitIndex + 1)');
+  write('shifted.js', shifted);
+
+  const { stdout } = cli('search --first -- shifted.js');
+  expect(stdout).toContain('commitIndex was -1, is 0');
+  expect(stdout).toContain('commitIndex -1 → 0');
+});
