@@ -18,7 +18,9 @@ test('an engineer learns which log is missing, adds it, and rebuilds what happen
     ['b.log', log('m2').replaceAll('m2', '<i>m2')],
     ['c.log', log('m3')],
   ]);
-  await expect.poll(() => answer.innerText()).toMatch(/<i>m2[^]*do not show why[^]*Missing: the log of m1/);
+  await expect
+    .poll(() => answer.innerText())
+    .toMatch(/<i>m2[^]*did not find out why[^]*Missing: the log of m1/);
   await answer.locator('input').setInputFiles(`${FOLDER}/m1.log.gz`);
   await expect.poll(() => answer.innerText()).toContain(WHY);
   await she.stage.getByRole('button', { name: 'm1, leader, term 2, up' }).waitFor();
@@ -97,7 +99,7 @@ test('an excerpt gets annotated lines and commands that only read', async ({ vis
   await expect
     .poll(() => answer.innerText())
     .toMatch(
-      /not enough for a verdict[^]*What the lines show[^]*slow fdatasync[^]*Next steps[^]*endpoint status/,
+      /no verdict on the cluster[^]*What the lines show[^]*slow fdatasync[^]*Next steps[^]*endpoint status/,
     );
   await expect.poll(() => answer.innerText()).not.toMatch(/Rebuild|There is no leader/);
 });

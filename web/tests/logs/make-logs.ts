@@ -14,7 +14,8 @@
  *                            GO111MODULE=off GOPATH=/usr/share/gocode go build -o FOLDER_ON_PATH/member member.go
  *
  * The stored samples come from etcd 3.1, 3.4 and 3.5, Consul 1.7, Nomad 1.11, Vault 2.0 and HashiCorp's raft 1.1.
- * The clock drift sample was made with a proxy that changes one member's time.
+ * The clock drift sample was made with a proxy that changes one member's time. The last five samples in `log-samples.ts`
+ * were made with the steps that their comments give.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -149,6 +149,26 @@ export const SAMPLES: Record<string, Expected> = {
   'vault-unknown-hosts': { leader: 'unknown', losses: [], problems: ['unresolved m2', 'unresolved m3'] },
   // The leader was killed, but members without a vote never dial it, so no line shows that.
   'vault-non-voters': { leader: 'unknown', losses: [], problems: ['non-voter m2 m3'] },
+  // m4 joined as a learner. Then m2 and m1 were killed.
+  'capnslog-learner': {
+    leader: 'nobody',
+    losses: ['m1 crash'],
+    down: 'm1 m2',
+    problems: ['no-majority m1 m2'],
+  },
+  // Nobody added m4, so it died at its start. Then m1 and m3 were killed.
+  'zap-failed-join': {
+    leader: 'nobody',
+    losses: ['m2 no-majority'],
+    down: 'm1 m3 m4',
+    problems: ['member-list m4', 'no-majority m1 m3'],
+  },
+  // m2 and m3 were killed. m1 was stopped, and restarted with --force-new-cluster.
+  'capnslog-forced': { leader: 'm1', losses: ['m1 no-majority'] },
+  // The log of m1 ends with its shutdown. It restarted before m3 was killed.
+  'capnslog-log-ends': { leader: 'm1', losses: ['m3 crash'], down: 'm3' },
+  // m2 and m3 were restarted in turn, and then both paused, which no line tells from a partition.
+  'capnslog-paused-followers': { leader: 'unknown', losses: ['m1 no-quorum'], problems: ['unreachable m1'] },
 };
 
 export function sample(name: string): string[] {

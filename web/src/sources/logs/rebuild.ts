@@ -28,7 +28,7 @@ export function rebuild(report: Report, instance: Instance): Rebuilt {
   const { members, timeout, heartbeat } = report;
   const losses = report.losses.filter(({ leader }) => leader !== undefined);
   if (losses.length === 0)
-    throw new Unreadable('These logs show no lost leader, so there is nothing to rebuild');
+    throw new Unreadable('We found no lost leader in these logs, so there is nothing to rebuild');
   if (members.length > MAX_MEMBERS) throw new Unreadable(`A scenario has at most ${MAX_MEMBERS} replicas`);
   const moments = losses.flatMap((loss) => [...momentsOf(loss), loss.elected ?? loss.at]);
   const axis = new Axis(moments);

@@ -219,7 +219,7 @@ export const PROBLEMS = entries({
   overloaded: {
     label: 'Slow member',
     advice: advice(
-      'The lines do not show why. The usual reasons are a slow disk, too little CPU, large requests and a slow network. Measure the disk first: the 99th percentile should be under 10 ms for wal_fsync_duration_seconds, and under 25 ms for backend_commit_duration_seconds.',
+      'We did not find out why. The usual reasons are a slow disk, too little CPU, large requests and a slow network. Measure the disk first: the 99th percentile should be under 10 ms for wal_fsync_duration_seconds, and under 25 ms for backend_commit_duration_seconds.',
       'slowRequests',
     ),
   },
@@ -279,7 +279,7 @@ export const PROBLEMS = entries({
   'request-fails': {
     label: 'Request to a server fails',
     advice: advice(
-      'Check that this server is running, and listens at an address that can be reached from here. Then open its own log: these lines do not show what is wrong with it.',
+      'Check that this server is running, and listens at an address that can be reached from here. Then open its own log: we did not find out what is wrong with it.',
     ),
   },
   'storage-backend': {

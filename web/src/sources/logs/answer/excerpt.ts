@@ -43,13 +43,13 @@ const MAX_ANNOTATIONS = 20;
 const MAX_CHECKS = 3;
 const MAX_WRITERS = 7;
 
-const LACKS: Record<Lack, string> = {
+const LACKS: Record<Exclude<Lack, 'consistency'>, string> = {
   writers: 'the address or ID of each writer',
   roles: 'each writer’s role changes at info level',
   membership: 'a full member list',
   majority: 'the logs of a majority of the members',
   times: 'times',
-  continuity: 'the parts that were left out',
+  continuity: 'the parts that are marked as left out',
 };
 
 function summaryOf({ facts, lacks }: Cluster): string {
@@ -57,11 +57,16 @@ function summaryOf({ facts, lacks }: Cluster): string {
     return 'There is no verdict on a Raft cluster: this Vault’s storage backend decides which node is active.';
   if (facts.some(({ kind }) => kind === 'separate-cluster'))
     return 'There is no verdict on one cluster, because these logs come from separate clusters.';
+
+  const missing = lacks.filter((lack) => lack !== 'consistency');
+  if (missing.length === 0)
+    return 'There is no verdict on the cluster, because we found none that fits the last lines of all members.';
+
   const words = { ...LACKS };
   if (facts.some(isWholeList)) words.membership = 'a list of voters that includes every server in them';
   else if (facts.some(({ kind }) => kind === 'masked-list'))
     words.membership = 'a member list with real addresses';
-  return `These lines are not enough for a verdict on the cluster. They lack ${listed(lacks.map((lack) => words[lack]))}.`;
+  return `There is no verdict on the cluster, because we did not find ${listed(missing.map((lack) => words[lack]))}.`;
 }
 
 const FOR_A_VERDICT: Step = {
@@ -176,8 +181,8 @@ export function readExcerpt(cluster: Cluster) {
     details,
   };
   const steps = [...commandsFor(cluster), ...checks.map((text) => ({ text }))];
-  if (cluster.program !== 'Vault' && !facts.some(({ kind }) => kind === 'separate-cluster'))
-    steps.push(FOR_A_VERDICT);
+  const isComplete = lacks.includes('consistency') || facts.some(({ kind }) => kind === 'separate-cluster');
+  if (cluster.program !== 'Vault' && !isComplete) steps.push(FOR_A_VERDICT);
   return {
     end,
     problems: [...problems].sort(([one], [other]) => rank(other) - rank(one)).map(([, problem]) => problem),

@@ -85,7 +85,7 @@ function blocking(one: Case, deaths: readonly Found[]): Found[] {
   const rest = !isNamed && inferred.every(({ isDoubtful }) => isDoubtful) && isOpen ? unanswered(one) : [];
   const all = [...full, ...named, ...inferred, ...joining, ...rest];
   if (end.state !== 'no-leader' || all.length + deaths.length > 0) return all;
-  const why = 'These lines do not show why no leader is elected.';
+  const why = 'We did not find out why no leader is elected.';
   return [{ cause: 'unknown', members: [], why, evidence: [one.cluster.facts.at(-1)] }];
 }
 

@@ -88,7 +88,7 @@ export function statedLosses({ facts, product }: Cluster): Loss[] {
     at: lines.at(loss.successor === undefined ? -1 : 0)!.at,
     elected: undefined,
     leaderless: undefined,
-    outcome: 'These lines do not show how long there was no leader.',
+    outcome: 'We could not find out how long there was no leader.',
     missing: 'the complete logs of all members.',
     help: help.text,
     docs: help.docs,

@@ -92,7 +92,7 @@ function cannotJoin(subject: Subject): Statement {
 function death({ line, who, product }: Subject): Statement {
   const what = line.kind === 'dies' ? who : `rke2 on ${who}`;
   let after = line.kind === 'dies' ? '' : ' That did not stop its etcd, which has its own pod.';
-  if (product === 'unknown') after = ' No line shows that this process was a member of the cluster.';
+  if (product === 'unknown') after = ' We found no sign that this process was a member of the cluster.';
   if (line.detail !== 'error') {
     const why = `systemd reported an exit of ${what}: ${errorIn(line.text)}.${after}`;
     return { why, cause: 'fatal', isError: true, help: exitAdvice(line) };

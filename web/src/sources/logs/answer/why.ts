@@ -2,6 +2,7 @@
 import { CAUSES, PROBLEMS } from '../advice/advice';
 import { missingLogs } from '../losses/change';
 import { endOf, type End, type Scene } from '../problems/end';
+import { isContradicted } from './contradictions';
 import { readExcerpt, type Excerpt } from './excerpt';
 import { grouped, NEAR, type Cluster, type Fact, type Kind } from '../facts/facts';
 import { leadershipsIn } from '../facts/leaders';
@@ -17,7 +18,10 @@ import { agreeing, capitalized, counted, listed } from '../facts/words';
 
 export type { Loss, Problem };
 
-export interface Report extends Omit<Cluster, 'facts' | 'product' | 'size' | 'lacks' | 'longestSilence'> {
+export interface Report extends Omit<
+  Cluster,
+  'facts' | 'product' | 'voters' | 'earlierVoters' | 'lacks' | 'longestSilence'
+> {
   lines: number;
   hasPreVote: boolean;
   /** How things stand at the end of the logs. */
@@ -74,6 +78,8 @@ function verdictOn(cluster: Cluster): Answer {
   const lost = last?.successor === undefined ? last : undefined;
   const scene = { ...index, members: membersAtEnd(cluster, latest), latest, lost, losses };
   const end = endOf(scene);
+  if (isContradicted(end, cluster)) return readExcerpt({ ...cluster, lacks: ['consistency'] });
+
   const problems = problemsOf(scene, end);
   return {
     end,
@@ -151,18 +157,18 @@ function withoutLoss({ cluster, lines, members, latest }: Scene, end: End, probl
     );
   } else if (end.state === 'leader' && end.seeking.length === 0 && lines('no-leader').length > 0)
     seen.push('an earlier time without a leader');
-  const warned = seen.length > 0 ? ` They do warn about ${listed(seen)}.` : '';
+  const warned = seen.length > 0 ? ` The logs do warn about ${listed(seen)}.` : '';
   const absent = missingLogs(cluster, cluster.members);
   if (last !== undefined && end.state === 'no-leader')
-    return `${last} was the last leader, and these logs do not show it losing leadership.${warned}${absent ? ` Missing: ${absent}` : ''}`;
+    return `${last} was the last leader, and we found no line in which it loses leadership.${warned}${absent ? ` Missing: ${absent}` : ''}`;
   if (last !== undefined) {
     const state =
       end.state === 'leader'
-        ? `show no lost leader${cluster.logged.length > 1 ? `: ${last} is still the leader at the end` : ''}`
-        : `do not show whether ${last} still leads`;
-    return `These logs ${state}.${warned}${absent ? ` Missing: ${absent}` : ''}`;
+        ? `found no lost leader${cluster.logged.length > 1 ? `: ${last} is still the leader at the end` : ''}`
+        : `could not find out whether ${last} still leads`;
+    return `We ${state}.${warned}${absent ? ` Missing: ${absent}` : ''}`;
   }
-  if (end.state === 'no-leader') return `These lines show no leader.${warned}`;
-  if (problems.length > 0) return `These lines do not show who the leader was.${warned}`;
-  return `These logs do not show who the leader was.${warned} Missing: the lines around an election, at info level${absent ? `, and ${absent}` : '.'}`;
+  if (end.state === 'no-leader') return `We found no leader in these lines.${warned}`;
+  if (problems.length > 0) return `We did not find out who the leader was.${warned}`;
+  return `We did not find out who the leader was.${warned} Missing: the lines around an election, at info level${absent ? `, and ${absent}` : '.'}`;
 }

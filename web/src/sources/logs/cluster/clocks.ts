@@ -210,7 +210,7 @@ export function align(facts: readonly Fact[], notes: string[]): Fact {
   });
   if (references.length > 1) {
     notes.push(
-      `The lines do not show whether the clocks of ${listed(references.map(({ self }) => self))} agree; their times are taken as written.`,
+      `We could not find out whether the clocks of ${listed(references.map(({ self }) => self))} agree; their times are taken as written.`,
     );
   }
   return references[0]!;

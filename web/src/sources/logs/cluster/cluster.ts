@@ -1,7 +1,7 @@
 /** Joins the streams of a scan into the facts of one cluster, on one clock. */
 import { Unreadable } from '../../input';
 import { markLoopbacks } from './addresses';
-import { lacksOf, sizeOf } from './basis';
+import { lacksOf } from './basis';
 import { align, tidy } from './clocks';
 import { errorIn } from '../facts/errors';
 import { grouped, isRole, type Cluster, type Fact } from '../facts/facts';
@@ -11,6 +11,7 @@ import { identify } from './members';
 import { normalized } from './normalize';
 import { productOf } from '../dialects/product';
 import type { Scan } from './scan';
+import { votersIn } from './voters';
 import type { Stream } from '../facts/stream';
 import { sorted } from '../facts/words';
 
@@ -33,7 +34,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   if (timed.length < all.length) lendTimes(streams!, timed);
   for (const { facts } of streams!) tidy(facts, dated);
   const byTime = (one: Fact, other: Fact) => one.at - other.at;
-  const { facts: written, areWritersKnown, bystanders } = identify(streams!);
+  const { facts: written, areWritersKnown, bystanders, nameOf } = identify(streams!);
   const everyones = withoutFalseLeaders(withoutCopies(written.sort(byTime)));
   if (writersOf(everyones).size > MAX_LOGS)
     throw new Unreadable(`these logs come from more than ${MAX_LOGS} members: open one cluster’s logs`);
@@ -46,15 +47,19 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
   }
 
   const ofMembers = everyones.filter((fact) => !bystanders.has(fact));
-  const size = conflicts.length > 0 ? undefined : sizeOf(ofMembers, membersOf(ofMembers));
+  let voters = conflicts.length > 0 ? [] : votersIn(ofMembers, membersOf(ofMembers), nameOf);
   const { hasOmission, filesAtInfo } = scan;
-  const lacks = lacksOf(ofMembers, { areWritersKnown, size, hasOmission, filesAtInfo });
+  const lacks = lacksOf(ofMembers, { areWritersKnown, voters: voters.at(-1), hasOmission, filesAtInfo });
   // The lines of an excerpt stand as they are: nothing is corrected or inferred from the lines around them.
   let [facts, zone] = [everyones, everyones.find((fact) => fact.zone !== undefined)?.zone];
   if (lacks.length === 0) {
     notes.push(...unknownWriters(bystanders));
     ({ zone } = align(ofMembers, notes));
     facts = normalized(ofMembers.sort(byTime));
+
+    // The order of the configurations is only right on one clock.
+    voters = votersIn(ofMembers, membersOf(ofMembers), nameOf);
+    if (voters.length === 0) lacks.push('membership');
   }
   notes.push(...assumedWriters(streams!));
   if (lacks.length > 0) notes.push(...doubtfulWriters(streams!));
@@ -69,7 +74,8 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
     facts,
     members: sorted(members),
     logged: sorted(writersOf(facts)),
-    size: size ?? members.size,
+    voters: voters.at(-1) ?? { since: -Infinity, size: members.size, nonVoters: [], isListed: false },
+    earlierVoters: voters.slice(0, -1),
     lacks,
     heartbeat: setting('heartbeat'),
     timeout: timeoutByLease(facts) ?? setting('timeout'),
@@ -106,14 +112,14 @@ function doubtfulWriters(streams: readonly Stream[]): string[] {
     const writers = writersOf(own.flatMap(({ facts }) => facts));
     const isSure = own.every(({ label, facts }) => label !== '' && writersOf(facts).size === 1);
     if (writers.size < 2 || isSure) return [];
-    return `${file} does not name the writer of every line, so two names in this answer may mean one server. Open each member’s lines as a separate file.`;
+    return `We did not find the writer of every line in ${file}, so two names in this answer may mean one server. Open each member’s lines as a separate file.`;
   });
 }
 
 function unknownWriters(bystanders: ReadonlySet<Fact>): string[] {
   const files = new Set([...bystanders].filter(({ kind }) => kind !== 'ends').map(({ file }) => file));
   return [...files].map(
-    (file) => `Nothing shows that a member wrote some lines of ${file}, so they were skipped.`,
+    (file) => `We found no sign that a member wrote some lines of ${file}, so they were skipped.`,
   );
 }
 
@@ -125,7 +131,7 @@ function foreignFatalLines(streams: readonly Stream[]): string[] {
     .slice(-MAX_FOREIGN)
     .map(
       ([error, [first]]) =>
-        `${first!.file}:${first!.line} is a fatal line, but nothing shows that a member wrote it: ${error}.`,
+        `${first!.file}:${first!.line} is a fatal line, but we found no sign that a member wrote it: ${error}.`,
     );
 }
 

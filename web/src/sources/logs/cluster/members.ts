@@ -16,6 +16,8 @@ export interface Identified {
   areWritersKnown: boolean;
   /** The facts of logs that show no sign of a member, such as a client's. */
   bystanders: Set<Fact>;
+  /** The name of the member with this id or address. */
+  nameOf: (id: string) => string;
 }
 
 /** Sets `self` and `peer` of all facts to names. */
@@ -31,7 +33,7 @@ export function identify(streams: readonly Stream[]): Identified {
     fact.self = aliases.get(fact.self) ?? fact.self;
   }
   for (const stream of streams) followMoves(stream);
-  joinNamesakes(facts);
+  const sameMembers = joinNamesakes(facts);
   for (const stream of streams) spreadWriters(stream);
   const titles = titlesOf(streams);
   adoptAnonymous(streams, titles, new Set([...aliases.values(), ...facts.flatMap(({ peer }) => peer ?? [])]));
@@ -52,7 +54,13 @@ export function identify(streams: readonly Stream[]): Identified {
       if (fact.peer !== undefined) fact.peer = names.get(fact.peer) ?? fact.peer;
     }
   }
-  return { facts: streams.flatMap((stream) => stream.facts), areWritersKnown, bystanders };
+
+  function nameOf(id: string): string {
+    const known = aliases.get(id) ?? id;
+    const address = sameMembers.get(known) ?? known;
+    return names.get(address) ?? address;
+  }
+  return { facts: streams.flatMap((stream) => stream.facts), areWritersKnown, bystanders, nameOf };
 }
 
 /** A terminal cuts long lines, perhaps within the id or address of a peer. That is no further member. */
@@ -85,7 +93,7 @@ function aliasesIn(facts: readonly Fact[]): Map<string, string> {
 }
 
 /** Members may know a member by different addresses. If only one of these has a log, all mean that one. */
-function joinNamesakes(facts: readonly Fact[]): void {
+function joinNamesakes(facts: readonly Fact[]): Map<string | undefined, string> {
   const writers = new Set(facts.map(({ self }) => self));
   const named = facts.filter(({ kind, peer, detail }) => kind === 'name' && peer !== undefined && detail);
   const same = new Map<string | undefined, string>();
@@ -96,6 +104,7 @@ function joinNamesakes(facts: readonly Fact[]): void {
       for (const address of addresses) same.set(address, logged[0] ?? addresses[0]!);
   }
   if (same.size > 0) for (const fact of facts) fact.peer = same.get(fact.peer) ?? fact.peer;
+  return same;
 }
 
 /** The lines of one log are out of order by less than this many ms. */

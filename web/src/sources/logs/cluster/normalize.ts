@@ -6,6 +6,10 @@ const ECHO = 5000;
 /** Vault's init takes one election timeout. */
 const INIT = 60_000;
 
+/** etcd probes each peer every 4 s, and until then repeats the last probe's error. */
+const PROBE_INTERVAL = 5000;
+const PROBE = /health check for peer|prober detected unhealthy/;
+
 const ELECTION = new Set<Kind>(['lost', 'candidate', 'leader']);
 
 /** `facts` and the result are sorted by time. */
@@ -20,6 +24,7 @@ export function normalized(facts: Fact[]): Fact[] {
     };
     // Consul, Nomad and Vault repeat what their raft library has said, sometimes much later.
     for (const fact of [...(kinds.get('won') ?? []), ...(kinds.get('deposed') ?? [])]) dropped.add(fact);
+    for (const fact of outdatedProbes(own)) dropped.add(fact);
     // Only a leader sends these messages. A member that dies of one does not get to log its leader.
     for (const fact of kinds.get('later-term') ?? [])
       if (/^(?:App|Heartbeat|Snap)$/.test(fact.detail!) && !has('follows', fact.at - ECHO, fact.at + ECHO))
@@ -33,6 +38,21 @@ export function normalized(facts: Fact[]): Fact[] {
   const byTime = (one: Fact, other: Fact) => one.at - other.at;
   const all = added.length > 0 ? [...added, ...remaining].sort(byTime) : remaining;
   return timePanics(all) ? all.sort(byTime) : all;
+}
+
+/** The reports of one member's probes that only repeat a refusal from before the peer came back. */
+function outdatedProbes(own: readonly Fact[]): Fact[] {
+  const backAt = new Map<string | undefined, number>();
+
+  return own.filter(({ kind, peer, reason, text, at }) => {
+    if (kind === 'peer-back') backAt.set(peer, at);
+    if (kind !== 'peer-closed') return false;
+    if (reason === 'refused' && PROBE.test(text))
+      return at - (backAt.get(peer) ?? -Infinity) < PROBE_INTERVAL;
+
+    backAt.delete(peer);
+    return false;
+  });
 }
 
 /**

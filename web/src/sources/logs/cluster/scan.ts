@@ -11,6 +11,7 @@ import { NEAR, type Dialect, type Fact, type Kind, type Said, type Stamp } from 
 import { anyProgram, writerOfFatal } from '../dialects/fatal';
 import { labelOf, prefixOf, programOf, stampOf, unwrapped } from '../dialects/lines';
 import { joinWrappedLists } from './member-lists';
+import { withoutOtherUnits } from './other-units';
 import { otherSystemIn, USES_ETCD_RAFT } from '../dialects/other-systems';
 import { LONGEST_LINE, RecentLines, type TimedLine } from '../dialects/recent-lines';
 import {
@@ -150,7 +151,7 @@ export class Scan {
     if (text === undefined) return false;
     if (!lines.some(isOfEtcdClient))
       throw new Unreadable(
-        `no line mentions Raft, but a client’s request fails with ${errorIn(text)}. Check that its server is running, and open the server’s own log`,
+        `we found no line about Raft, but a client’s request fails with ${errorIn(text)}. Check that its server is running, and open the server’s own log`,
       );
     const stream = new Stream(name, '', etcd);
     const stamp = stampOf(text, text) ?? NO_TIME;
@@ -183,7 +184,7 @@ export class Scan {
       const last = file.recent.last(stream.label);
       if (last) stream.facts.push(endOf(last, file));
       stream.facts.sort((one, other) => one.line - other.line);
-      stream.facts = withoutUntimedRepeats(stream.facts);
+      stream.facts = withoutOtherUnits(withoutUntimedRepeats(stream.facts));
       this.streams.push(stream);
     }
     if (file.streams.size === 0 && file.serverLine) {

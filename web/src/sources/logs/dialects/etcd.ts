@@ -146,8 +146,15 @@ export const etcd: Dialect = {
     ' became candidate at term ': raft('candidate', TERM),
     ' became leader at term ': raft('leader', TERM),
     ' switched to configuration voters=(': (_, before, after) => {
-      const voters = /^[\d ]+(?=\))/.exec(after)?.[0].split(' ');
-      return voters ? { kind: 'voters', self: writer(before), detail: String(voters.length) } : [];
+      const ids = /^\d{1,20}(?: \d{1,20})*(?=\))/.exec(after)?.[0].split(' ');
+      if (!ids) return [];
+
+      // Only this message has the ids in decimal.
+      return {
+        kind: 'voters',
+        self: writer(before),
+        detail: ids.map((id) => BigInt(id).toString(16)).join(' '),
+      };
     },
     ' elected leader ': raft('follows', PEER_AND_TERM),
     ' changed leader from ': (line, before, after) =>
@@ -159,6 +166,9 @@ export const etcd: Dialect = {
     ' sent msgprevote request to ': raft('asks', PEER),
     ' sent vote request to ': asks,
     ' cast msgvote for ': raft('grants', PEER_AND_TERM),
+    ' cast msgprevote for ': raft('name', /^/),
+    ' received msgprevoteresp from ': raft('name', /^/),
+    ' is starting a new election': raft('name', /^/),
     ' voted for ': raft('grants', PEER_AND_TERM),
     ' rejected msgvote from ': refuses(),
     ' rejected vote from ': refuses(),
@@ -246,6 +256,8 @@ export const etcd: Dialect = {
     'starting member ': start('empty'),
     'restarting local member': start(),
     'restarting member ': start(),
+    'forcing restart member': start(),
+    'forcing restart of member ': start(),
     'added member': (line, _, after) => {
       const [alias, peer] = [added(line) ?? /^ ([0-9a-f]+) \[/.exec(after)?.[1], addressIn(after)];
       return alias === undefined || peer === undefined ? undefined : { kind: 'address', peer, alias };

@@ -53,17 +53,27 @@ export const death = (line: string): Said => ({ kind: 'dies', detail: 'error', r
 /** systemd's line on the end of a process. */
 export const exit =
   (kind: Kind): Dialect['messages'][string] =>
-  (line) =>
-    !line.includes('status=0/') ? { kind } : kind === 'dies' ? { kind: 'stops' } : undefined;
+  (line, before) => {
+    // The name of another unit may end with the server's, as in backup-etcd.service.
+    if (/[\w-]$/.test(before)) return undefined;
+
+    if (!line.includes('status=0/')) return { kind };
+    return kind === 'dies' ? { kind: 'stops' } : undefined;
+  };
+
+/** `after` follows a server's name. vault-unseal.service is another unit, but etcd-member.service is not. */
+function isOtherUnit(after: string): boolean {
+  const unit = /^([\w@.-]*?)\.(service|timer|socket|path|mount|target|slice)\b/.exec(after);
+  const hasOtherName = unit && (unit[2] !== 'service' || !/^(?:\d?|-member|-server|@.*)$/.test(unit[1]!));
+  return hasOtherName === true || /template|exporter|backup|snapshot|proxy|connect/i.test(after);
+}
 
 /** systemd's lines on a service whose description begins with one of these names. */
 export function serviceMessages(...names: string[]): Dialect['messages'] {
   const read =
     (said: Said): Dialect['messages'][string] =>
     (_, before, after) =>
-      /systemd(?:\[\d+\])?: $/.test(before) && !/template|exporter|backup|snapshot|proxy|connect/i.test(after)
-        ? { ...said }
-        : undefined;
+      /systemd(?:\[\d+\])?: $/.test(before) && !isOtherUnit(after) ? { ...said } : undefined;
   return Object.fromEntries(
     names.flatMap((name) => [
       [`stopping ${name}`, read({ kind: 'stops', detail: 'service' })],

@@ -111,7 +111,7 @@ export type Kind =
   | 'two-bootstraps'
   /** It does not bootstrap, because a server has another bootstrap_expect, or is in bootstrap mode if `detail` is "mode". */
   | 'other-expect'
-  /** etcd's configuration has as many voters as `detail` says. */
+  /** `detail` has the ids of the voters in etcd's configuration, with spaces between them. */
   | 'voters'
   // Settings, in `ms`.
   | 'heartbeat'
@@ -257,8 +257,19 @@ export type Product = 'etcd' | 'k3s' | 'rke2' | 'consul' | 'nomad' | 'vault' | '
 
 export const runsEtcd = (product: Product): boolean => ['etcd', 'k3s', 'rke2'].includes(product);
 
-/** What a verdict on the cluster needs. `basis.ts` checks each. */
-export type Lack = 'writers' | 'roles' | 'membership' | 'majority' | 'times' | 'continuity';
+/** What a verdict on the cluster needs. `contradictions.ts` checks "consistency", and `basis.ts` the others. */
+export type Lack = 'writers' | 'roles' | 'membership' | 'majority' | 'times' | 'continuity' | 'consistency';
+
+/** Who votes, from a time on. */
+export interface Voters {
+  since: number;
+  /** How many members vote. Unless `isListed`, this is only how many may. */
+  size: number;
+  /** The members that do not vote: learners, removed members, and servers that have never joined. */
+  nonVoters: string[];
+  /** Whether a line states who votes. Only then does an answer give a count. */
+  isListed: boolean;
+}
 
 /** The logs of a cluster, on one clock. */
 export interface Cluster {
@@ -269,8 +280,10 @@ export interface Cluster {
   /** All that are named, and those of them whose log is here. */
   members: string[];
   logged: string[];
-  /** How many members vote. For an excerpt, this is only how many are named. */
-  size: number;
+  /** At the end of the logs. */
+  voters: Voters;
+  /** In the order of time. */
+  earlierVoters: Voters[];
   /** What the lines lack for a verdict on the cluster. If anything, they are an excerpt. */
   lacks: Lack[];
   heartbeat: number;
@@ -281,8 +294,21 @@ export interface Cluster {
   clock: Pick<Stamp, 'zone' | 'hasYear'> & { isUnknown?: true };
 }
 
-/** Whether the others are too few to elect a leader without this many members. */
-export const blocksMajority = ({ size }: Pick<Cluster, 'size'>, count: number): boolean => 2 * count >= size;
+/** The same logs, with the voters of an earlier time. */
+export function clusterAt(cluster: Cluster, at: number): Cluster {
+  const all = [...cluster.earlierVoters, cluster.voters];
+  return { ...cluster, voters: all.findLast(({ since }) => since <= at) ?? all[0]! };
+}
+
+export const votersAmong = ({ voters }: Pick<Cluster, 'voters'>, members: Iterable<string>): string[] =>
+  [...new Set(members)].filter((member) => !voters.nonVoters.includes(member));
+
+/** Whether the others are too few to elect a leader without these members. */
+export const blocksMajority = (cluster: Pick<Cluster, 'voters'>, members: Iterable<string>): boolean =>
+  2 * votersAmong(cluster, members).length >= cluster.voters.size;
+
+export const isMajority = (cluster: Pick<Cluster, 'voters'>, members: Iterable<string>): boolean =>
+  2 * votersAmong(cluster, members).length > cluster.voters.size;
 
 /** Lines this close belong together, even if they have whole seconds only. */
 export const NEAR = 1500;

@@ -1,5 +1,5 @@
 /** Who led when, from logs that may begin and end anywhere and may lack members. */
-import { isLeaderOnly, isRole, type Cluster, type Fact, type Kind } from './facts';
+import { isLeaderOnly, isRole, NEAR, type Cluster, type Fact, type Kind } from './facts';
 
 /** One member's time as the leader. */
 export interface Leadership {
@@ -30,6 +30,12 @@ const isOfLeader = ({ kind, detail = '' }: Fact): boolean =>
   kind === 'no-quorum' ||
   (kind === 'disk-error' && detail === 'commit') ||
   (kind === 'later-term' && /^(?:App|Heartbeat)Resp$/.test(detail));
+
+/** Times are not exact, so a follower's news of an election may be sorted before the winner's own lines. */
+function isBeforeElection(line: Fact, { term, at }: Leadership): boolean {
+  if (!isRole(line) || line.at - at > NEAR || line.term === undefined || term === undefined) return false;
+  return line.kind === 'candidate' ? line.term <= term : line.term < term;
+}
 
 /** For this long after an election, a line about the leader before is late news. */
 const LATE = 30_000;
@@ -173,7 +179,7 @@ export function leadershipsIn({ facts, logged }: Cluster): Leadership[] {
     if (ENDINGS.has(kind) || (kind === 'removed' && (peer ?? self) === self)) {
       if (fact.at - (endings.get(self)?.at ?? -Infinity) > LATE) endings.set(self, fact);
       const own = latest.get(self);
-      if (own) own.ended ??= fact;
+      if (own && !isBeforeElection(fact, own)) own.ended ??= fact;
     }
   }
   return all;

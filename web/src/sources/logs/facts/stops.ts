@@ -7,7 +7,7 @@ export const STOPPING = 100_000;
 
 const MAX_TIMES = 5;
 
-const isStart = ({ kind }: Fact): boolean => kind === 'starts' || kind === 'service-starts';
+export const isStart = ({ kind }: Fact): boolean => kind === 'starts' || kind === 'service-starts';
 
 /** Nomad and Vault print a signal without a time. If the next line of that shutdown has one, it says more. */
 export function withoutUntimedRepeats(facts: Fact[]): Fact[] {

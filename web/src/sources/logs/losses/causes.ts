@@ -14,24 +14,24 @@ import {
   by,
   closed,
   endedFirst,
+  isBack,
   missingLogs,
   othersOf,
   outage,
   outlived,
+  SAME_MOMENT,
   type Change,
   type Finding,
 } from './change';
 import { crash, died, withEarlierFailures } from './crashes';
 import { errorIn } from '../facts/errors';
-import { blocksMajority, NEAR, type Fact, type Kind } from '../facts/facts';
+import { blocksMajority, NEAR, votersAmong, type Fact, type Kind } from '../facts/facts';
 import { agreeing, listed, span } from '../facts/words';
 
 /** A time in whole seconds may be this many ms too early. */
 const COARSE = 1000;
 /** The lines of one event on two members lie at most this many ms apart: a message and a write to disk. */
 const IN_FLIGHT = 250;
-/** Two lines that one member writes for one event lie at most this many ms apart. */
-const SAME_MOMENT = 100;
 /** A member takes up to this many ms to act on a message from a new leader. Its lines until then belong to that news. */
 const SETTLING = 500;
 /** A delay is logged when it is over, which may be long after the election that it caused. */
@@ -275,15 +275,20 @@ function overslept(change: Change): Finding | undefined {
 function noQuorum(change: Change): Finding | undefined {
   const { leader, ended, cluster, next, doubts } = change;
   if (ended?.kind !== 'no-quorum') return undefined;
-  const others = othersOf(change);
+  const others = votersAmong(cluster, othersOf(change));
   const steps = `The leader ${leader} stepped down`;
-  const isBlocking = (count: number) => blocksMajority(cluster, count);
+  const isBlocking = (lines: Fact[]) =>
+    blocksMajority(
+      cluster,
+      lines.map(({ self, peer }) => peer ?? self),
+    );
   const from = ended.at - (atEnd(change, 'no-contact').at(-1)?.ms ?? MEAN_TIMEOUTS * cluster.timeout);
   const down = others.flatMap((member) => {
-    const stop = [...around(change, 'dies', BEFORE), ...around(change, 'stops', BEFORE)].find(by(member));
+    const stops = [...around(change, 'dies', BEFORE), ...around(change, 'stops', BEFORE)].filter(by(member));
+    const stop = stops.find((line) => !isBack(change, line, from));
     return stop ?? (outlived(change, member, ended.at) ? [] : (closed(change, member) ?? []));
   });
-  if (isBlocking(down.length)) {
+  if (isBlocking(down)) {
     const members = down.map(({ self, peer }) => peer ?? self);
     const missing = missingLogs(cluster, members);
     return {
@@ -295,7 +300,7 @@ function noQuorum(change: Change): Finding | undefined {
     };
   }
   const slow = others.flatMap((member) => delay(change, 'slow-sync', member, cluster.timeout) ?? []);
-  if (isBlocking(slow.length + down.length)) {
+  if (isBlocking([...slow, ...down])) {
     const [members, worst] = [slow.map(({ self }) => self), longest(slow)!];
     return {
       cause: 'slow-disk',
@@ -326,7 +331,7 @@ function noQuorum(change: Change): Finding | undefined {
       }
     : {
         cause: 'no-quorum',
-        why: `${steps} because no majority answered it in time; the logs do not show whether the network or a machine was at fault.`,
+        why: `${steps} because no majority answered it in time; we could not find out whether the network or a machine was at fault.`,
         evidence,
         missing:
           missingLogs(cluster, others) ??
@@ -367,7 +372,7 @@ function laterTerm(change: Change): Finding | undefined {
     cause: 'later-term',
     why: campaign
       ? `${peer} ${away ? `had heard nothing from the leader ${leader} and came back` : 'started an election'} with ${later}, which made ${leader} step down.`
-      : `The leader ${leader} stepped down when ${peer} ${line.detail === 'Vote' ? `asked for votes in ${later}` : `answered with ${later}; the logs do not show who began that term`}.`,
+      : `The leader ${leader} stepped down when ${peer} ${line.detail === 'Vote' ? `asked for votes in ${later}` : `answered with ${later}; we did not find who began that term`}.`,
     evidence: [away, campaign, line],
     missing: missingLogs(cluster, [peer]),
     fault: {
@@ -408,7 +413,7 @@ function unknown(change: Change): Finding {
   const isCovered = ended !== undefined || outlived(change, leader, change.noticed.at);
   return {
     cause: 'unknown',
-    why: `${what}, and these logs do not show why${ended || next?.began ? '' : ', or whether it still led the others'}.`,
+    why: `${what}, and we did not find out why${ended || next?.began ? '' : ', or whether it still led the others'}.`,
     evidence: [around(change, 'peer-silent', BEFORE, CLOCK_ERROR).find(about(leader)), ended],
     missing:
       missingLogs(cluster, [leader]) ??

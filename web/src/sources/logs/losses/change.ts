@@ -31,6 +31,9 @@ export interface Change extends Leadership, LineIndex {
 /** How long before an election its cause may lie: Consul and Vault wait for up to 15 s. */
 export const BEFORE = 20_000;
 
+/** Two lines that one member writes for one event lie at most this many ms apart. */
+export const SAME_MOMENT = 100;
+
 export const around = (change: Change, kind: Kind, before = NEAR, after = NEAR) =>
   change.lines(kind, change.noticed.at - before, change.noticed.at + after);
 export const by = (member: string | undefined) => (fact: Fact) => fact.self === member;
@@ -70,4 +73,12 @@ export function outlived({ first }: LineIndex, member: string, at: number): bool
   return (['ends', 'follower', 'candidate', 'pre-candidate'] as const).some(
     (kind) => (first(kind, member, at + NEAR)?.at ?? Infinity) < start - NEAR,
   );
+}
+
+/** Whether a member runs again between its last words and `to`. If its log ends with them, the others' logs show that. */
+export function isBack({ lines, first }: LineIndex, { self, at }: Fact, to: number): boolean {
+  if ((first('starts', self, at)?.at ?? Infinity) <= to) return true;
+
+  const logEnd = first('ends', self, at)?.at ?? at;
+  return (['peer-back', 'counts'] as const).some((kind) => lines(kind, logEnd + NEAR, to).some(about(self)));
 }

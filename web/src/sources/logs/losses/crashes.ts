@@ -1,8 +1,8 @@
 /** The causes of a lost leader whose process ended without a shutdown. */
 import { advice, PROBLEMS } from '../advice/advice';
-import { BEFORE, by, closed, othersOf, outage, outlived, type Change, type Finding } from './change';
+import { BEFORE, by, closed, isBack, othersOf, outage, outlived, type Change, type Finding } from './change';
 import { errorIn } from '../facts/errors';
-import { blocksMajority, NEAR, type Fact } from '../facts/facts';
+import { blocksMajority, NEAR, votersAmong, type Fact } from '../facts/facts';
 import { listed, span } from '../facts/words';
 
 /** The leader said why it died. */
@@ -31,20 +31,21 @@ function allDown(change: Change, ended: Fact, gone: Fact | undefined): Finding |
       ({ self, at }) =>
         at <= (next?.at ?? Infinity) + BEFORE && (first('stops', self, alive)?.at ?? Infinity) > at,
     );
-  if (!blocksMajority(cluster, starts.length) || change.doubts.size >= cluster.size - starts.length + 1)
-    return undefined;
   const members = starts.map(({ self }) => self);
+  const othersLeft = cluster.voters.size - votersAmong(cluster, members).length;
+  if (!blocksMajority(cluster, members) || votersAmong(cluster, change.doubts.keys()).length > othersLeft)
+    return undefined;
   const ends = starts.flatMap(({ self, at }) => last('ends', self, at) ?? []);
   const to = Math.min(...starts.map(({ at }) => at));
   const from = gone && gone.at < to ? gone.at : Math.min(Math.max(alive, ...ends.map(({ at }) => at)), to);
   const who =
     members.length === 1
       ? `${leader} was`
-      : `${listed(members)} were${members.length === cluster.size ? ' all' : ''}`;
+      : `${listed(members)} were${members.length === cluster.members.length ? ' all' : ''}`;
   const isStartUnknown = from !== gone?.at;
   return {
     cause: 'crash',
-    why: `${who} down for ${isStartUnknown ? 'up to' : 'about'} ${span(to - from)}, and restarted without logging a shutdown.`,
+    why: `${who} down for ${isStartUnknown ? 'up to' : 'about'} ${span(to - from)}, and restarted. We found no shutdown before that.`,
     evidence: [...ends, gone, ...starts],
     help:
       members.length > 1
@@ -78,13 +79,17 @@ export function crash(change: Change): Finding | undefined {
     const together = allDown(change, ended, gone);
     if (together) return together;
     const what = gone || ended === noticed ? 'crashed or was killed' : 'crashed or hung';
-    return found(`The leader ${leader} ${what}: it restarted without logging a shutdown.`, ended);
+    const when = ended === noticed ? ' earlier' : '';
+    return found(
+      `The leader ${leader} ${what}${when}: it restarted, and we found no shutdown before that.`,
+      ended,
+    );
   }
   if (!gone || outlived(change, leader, noticed.at + BEFORE / 2)) return undefined;
   const last = change.lines('ends', change.began?.at ?? -Infinity, Infinity).findLast(by(leader));
   if (last)
     return found(
-      `The leader ${leader} probably crashed or was killed: its connections closed, and its log ends without a shutdown.`,
+      `The leader ${leader} probably crashed or was killed: its connections closed, and we found no shutdown in its log.`,
       last,
     );
   return {
@@ -103,17 +108,17 @@ export function withEarlierFailures(change: Change, found: Finding): Finding {
   const { fault } = found;
   if (!fault || !['crash', 'gone', 'shutdown', 'disk-error'].includes(found.cause)) return found;
   const before = fault.from - NEAR;
-  const earlier = othersOf(change).flatMap((member) => {
+  const earlier = votersAmong(cluster, othersOf(change)).flatMap((member) => {
     if (fault.members.includes(member)) return [];
-    const started = last('starts', member, fault.from)?.at ?? -Infinity;
     const own = [last('dies', member, before), last('stops', member, before)].find(
-      (line) => line && line.at > started,
+      (line) => line && !isBack(change, line, fault.from),
     );
     const seen = change.lines('peer-closed', before - BEFORE, before).some(({ peer }) => peer === member);
     const line = own ?? (seen && !outlived(change, member, before) ? closed(change, member) : undefined);
     return line && line.at < before ? [{ member, line }] : [];
   });
-  if (earlier.length === 0 || !blocksMajority(cluster, earlier.length + fault.members.length)) return found;
+  const down = [...earlier.map(({ member }) => member), ...fault.members];
+  if (earlier.length === 0 || !cluster.voters.isListed || !blocksMajority(cluster, down)) return found;
   const names = listed(earlier.map(({ member }) => member));
   return {
     ...found,

@@ -1,8 +1,8 @@
 /** Each loss of a leader: when it was, its cause, and for how long nobody led. */
 import { CAUSES, worded } from '../advice/advice';
 import { causeOf } from './causes';
-import { BEFORE, outlived, type Change, type Finding } from './change';
-import { blocksMajority, grouped, type Fact } from '../facts/facts';
+import { BEFORE, outlived, SAME_MOMENT, type Change, type Finding } from './change';
+import { blocksMajority, clusterAt, grouped, NEAR, type Fact } from '../facts/facts';
 import type { Leadership } from '../facts/leaders';
 import { quoted, type LineIndex, type Quote } from '../facts/line-index';
 import type { DocLink } from '../advice/vendor-docs';
@@ -31,7 +31,9 @@ export function lossesIn(index: LineIndex, leaderships: readonly Leadership[]): 
   const losses = leaderships.flatMap((one, i) => {
     const next = leaderships[i + 1];
     const noticed = noticedAt(one, next, index);
-    return noticed ? lossOf({ ...one, ...index, next, noticed }) : [];
+    if (!noticed) return [];
+
+    return lossOf({ ...one, ...index, cluster: clusterAt(index.cluster, noticed.at), next, noticed });
   });
   return [...leaderlessAtFirst(index, leaderships[0]), ...losses];
 }
@@ -56,7 +58,13 @@ function noticedAt(
   const isClosed = index
     .lines('peer-closed', doubt.at - BEFORE, doubt.at + BEFORE)
     .some(({ peer, at }) => peer === leader && !outlived(index, leader, at));
-  return isClosed || blocksMajority(cluster, before.length) ? doubt : undefined;
+  return isClosed ||
+    blocksMajority(
+      cluster,
+      before.map(({ self }) => self),
+    )
+    ? doubt
+    : undefined;
 }
 
 /** The campaigns of the member that tried most often. */
@@ -85,22 +93,41 @@ function gapIn({ cluster, lines, first }: LineIndex, from: number, to: number): 
       const restarted = cluster.logged.filter(
         (member) => (first('starts', member, at)?.at ?? Infinity) <= to,
       );
-      if (!blocksMajority(cluster, restarted.length)) return at - previous;
+      if (!blocksMajority(cluster, restarted)) return at - previous;
     }
     previous = at;
   }
   return undefined;
 }
 
+/** When the cluster was last known to have its leader. One that is dead or silent serves nobody, even before the others notice. */
+function startOf({ leader, noticed, cluster, last }: Change, { cause, fault }: Finding): number {
+  if (cause === 'later-term') return noticed.at;
+  if (fault) return Math.min(fault.from, noticed.at);
+
+  // A follower starts an election only after a whole timeout without a heartbeat.
+  const hasTimedOut = (['pre-candidate', 'candidate'] as const).some(
+    (kind) =>
+      noticed.at - (last(kind, noticed.self, noticed.at + SAME_MOMENT)?.at ?? -Infinity) < SAME_MOMENT,
+  );
+  return cause === 'unknown' && noticed.self !== leader && hasTimedOut
+    ? noticed.at - cluster.timeout
+    : noticed.at;
+}
+
+/** A member that was down learns of an election long after it. */
+const isLateNews = ({ last }: Change, elected: Fact, from: number): boolean =>
+  elected.kind === 'follows' && (last('starts', elected.self, elected.at)?.at ?? -Infinity) > from - NEAR;
+
 function lossOf(change: Change): Loss {
   const { leader, next, noticed, cluster } = change;
+  const { size } = cluster.voters;
   const found = causeOf(change);
   const elected = next?.began;
-  // A leader that is dead or silent serves nobody, even before the others notice.
-  const from =
-    found.cause === 'later-term' ? noticed.at : Math.min(found.fault?.from ?? Infinity, noticed.at);
+  const from = startOf(change, found);
   const gap = elected && gapIn(change, noticed.at, elected.at);
-  const leaderless = elected && elected !== noticed && !gap ? Math.max(0, elected.at - from) : undefined;
+  const isTimed = elected && elected !== noticed && !gap && !isLateNews(change, elected, from);
+  const leaderless = isTimed ? Math.max(0, elected.at - from) : undefined;
   const failed =
     campaigns(change, noticed.at, next?.at ?? Infinity).length > FUTILE
       ? ' Repeated elections failed to reach a majority.'
@@ -109,19 +136,20 @@ function lossOf(change: Change): Loss {
   let outcome =
     left < 1000
       ? 'The logs end there.'
-      : `No new leader appears in the remaining ${span(left)} of these logs.${failed}`;
-  if (left >= 1000 && cluster.logged.length < Math.max(2, cluster.members.length))
+      : `We found no new leader in the remaining ${span(left)} of these logs.${failed}`;
+  // A leader needs the vote of a member whose log is here, unless those are too few to block a majority.
+  if (left >= 1000 && !blocksMajority(cluster, cluster.logged))
     outcome += ' Another member’s log may show one.';
   if (next) {
     const won = `${next.leader} was elected${next.leader === leader ? ' again' : ''}${next.term === undefined ? '' : ` for term ${next.term}`}`;
     const nobody =
-      elected?.kind === 'leader' && (cluster.logged.length > 1 || cluster.size === 1)
+      elected?.kind === 'leader' && (cluster.logged.length > 1 || size === 1)
         ? 'There was no leader'
         : `${elected?.self ?? ''} saw no leader`;
     // The leader may have failed well before a vote request found that, or before the members with a log here did.
     const isNoticedLate =
-      cluster.logged.length < cluster.size || found.evidence.some((line) => line?.detail === 'vote');
-    const isLeast = isNoticedLate && /^(?:crash|gone|unknown)$/.test(found.cause);
+      cluster.logged.length < size || found.evidence.some((line) => line?.detail === 'vote');
+    const isLeast = found.cause === 'unknown' || (isNoticedLate && /^(?:crash|gone)$/.test(found.cause));
     const bound = found.isStartUnknown ? 'up to' : isLeast ? 'at least' : 'about';
     const long = (ms: number) =>
       (noticed.isCoarse || elected?.isCoarse) && ms < 1000
@@ -129,7 +157,7 @@ function lossOf(change: Change): Loss {
         : `${bound} ${span(Math.max(ms, 1))}`;
     outcome =
       leaderless === undefined
-        ? `${won}; the logs ${gap ? `have a gap of ${span(gap)}, and ` : ''}do not show how long there was no leader.`
+        ? `${won}; we ${gap ? `found no election for ${span(gap)} before that, and ` : ''}could not find out how long there was no leader.`
         : `${nobody} for ${long(leaderless)}, until ${won}.${failed}`;
   }
   const help = worded(found.help ?? CAUSES[found.cause].advice, cluster.product);
@@ -173,7 +201,7 @@ function leaderlessAtFirst(index: LineIndex, first: Leadership | undefined): Los
   return [
     {
       cause: 'no-majority',
-      why: `${self} kept starting elections, but never got a majority${reason}.`,
+      why: `${self} kept starting elections, and we found none that it won${reason}.`,
       at,
       leader: undefined,
       successor: first.leader,

@@ -30,7 +30,6 @@ export const peers = (lines: readonly Fact[]) => sorted(lines.flatMap(({ peer })
 export const lastOfEach = (lines: readonly Fact[]) => [
   ...new Map(lines.map((line) => [line.self, line])).values(),
 ];
-export const namesOf = (members: readonly Member[]) => sorted(members.map(({ name }) => name));
 export const failuresOf = (members: readonly Member[]) =>
   members.flatMap(({ failures }) => [...failures.values()].map(({ clearest }) => clearest));
 

@@ -1,12 +1,12 @@
 /** Why members that run elect no leader. These causes are inferred from several lines. */
 import { advice, LAST_RESORT, type Advice, type ProblemCause } from '../advice/advice';
-import { ageOf, failuresOf, lastOfEach, namesOf, peers, writers, type Case, type Found } from './case';
+import { ageOf, failuresOf, lastOfEach, peers, writers, type Case, type Found } from './case';
 import { missingLogs } from '../losses/change';
 import { failingBetween } from './connection-problems';
 import { peerAdvice } from '../advice/error-advice';
 import { errorIn } from '../facts/errors';
-import { blocksMajority, runsEtcd, type Fact, type Reason } from '../facts/facts';
-import { IN_VAIN, RECENT, type Member } from './members-at-end';
+import { blocksMajority, runsEtcd, votersAmong, type Cluster, type Fact, type Reason } from '../facts/facts';
+import { IN_VAIN, namesOf, RECENT, type Member } from './members-at-end';
 import { agreeing, counted, listed, sorted } from '../facts/words';
 
 /**
@@ -56,7 +56,7 @@ export function noPeers(one: Case): Found[] {
       missing:
         expects || runsEtcd(cluster.product) || cluster.product === 'vault'
           ? undefined
-          : 'the value of bootstrap_expect, which these lines do not show.',
+          : 'the value of bootstrap_expect, which we did not find.',
     },
   ];
 }
@@ -86,10 +86,20 @@ export function nonVoters(one: Case): Found[] {
   ];
 }
 
+function countText({ voters: { size, isListed } }: Cluster, down: number): string {
+  if (!isListed) return '';
+
+  const needed = Math.floor(size / 2) + 1;
+  return ` That leaves ${Math.max(0, size - down)} of ${counted(size, 'voter')}, and an election needs ${needed}.`;
+}
+
 export function noMajority(one: Case): Found[] {
   const { cluster, members, seekers, lost } = one;
-  const down = members.filter((member) => member.down).sort((a, b) => a.down!.at - b.down!.at);
-  if ((seekers.length === 0 && one.end.state !== 'no-leader') || !blocksMajority(cluster, down.length))
+  const voters = votersAmong(cluster, cluster.members);
+  const down = members
+    .filter((member) => member.down && voters.includes(member.name))
+    .sort((a, b) => a.down!.at - b.down!.at);
+  if ((seekers.length === 0 && one.end.state !== 'no-leader') || !blocksMajority(cluster, namesOf(down)))
     return [];
   const isSeen = down.every((member) => member.down!.self === member.name);
   const refusal = failuresOf(seekers).find(({ reason }) => reason === 'refused');
@@ -102,13 +112,12 @@ export function noMajority(one: Case): Found[] {
     : isSeen
       ? agreeing(namesOf(down), 'is down', 'are down')
       : agreeing(namesOf(down), 'does not accept connections', 'do not accept connections');
-  const [left, needed] = [Math.max(0, cluster.size - down.length), Math.floor(cluster.size / 2) + 1];
-  const count = `That leaves ${left} of ${counted(cluster.size, 'member')}`;
+  const failing = refusal ? ` Connections fail with ${errorIn(refusal.text)}.` : '';
   return [
     {
       cause: 'no-majority',
       members: namesOf(down),
-      why: `${order}. ${count}, and an election needs ${needed}${refusal ? `. Connections fail with ${errorIn(refusal.text)}` : ''}.`,
+      why: `${order}.${countText(cluster, down.length)}${failing}`,
       evidence: [...down.map((member) => member.down), ...seekers.map(({ seeking }) => seeking.at(-1))],
       missing: missingLogs(cluster, namesOf(down)),
       lastResort: recovery(one),
@@ -149,7 +158,7 @@ export function unanswered(one: Case): Found[] {
   );
   const missing =
     missingLogs(cluster, cluster.members) ??
-    (cluster.logged.length < cluster.size ? 'the other members’ logs.' : undefined);
+    (cluster.logged.length < cluster.voters.size ? 'the other members’ logs.' : undefined);
   const found = (cause: ProblemCause, why: string, more: Fact[], help?: Advice): Found[] => [
     {
       cause,
@@ -167,7 +176,7 @@ export function unanswered(one: Case): Found[] {
     const why = `${agreeing(who, 'is', 'are')} probably cut off from the leader ${end.leader!}, which the others still follow${error}.`;
     return found('cut-off', why, [...failures, ...lastOfEach(refusals)]);
   }
-  if (failures.length > 0 && blocksMajority(cluster, peers(failures).length)) {
+  if (failures.length > 0 && blocksMajority(cluster, peers(failures))) {
     const errors = listed(failures.slice(0, 2).map(({ text }) => errorIn(text)));
     return found('unreachable', `${failingBetween(failures)}: ${errors}.`, failures, peerAdvice(failures));
   }
@@ -180,7 +189,7 @@ export function unanswered(one: Case): Found[] {
   }
   // Only a member that has asked for votes can lack one.
   if (ownRefusals.length > 0 && elections > 0) {
-    const why = `${agreeing(writers(ownRefusals), 'refuses', 'refuse')} to vote for ${listed(peers(ownRefusals)) || 'a peer'}, whose log is older, and no line shows a majority for ${listed(who)}.${unreached}`;
+    const why = `${agreeing(writers(ownRefusals), 'refuses', 'refuse')} to vote for ${listed(peers(ownRefusals)) || 'a peer'}, whose log is older, and we found no majority for ${listed(who)}.${unreached}`;
     return found('votes-refused', why, [...ownRefusals, ...failures], NEWER_LOG);
   }
   if (elections > 0) {
@@ -195,7 +204,7 @@ export function unanswered(one: Case): Found[] {
       elections < IN_VAIN
         ? 'The logs may end before an election does.'
         : `The network may be partitioned, or the other members may be down or ${isEtcd ? 'still have a leader' : 'reject the vote requests'}.`;
-    const why = `${agreeing(who, 'starts', 'start')} an election, and no line shows a majority that ${isEtcd ? 'answers' : 'votes for it'}.${history}${unreached} ${guess}`;
+    const why = `${agreeing(who, 'starts', 'start')} an election, and we found no majority that ${isEtcd ? 'answers' : 'votes for it'}.${history}${unreached} ${guess}`;
     // The answers to a single request may just lie after the end of the paste.
     const isUnderWay =
       failures.length === 0 &&
@@ -218,7 +227,7 @@ export function unanswered(one: Case): Found[] {
     );
   // The loss of the leader says more than that nothing is known.
   if (one.lost && one.lost.cause !== 'unknown' && end.state !== 'no-leader') return [];
-  const why = `${listed(who)} knew of no leader, and these lines do not show why: ${errorIn(tries[0]!.text)}.`;
+  const why = `${listed(who)} knew of no leader, and we did not find out why: ${errorIn(tries[0]!.text)}.`;
   return [
     {
       cause: 'unknown',

@@ -1,10 +1,19 @@
 /** How things stand at the end of the logs: who leads, or since when nobody does, and who is down. */
 import { outlived } from '../losses/change';
-import { blocksMajority, grouped, runsEtcd, NEAR, type Cluster, type Fact } from '../facts/facts';
+import {
+  blocksMajority,
+  grouped,
+  isMajority,
+  runsEtcd,
+  NEAR,
+  votersAmong,
+  type Cluster,
+  type Fact,
+} from '../facts/facts';
 import type { Leadership } from '../facts/leaders';
 import type { LineIndex } from '../facts/line-index';
 import type { Loss } from '../losses/losses';
-import { RECENT, seeksInVain, type Member } from './members-at-end';
+import { namesOf, RECENT, seeksInVain, type Member } from './members-at-end';
 import { agreeing, capitalized, listed, timeOfDay, wallTime } from '../facts/words';
 
 export interface End {
@@ -65,7 +74,7 @@ function stillLeads(scene: Scene, { leader, doubts }: Leadership): boolean {
   const content = members.filter(
     ({ name, last, down, seeking }) => name === leader || (last && !down && seeking.length === 0),
   );
-  return !blocksMajority(cluster, cluster.size - content.length);
+  return isMajority(cluster, namesOf(content));
 }
 
 /** A follower of HashiCorp's raft finds its leader without a line. So its last complaint may not hold to the end. */
@@ -143,19 +152,20 @@ export function endOf(scene: Scene): End {
   );
   // The first election of a cluster may simply be under way when the logs end.
   const hasFailed = latest !== undefined || seekers.length + down.length > 0;
-  if (hasFailed && blocksMajority(cluster, out.length)) {
+  if (hasFailed && blocksMajority(cluster, namesOf(out))) {
     seekers = members.filter((member) => seekers.includes(member) || (out.includes(member) && !member.down));
     const isNew = ({ emptyStart, hadLeader, seeking }: Member) =>
       emptyStart && !hadLeader && seeking.length > 0;
     const fresh = members.filter(isNew);
     if (!latest && fresh.length > 0 && out.every((member) => isNew(member) || !member.last)) {
       const from = Math.min(...fresh.map(({ emptyStart }) => emptyStart!.at));
-      const who = blocksMajority(cluster, fresh.length)
+      const who = blocksMajority(cluster, namesOf(fresh))
         ? 'the cluster has'
         : `${listed(fresh.map(({ name }) => name))} ${fresh.length === 1 ? 'has' : 'have'}`;
       return result('no-leader', from, `There is no leader ${ending}: ${who} never had a leader.`);
     }
-    const signs = out.map((member) => (member.down ?? member.seeking[0]!).at).sort((a, b) => a - b);
+    const outVoters = out.filter(({ name }) => votersAmong(cluster, [name]).length > 0);
+    const signs = outVoters.map((member) => (member.down ?? member.seeking[0]!).at).sort((a, b) => a - b);
     // After a gap in the logs, the loss before it says nothing about the end.
     const isUnbroken =
       lost &&
@@ -167,10 +177,14 @@ export function endOf(scene: Scene): End {
       );
     const from = isUnbroken
       ? Math.min(lost.at, lost.isStartUnknown ? Infinity : (lost.fault?.from ?? Infinity))
-      : signs[Math.ceil(cluster.size / 2) - 1]!;
+      : signs[Math.ceil(cluster.voters.size / 2) - 1]!;
     const lasting = `, and there has been none since ${time(from)}${isUnbroken ? '' : ' or earlier'}`;
     const answer = result('no-leader', from, `There is no leader ${ending}${lasting}.`);
-    if (cluster.logged.length === 1 && down.some(({ how }) => how === 'inferred'))
+    if (
+      cluster.logged.length === 1 &&
+      !blocksMajority(cluster, cluster.logged) &&
+      down.some(({ how }) => how === 'inferred')
+    )
       answer.details.push('If a firewall is refusing these connections, the others may have a leader.');
     return answer;
   }
@@ -180,8 +194,8 @@ export function endOf(scene: Scene): End {
     return result(
       'unknown',
       undefined,
-      `${who} had no leader at ${time(lastSign)}, and no later line shows one.`,
-      'These logs do not show whether the others have one.',
+      `${who} had no leader at ${time(lastSign)}, and we found no later line that shows one.`,
+      'We could not find out whether the others have one.',
     );
   }
   if (seekers.length > 0) {
@@ -190,7 +204,7 @@ export function endOf(scene: Scene): End {
       'unknown',
       undefined,
       `${have} no leader ${ending}${lasting}.`,
-      'These logs do not show whether the others have one.',
+      'We could not find out whether the others have one.',
     );
   }
   const electing = members.filter(({ seeking, isUnsure }) => seeking.length > 0 && !isUnsure);
@@ -209,9 +223,9 @@ export function endOf(scene: Scene): End {
     'unknown',
     undefined,
     lost
-      ? `${lost.leader!} no longer leads ${ending}, and they show no successor.`
+      ? `${lost.leader!} lost its leadership, and we found no other leader ${ending}.`
       : latest
-        ? `${latest.leader} was the last leader, but no line shows whether it still leads ${ending}.`
-        : `No line shows who leads ${ending}.`,
+        ? `${latest.leader} was the last leader, but we could not find out whether it still leads ${ending}.`
+        : `We could not find out who leads ${ending}.`,
   );
 }

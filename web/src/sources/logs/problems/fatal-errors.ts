@@ -39,7 +39,7 @@ export const exitAdvice = ({ text }: Fact): Advice =>
       : 'Look for the reason in its lines before the exit, and in the machine’s journal: the OOM killer, a signal, a failed check.',
   );
 
-const SILENT: Known = { cause: 'fatal', how: 'without a line that is marked as fatal', help: exitAdvice };
+const SILENT: Known = { cause: 'fatal', how: 'with no fatal line that we could find', help: exitAdvice };
 
 export const ALWAYS_FATAL = new Set<ProblemCause>(['full-disk', 'lost-data', 'damaged', 'member-list']);
 const AFTER_LAST_WORDS = advice(

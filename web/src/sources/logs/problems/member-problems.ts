@@ -1,7 +1,8 @@
 /** What is wrong with a member itself: its disk, its clock, its place in the cluster. */
 import { advice } from '../advice/advice';
-import { ageOf, lastOfEach, namesOf, writers, type Case, type Found } from './case';
+import { ageOf, lastOfEach, writers, type Case, type Found } from './case';
 import { failedTakeovers } from './end';
+import { namesOf } from './members-at-end';
 import { errorIn } from '../facts/errors';
 import { grouped, NEAR, type Fact, type Kind } from '../facts/facts';
 import { agreeing, counted, listed, span } from '../facts/words';
@@ -90,7 +91,7 @@ export function quota(one: Case): Found[] {
   const raised = lines('quota', (lines('quota-cleared').at(-1)?.at ?? -Infinity) + NEAR);
   if (raised.length === 0) return [];
   const why =
-    'etcd’s database has reached its quota. etcd rejects writes until its NOSPACE alarm is cleared, which these logs do not show.';
+    'etcd’s database has reached its quota. etcd rejects writes until its NOSPACE alarm is cleared, and we found no line that clears it.';
   return [
     {
       cause: 'quota',

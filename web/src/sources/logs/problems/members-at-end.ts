@@ -4,6 +4,7 @@ import { hasNetworkError } from '../facts/errors';
 import { etcd } from '../dialects/etcd';
 import { blocksMajority, runsEtcd, NEAR, type Cluster, type Fact, type Kind } from '../facts/facts';
 import type { Leadership } from '../facts/leaders';
+import { sorted } from '../facts/words';
 
 /** Failures to reach one peer, with no sign of contact between them. */
 export interface Failure {
@@ -45,6 +46,8 @@ export interface Member {
   /** By peer, or by kind for lines that name none. */
   failures: Map<string, Failure>;
 }
+
+export const namesOf = (members: readonly Member[]) => sorted(members.map(({ name }) => name));
 
 /** Servers repeat the warnings about a lasting fault at least this often, in ms. */
 export const RECENT = 60_000;
@@ -144,7 +147,13 @@ function noteSeeking(member: Member, fact: Fact, { longestSilence }: Cluster): v
   member.isUnsure = false;
 }
 
-function noteContact(member: Member, other: Member | undefined, { kind, peer, at }: Fact): void {
+/** `otherEnd` is the time at which the other member's log ends. */
+function noteContact(
+  member: Member,
+  other: Member | undefined,
+  { kind, peer, at }: Fact,
+  otherEnd = -Infinity,
+): void {
   const key = peer ?? 'cannot-join';
   const failure = member.failures.get(key);
   // etcd's probe measures a clock only by an answer, but repeats the last result along with each failure.
@@ -155,7 +164,9 @@ function noteContact(member: Member, other: Member | undefined, { kind, peer, at
   if (!isOneWay || ANSWERS.has(kind)) member.failures.delete(key);
   if (!other || kind === 'clock-drift') return;
   other.heardAt = at;
-  if (other.down && at - other.down.at > RECENT) other.down = undefined;
+
+  // A member takes a while to stop, but logs until then. So one that answers after its log has ended runs again.
+  if (other.down && (at - other.down.at > RECENT || at - otherEnd > NEAR)) other.down = undefined;
 }
 
 export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): Member[] {
@@ -176,6 +187,7 @@ export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): 
       },
     ]),
   );
+  const ends = new Map<string | undefined, number>(cluster.facts.map(({ self, at }) => [self, at]));
   const leading = new Set<string>();
   const refusedAt = new Map<string, number>();
   for (const fact of cluster.facts) {
@@ -205,7 +217,8 @@ export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): 
       if (peer !== undefined) member.failures.delete(peer);
     }
     if (FAILURES.has(kind) && peer !== self) noteFailure(member, fact);
-    else if (CONTACTS.has(kind) && fact.detail !== 'gossip') noteContact(member, members.get(peer), fact);
+    else if (CONTACTS.has(kind) && fact.detail !== 'gossip')
+      noteContact(member, members.get(peer), fact, ends.get(peer));
   }
   const all = [...members.values()];
   for (const member of all) dropOutdated(member, members, cluster, latest);
@@ -218,7 +231,7 @@ export function membersAtEnd(cluster: Cluster, latest: Leadership | undefined): 
 function dropOutdated(
   member: Member,
   members: ReadonlyMap<string | undefined, Member>,
-  { longestSilence }: Cluster,
+  { facts, product, longestSilence, timeout }: Cluster,
   latest: Leadership | undefined,
 ): void {
   const { name, last, seeking, failures } = member;
@@ -230,6 +243,8 @@ function dropOutdated(
   const isSaidOnce = seeking.some(({ kind }) => kind === 'no-peers' || kind === 'non-voter');
   if (sign && last.at - sign.at > RECENT + longestSilence && (hasLeader || !isSaidOnce))
     member.isUnsure = true;
+  // etcd starts an election within two timeouts. A log that ends earlier than the others says nothing about their end.
+  if (sign && runsEtcd(product) && facts.at(-1)!.at - last.at > 2 * timeout + NEAR) member.isUnsure = true;
   // A request that began before the election may fail just after it.
   const slack = seeking.every(({ kind }) => kind === 'no-leader') ? NEAR : 0;
   if ((member.isUnsure && hasLeader) || (sign && latest?.began && sign.at < latest.began.at + slack))
@@ -293,6 +308,6 @@ export function seeksInVain({ seeking, beforeGap, failures, emptyTerms }: Member
     signs.some(({ kind }) => !ELECTION.has(kind)) ||
     Math.max(count('pre-candidate'), count('candidate'), emptyTerms) >= IN_VAIN ||
     hasError ||
-    blocksMajority(cluster, failures.size)
+    blocksMajority(cluster, failures.keys())
   );
 }

@@ -29,7 +29,9 @@ describe.each(Object.entries(SAMPLES))('%s', (name, { leader, losses, down = '',
     )) {
       expect(logs[Number(file[1]) - 1]!.split('\n')[line - 1]!.trim()).toBe(text);
     }
-    expect(playback.header.members).toEqual(['m1', 'm2', 'm3'].slice(0, name.includes('two-of') ? 2 : 3));
+    expect(playback.header.members).toEqual(
+      ['m1', 'm2', 'm3', 'm4'].slice(0, Math.max(logs.length, name.includes('two-of') ? 2 : 3)),
+    );
     expect(readPlayback([...linesOf(playback)].join(''))).toEqual(playback);
   });
 

@@ -333,7 +333,7 @@ describe('a statement is only about those whom its lines name', () => {
 
   test('a late heartbeat is not unexplained beside a slow disk', async () => {
     const late = '10:00:04 failed to send out heartbeat on time (exceeded the 100ms timeout for 2.65s)';
-    const denial = 'The lines do not show why';
+    const denial = 'We did not find out why';
 
     expect((await excerpt(zap(late))).text).toContain(denial);
     expect(

@@ -247,7 +247,9 @@ const read = (files: [name: string, text: string][]) =>
 
 /** Of each sample. `PARTS=200` tries more. */
 const PARTS = Number(process.env.PARTS ?? 14);
-const NAMES = Object.keys(SAMPLES);
+
+/** The truth is read from complete logs, which one sample does not have. */
+const NAMES = Object.keys(SAMPLES).filter((name) => name !== 'capnslog-log-ends');
 const counts = { verdicts: 0, excerpts: 0 };
 
 test.each(seeds(NAMES.length).map((seed, i) => [NAMES[i]!, seed] as const))(
@@ -262,7 +264,7 @@ test.each(seeds(NAMES.length).map((seed, i) => [NAMES[i]!, seed] as const))(
       const part = partOf(truth, below);
       const files = [...part.files].map(([file, { texts }]): [string, string] => [file, texts.join('\n')]);
       const answer = await read(files).catch((thrown: unknown) => {
-        expect(String(thrown), part.description).toMatch(/no line mentions Raft|there is no log/);
+        expect(String(thrown), part.description).toMatch(/found no line about Raft|there is no log/);
       });
       if (!answer) continue;
       const { report, notes } = answer;

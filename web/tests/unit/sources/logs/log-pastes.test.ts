@@ -223,10 +223,10 @@ describe('a death', () => {
   ])('of a client is not a member’s: %s', async (line) => {
     const alone = await answer(line);
     expect(alone.report.end.down).toEqual([]);
-    expect(alone.text).toMatch(/A process died.*No line shows that this process was a member/);
+    expect(alone.text).toMatch(/A process died.*We found no sign that this process was a member/);
     const beside = await answer(zap(FOLLOWS), line);
     expect(beside.report).toMatchObject({ problems: [] });
-    expect(beside.notes.join()).toContain('nothing shows that a member wrote it');
+    expect(beside.notes.join()).toContain('no sign that a member wrote it');
   });
 
   test('of a client leaves the quota as the cause', async () => {

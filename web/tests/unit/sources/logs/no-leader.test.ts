@@ -181,7 +181,7 @@ test('a gap in a log is no outage, but a long run of elections is one', async ()
   const [gap] = (await open(trio({ a1: [...lost, elected], b2: [], c3: [] }))).report.losses;
   expect(gap).toMatchObject({
     leaderless: undefined,
-    outcome: expect.stringContaining('gap of 20 min') as string,
+    outcome: expect.stringContaining('no election for 20 min') as string,
   });
   const tries = Array.from(
     { length: 600 },
@@ -189,7 +189,8 @@ test('a gap in a log is no outage, but a long run of elections is one', async ()
       `${new Date(36_010_000 + i * 2000).toISOString().slice(11, 19)} a1 became pre-candidate at term 4`,
   );
   const [outage] = (await open(trio({ a1: [...lost, ...tries, elected], b2: [], c3: [] }))).report.losses;
-  expect(outage!.leaderless).toBe(1_200_000);
+  // The outage began one election timeout before the first election.
+  expect(outage!.leaderless).toBe(1_201_000);
 });
 
 test('the time in which all were down is an outage', async () => {
