@@ -4,6 +4,7 @@ import { version } from '../../../package.json';
 import { SCHEDULER_VERSION } from '../../runtimes/go/sim/library';
 import { whole } from '../../../cli/arguments';
 import { flag, grouped, input, output, value, type Values } from '../../../cli/options';
+import { UNSANDBOXED_OPTION } from '../class-code';
 import { VARIABLES_OPTION, variablesOf } from '../programs/read-program';
 import { quoted } from '../../../cli/shell';
 import { SITE_OPTIONS } from '../../../cli/site';
@@ -52,6 +53,7 @@ export const TEST_OPTIONS = {
     ),
   }),
   ...grouped('For CI and for a class', {
+    unsandboxed: UNSANDBOXED_OPTION,
     json: flag('print one JSON object per folder'),
     junit: output('other', 'also write the results as JUnit XML'),
     'csv-file': output('table', 'also write a row per folder and test as CSV for Excel'),

@@ -1,4 +1,6 @@
+import { dirname } from 'node:path';
 import { command, type Command } from '../../../cli/command';
+import { refuseClass } from '../class-code';
 import { loadCore } from '../core';
 import { writeText } from '../../../cli/files';
 import { Workspace } from '../go/workspace';
@@ -22,7 +24,7 @@ const declared = command({
   summary: 'Run your own Go tests from seeds, and replay a failure',
   usage: '[FOLDER...] [options]',
   description:
-    "Runs your Test functions as go test would, in virtual time and on all cores. A seed decides every random choice, so the same seed fails the same way again. Ctrl+C prints the results so far. Several folders give a table.\n\nIn an MIT lab, start with check. Use test to replay a failure, to measure how often it happens, and in CI.\n\nGo's spellings -run, -count, -race, -tags, -timeout and -v work too. Like go test, this runs the code on your machine without a sandbox.",
+    "Runs your Test functions as go test would, in virtual time and on all cores. A seed decides every random choice, so the same seed fails the same way again. Ctrl+C prints the results so far. Several folders give a table.\n\nIn an MIT lab, start with check. Use test to replay a failure, to measure how often it happens, and in CI.\n\nGo's spellings -run, -count, -race, -tags, -timeout and -v work too. Like go test, this runs the code on your machine without a sandbox, so a class's code needs --unsandboxed.",
   operands: {
     FOLDER:
       "a Go package with tests, a course's repository, or FOLDER/... for all packages below it (default: the current folder)",
@@ -33,7 +35,7 @@ const declared = command({
     ['Also pause one of your locks or sends', 'test src/raft1 --run Snapshot --count 100 --slow-places'],
     ['Replay it with your debug prints', 'test src/raft1 --run Figure8Unreliable --seed 212 --debug'],
     ['Watch it on the page', 'test src/raft1 --run Figure8Unreliable --seed 212 --open'],
-    ['Test a whole class', 'test submissions/* --run 3A --csv-file class.csv'],
+    ['Test a whole class', 'test submissions/* --unsandboxed --run 3A --csv-file class.csv'],
   ],
   exitStatus:
     '0 if all runs passed, 1 if a test failed, 2 if a folder does not compile, was not tried or has no verdict, 130 after Ctrl+C.',
@@ -41,6 +43,11 @@ const declared = command({
     const settings = settingsOf(values);
     const all = await allTargets(positionals, settings);
     checkOptions(values, all.length);
+
+    const packages = all.filter(({ error }) => error === undefined).map(({ folder }) => folder);
+    const top = positionals.length === 1 ? dirname(positionals[0]!) : undefined;
+    if (!values.unsandboxed) await refuseClass('test', packages, top);
+
     const { targets, seeds, shard } = shareOf(all, settings, values.shard);
     await loadCore();
     const live = new Live();

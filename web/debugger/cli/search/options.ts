@@ -2,6 +2,7 @@ import { OFFERED_FAULTS } from '../../grading/found-schedule';
 import { HOST_FAULTS } from '../../../src/grading/search-ours';
 import { DEFAULT_SCHEDULES } from '../../grading/search-program';
 import { flag, grouped, input, list, output, value, type Values } from '../../../cli/options';
+import { UNSANDBOXED_OPTION } from '../class-code';
 import { VARIABLES_OPTION } from '../programs/read-program';
 
 export const BUILT_IN_SCHEDULES = 5000;
@@ -42,6 +43,7 @@ const FOR_PROGRAMS = {
     'unput-keys': flag('let clients also get keys that were never put'),
   }),
   ...grouped('For a class', {
+    unsandboxed: UNSANDBOXED_OPTION,
     csv: flag('print the table as CSV'),
     'csv-file': output('table', 'also write the table as CSV for Excel'),
     shard: value(

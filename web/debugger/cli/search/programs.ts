@@ -13,6 +13,7 @@ import {
 import type { Program } from '../../../src/files/program';
 import { programFile } from '../../../src/share/shared-program';
 import { whole } from '../../../cli/arguments';
+import { refuseClass } from '../class-code';
 import { loadCore } from '../core';
 import { writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
@@ -86,6 +87,8 @@ function checkOptions(values: SearchValues, paths: readonly string[]): void {
 /** A program that cannot be tried does not stop the others. */
 export async function inPrograms(values: SearchValues, paths: string[], stage: Stage): Promise<number> {
   checkOptions(values, paths);
+  if (!values.unsandboxed) await refuseClass('search', paths);
+
   const { out, shard, json = false, csv = false, 'csv-file': csvFile } = values;
   // Shells sort the names of a pattern by the locale, which may differ between the machines of a job array.
   const keys = [...new Set(paths.map(pathKey))].sort();

@@ -16,7 +16,7 @@ export const search = command({
   summary: 'Find bugs in your Raft, in Go, Python or JavaScript',
   usage: '[PATH...] [options]',
   description:
-    "Runs your Raft under crashes, partitions and delays, and reports each bug with its line and a small schedule that reproduces it. A final summary lists the most likely bug first; a terminal shows only that one in full. Ctrl+C prints the bugs so far. Several paths produce a table.\n\nStart with check, which ends with a short search. Use search to find more of the bugs that your tests miss. Use test when one of your Go tests fails, and for a sharded key-value service.\n\nWithout a path, it searches the current folder's Raft. Your code runs without a sandbox.",
+    "Runs your Raft under crashes, partitions and delays, and reports each bug with its line and a small schedule that reproduces it. A final summary lists the most likely bug first; a terminal shows only that one in full. Ctrl+C prints the bugs so far. Several paths produce a table.\n\nStart with check, which ends with a short search. Use search to find more of the bugs that your tests miss. Use test when one of your Go tests fails, and for a sharded key-value service.\n\nWithout a path, it searches the current folder's Raft. Your code runs without a sandbox, so a class's code needs --unsandboxed.",
   operands: {
     PATH: 'a folder with a Raft or key-value service for MIT 6.5840 (6.824), etcd-io/raft or TinyKV; a Python or JavaScript program for CS 3700, as a file, folder or zip; or a scenario for the built-in Raft',
   },
@@ -25,7 +25,7 @@ export const search = command({
     ['Search this folder', 'search'],
     ['Save the first bug', 'search replica.py --out bug.json'],
     ['Check the fix', 'search replica.py --again bug.json'],
-    ['Search a whole class', 'search submissions/* --csv-file class.csv'],
+    ['Search a whole class', 'search submissions/* --unsandboxed --csv-file class.csv'],
     ['See why Raft needs a rule', 'search --rule CandidateLogUpToDate'],
   ],
   exitStatus:

@@ -235,6 +235,7 @@ test('--against does not take lucky seeds for a fix', async () => {
 
 test("a lab's root means its Raft, or the package that has the test", async () => {
   write({
+    'lab/src/go.mod': 'module lab\n',
     'lab/src/raft1/a_test.go': testFile('TestBasic3A'),
     'lab/src/kvraft1/a_test.go': testFile('TestBasic4B'),
     'lab/src/kvraft1/rsm/a_test.go': testFile('TestBasic4A'),
@@ -252,7 +253,7 @@ test("a lab's root means its Raft, or the package that has the test", async () =
   });
 });
 
-const CLASS = 'test raft 张三 typo gone';
+const CLASS = 'test raft 张三 typo gone --unsandboxed';
 const writeClass = (): void => write({ '张三/a_test.go': testFile('TestBasic'), 'typo/a_test.go': 'typo' });
 
 test('several folders give a table, and a broken one does not stop the others', async () => {

@@ -164,7 +164,7 @@ test('text, table, CSV, JSON and the exit status give the same result', () => {
       stdout: expect.stringMatching(text) as string,
     });
   const files = all.map(([file]) => file).join(' ');
-  const json = cli(`search --first --seeds 1 --json -- ${files}`);
+  const json = cli(`search --first --seeds 1 --json --unsandboxed -- ${files}`);
   expect(
     json.stdout
       .trim()
@@ -177,7 +177,7 @@ test('text, table, CSV, JSON and the exit status give the same result', () => {
     result: 'not tried',
     complete: false,
   });
-  const table = cli(`search --first --seeds 1 --csv-file table.csv -- ${files}`);
+  const table = cli(`search --first --seeds 1 --csv-file table.csv --unsandboxed -- ${files}`);
   expect(
     table.stdout
       .trim()
@@ -185,7 +185,7 @@ test('text, table, CSV, JSON and the exit status give the same result', () => {
       .slice(1)
       .map((row) => row.split(/ {2,}/, 2)),
   ).toEqual(all.map((one) => one.slice(0, 2)));
-  const csv = cli(`search --first --seeds 1 --csv -- ${files}`);
+  const csv = cli(`search --first --seeds 1 --csv --unsandboxed -- ${files}`);
   expect(csv.stdout).toMatch(/^folder,result,.*\r\n张三\.js,does not compile,/s);
   expect(readFileSync(join(cwd, 'table.csv'), 'utf8')).toBe(`\ufeff${csv.stdout}`);
   expect([json.status, table.status, csv.status]).toEqual([2, 2, 2]);
@@ -196,8 +196,8 @@ test('the shards of a class merge to the table of one search, and a missing shar
   const files = 'complete.js gone.js reads.js typo.js';
   const options = 'search --first --seeds 4';
   for (const nth of [1, 2, 3])
-    write(`${nth}.jsonl`, cli(`${options} --json --shard ${nth}/3 -- ${files}`).stdout);
-  const whole = cli(`${options} --csv -- ${files}`);
+    write(`${nth}.jsonl`, cli(`${options} --json --shard ${nth}/3 --unsandboxed -- ${files}`).stdout);
+  const whole = cli(`${options} --csv --unsandboxed -- ${files}`);
   expect(whole.stdout).toMatch(/reads\.js,broken,.*Stale read,reads\.js:\d+ in /);
   expect(cli('merge 3.jsonl 1.jsonl 2.jsonl --csv -')).toMatchObject({ stdout: whole.stdout, status: 2 });
   expect(cli('merge 3.jsonl')).toMatchObject({
@@ -205,8 +205,8 @@ test('the shards of a class merge to the table of one search, and a missing shar
     stderr: expect.stringContaining('No result for 3 of 4 programs') as string,
     status: 2,
   });
-  expect(cli(`search --json --shard 5/5 -- ${files}`)).toMatchObject({ stdout: '', status: 0 });
-  expect(cli(`search --shard 0/5 -- ${files}`).stderr).toContain('--shard is "0/5"');
+  expect(cli(`search --json --shard 5/5 --unsandboxed -- ${files}`)).toMatchObject({ stdout: '', status: 0 });
+  expect(cli(`search --shard 0/5 --unsandboxed -- ${files}`).stderr).toContain('--shard is "0/5"');
 });
 
 test('a report has paths from the current folder, and short notes that name what is not read', () => {
