@@ -10,7 +10,7 @@ import {
   type Course,
   type Points,
 } from '../../src/share/course';
-import { readCourseFile } from '../../src/share/course-link';
+import { readCourseAndSalt } from '../../src/share/course-link';
 import { kindOf } from '../../src/share/format';
 import { spellingFor, spellingsOf, type Spellings } from '../../src/share/salt-spellings';
 import type { AssignmentSummary } from '../../src/grading/results';
@@ -52,13 +52,16 @@ export async function exercises(
   for (const warning of versionWarnings(read)) warn(warning);
 
   const known = read.find(({ spelling }) => spelling !== undefined)?.spelling;
+  const withOtherSalt = read.find(({ spelling }) => spelling && spelling.normalize() !== known!.normalize());
+  if (withOtherSalt) throw new Failure(`${withOtherSalt.file} has a different salt, so grade it by itself`);
+
   const points = read.flatMap((one) => Object.entries(one.points ?? {}));
   const courses = read.flatMap(({ course }) => course ?? []);
   return {
     ...(courses.length > 0 && { assignment: summaryOf(courses) }),
     own: given.map(({ text }) => text),
     earlier: courses.flatMap(({ earlier = [] }) => earlier),
-    salts: spellingsOf(salt, known),
+    salts: spellingsOf(salt || (known ?? ''), known),
     ...(points.length > 0 && { pointsByTask: Object.fromEntries(points) }),
   };
 }
@@ -106,7 +109,10 @@ async function spellingIn({ key, title }: Course, file: string, salt: string): P
   await loadCore();
   const spelling = await spellingFor(key, salt, (one) => course_key({ salt: one }));
   if (spelling !== undefined) return spelling;
-  const wrong = salt === '' ? 'has a salt: pass it with --salt or --salt-file' : 'has a different salt';
+  const wrong =
+    salt === ''
+      ? 'has a salt: pass it with --salt or --salt-file, or pass your private file instead'
+      : 'has a different salt';
   throw new Failure(`${file}: "${title}" ${wrong}`);
 }
 
@@ -123,8 +129,10 @@ async function exercisesIn(
     throw new Failure(`${file}: file: is damaged: it is not valid JSON`);
 
   if (kindOf(text) !== 'course') return { file, texts: [text] };
-  const course = readCourseFile(text);
-  if ('place' in course) throw new Failure(`${file}: ${course.place}: ${course.message}`);
-  const spelling = await spellingIn(course, file, salt);
+  const read = readCourseAndSalt(text);
+  if ('place' in read) throw new Failure(`${file}: ${read.place}: ${read.message}`);
+
+  const { course } = read;
+  const spelling = await spellingIn(course, file, salt || read.salt);
   return { file, texts: ownTexts(course), spelling, points: pointsIn(course), course };
 }

@@ -24,7 +24,7 @@ import {
 } from '../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../src/state/browser/storage';
 import { notify } from '../../src/state/browser/notices';
-import { methodsOf, MAX_SCHEDULES, readStep, STEPS, withBodies, type Step } from '../../src/grading/steps';
+import { methodsOf, MAX_SCHEDULES, NEW_STEP, readStep, withBodies, type Step } from '../../src/grading/steps';
 import { addStep } from '../../src/teach/assignment/course-steps';
 
 const STORAGE_KEY = 'raft-playground.step-draft';
@@ -51,7 +51,7 @@ function draftIn(text: string): Draft | null {
 const form = signal<Draft>(
   draftIn(readStorage(STORAGE_KEY) ?? '') ?? {
     program: starter('python', 'complete'),
-    step: { ...STEPS[0]!, id: 'my-step' },
+    step: NEW_STEP,
     methods: ['on_request_vote'],
   },
 );

@@ -68,6 +68,13 @@ export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
   courseTests: name === 'all',
 }));
 
+/** How a teacher's new step starts. Without the last two checks, code passes that never looks at a heartbeat's log. */
+export const NEW_STEP: Step = {
+  ...STEPS[0]!,
+  id: 'my-step',
+  checks: [...STEPS[0]!.checks, 'edge-cases', 'commit-hints'],
+};
+
 /** The methods that a bundled step leaves out, by their names in both languages. */
 export const methodsToWrite = (step: Step): string[] =>
   Object.values(PARTS)[STEPS.indexOf(step)]?.[1].split(' ') ?? [];

@@ -4,7 +4,7 @@ import type { BadInput } from '../engine/protocol/protocol';
 import { isSource, withoutTools } from '../share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
 import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
-import { isSaltName } from '../share/salt-spellings';
+import { isPrivateName, isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isProgressFile } from '../files/progress-file';
 import { isTestFile } from '../files/test-file';
@@ -79,7 +79,7 @@ function revealIf(hasOpened: boolean): boolean {
 
 /** Only a teacher has a salt, so her place gets all the files. */
 function tookSalt(files: readonly File[]): boolean {
-  if (!files.some(({ name }) => isSaltName(name))) return false;
+  if (!files.some(({ name }) => isSaltName(name) || isPrivateName(name))) return false;
 
   filesForTeach.value = files;
   openDialog.value = 'teach';

@@ -6,9 +6,11 @@
  */
 import type { BadInput } from '../engine/protocol/protocol';
 import { courseOf, COURSE_LIMITS, readCourse, type Course } from './course';
-import { fileOf, readFile } from './format';
+import { fileOf, readFile, type FileExtras } from './format';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
+import { MAX_SALT_LENGTH } from './salt-spellings';
+import { objectAt, textAt } from './untrusted';
 
 const VERSION = 1;
 const LINK = /^#course\.(\d{1,4})\.(.*)$/s;
@@ -52,4 +54,34 @@ const FORMAT = {
 
 export const courseFileOf = (course: Course): string => fileOf(FORMAT, course);
 
-export const readCourseFile = (text: string): Course | BadInput => readFile(text, FORMAT, courseOf);
+/** The assignment with its salt. It has a format of its own, or an earlier release would pass the salt on to students. */
+const PRIVATE_FORMAT = { ...FORMAT, name: 'raft_playground_private', version: 1, holds: 'private' };
+
+export interface PrivateFile extends FileExtras {
+  course: Course;
+  /** Empty if the assignment has none. */
+  salt: string;
+}
+
+export const privateFileOf = (file: PrivateFile): string => fileOf(PRIVATE_FORMAT, file);
+
+/** Reads either kind of file. Only a private one has a salt. */
+export function readCourseAndSalt(text: string): PrivateFile | BadInput {
+  if (!/"raft_playground_private"\s*:/.test(text.slice(0, 100))) {
+    const course = readFile(text, FORMAT, courseOf);
+    return 'place' in course ? course : { course, salt: '' };
+  }
+
+  return readFile<PrivateFile>(text, PRIVATE_FORMAT, (value, place) => {
+    const { course, salt } = objectAt(value, place);
+    return {
+      course: courseOf(course, `${place}.course`),
+      salt: textAt(salt, `${place}.salt`, MAX_SALT_LENGTH),
+    };
+  });
+}
+
+export function readCourseFile(text: string): Course | BadInput {
+  const read = readCourseAndSalt(text);
+  return 'place' in read ? read : read.course;
+}

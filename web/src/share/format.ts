@@ -67,7 +67,7 @@ export function kindOf(text: string): FileKind {
   } catch {
     if (/^\s*\{\s*"(raft_playground_)?marks"\s*:/.test(text)) return 'marks';
     if (/^\s*\{\s*"raft_playground_progress"\s*:/.test(text)) return 'progress';
-    const [, first] = /^\s*\{\s*"(raft_playground_run|raft_playground_course|course)"\s*:/.exec(text) ?? [];
+    const [, first] = /^\s*\{\s*"(raft_playground_(?:run|course|private)|course)"\s*:/.exec(text) ?? [];
     return first === undefined ? 'other' : first === 'raft_playground_run' ? 'run' : 'course';
   }
   if (typeof value !== 'object' || value === null) return 'other';
@@ -75,7 +75,7 @@ export function kindOf(text: string): FileKind {
   if ('hand_in' in value || 'raft_playground_code' in value) return 'hand-in';
   if ('raft_playground_run' in value) return 'run';
   if ('raft_playground_program' in value) return 'program';
-  if ('raft_playground_course' in value) return 'course';
+  if ('raft_playground_course' in value || 'raft_playground_private' in value) return 'course';
   if ('raft_playground_marks' in value) return 'marks';
   if ('raft_playground_progress' in value) return 'progress';
   const { id, title, kind, scenario, asks } = value as Record<string, unknown>;

@@ -43,5 +43,10 @@ export async function judgedWithAny<T>(
   return judged;
 }
 
+export const PRIVATE_FILE_ENDING = '.private.json';
+
+/** The file with an assignment and its salt. */
+export const isPrivateName = (name: string): boolean => /\.private[ (\d)-]*\.json$/i.test(name);
+
 /** A browser numbers a second download. A file in a folder may be a student's. */
 export const isSaltName = (name: string): boolean => !name.includes('/') && /salt[ (\d)-]*\.txt$/i.test(name);

@@ -116,7 +116,7 @@ export function HandIns() {
             Or drop the submissions here.
             {isReadyHomework.value
               ? ''
-              : ' If you created the assignment in another browser, drop its file first, by itself.'}
+              : ' If you created the assignment in another browser, drop its private file first, by itself.'}
           </p>
         </div>
       </div>

@@ -15,6 +15,7 @@ import { addFiles, saveReminder } from './assignment/read-files';
 import { bundled, missing, tasksSetUp, unsalted } from './assignment/set-up';
 import { copyLink, saveCourse } from './assignment/share-course';
 import { feedback } from './assignment/form-message';
+import { StorageQuestion } from './salts/storage-question';
 import { Tasks } from './task-picker/task-picker';
 import { AssignmentPicker } from './assignment/assignment-picker';
 
@@ -27,6 +28,7 @@ export function SetUp() {
       <Intro title="Choose tasks, and share one link">
         Students need no accounts. They work in their browsers and submit one file, which you grade here.
       </Intro>
+      <StorageQuestion />
       <div class="set-up">
         <div class="set-up-what">
           <StorageWarning file="assignment" save={saveIfComplete} />
@@ -140,8 +142,8 @@ function Publish() {
       ) : null}
       <Feedback of={feedback.value ?? { text: why ?? '', good: true }} />
       <p class="quiet-text">
-        Students open the link, or drop the assignment’s file on the page. Keep the file to grade in another
-        browser.
+        Students open the link, or drop the assignment’s file on the page. Both buttons also save a private
+        file, with which you can grade anywhere.
       </p>
     </div>
   );

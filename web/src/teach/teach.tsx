@@ -39,7 +39,9 @@ function takeWaitingFiles(files: readonly File[]): void {
   if (files.length === 0) return;
   filesForTeach.value = [];
 
-  const isAssignment = files.every(({ name }) => isSaltName(name) || /\.course\b.*\.json$/i.test(name));
+  const isAssignment = files.every(
+    ({ name }) => isSaltName(name) || /\.(course|private)\b.*\.json$/i.test(name),
+  );
   part.value = isAssignment ? 'set-up' : 'hand-ins';
   if (isAssignment) void addFiles(files);
   else void take({ files: files.map((file) => ({ name: file.name, file })), skipped: [], unread: [] });

@@ -28,6 +28,7 @@ import { queue } from '../../src/teach/marking/queue';
 import * as store from '../../src/teach/submissions/stored-marks';
 import { formSalt } from '../../src/teach/salts/salts';
 import { addFiles, addOwn } from '../../src/teach/assignment/read-files';
+import { isPrivateName } from '../../src/share/salt-spellings';
 import { copyLink, saveCourse } from '../../src/teach/assignment/share-course';
 import { courseSetUp } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
@@ -70,7 +71,7 @@ const outputs = vi.hoisted((): string[] => []);
 
 vi.mock('../../src/ui/download', async (original) => ({
   ...(await original<object>()),
-  download: (_name: string, _type: string, text: string) => outputs.push(text),
+  download: (name: string, _type: string, text: string) => isPrivateName(name) || outputs.push(text),
 }));
 vi.mock('../../src/ui/clipboard', () => ({
   copied: async (text: Promise<string>) => outputs.push(await text) > 0,

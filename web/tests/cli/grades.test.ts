@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
-import { courseFileOf } from '../../src/share/course-link';
+import { courseFileOf, privateFileOf } from '../../src/share/course-link';
 import { call } from '../command-line';
 import { randomBelow, seeds } from '../unit/random';
 import { workbookOf } from '../workbooks';
@@ -206,6 +206,22 @@ test('a suggested match waits, and the printed option confirms it', async () => 
   expect(totalsIn(await graded('--match', `${zip}/c.json=row 6`))).toEqual(['', '', '', '', '2']);
   expect(totalsIn(await graded('--match', `${zip}/c.json=nobody`))).toEqual(['', '', '', '', '']);
   expect((await graded('--match', `${zip}=Bob Stone`)).stderr).toContain('has 3 submissions');
+});
+
+test('a private file is enough to grade an assignment with a salt', async () => {
+  const [salt, tag] = ['between us', 'Ann Lee'];
+  const key = askExercise({ ask: 'key', salt });
+  const answers = askExercise({ ask: 'puzzles', exercise: SET, tag, key }).map(({ answer }) => answer);
+  const upload = await write(
+    'private/a.json',
+    askExercise({ ask: 'hand_in', exercise: SET, tag, key, answers }),
+  );
+
+  const assignment = { title: 'Week 5', key, lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } };
+  const file = await write('private/week-5.private.json', privateFileOf({ course: assignment, salt }));
+  expect((await call(['verify', upload, '--exercise', file, '--grades', '-'])).stdout).toContain(
+    'Ann Lee,3,3,3',
+  );
 });
 
 test('no total is written whose meaning is unknown', async () => {

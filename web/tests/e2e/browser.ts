@@ -80,6 +80,7 @@ export const test = base.extend<Fixtures>({
         if (panels !== null && site === inject('pageAddress') && !at.includes('embed')) {
           if (!page.url().startsWith(site)) await page.goto(`${site}favicon.svg`);
           await page.evaluate((open) => localStorage.setItem('raft-playground.panels', open), panels);
+          await page.evaluate(() => localStorage.setItem('raft-playground.may-store-secrets', 'true'));
           if (!isGuided) await page.evaluate(() => sessionStorage.setItem('raft-playground.unguided', 'yes'));
         }
         opened.push(page);

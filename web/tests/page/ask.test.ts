@@ -262,7 +262,7 @@ test('new words: the teacher is asked, the old answer keeps its key, and the stu
   await number.getByLabel('Right answer').fill('3');
   await number.getByLabel('Points').fill('2');
   await press(editor, /^Update in/);
-  await editor.getByText(/save the assignment’s file again/).waitFor();
+  await editor.getByText(/save the file again/).waitFor();
   await press(editor, 'Share the assignment');
 
   // Cy's link is still the one to compare with.

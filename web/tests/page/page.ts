@@ -20,6 +20,8 @@ interface Opening {
   panels?: string | null;
   /** Leaves guided pace on. By default, the tab's reader has switched it off. */
   isGuided?: boolean;
+  /** Leaves open whether the browser may store salts. By default, the tab's teacher has allowed that. */
+  asksToStore?: boolean;
   /** Prepares the tab before the page loads. */
   before?: (page: Page) => Promise<unknown>;
 }
@@ -44,12 +46,14 @@ export const test = base.extend<Fixtures>({
         at = '',
         panels = 'client inspector time',
         isGuided = false,
+        asksToStore = false,
         before,
       } = {}) => {
         const tab = new Tab(viewport, problems);
         tabs.push(tab);
         if (panels !== null) tab.profile.localStorage.setItem('raft-playground.panels', panels);
         if (!isGuided) tab.profile.sessionStorage.setItem('raft-playground.unguided', 'yes');
+        if (!asksToStore) tab.profile.localStorage.setItem('raft-playground.may-store-secrets', 'true');
         // A test fails if it calls a method that `Tab` lacks.
         const page = tab as unknown as Page;
         await before?.(page);

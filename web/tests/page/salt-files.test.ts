@@ -1,20 +1,54 @@
 /** A teacher on a shared host, where other pages can read the browser's storage. */
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { test } from './page';
 
 const SALT = 'between us';
 
+const storageOf = (page: Page): Promise<string> =>
+  page.evaluate(() =>
+    Array.from({ length: localStorage.length }, (_, nth) =>
+      localStorage.getItem(localStorage.key(nth)!),
+    ).join(),
+  );
+
+test('below a host’s root, a salt is stored only once the teacher allows it', async ({ open }) => {
+  const page = await open({ at: '#teach', asksToStore: true });
+  const dialog = await picksTasks(page);
+  await dialog.getByLabel('Title').fill('Week 5');
+  await dialog.getByRole('checkbox', { name: /^Who can win\?/ }).check();
+
+  const file = await saved(page, () => dialog.getByRole('button', { name: 'Copy link' }).click());
+  const salt = await dialog.getByLabel('Salt', { exact: true }).inputValue();
+  const privateText = await readFile(file, 'utf8');
+  expect(privateText).toContain(salt);
+  await expect.poll(() => storageOf(page)).not.toContain(salt);
+
+  await dialog.getByRole('button', { name: 'Store them' }).click();
+  await page.reload();
+  await expect.poll(() => dialog.getByLabel('Salt', { exact: true }).inputValue()).toBe(salt);
+  await expect.poll(() => dialog.getByRole('button', { name: 'Store them' }).count()).toBe(0);
+
+  // The private file is enough in a browser that has nothing, and its salt does not reach the students' file.
+  const other = await open({ at: '#teach' });
+  const form = await picksTasks(other);
+  await form.getByLabel('Add files…').setInputFiles({
+    name: 'week-5.private.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(privateText),
+  });
+  await expect.poll(() => form.getByLabel('Salt', { exact: true }).inputValue()).toBe(salt);
+  const forStudents = await saved(other, () => form.getByRole('button', { name: 'Save file' }).click());
+  const studentsText = await readFile(forStudents, 'utf8');
+  expect(studentsText).not.toContain(salt);
+});
+
 test('a salt moves from the browser to its file, which is needed to share again', async ({ open }) => {
   const page = await open({ at: '#teach' });
-  const storage = () =>
-    page.evaluate(() =>
-      Array.from({ length: localStorage.length }, (_, nth) =>
-        localStorage.getItem(localStorage.key(nth)!),
-      ).join(),
-    );
+  const storage = () => storageOf(page);
   const dialog = await picksTasks(page);
   const field = dialog.getByLabel('Salt', { exact: true });
   const save = () => dialog.getByRole('button', { name: 'Save file' }).click();
@@ -29,13 +63,12 @@ test('a salt moves from the browser to its file, which is needed to share again'
   await expect.poll(storage).toContain(SALT);
 
   const choice = dialog.getByRole('switch', { name: 'Keep salts in files only' });
-  const saltFile = await textOf(() => choice.check());
-  expect(saltFile).toBe(`${SALT}\n`);
+  await choice.check();
   await expect.poll(storage).not.toContain(SALT);
 
   await page.reload();
   await save();
-  await dialog.getByText(/^Open the salt file of “Week 5” first/).waitFor();
+  await dialog.getByText(/^Open the private file of “Week 5” first/).waitFor();
 
   const buffer = Buffer.from(`\ufeff${SALT}\r\n`, 'utf16le');
   await dialog.getByLabel('Open…').setInputFiles([{ name: 'a.salt.txt', mimeType: 'text/plain', buffer }]);
@@ -63,6 +96,8 @@ test('several salts are saved in one zip, even if their assignments share a titl
     await expect.poll(() => field.inputValue()).not.toBe(salt);
   }
 
+  // After a reload, the page no longer knows that files have these salts.
+  await page.reload();
   await dialog.getByText('Grading options').click();
   const choice = dialog.getByRole('switch', { name: 'Keep salts in files only' });
   const files = unzipSync(await readFile(await saved(page, () => choice.click())));

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { drawn_schedule } from '../../core/pkg/raft_debugger.js';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
-import { methodsOf, STEPS, withBodies, type Step } from '../../../src/grading/steps';
+import { methodsOf, NEW_STEP, STEPS, withBodies, type Step } from '../../../src/grading/steps';
 import { methodsOfStep, planOf } from '../../grading/step-code';
 import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
@@ -51,6 +51,11 @@ for (const language of ['javascript', 'python'] as const) {
     },
   );
 
+  test(`a teacher’s new step passes the complete starter in ${language}`, async () => {
+    for (const schedule of [1, 2, 3, ...SCRIPTED, ...EDGE_CASES])
+      expect(await bugIn(starter(language, 'complete'), NEW_STEP, schedule), `${schedule}`).toBeNull();
+  });
+
   test(`the complete starter in ${language} passes the scripted schedules`, async () => {
     for (const schedule of SCRIPTED)
       expect(await bugIn(starter(language, 'complete'), STEPS[0]!, schedule), `${schedule}`).toBeNull();
@@ -61,6 +66,14 @@ for (const language of ['javascript', 'python'] as const) {
       ).toBeNull();
   });
 }
+
+test('a teacher’s new step fails code that never checks a heartbeat', async () => {
+  const check = 'this.log[index]?.term !== msg.prevLogTerm';
+  const program = edited('javascript', check, `msg.entries.length > 0 && ${check}`);
+
+  expect(await bugIn(program, STEPS[0]!, 2)).toBeNull();
+  expect(await bugIn(program, NEW_STEP, 2)).not.toBeNull();
+});
 
 test('a teacher’s step with the checks of the first release keeps its random schedules', () => {
   const stored = planOf({ ...STEPS[0]!, checks: [...FIRST_CHECKS] });

@@ -30,6 +30,8 @@ import { NumberInput, RemoveButton, Row } from './inputs';
 import { Publish } from './publish';
 import { QuestionKey } from './question-keys';
 import { isOnStage, microseconds, openOrdinaryCluster, showRun } from '../own-task/stage';
+import { isFilesOnly } from '../salts/secret-storage';
+import { StorageQuestion } from '../salts/storage-question';
 import { ChooseStart, StartLine } from './start';
 import {
   drawnNames,
@@ -76,6 +78,7 @@ export function Editor({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   return (
     <div class={noRun ? 'ask no-run' : 'ask'}>
       <Head />
+      <StorageQuestion />
       {start === null && !noRun ? (
         <ChooseStart />
       ) : (
@@ -115,7 +118,9 @@ function Head() {
       <h2 ref={heading} class="eyebrow" tabIndex={-1}>
         Write questions
       </h2>
-      {hasWork(current) && !isStorageRefusing.value && <span class="quiet-text">Draft saved</span>}
+      {hasWork(current) && !isStorageRefusing.value && (
+        <span class="quiet-text">{isFilesOnly.value ? 'Draft only in this tab' : 'Draft saved'}</span>
+      )}
       <button class="quiet" onClick={beginTask}>
         New task
       </button>

@@ -9,12 +9,12 @@ import { hasSalt } from './assignments';
 import { title as formTitle } from './course-form';
 import { SaltField } from './salt-field';
 import { fillInSalt, keepInFilesOnly, saveSaltFile } from '../salts/salt-files';
-import { isFilesOnly, setFilesOnly } from '../salts/salt-storage';
+import { awaitsPermission, isFilesOnly, setFilesOnly } from '../salts/secret-storage';
 import { freshSalt, isBlank, formSalt, saltOf } from '../salts/salts';
 import { sharedVersion } from '../salts/shared-version';
 
 const EXPLAINED =
-  'A salt is a secret. It makes per-student tasks unique to your assignment, and hides your answer keys and the runs that grade code and timeouts. Tasks that are the same for everyone can still be copied. Save your salt: you need it to grade.';
+  'A salt is a secret. It makes per-student tasks unique to your assignment, and hides your answer keys and the runs that grade code and timeouts. Tasks that are the same for everyone can still be copied. Your private file has it.';
 
 export function AssignmentSalt() {
   const shared = sharedVersion.value;
@@ -28,7 +28,7 @@ export function AssignmentSalt() {
         <KnownSalt sharedSalt={shared ? sharedSalt : undefined} />
       )}
       {!isFilesOnly.value && !isBlank(formSalt.value) && <EvictionNote of="salt" />}
-      <StorageChoice />
+      {!awaitsPermission.value && <StorageChoice />}
     </>
   );
 }
@@ -85,8 +85,8 @@ function StorageChoice() {
       </Switch>
       <p class="quiet-text salt-about">
         {isFilesOnly.value
-          ? 'This browser stores no salts. Open the salt’s file to edit or grade. Drafts and marks still stay in the browser.'
-          : `Any page on ${location.host} can read the salts in this browser, even a student’s page.`}
+          ? 'This browser stores no salts, and no new drafts or readable answer keys. Open your private file to edit or grade.'
+          : `Any page on ${location.host} can read the salts and answer keys in this browser, even a student’s page.`}
       </p>
     </div>
   );

@@ -3,19 +3,21 @@ import { batch, computed } from '@preact/signals';
 import { identityOf, randomId } from '../../share/assignment-id';
 import { COURSE_LIMITS, readCourse, type Course } from '../../share/course';
 import { notify } from '../../state/browser/notices';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { canStore } from '../../state/browser/storage';
 import {
   fillIn,
   formNow,
   identity,
   isFromEarlierRelease,
+  mustHoldBack,
   NEW_FORM,
+  taskTextsIn,
   parseForm,
   title,
   type CourseForm,
 } from './course-form';
-import { readSalt, writeSalt } from '../salts/salt-storage';
+import { noteStorable, readSecret, secretKeys, writeSecret } from '../salts/secret-storage';
 import { freshSalt, isBlank, publishedSalts, formSalt, saltKeyOf, storedSpelling } from '../salts/salts';
 import { forgetDismissed, rememberShared, sharedVersion } from '../salts/shared-version';
 
@@ -50,13 +52,16 @@ export function ensureIdentity(): string {
 }
 
 export function storedAssignment(id: string): Assignment | null {
-  const { form, shared } = objectIn(readWork(PREFIX + id));
+  const { form, shared } = objectIn(readSecret(PREFIX + id));
   if (typeof form !== 'object' || form === null) return null;
+
+  const parsed = parseForm({ ...form, identity: id });
+  if (readWork(PREFIX + id) === readSecret(PREFIX + id)) noteStorable(taskTextsIn(parsed));
 
   const course = readCourse(JSON.stringify(shared ?? null), 'course');
   return {
-    form: parseForm({ ...form, identity: id }),
-    salt: readSalt(saltKeyOf(id)) ?? '',
+    form: parsed,
+    salt: readSecret(saltKeyOf(id)) ?? '',
     shared: 'place' in course ? null : course,
   };
 }
@@ -68,7 +73,7 @@ export function browserVersionOf(id: string | undefined): Assignment | null {
 }
 
 export function otherAssignments(): { id: string; title: string }[] {
-  const keys = workKeys().filter((key) => key.startsWith(PREFIX));
+  const keys = secretKeys(PREFIX);
   const ids = keys.map((key) => key.slice(PREFIX.length)).filter((id) => id !== knownIdentity());
 
   return ids.map((id) => ({ id, title: storedAssignment(id)?.form.title ?? '' }));
@@ -96,7 +101,13 @@ function putAside(): boolean {
 
   const id = ensureIdentity();
   const text = JSON.stringify({ form: formNow(), shared: sharedVersion.value });
-  const writes = [writeSalt(saltKeyOf(id), formSalt.value || null), writeWork(PREFIX + id, text)];
+
+  // This tab may hold a version from before the keys were encrypted.
+  const isHeldBack = mustHoldBack(formNow());
+  if (!isHeldBack && readSecret(PREFIX + id) !== readWork(PREFIX + id)) writeSecret(PREFIX + id, null);
+
+  const writeForm = isHeldBack ? writeSecret : writeWork;
+  const writes = [writeSecret(saltKeyOf(id), formSalt.value || null), writeForm(PREFIX + id, text)];
   return !writes.includes(false) || !canStore();
 }
 
@@ -111,10 +122,7 @@ function show(assignment: Assignment): void {
 /** Keeps the assignment that was in the form. Returns false, with a notice, if there is no room for it. */
 export function switchTo(assignment: Assignment): boolean {
   if (!putAside()) {
-    notify(
-      'The browser’s storage is full. Save this assignment and its salt as files, and then delete it here.',
-      'bad',
-    );
+    notify('The browser’s storage is full. Save this assignment as a file, and then delete it here.', 'bad');
     return false;
   }
 
@@ -148,8 +156,8 @@ export function copyOfAssignment(original = formNow(), name = `Copy of ${origina
 /** A published salt stays, so that the assignment's file can still be graded. */
 export function deleteAssignment(): void {
   const id = ensureIdentity();
-  writeWork(PREFIX + id, null);
-  writeSalt(saltKeyOf(id), null);
+  writeSecret(PREFIX + id, null);
+  writeSecret(saltKeyOf(id), null);
   forgetDismissed(id);
   show(newAssignment());
 }

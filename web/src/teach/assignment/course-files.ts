@@ -9,11 +9,12 @@ import type { Mark } from '../../grading/class/marks';
 import { MARKS_FILE, readMarksFile } from '../../grading/class/marks-file';
 import { examine, inquire } from '../../lessons/exercise/examiner';
 import { COURSE_LIMITS, type Course } from '../../share/course';
-import { readCourseFile } from '../../share/course-link';
+import { readCourseAndSalt } from '../../share/course-link';
 import { kindOf } from '../../share/format';
 import { PROGRESS_IS_NO_SUBMISSION } from '../../share/hand-in-files';
 import { beginningOf, type Dropped } from '../../panels/dropped';
 import { spellingFor } from '../../share/salt-spellings';
+import { noteSaltInFile } from '../salts/salt-files';
 import type { ExerciseReply } from '../../engine/jobs/core-client';
 
 export interface DroppedCourse extends Course {
@@ -108,8 +109,14 @@ async function exerciseIn(text: string): Promise<{ id: string; text: string } | 
   return 'refused' in reply ? reply.refused : { id: reply.answer.id, text };
 }
 
-export const courseIn = (dropped: Dropped): Promise<Course | BadInput> =>
-  readDropped(dropped, COURSE_LIMITS.bytes, readCourseFile);
+/** A private file's salt is then found like that of a salt's file. */
+export async function courseIn(dropped: Dropped): Promise<Course | BadInput> {
+  const read = await readDropped(dropped, COURSE_LIMITS.bytes, readCourseAndSalt);
+  if ('place' in read) return read;
+
+  noteSaltInFile(read.salt);
+  return read.course;
+}
 
 async function readDropped<T>(
   { file }: Dropped,

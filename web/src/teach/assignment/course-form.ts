@@ -12,6 +12,7 @@ import {
 } from '../../share/course';
 import type { UnknownFields } from '../../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
+import { isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
 
 const STORAGE_KEY = 'raft-playground.set-up';
 
@@ -108,6 +109,32 @@ export function fillIn(form: CourseForm): void {
 /** The stored text and the form, when they last agreed. */
 let synced = { text: readWork(STORAGE_KEY), form: formNow() };
 
+export const taskTextsIn = ({ own, earlier = [] }: CourseForm): string[] => [
+  ...own.map(({ text }) => text),
+  ...earlier,
+];
+
+noteStorable(taskTextsIn(initial));
+
+/** Such tasks stay in this tab, until sharing encrypts their keys with the salt. */
+export const mustHoldBack = (form: CourseForm): boolean =>
+  isFilesOnly.value && taskTextsIn(form).some(mayHaveOpenKeys);
+
+/** The form with the tasks that may be stored. */
+function storableForm(): CourseForm {
+  const form = formNow();
+  return mustHoldBack(form)
+    ? { ...form, own: storedTasks(form.own), earlier: form.earlier?.filter((text) => !mayHaveOpenKeys(text)) }
+    : form;
+}
+
+/** An edited task keeps its stored version. */
+function storedTasks(own: readonly OwnExercise[]): OwnExercise[] {
+  return own.flatMap((task) =>
+    mayHaveOpenKeys(task.text) ? synced.form.own.filter(({ id }) => id === task.id) : task,
+  );
+}
+
 /** Writes only the fields that this tab has changed, which keeps those of other tabs and of later versions. */
 function store(form: CourseForm): void {
   const changed = Object.entries(form).filter(
@@ -126,13 +153,21 @@ function store(form: CourseForm): void {
 function load(text: string | null): void {
   if (text === null || text === synced.text) return;
   batch(() => {
-    fillIn(parseForm(objectIn(text)));
+    const form = parseForm(objectIn(text));
+    noteStorable(taskTextsIn(form));
+    fillIn(form);
     synced = { text, form: formNow() };
   });
 }
 
-computed(formNow).subscribe(store);
+computed(storableForm).subscribe(store);
 computed(() => readWork(STORAGE_KEY)).subscribe(load);
+
+if (typeof addEventListener === 'function') {
+  addEventListener('beforeunload', (event) => {
+    if (mustHoldBack(formNow())) event.preventDefault();
+  });
+}
 
 export function isFromEarlierRelease(): boolean {
   const stored = readWork(STORAGE_KEY);

@@ -18,7 +18,7 @@ import {
 import type { Ask } from '../own-task/task-file';
 import { earlier, identity, ownTasks, removeOwn } from './course-form';
 import { keysOf, resealed } from './keys';
-import { isFilesOnly } from '../salts/salt-storage';
+import { isFilesOnly, noteStorable } from '../salts/secret-storage';
 import { isBlank } from '../salts/salts';
 import { lastSharedVersion } from '../salts/shared-version';
 
@@ -139,6 +139,7 @@ export async function sealEarlier(secret: string): Promise<string[]> {
   for (const text of earlier.peek() ?? []) {
     const sealed = isBlank(secret) ? text : ((await resealed(text, secret)) ?? text);
     all.push(sealed);
+    if (!isBlank(secret)) noteStorable([sealed]);
 
     // The form keeps it under the same conditions as a current task.
     if (isFilesOnly.peek() || (await keysOf(text, [])) === null) replaceEarlier(text, sealed);

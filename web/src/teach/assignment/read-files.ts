@@ -14,6 +14,7 @@ import {
   unknownCourseFields,
   idOfExercise,
   isValidPoints,
+  ownTexts,
   DEFAULT_POINTS,
   COURSE_LIMITS,
   type Course,
@@ -37,8 +38,9 @@ import { addStep } from './course-steps';
 import { replaceVersion, textBeforeEdit } from './earlier-tasks';
 import { practiceWarning } from './keys';
 import { fillInSalt, saltInFile } from '../salts/salt-files';
+import { noteStorable } from '../salts/secret-storage';
 import { isBlank, isOtherSalt, knownSalts, saltOf } from '../salts/salts';
-import { lastSavedVersion, rememberSaved, sharedVersion } from '../salts/shared-version';
+import { lastSharedVersion, sharedVersion } from '../salts/shared-version';
 import { identityOf } from '../../share/assignment-id';
 import {
   assignmentInForm,
@@ -108,7 +110,7 @@ function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
   return sheet && rounded(sheet.asks.reduce((sum, ask) => sum + ask.points, sheet.goalPoints));
 }
 
-/** Loads a saved course for editing. The file has no salt, but this browser may have stored it. */
+/** Loads a saved course for editing. Only a private file has the salt, but this browser may have stored it. */
 async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const read = await courseIn({ name: file.name, file });
   if ('place' in read) return { text: `${file.name}: ${read.place}: ${read.message}`, good: false };
@@ -121,15 +123,16 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const before = assignmentInForm();
   openAssignment(identityOf(read));
   const replaced = assignmentInForm();
-  const savedBefore = version && lastSavedVersion(identityOf(read));
+
+  // A file with a salt has its keys encrypted.
+  if (read.key !== undefined) noteStorable([...ownTexts(read), ...(read.earlier ?? [])]);
 
   const known = read.key === undefined ? '' : saltOf(read);
   const form = { ...formOf(read, all), identity: identityOf(read) };
   if (!switchTo({ form, salt: known ?? '', shared: read })) return null;
-  rememberSaved(read);
 
   const isSaltKnown = known !== undefined || (await fillInSalt());
-  const salted = isSaltKnown ? '' : ' Drop its salt’s file too, or enter the salt.';
+  const salted = isSaltKnown ? '' : ' Drop its private file too, or enter the salt.';
   const warning = droppedFileWarning(file.name, await compareWithFile(version, read));
   return {
     text: `“${read.title}” is open for editing.${salted}`,
@@ -138,7 +141,6 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
     remedy: {
       text: 'Undo',
       press() {
-        if (savedBefore) rememberSaved(savedBefore);
         switchTo(replaced);
         switchTo(before);
       },
@@ -193,10 +195,10 @@ export async function compareWithFile(
 /** `verify`, an autograder and another browser all grade by the saved file. */
 export async function saveReminder(): Promise<string | null> {
   const identity = knownIdentity();
-  const saved = lastSavedVersion(identity);
+  const saved = lastSharedVersion(identity);
   if (!saved || (await compareWithFile(browserVersionOf(identity), saved)) !== 'different') return null;
 
-  return 'Your edits change the grading, so save the assignment’s file again.';
+  return 'Your edits change the grading, so copy the link or save the file again.';
 }
 
 async function addFile(file: File): Promise<FeedbackMessage | null> {

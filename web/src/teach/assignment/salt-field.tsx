@@ -5,7 +5,7 @@ import { AskFirst } from '../../ui/fields';
 import { useId } from '../../ui/use-id';
 import { FilePicker } from './parts';
 import { forgetSaltFiles, saltInFile } from '../salts/salt-files';
-import { isFilesOnly } from '../salts/salt-storage';
+import { isFilesOnly } from '../salts/secret-storage';
 import { forgetSalts, publishedSalts, hasStoredSalts } from '../salts/salts';
 
 interface SaltFieldProps {
@@ -64,7 +64,11 @@ export function SaltField(props: SaltFieldProps) {
         </datalist>
         {children}
         {isFilesOnly.value && !isReadOnly ? (
-          <FilePicker label="Open…" accept=".txt,text/plain" picked={({ files }) => void open(files?.[0])} />
+          <FilePicker
+            label="Open…"
+            accept=".txt,.json,text/plain"
+            picked={({ files }) => void open(files?.[0])}
+          />
         ) : null}
       </span>
       <p class="quiet-text salt-about">

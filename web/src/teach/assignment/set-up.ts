@@ -38,7 +38,7 @@ import {
 import { stepsInOrder } from './course-steps';
 import { sealEarlier } from './earlier-tasks';
 import { hasKeys, keysOf, resealed } from './keys';
-import { isFilesOnly } from '../salts/salt-storage';
+import { isFilesOnly, noteStorable } from '../salts/secret-storage';
 import { awaitingSalt, freshSalt, isBlank, storeSalt, formSalt, storedSpelling } from '../salts/salts';
 import { sharedVersion } from '../salts/shared-version';
 import { identityOf } from '../../share/assignment-id';
@@ -98,7 +98,7 @@ export async function courseSetUp(): Promise<Course | null> {
   // After a reload the field is empty, and sharing that would change every student's tasks.
   const shared = awaitingSalt();
   if (shared && shared.key !== key) {
-    const text = `Open the salt file of “${shared.title}” first. To start over with a new salt, press “Duplicate”.`;
+    const text = `Open the private file of “${shared.title}” first. To start over with a new salt, press “Duplicate”.`;
     feedback.value = { text, good: false };
     return null;
   }
@@ -151,6 +151,8 @@ async function sealOne(exercise: OwnExercise, secret: string): Promise<string | 
     feedback.value = saltRequest(exercise.title);
     return null;
   }
+
+  noteStorable([text]);
 
   // The page grades from the form, which must not need an earlier salt. On a shared host, it must not be readable.
   const isOpen = (await keysOf(exercise.text, [])) !== null;

@@ -13,10 +13,8 @@ import { MAX_LINK_LENGTH } from '../../share/link';
 import { isLocalAddress, LOCAL_LINK } from '../../share/local-address';
 import { markFormDownloaded, ownTasks } from './course-form';
 import { practiceWarning } from './keys';
-import { saveSaltFile } from '../salts/salt-files';
-import { isFilesOnly } from '../salts/salt-storage';
-import { saltOf } from '../salts/salts';
-import { rememberSaved, rememberShared } from '../salts/shared-version';
+import { hasPrivateFile, savePrivateFile } from './private-file';
+import { rememberShared } from '../salts/shared-version';
 import { type FeedbackMessage, feedback, withWarnings } from './form-message';
 import { courseSetUp } from './set-up';
 
@@ -26,24 +24,19 @@ export async function copyLink(): Promise<void> {
   const came = await copyCourse(setUp.then((course) => course && withoutKeys(withoutEarlierTasks(course))));
   const made = await setUp;
   if (made !== null && came?.good) rememberShared(made);
-  if (made !== null && came !== null) feedback.value = came.good ? withSalt(made, came) : came;
+  if (made !== null && came !== null) feedback.value = came.good ? withPrivateFile(made, came) : came;
 }
 
-/** Adds a reminder to save the salt: judging needs it, and only this browser has it. */
-function withSalt(made: Course, came: FeedbackMessage): FeedbackMessage {
-  if (made.key === undefined) return came;
+/** Saves what grading needs, if the assignment is new or changed. A browser may block that, so a button repeats it. */
+function withPrivateFile(made: Course, came: FeedbackMessage): FeedbackMessage {
+  const save = (): string => `Keep ${savePrivateFile(made)} from students: you need it to grade.`;
+  const press = (): void => void (feedback.value = { text: save(), good: true });
 
-  const risk = isFilesOnly.value ? 'this tab forgets it when it closes' : 'only this browser has it';
   return {
-    ...withWarnings(came, practiceWarning(ownTasks.value)),
-    text: `${came.text} Save its salt too: you need it to grade, and ${risk}.`,
-    remedy: { text: 'Save the salt', press: () => saveSalt(made) },
+    ...withWarnings(came, made.key !== undefined && practiceWarning(ownTasks.value)),
+    text: hasPrivateFile(made) ? came.text : `${came.text} Your private file was saved too. ${save()}`,
+    remedy: { text: 'Save the private file again', press },
   };
-}
-
-function saveSalt(made: Course): void {
-  const name = saveSaltFile(made.title, saltOf(made) ?? '');
-  feedback.value = { text: `Saved the salt as ${name}. Keep it from students.`, good: true };
 }
 
 /** Returns null without a course. A link shown for copying by hand counts as success. */
@@ -78,8 +71,10 @@ export async function saveCourse(): Promise<void> {
   if (made === null) return;
   download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
   markFormDownloaded();
-  rememberSaved(made);
   rememberShared(made);
   const text = 'Assignment saved. You and your students can open it by dropping it on this page.';
-  feedback.value = withSalt(made, { text, good: true });
+
+  // Without a salt, this file is enough to grade.
+  const came = { text, good: true };
+  feedback.value = made.key === undefined ? came : withPrivateFile(made, came);
 }

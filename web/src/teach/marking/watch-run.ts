@@ -3,12 +3,19 @@ import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import type { Stamped } from '../../engine/protocol/protocol';
 import { examine } from '../../lessons/exercise/examiner';
 import { openText } from '../../panels/open-text';
-import { notify } from '../../state/browser/notices';
+import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
 import { textOfHandIn } from '../submissions/hand-ins';
 
 const micros = (ms: number): number => Math.round(ms * 1000);
+
+const aboutRun = new ScopedNotices();
+
+// The teacher may also return with the browser's Back.
+openDialog.subscribe((dialog) => {
+  if (dialog === 'teach') aboutRun.end();
+});
 
 /** Only for a submission that was graded, so that its actions are known to be valid. */
 export async function watchRun(file: string, exercise: string): Promise<void> {
@@ -23,7 +30,7 @@ export async function watchRun(file: string, exercise: string): Promise<void> {
 
   openDialog.value = null;
   play();
-  notify(`This is the run that ${submitted.tag} submitted.`, 'info', {
+  aboutRun.notify(`This is the run that ${submitted.tag} submitted.`, 'info', {
     text: 'Back to grades',
     press: () => (openDialog.value = 'teach'),
   });

@@ -1,9 +1,10 @@
 /** The teacher's drafts. Each is stored under its own key after every edit, so starting a task never replaces another. */
 import { batch, computed, signal } from '@preact/signals';
 import { workbench } from '../../panels/view';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { objectIn } from '../../state/browser/saved-work';
 import { readStorageOnReload, writeStorage } from '../../state/browser/storage';
 import { wellFormed } from '../../ui/format';
+import { readSecret, secretKeys, writeSecret } from '../salts/secret-storage';
 import { newItem, newTask, type Item, type Task } from './task';
 
 const PREFIX = 'raft-playground.asked ';
@@ -18,14 +19,14 @@ export interface Draft extends Task {
 
 const openId = signal(readStorageOnReload(OPEN_KEY) ?? newTask().id);
 
-const openText = computed(() => readWork(storageKeyOf(openId.value)));
+const openText = computed(() => readSecret(storageKeyOf(openId.value)));
 
 /** The task in the editor. It stays the same object until its text changes. */
 export const task = computed((): Draft => draftIn(openText.value) ?? { ...newTask(), id: openId.value });
 
 export const storageKeyOf = (id: string): string => PREFIX + id;
 
-export const storedDraft = (id: string): Draft | null => draftIn(readWork(storageKeyOf(id)));
+export const storedDraft = (id: string): Draft | null => draftIn(readSecret(storageKeyOf(id)));
 
 /** Null if it is missing or damaged. */
 function draftIn(text: string | null): Draft | null {
@@ -50,7 +51,7 @@ export const hasWork = ({ isAdded, title, text, items }: Draft): boolean =>
   !isAdded && (title !== '' || text !== '' || items.length > 0);
 
 export function allDrafts(): Draft[] {
-  const keys = workKeys().filter((key) => key.startsWith(PREFIX));
+  const keys = secretKeys(PREFIX);
   return keys.flatMap((key) => storedDraft(key.slice(PREFIX.length)) ?? []).filter(hasWork);
 }
 
@@ -58,11 +59,11 @@ export function storeDraft(draft: Draft): void {
   const text = JSON.stringify(draft, (_, value: unknown) =>
     typeof value === 'string' ? wellFormed(value) : value,
   );
-  writeWork(storageKeyOf(draft.id), text, { asksBeforeClosing: hasWork(draft) });
+  writeSecret(storageKeyOf(draft.id), text, { asksBeforeClosing: hasWork(draft) });
 }
 
 export function deleteDraft(id: string): void {
-  writeWork(storageKeyOf(id), null);
+  writeSecret(storageKeyOf(id), null);
 }
 
 export function openDraft(draft: Draft): void {

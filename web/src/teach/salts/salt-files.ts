@@ -3,11 +3,13 @@ import { textOf } from '../../files/decoded';
 import { uploadersOf } from '../../grading/class/uploaders';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Dropped } from '../../panels/dropped';
-import { isSaltName, MAX_SALT_LENGTH, spellingFor } from '../../share/salt-spellings';
+import { COURSE_LIMITS } from '../../share/course';
+import { readCourseAndSalt } from '../../share/course-link';
+import { isPrivateName, isSaltName, MAX_SALT_LENGTH, spellingFor } from '../../share/salt-spellings';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { download, fileName } from '../../ui/download';
-import { isFilesOnly, setFilesOnly } from './salt-storage';
+import { isFilesOnly, setFilesOnly } from './secret-storage';
 import { markSaltDownloaded, publishedSalts, formSalt, saltOf, storeSalt } from './salts';
 import { sharedVersion } from './shared-version';
 
@@ -16,6 +18,10 @@ const MAX_BYTES = 10_000;
 
 /** The salts that this tab has saved to a file or read from one. */
 const inFiles = new Set<string>();
+
+export function noteSaltInFile(salt: string): void {
+  if (salt.trim() !== '') inFiles.add(salt.trim());
+}
 
 const nameFor = (title: string): string => `${fileName(title, 'course')}.salt.txt`;
 
@@ -32,12 +38,20 @@ export function saveSaltFile(title: string, salt: string): string {
   return nameFor(title);
 }
 
+async function saltInPrivateFile(file: File): Promise<string> {
+  const read = readCourseAndSalt(await textOf(file, COURSE_LIMITS.bytes));
+  if ('place' in read) throw new Error(`${read.place}: ${read.message}`);
+  return read.salt.trim();
+}
+
 /** Null, with a notice, if the file holds no salt. */
 export async function saltInFile(file: File): Promise<string | null> {
   try {
-    const salt = (await textOf(file, MAX_BYTES)).trim();
+    const salt = isPrivateName(file.name)
+      ? await saltInPrivateFile(file)
+      : (await textOf(file, MAX_BYTES)).trim();
     if (salt === '' || salt.length > MAX_SALT_LENGTH || /[\r\n]|^\{"/.test(salt))
-      throw new Error('this is not a salt. Choose the file whose name ends in .salt.txt');
+      throw new Error('this is not a salt. Choose the file whose name ends in .private.json or .salt.txt');
     inFiles.add(salt);
     return salt;
   } catch (failure) {

@@ -1,22 +1,22 @@
 /**
  * The salts of a teacher's courses. By default the browser stores them, because hand-ins arrive weeks later and
- * predictions, bugs and timeouts cannot be judged without the salt. Course links and files never contain it.
+ * predictions, bugs and timeouts cannot be judged without the salt. What students get never contains it.
  */
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Course } from '../../share/course';
 import { spellingFor } from '../../share/salt-spellings';
 import { markDownloaded } from '../../state/browser/saved-work';
-import { isFilesOnly, readSalt, SALT_PREFIX, saltKeys, writeSalt } from './salt-storage';
+import { isFilesOnly, readSecret, SALT_LIST_KEY, SALT_PREFIX, saltKeys, writeSecret } from './secret-storage';
 import { sharedVersion } from './shared-version';
 
 const CURRENT_KEY = SALT_PREFIX;
-const PUBLISHED_KEY = `${SALT_PREFIX}s`;
+const PUBLISHED_KEY = SALT_LIST_KEY;
 
 /** The max number of stored salts. The oldest are dropped. */
 const MAX_SALTS = 200;
 
-const storedSalt = computed(() => readSalt(CURRENT_KEY) ?? '');
+const storedSalt = computed(() => readSecret(CURRENT_KEY) ?? '');
 
 /** The salt of the course being set up. */
 export const formSalt = signal(storedSalt.peek());
@@ -24,7 +24,7 @@ export const formSalt = signal(storedSalt.peek());
 effect(() => void (formSalt.value = storedSalt.value));
 effect(() => {
   const typed = formSalt.value;
-  if (typed !== storedSalt.peek()) untracked(() => writeSalt(CURRENT_KEY, typed || null));
+  if (typed !== storedSalt.peek()) untracked(() => writeSecret(CURRENT_KEY, typed || null));
 });
 
 /** Holds the salt of an assignment that is not in the form. */
@@ -61,14 +61,14 @@ export function storeSalt(title: string, key: string, salt: string): void {
   const its = { ...each.get(key), title, key, salt };
   // Move it to the end, as the newest.
   each.delete(key);
-  writeSalt(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
+  writeSecret(PUBLISHED_KEY, JSON.stringify([...each.set(key, its).values()].slice(-MAX_SALTS)));
 }
 
 /** Every salt that this browser has, for any assignment. */
 export const knownSalts = (): string[] => [
   formSalt.value,
   ...publishedSalts.value.map((one) => one.salt),
-  ...otherSaltKeys().flatMap((key) => readSalt(key) ?? []),
+  ...otherSaltKeys().flatMap((key) => readSecret(key) ?? []),
 ];
 
 export const hasStoredSalts = (): boolean =>
@@ -77,8 +77,8 @@ export const hasStoredSalts = (): boolean =>
 /** Clears all stored salts, for shared computers. */
 export function forgetSalts(): void {
   formSalt.value = '';
-  for (const key of otherSaltKeys()) writeSalt(key, null);
-  writeSalt(PUBLISHED_KEY, null);
+  for (const key of otherSaltKeys()) writeSecret(key, null);
+  writeSecret(PUBLISHED_KEY, null);
 }
 
 /** The salt of a course published from this browser. */
@@ -101,7 +101,7 @@ export const spellingOfKey = (key: string, text: string): Promise<string | undef
 
 function read(): PublishedSalt[] {
   try {
-    const found: unknown = JSON.parse(readSalt(PUBLISHED_KEY) ?? '[]');
+    const found: unknown = JSON.parse(readSecret(PUBLISHED_KEY) ?? '[]');
     return Array.isArray(found) ? (found as unknown[]).filter(isPublishedSalt) : [];
   } catch {
     return [];

@@ -1,6 +1,6 @@
 /**
- * Where salts are kept. Browser storage belongs to a whole host name, so a student's page at `/~name/` can read it.
- * A teacher can therefore keep her salts in files only. They then stay in this tab's memory, until it closes.
+ * Where salts and answer keys are kept. Browser storage belongs to a whole host name, so a student's page at `/~name/`
+ * can read it. Unless the site is at its host's root, they stay in this tab's memory until the teacher allows more.
  */
 import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
@@ -9,37 +9,91 @@ import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';
 
+/** The key of the list with all shared assignments' salts. */
+export const SALT_LIST_KEY = `${SALT_PREFIX}s`;
+
 const FILES_ONLY_KEY = 'raft-playground.no-stored-salts';
+const MAY_STORE_KEY = 'raft-playground.may-store-secrets';
 
-const inMemory = signal<ReadonlyMap<string, string | null>>(new Map());
-
-/** Other pages can clear the stored choice, and that must not make this tab store what it has in memory. */
-export const isFilesOnly = computed(() => readWork(FILES_ONLY_KEY) !== null || inMemory.value.size > 0);
-
-export const readSalt = (key: string): string | null => inMemory.value.get(key) ?? readWork(key);
-
-export function saltKeys(): string[] {
-  const keys = new Set([...workKeys(), ...inMemory.value.keys()]);
-  return [...keys].filter((key) => key.startsWith(SALT_PREFIX) && readSalt(key) !== null);
+interface Held {
+  text: string;
+  /** Whether closing the page would lose work that is in no file. */
+  isAtRisk: boolean;
 }
+
+const inMemory = signal<ReadonlyMap<string, Held>>(new Map());
+
+const isAtRoot = (): boolean =>
+  typeof location === 'undefined' || new URL('.', location.href).pathname === '/';
+
+/** Whether the teacher has yet to say if this browser may store her secrets. */
+export const awaitsPermission = computed(
+  () => !isAtRoot() && readWork(FILES_ONLY_KEY) === null && readWork(MAY_STORE_KEY) === null,
+);
+
+/** Other pages can change the stored choice, and that must not make this tab store what it has in memory. */
+export const isFilesOnly = computed(
+  () => awaitsPermission.value || readWork(FILES_ONLY_KEY) !== null || inMemory.value.size > 0,
+);
+
+export const readSecret = (key: string): string | null => inMemory.value.get(key)?.text ?? readWork(key);
+
+export function secretKeys(prefix: string): string[] {
+  const keys = new Set([...workKeys(), ...inMemory.value.keys()]);
+  return [...keys].filter((key) => key.startsWith(prefix) && readSecret(key) !== null);
+}
+
+export const saltKeys = (): string[] => secretKeys(SALT_PREFIX);
 
 /** Like `writeWork`. */
-export function writeSalt(key: string, text: string | null): boolean {
-  if (isFilesOnly.peek()) {
-    inMemory.value = new Map(inMemory.peek()).set(key, text);
-    return writeWork(key, null);
-  }
+export function writeSecret(key: string, text: string | null, { asksBeforeClosing = true } = {}): boolean {
+  const isSalt = key.startsWith(SALT_PREFIX);
 
-  if (text !== null) askForPersistence();
-  return writeWork(key, text);
+  // A salt from before the question is stored anyway, and must not get lost when it moves to another key.
+  const isStored = isSalt && awaitsPermission.peek() && saltKeys().some((other) => readWork(other) === text);
+
+  return batch(() => {
+    if (text === null || isStored || !isFilesOnly.peek()) {
+      if (inMemory.peek().has(key))
+        inMemory.value = new Map([...inMemory.peek()].filter(([own]) => own !== key));
+      if (isSalt && text !== null) askForPersistence();
+      return writeWork(key, text, { asksBeforeClosing });
+    }
+
+    inMemory.value = new Map(inMemory.peek()).set(key, { text, isAtRisk: asksBeforeClosing && !isSalt });
+
+    // After a reload, an earlier draft or list is better than none. An earlier salt would be the wrong one.
+    const keepsEarlier = !isSalt || (key === SALT_LIST_KEY && awaitsPermission.peek());
+    return keepsEarlier || writeWork(key, null);
+  });
 }
 
-/** Moves all salts out of the browser's storage, or back into it. */
+/** Moves all salts out of the browser's storage, or everything from this tab's memory into it. */
 export function setFilesOnly(isOn: boolean): void {
-  const salts = saltKeys().map((key) => [key, readSalt(key)] as const);
+  const secrets = new Map(inMemory.peek());
+  for (const key of saltKeys()) secrets.set(key, { text: readSecret(key)!, isAtRisk: true });
+
   batch(() => {
     inMemory.value = new Map();
     writeWork(FILES_ONLY_KEY, isOn ? 'true' : null, { asksBeforeClosing: false });
-    for (const [key, text] of salts) writeSalt(key, text);
+    writeWork(MAY_STORE_KEY, isOn ? null : 'true', { asksBeforeClosing: false });
+    for (const [key, { text, isAtRisk }] of secrets) writeSecret(key, text, { asksBeforeClosing: isAtRisk });
+  });
+}
+
+/** The texts of tasks whose keys this tab has encrypted with a salt, or has found in the storage. */
+const storableTasks = new Set<string>();
+
+export function noteStorable(tasks: readonly string[]): void {
+  for (const text of tasks) storableTasks.add(text);
+}
+
+/** The editor seals keys with the empty salt, which anyone can open. */
+export const mayHaveOpenKeys = (task: string): boolean =>
+  task.includes('"sealed"') && !storableTasks.has(task);
+
+if (typeof addEventListener === 'function') {
+  addEventListener('beforeunload', (event) => {
+    if ([...inMemory.peek().values()].some(({ isAtRisk }) => isAtRisk)) event.preventDefault();
   });
 }

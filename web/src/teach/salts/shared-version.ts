@@ -1,6 +1,8 @@
-/** The assignment as students may have it: the one that the teacher last shared, or opened from its file. */
+/**
+ * The assignment as students may have it: the one that the teacher last shared, or opened from its file. Sharing saves
+ * a file, so this is also the version by which she can grade elsewhere.
+ */
 import { signal } from '@preact/signals';
-import { identityOf } from '../../share/assignment-id';
 import type { Course } from '../../share/course';
 import { courseFileOf, readCourseFile } from '../../share/course-link';
 import { writeStorage, readStorage } from '../../state/browser/storage';
@@ -34,22 +36,6 @@ export function forgetDismissed(identity: string): void {
 
 export function lastSharedVersion(identity: string | undefined): Course | null {
   return sharedVersion.peek() ?? (identity === undefined ? null : readStored(dismissedKey(identity)));
-}
-
-/** Each assignment as its file has it, by identity. Copying a link does not bring the file up to date. */
-const savedVersions = signal<ReadonlyMap<string, Course>>(new Map());
-
-export function rememberSaved(course: Course): void {
-  savedVersions.value = new Map(savedVersions.peek()).set(identityOf(course), course);
-}
-
-// The browser does not store what was saved, so the first shared version in this tab stands for the file.
-sharedVersion.subscribe((shared) => {
-  if (shared && !savedVersions.peek().has(identityOf(shared))) rememberSaved(shared);
-});
-
-export function lastSavedVersion(identity: string | undefined): Course | null {
-  return savedVersions.value.get(identity ?? '') ?? lastSharedVersion(identity);
 }
 
 if (typeof addEventListener === 'function') {

@@ -1,4 +1,5 @@
 /** The rows of the course form: lessons, exercises, puzzles, steps of code, and the teacher's own tasks. */
+import type { ComponentChildren } from 'preact';
 import { useSignal } from '@preact/signals';
 import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
 import { readStepFile, STEPS } from '../../grading/steps';
@@ -201,7 +202,7 @@ async function editOwn(exercise: string): Promise<void> {
   await editor?.editExercise(exercise);
 }
 
-export function OwnRows() {
+export function OwnRows({ beforeSteps }: { beforeSteps?: ComponentChildren }) {
   return (
     <>
       <FurtherPuzzleSets />
@@ -224,6 +225,7 @@ export function OwnRows() {
             graded={id}
           />
         ))}
+      {beforeSteps}
       {ownSteps().map(({ id, title, text }) => {
         const step = readStepFile(text);
         return (

@@ -46,15 +46,17 @@ function ChosenTasks() {
     );
   }
 
+  // Students get our exercises first, then the teacher's own, and then the coding steps.
+  const [codeRows, otherRows] = [true, false].map((isCode) =>
+    rowsOf(ASSIGNABLE.filter(({ kind }) => (kind === 'code') === isCode)),
+  );
   return (
     <div class="task-group">
-      <OwnRows />
-      {ASSIGNABLE.map((activity) => (
-        <Row key={activity.key} activity={activity} />
-      ))}
+      {otherRows}
       {CHAPTERS.map(({ id }) => (
         <ReplicaRows key={id} chapter={id} />
       ))}
+      <OwnRows beforeSteps={codeRows} />
     </div>
   );
 }
@@ -96,8 +98,6 @@ function Chapter({
   const chosen = folded.filter(({ id }) => taskFor(id)).length;
   const summary = plural(folded.length, '“What if?” question');
 
-  const rowsOf = (some: Activity[]) => some.map((activity) => <Row key={activity.key} activity={activity} />);
-
   return (
     <fieldset class="task-group">
       <legend>{title}</legend>
@@ -112,6 +112,8 @@ function Chapter({
     </fieldset>
   );
 }
+
+const rowsOf = (some: Activity[]) => some.map((activity) => <Row key={activity.key} activity={activity} />);
 
 function Row({ activity }: { activity: Activity }) {
   switch (activity.kind) {

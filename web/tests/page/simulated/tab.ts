@@ -76,9 +76,11 @@ export class Tab {
 
   waitForFunction = (code: unknown) => this.until(String(code), () => Boolean(this.run(code)));
 
-  /** Only the download event is supported. */
+  /** Only the download event is supported. Like a browser, it passes over earlier downloads. */
   async waitForEvent() {
-    const file = await this.until('a download', () => this.profile.downloads.shift());
+    const { downloads } = this.profile;
+    downloads.length = 0;
+    const file = await this.until('a download', () => downloads.shift());
     const folder = await mkdtemp(join(tmpdir(), 'download-'));
     onTestFinished(() => rm(folder, { recursive: true }));
     await writeFile(join(folder, file.name), new Uint8Array(await file.arrayBuffer()));

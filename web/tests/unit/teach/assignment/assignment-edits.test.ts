@@ -23,6 +23,7 @@ import * as handIns from '../../../../src/teach/submissions/hand-ins';
 import { keysOf } from '../../../../src/teach/assignment/keys';
 import { formSalt } from '../../../../src/teach/salts/salts';
 import { addFiles, addOwn, saveReminder } from '../../../../src/teach/assignment/read-files';
+import { isPrivateName } from '../../../../src/share/salt-spellings';
 import { copyLink, saveCourse } from '../../../../src/teach/assignment/share-course';
 import { courseSetUp, toggle } from '../../../../src/teach/assignment/set-up';
 import { feedback } from '../../../../src/teach/assignment/form-message';
@@ -45,7 +46,7 @@ const savedFiles = vi.hoisted((): string[] => []);
 
 vi.mock('../../../../src/ui/download', async (original) => ({
   ...(await original<object>()),
-  download: (_name: string, _type: string, text: string) => savedFiles.push(text),
+  download: (name: string, _type: string, text: string) => isPrivateName(name) || savedFiles.push(text),
 }));
 vi.mock('../../../../src/ui/clipboard', () => ({
   copied: async (link: Promise<string>) => (await link) !== '',
@@ -207,12 +208,11 @@ test('a weight that was the sum of the questions follows them, and the teacher i
   expect(form.points.value.get('straggler')).toBe(6);
 });
 
-test('the reminder outlasts a copied link, ends with a saved file, and returns for an earlier key', async () => {
+test('the reminder ends once the assignment is handed out, and returns for an earlier key', async () => {
   await editQuestion(1, { unit: 's' });
-  await copyLink();
-  expect(await saveReminder()).toContain('save the assignment’s file again');
+  expect(await saveReminder()).toContain('save the file again');
 
-  await saveCourse();
+  await copyLink();
   expect(await saveReminder()).toBeNull();
 
   await correctEarlierKey(earlierQuestions('straggler')[0]!, { value: 40 });

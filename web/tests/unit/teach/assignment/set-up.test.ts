@@ -10,12 +10,20 @@ vi.mock('../../../../src/lessons/exercise/examiner', () => ({
   examine: ({ salt }: { salt: string }) => Promise.resolve(Buffer.from(salt).toString('hex').padEnd(64, '0')),
 }));
 
+const downloads = vi.hoisted(() => new Map<string, string>());
+
+vi.mock('../../../../src/ui/download', async (original) => ({
+  ...(await original<object>()),
+  download: (name: string, _type: string, text: string) => downloads.set(name, text),
+}));
+
 let storage: Map<string, string>;
 
 beforeEach(() => {
   vi.stubGlobal('requestAnimationFrame', () => 0);
   vi.stubGlobal('matchMedia', () => ({ matches: false, addEventListener: () => undefined }));
   storage = stubStorage('localStorage');
+  downloads.clear();
 });
 
 /** Loads a fresh page. */
@@ -57,7 +65,7 @@ test('the chosen exercises and the salt survive a reload', async () => {
   }
 });
 
-test('sharing a course stores its salt with it, and asks the teacher to save the salt too', async () => {
+test('sharing a course stores its salt with it, and saves a private file', async () => {
   vi.stubGlobal('location', { href: 'https://page/' });
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   const { form, setUp, salts } = await loaded();
@@ -65,8 +73,7 @@ test('sharing a course stores its salt with it, and asks the teacher to save the
   salts.formSalt.value = 'between us';
   const course = (await setUp.courseSetUp())!;
   await setUp.copyLink();
-  expect(setUp.feedback.value!.text).toMatch(/^Link copied\. Save its salt too/);
-  expect(setUp.feedback.value!.remedy!.text).toBe('Save the salt');
+  expect(downloads.get('week-5.private.json')).toContain('between us');
   salts.formSalt.value = salts.freshSalt();
   const again = await loaded();
   expect(again.salts.saltOf(course)).toBe('between us');
@@ -77,6 +84,32 @@ test('sharing a course stores its salt with it, and asks the teacher to save the
     storage.set('raft-playground.salts', odd);
     expect((await loaded()).salts.publishedSalts.value, odd).toEqual([]);
   }
+});
+
+test('below a host’s root, readable keys stay in the tab, and stored salts still open', async () => {
+  storage.set('raft-playground.salt', 'between us');
+  vi.stubGlobal('location', { href: 'https://page/~teacher/' });
+  const stored = (): string => [...storage.values()].join();
+
+  const { form, salts } = await loaded();
+  const drafts = await import('../../../../src/teach/own-task/drafts');
+  const assignments = await import('../../../../src/teach/assignment/assignments');
+  const text = JSON.stringify({ id: 'mine', title: 'Mine', sealed: 'open key' });
+  form.fillIn({ ...chosen, own: [{ id: 'mine', title: 'Mine', text }] });
+  drafts.edit({ title: 'drafted key' });
+
+  const first = assignments.ensureIdentity();
+  assignments.switchTo(assignments.newAssignment());
+  for (const secret of ['open key', 'drafted key', salts.formSalt.value])
+    expect(stored()).not.toContain(secret);
+  expect(stored()).toContain('between us');
+
+  assignments.openAssignment(first);
+  expect([salts.formSalt.value, form.ownTasks.value[0]!.text]).toEqual(['between us', text]);
+
+  (await import('../../../../src/teach/salts/secret-storage')).setFilesOnly(false);
+  expect((await loaded()).form.ownTasks.value[0]!.text).toBe(text);
+  expect(stored()).toContain('drafted key');
 });
 
 test('forgotten salts leave the browser, and no other tab brings them back', async () => {
@@ -111,16 +144,24 @@ test('a salt typed while the link is being made does not become the course’s',
   await copying;
   expect(salts.publishedSalts.value.map(({ salt }) => salt)).toEqual(['between us']);
   // Copying the link by hand also counts as sharing it.
-  expect(setUp.feedback.value).toMatchObject({ remedy: { text: 'Save the salt' } });
+  expect(setUp.feedback.value).toMatchObject({ remedy: { text: 'Save the private file again' } });
 });
 
-test('a course without a salt does not ask to save one', async () => {
+test('a private file is saved again only after a change, also after a reload', async () => {
   vi.stubGlobal('location', { href: 'https://page/' });
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   const { form, setUp } = await loaded();
   form.fillIn({ ...chosen, identity: 'shared-earlier' });
   await setUp.copyLink();
-  expect(setUp.feedback.value).toEqual({ text: 'Link copied.', good: true });
+  expect(downloads.delete('week-5.private.json')).toBe(true);
+
+  const again = await loaded();
+  await again.setUp.copyLink();
+  expect(downloads.size).toBe(0);
+
+  again.form.due.value = 'Monday';
+  await again.setUp.copyLink();
+  expect(downloads.get('week-5.private.json')).toContain('Monday');
 });
 
 test('a new assignment gets a generated salt when it is first shared, and keeps it', async () => {
