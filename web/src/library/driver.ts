@@ -3,6 +3,7 @@ import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Action, Stamped } from '../engine/protocol/protocol';
 import { Queue } from '../engine/run/queue';
 import { RUN_LIMITS } from '../share/shared-run';
+import { ByDeadline } from './by-deadline';
 import { Unavailable } from './client';
 import { core } from './core';
 import { LastCall } from './last-call';
@@ -39,7 +40,7 @@ export class Driver {
   readonly #clients: number;
 
   /** All waiters, by deadline. The two collections below index them, because thousands may wait at once. */
-  readonly #waiters: Waiter[] = [];
+  readonly #waiters = new ByDeadline<Waiter>();
   readonly #byRequest = new Map<number, Waiter>();
   readonly #withCondition = new Set<Waiter>();
   #hasTurn = false;
@@ -138,8 +139,7 @@ export class Driver {
       if (this.#isStopped) return;
 
       const waiter = { ...goal, deadline, resolve, reject };
-      const before = this.#waiters.findLastIndex((other) => other.deadline <= deadline);
-      this.#waiters.splice(before + 1, 0, waiter);
+      this.#waiters.add(waiter);
 
       if (goal.request !== undefined) this.#byRequest.set(goal.request, waiter);
       if (goal.isReached) this.#withCondition.add(waiter);
@@ -181,11 +181,11 @@ export class Driver {
   #takeWaiters(): Waiter[] {
     this.#byRequest.clear();
     this.#withCondition.clear();
-    return this.#waiters.splice(0);
+    return this.#waiters.takeAll();
   }
 
   #requestTurn(): void {
-    if (this.#hasTurn || this.#waiters.length === 0) return;
+    if (this.#hasTurn || this.#waiters.size === 0) return;
     this.#hasTurn = true;
 
     whenAllWait(() => {
@@ -203,11 +203,11 @@ export class Driver {
   #advance(): void {
     const queue = this.#queue;
     const waiters = this.#waiters;
-    const waiting = waiters.length;
+    const waiting = waiters.size;
     if (waiting === 0) return;
 
     if (!this.hasEnded) this.#wakeSatisfied();
-    for (let left = EVENTS_PER_TURN; left > 0 && waiters.length === waiting; left--) {
+    for (let left = EVENTS_PER_TURN; left > 0 && waiters.size === waiting; left--) {
       const ended = this.#endError();
       if (ended) {
         // A sleep may last exactly until the end.
@@ -215,7 +215,7 @@ export class Driver {
         throw ended;
       }
 
-      const { deadline } = waiters[0]!;
+      const { deadline } = waiters.first!;
       if (queue.nextTime() <= deadline) {
         this.#step();
       } else {
@@ -232,7 +232,7 @@ export class Driver {
 
   #wakeOverdue(): void {
     const waiters = this.#waiters;
-    while (waiters[0] && waiters[0].deadline <= this.now) this.#wake(waiters[0]);
+    while (waiters.first && waiters.first.deadline <= this.now) this.#wake(waiters.first);
   }
 
   #wakeSatisfied(): void {
@@ -261,7 +261,7 @@ export class Driver {
   }
 
   #remove(waiter: Waiter): void {
-    this.#waiters.splice(this.#waiters.indexOf(waiter), 1);
+    this.#waiters.remove(waiter);
     this.#byRequest.delete(waiter.request ?? -1);
     this.#withCondition.delete(waiter);
   }

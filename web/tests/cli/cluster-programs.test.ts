@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { RUN_VERSION } from '../../src/share/shared-run';
 import { BUILT } from '../built-files';
 import { inEmptyFolders } from './scratch';
 
@@ -48,7 +49,7 @@ test('a cluster works in `node --test`, with mocked timers', () => {
       const cluster = new Cluster();
       await cluster.clients[0].put('x', '1');
       assert.equal(await cluster.clients[0].get('x'), '1');
-      assert.match(await cluster.link('http://localhost:8080/'), /#1/);
+      assert.match(await cluster.link('http://localhost:8080/'), /#${RUN_VERSION}/);
     });`;
   expect(run(source, ['--test', '--test-reporter=tap'])).toContain('# pass 1\n# fail 0');
 });

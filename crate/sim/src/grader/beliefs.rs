@@ -13,6 +13,8 @@ pub struct Beliefs {
     leaders: Vec<Option<NodeId>>,
     /// The keys that each client has put, with their last acknowledged values.
     acknowledged: Vec<Vec<(Text, Text)>>,
+    /// For each client, the positions in that list, sorted by their keys.
+    by_key: Vec<Vec<u32>>,
 }
 
 impl Beliefs {
@@ -20,7 +22,11 @@ impl Beliefs {
     #[must_use]
     pub fn new(clients: u8) -> Self {
         let clients = usize::from(clients);
-        Self { leaders: vec![None; clients], acknowledged: vec![Vec::new(); clients] }
+        Self {
+            leaders: vec![None; clients],
+            acknowledged: vec![Vec::new(); clients],
+            by_key: vec![Vec::new(); clients],
+        }
     }
 
     /// How many clients there are.
@@ -56,11 +62,23 @@ impl Beliefs {
 
     /// A client's put is acknowledged.
     pub fn acknowledge(&mut self, client: ClientId, key: &Text, value: &Text) {
+        let found = self.find(client, key);
         let own = &mut self.acknowledged[client.index()];
-        match own.iter_mut().find(|(known, _)| known == key) {
-            Some((_, last)) => *last = value.clone(),
-            None => own.push((key.clone(), value.clone())),
+
+        match found {
+            Ok(position) => own[position].1 = value.clone(),
+            Err(rank) => {
+                self.by_key[client.index()].insert(rank, own.len() as u32);
+                own.push((key.clone(), value.clone()));
+            }
         }
+    }
+
+    /// Where a key is among a client's acknowledged puts (`Ok`), or where it belongs in `by_key` (`Err`).
+    fn find(&self, client: ClientId, key: &Text) -> Result<usize, usize> {
+        let (own, by_key) = (self.acknowledged(client), &self.by_key[client.index()]);
+        let rank = by_key.binary_search_by(|&position| own[position as usize].0.cmp(key))?;
+        Ok(by_key[rank] as usize)
     }
 
     /// The acknowledged puts of a client: keys with their last values.
@@ -74,7 +92,6 @@ impl Beliefs {
     #[must_use]
     pub fn allow(&self, client: ClientId, op: &Op, reply: &Reply) -> bool {
         let (Op::Get { key }, Reply::Ok(Some(value))) = (op, reply) else { return true };
-        let own = self.acknowledged(client).iter().find(|(known, _)| known == key);
-        own.is_none_or(|(_, last)| last == value)
+        self.find(client, key).ok().is_none_or(|position| self.acknowledged(client)[position].1 == *value)
     }
 }
