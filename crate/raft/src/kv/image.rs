@@ -24,15 +24,22 @@ impl Store {
     /// commands give the same bytes.
     #[must_use]
     pub fn image(&self) -> Rc<[u8]> {
-        let mut bytes = (self.len() as u32).to_le_bytes().to_vec();
+        // The sessions are state too. Without them, a restored replica would execute a retried command again.
+        let mut end = self.digest().number().to_le_bytes().to_vec();
+        self.sessions().write(&mut end);
+
+        // A vector that grew step by step would need several times the memory of a large store.
+        let count = (self.len() as u32).to_le_bytes();
+        let pairs: usize =
+            self.iter().map(|(key, value)| key.len() + value.len() + 2 * size_of::<u32>()).sum();
+        let mut bytes = Vec::with_capacity(count.len() + pairs + end.len());
+
+        bytes.extend_from_slice(&count);
         for (key, value) in self.iter() {
             write_text(&mut bytes, key);
             write_text(&mut bytes, value);
         }
-
-        // The sessions are state too. Without them, a restored replica would execute a retried command again.
-        bytes.extend_from_slice(&self.digest().number().to_le_bytes());
-        self.sessions().write(&mut bytes);
+        bytes.append(&mut end);
         bytes.into()
     }
 

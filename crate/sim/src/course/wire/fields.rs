@@ -44,7 +44,7 @@ impl Fields {
 
     /// Bytes, in base64.
     pub fn bytes(self, key: &str, bytes: &[u8]) -> Self {
-        self.text(key, &STANDARD.encode(bytes))
+        self.json(key, Json::Text(STANDARD.encode(bytes)))
     }
 
     pub fn list(self, key: &str, items: impl IntoIterator<Item = Json>) -> Self {
