@@ -129,7 +129,7 @@ fn a_setting_change_shows_its_name_and_old_and_new_value() {
         (r#""raft": {"heartbeat_ms": 100}"#, "Heartbeat interval: 50 → 100 ms"),
         (r#""raft": {"max_batch": 1}"#, "Max entries per AppendEntries: 64 → 1"),
         (r#""raft": {"window": 8}"#, "Max in-flight AppendEntries per follower: 4 → 8"),
-        (r#""raft": {"resend_ms": 0.5}"#, "Resend unanswered messages after: a heartbeat → 0.5 ms"),
+        (r#""raft": {"resend_ms": 1.5}"#, "Resend unanswered messages after: a heartbeat → 1.5 ms"),
         (r#""raft": {"thrifty": true}"#, "Send new entries to a quorum first: off → on"),
         (r#""raft": {"commit_at_once": true}"#, "Announce commits at once: off → on"),
         (r#""raft": {"no_op": false}"#, "A new leader writes a no-op: on → off"),
