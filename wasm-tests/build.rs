@@ -8,7 +8,7 @@ fn main() {
     write("recorded.rs", &recorded_scenarios());
 
     if env::var_os("CARGO_FEATURE_CHECK_EXERCISES").is_some() {
-        for file in ["tickets.rs", "votes.rs", "lease.rs"] {
+        for file in ["tickets.rs", "votes.rs", "lease.rs", "jobs.rs"] {
             write(file, &given_test(file));
         }
     }

@@ -75,7 +75,7 @@ fn changes_an_open_get(cluster: &Cluster, replica: &Replica, missed: &[Committed
         let _ = fresh.apply(index, bytes, rules, &mut DecodeCache::default());
     }
 
-    let mut open = cluster.clients().history().iter_from(0).filter(|request| request.answer.is_none());
+    let mut open = cluster.clients().history().iter_from(0).filter(|request| request.is_open());
     open.any(|request| match &*request.op {
         Op::Get { key } => fresh.get(key) != replica.store().get(key),
         _ => false,

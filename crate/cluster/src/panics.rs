@@ -1,7 +1,7 @@
 //! Remembers a test's panic for its link. Only a panic hook learns the line, and in wasm32 also the message.
 
 use std::any::Any;
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::panic::{self, PanicHookInfo};
 use std::sync::Once;
 use std::thread;
@@ -13,6 +13,7 @@ thread_local! {
     static LAST: RefCell<Option<Panic>> = const { RefCell::new(None) };
     /// The message with which this crate last failed a test. The line cannot tell, because we name the caller's.
     static LAST_OF_CRATE: RefCell<Option<String>> = const { RefCell::new(None) };
+    static IS_SILENT: Cell<bool> = const { Cell::new(false) };
 }
 
 /// Like `panic!`, but a link can tell it from the test's own panics.
@@ -43,7 +44,7 @@ pub(crate) fn note_as_of_crate(message: &str) {
     LAST_OF_CRATE.set(Some(message.to_owned()));
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub(crate) struct Panic {
     pub(crate) message: String,
     /// `tests/store.rs:12`.
@@ -91,12 +92,22 @@ pub(crate) fn watch() {
             let earlier = panic::take_hook();
             panic::set_hook(Box::new(move |panic| {
                 remember(panic);
-                earlier(panic);
+                if !IS_SILENT.get() {
+                    earlier(panic);
+                }
             }));
         });
     }
     LAST.set(None);
     LAST_OF_CRATE.set(None);
+}
+
+/// Keeps the panics of `work` from being printed. It must catch them.
+pub(crate) fn silently<T>(work: impl FnOnce() -> T) -> T {
+    let was_silent = IS_SILENT.replace(true);
+    let result = work();
+    IS_SILENT.set(was_silent);
+    result
 }
 
 /// This thread's last panic since [`watch`], if the hook saw one.

@@ -1,5 +1,6 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
+mod faults;
 mod scripts;
 mod tasks;
 
@@ -21,7 +22,7 @@ fn assert_fails<T>(words: &str, body: impl Fn(&Cluster) -> T) {
 
     let Panic { message, place } = panic;
     assert!(message.contains(words), "{message}");
-    assert_eq!(place, Some(format!("{}:{}", file!(), panic::Location::caller().line())), "{message}");
+    assert_eq!(place, Some(panics::place_of(panic::Location::caller())), "{message}");
 }
 
 fn failure_of(call: impl FnOnce()) -> String {

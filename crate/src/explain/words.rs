@@ -85,6 +85,10 @@ pub(crate) fn reply_text(op: &Op, reply: &Reply, by: NodeId, leader: Option<Node
 
 /// How a request has ended, as far as its client knows.
 pub(crate) fn outcome_text(exchange: &Exchange, cluster: &Cluster) -> String {
+    if let Some(given_up) = exchange.given_up() {
+        return given_up.reason.text().into();
+    }
+
     let Some((_, by, reply)) = &exchange.answer else { return "waiting".into() };
     reply_text(&exchange.op, reply, *by, named_leader(exchange, cluster))
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
-use crate::sim::{Cluster, Happened, Record, What};
+use crate::sim::{Cluster, Exchange, GivenUp, Happened, Record, What};
 
 use super::packed::time;
 
@@ -35,6 +35,18 @@ pub enum FaultView {
         /// Its label.
         text: String,
     },
+    /// A client's program died, was paused or was cut off.
+    Program {
+        /// When it began, in µs of virtual time.
+        at: f64,
+        /// When it ends; infinity if it never does.
+        until: f64,
+        /// The client's name.
+        client: String,
+        /// The client's state meanwhile.
+        #[tsify(type = "'dead' | 'paused' | 'cut off'")]
+        state: &'static str,
+    },
     /// Links were cut or healed.
     Links {
         /// When, in µs of virtual time.
@@ -50,7 +62,31 @@ impl FaultView {
             Self::Crash { at, .. }
             | Self::Restart { at, .. }
             | Self::Band { at, .. }
+            | Self::Program { at, .. }
             | Self::Links { at, .. } => *at,
+        }
+    }
+}
+
+/// A request that a fault has hit.
+#[derive(Serialize, Tsify)]
+pub struct RequestFaultView {
+    /// The index of its operation in the history.
+    operation: usize,
+    /// "lost", "took effect, answer lost", "late" and so on.
+    text: &'static str,
+    /// When its program stopped waiting, in µs of virtual time. A slow request gets its answer.
+    #[tsify(optional)]
+    ended: Option<f64>,
+}
+
+impl RequestFaultView {
+    pub(super) fn new(operation: usize, exchange: &Exchange) -> Option<Self> {
+        match exchange.given_up() {
+            Some(GivenUp { at, reason }) => {
+                Some(Self { operation, text: reason.text(), ended: Some(at.0 as f64) })
+            }
+            None => exchange.is_delayed().then_some(Self { operation, text: "slow", ended: None }),
         }
     }
 }
@@ -97,7 +133,15 @@ impl Cuts {
                     text: format!("{} frozen", pause.replica),
                 }
             });
-        let mut faults: Vec<FaultView> = trace.filter_map(of_record).chain(links).chain(pauses).collect();
+        let programs = cluster.program_faults().map(|fault| FaultView::Program {
+            at: time(fault.from),
+            until: time(fault.until),
+            client: fault.client.to_string(),
+            state: fault.event.state(),
+        });
+
+        let mut faults: Vec<FaultView> =
+            trace.filter_map(of_record).chain(links).chain(pauses).chain(programs).collect();
         faults.sort_by(|one, other| one.at().total_cmp(&other.at()));
         faults
     }

@@ -59,5 +59,8 @@ export type ClusterAction =
   | { do: 'flap'; between?: [string, string]; down_ms?: number; up_ms?: number }
   | { do: 'rolling_restart'; transfer?: boolean; down_ms?: number; up_ms?: number; repeat?: boolean }
   | { do: 'random_faults'; every_ms?: number; for_ms?: number }
-  | { do: 'stop_faults'; id?: number };
+  | { do: 'stop_faults'; id?: number }
+  | { do: 'give_up'; request: number; reason: 'lost' | 'answer_lost' | 'late' | 'not_sent' | 'crash'; after_ms?: number }
+  | { do: 'postpone'; request: number; by_ms: number }
+  | { do: 'program'; client: string; event: 'dies' | 'pauses' | 'is_cut_off'; for_ms?: number };
 ";

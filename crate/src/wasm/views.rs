@@ -366,7 +366,7 @@ pub struct AnswerView {
     number: usize,
     client: String,
     op: String,
-    #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired'")]
+    #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired' | 'given up'")]
     outcome: &'static str,
     /// The outcome in words.
     result: String,
@@ -387,13 +387,22 @@ impl AnswerView {
             number,
             client: exchange.client.to_string(),
             op: words::request_text(&exchange.op),
-            outcome: answer.map_or("", |(_, _, reply)| reply.name()),
+            outcome: outcome_name(exchange),
             result: words::outcome_text(exchange, cluster),
             value,
             from: answer.map(|(_, by, _)| by.to_string()),
             asked: exchange.asked.0 as f64,
             answered: answer.map(|(at, ..)| at.0 as f64),
         }
+    }
+}
+
+/// Empty while the request's program waits.
+fn outcome_name(exchange: &Exchange) -> &'static str {
+    match &exchange.answer {
+        _ if exchange.given_up().is_some() => "given up",
+        Some((_, _, reply)) => reply.name(),
+        None => "",
     }
 }
 

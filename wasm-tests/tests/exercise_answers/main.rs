@@ -26,6 +26,7 @@ macro_rules! answer {
     };
 }
 
+mod jobs;
 mod lease;
 mod tickets;
 mod votes;

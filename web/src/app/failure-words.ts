@@ -28,8 +28,13 @@ export interface FailureWords {
 type Panic = NonNullable<LinkFailure['panic']>;
 
 export function failureWords(failure: LinkFailure, frame: Frame): FailureWords {
-  const { panic, story, waitError, isAboutCall, now } = failure;
+  const { panic, story, waitError, isAboutCall, now, faults } = failure;
 
+  if (faults && panic && !isAboutCall) {
+    // The faults explain the calls that have failed.
+    const others = faults.firstAt === undefined ? lineAfterPanic(failure) : [];
+    return { headline: faultsHeadline(faults.sentence), asides: [{ text: panicText(panic) }, ...others] };
+  }
   if (story && isAboutCall) {
     const headline = { bold: story.outcome, rest: story.reason, why: whyOf(story, now) };
     const quoted = panic ? [{ text: panicText(panic) }] : [];
@@ -92,6 +97,13 @@ function storyLine(start: string, story: FailedCallView, now: number): Aside {
 const whyOf = ({ explanation }: FailedCallView, at: number): Why => ({ about: 'call', at, explanation });
 
 const whyOfSummary = (summary: Sentence): Why => summary.question ?? { about: 'leader' };
+
+/** The sentence is written for a terminal. Its part before the first colon has the seed and the number of faults. */
+function faultsHeadline(sentence: string): { bold: string; rest: string } {
+  const text = sentence.replaceAll(/`([^`]*)`/g, '“$1”');
+  const end = text.indexOf(': ');
+  return end < 0 ? { bold: text, rest: '' } : { bold: text.slice(0, end + 1), rest: text.slice(end + 2) };
+}
 
 function panicHeadline({ place, message }: Panic): { bold: string; rest: string } {
   const bold = `The test panicked${place ? ` at ${place}` : ''}`;

@@ -478,6 +478,8 @@ function noBranch(number: number): Reply {
 function pastOf({ core, queue }: Run): Past {
   const operations: Past['operations'] = core.history().operations;
   for (const rejection of core.history_rejections()) operations[rejection.number]!.rejection = rejection;
+  for (const { operation, text, ended } of core.history_faults())
+    operations[operation]!.fault = { text, ended: ended && Math.min(ended, queue.now) };
 
   return {
     at: queue.now,

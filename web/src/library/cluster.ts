@@ -310,7 +310,9 @@ async function serve(driver: Driver, client: string, { op, to, timeoutMs }: Call
 
   if (result.outcome === 'ok' || result.outcome === 'fail') driver.lastCall.succeed();
   else driver.lastCall.fail({ kind: 'request', request: number, at: driver.now });
-  return result;
+
+  // To the caller, a request that an action has given up is like one without an answer.
+  return { ...result, outcome: result.outcome === 'given up' ? '' : result.outcome };
 }
 
 function checkOneReplica(replica: string, rest: readonly unknown[], call: string): void {

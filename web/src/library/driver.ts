@@ -104,6 +104,8 @@ export class Driver {
     }
 
     return this.read((run) => {
+      if (action.do === 'link') refusing(() => run.check_loss(action));
+
       const at = queue.stamp();
       refusing(() => run.enqueue(action, at));
       this.actions.push({ at, action });

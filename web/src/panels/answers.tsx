@@ -16,6 +16,7 @@ const OUTCOMES: Record<AnswerView['outcome'], [look: string, IconName]> = {
   ok: ['ok', 'ok'],
   fail: ['fail', 'fail'],
   redirect: ['redirect', 'redirect'],
+  'given up': ['redirect', 'warn'],
   expired: ['fail', 'fail'],
 };
 
@@ -61,6 +62,7 @@ export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {
 function Answer({ answer }: { answer: Frame['answers'][number] }) {
   const { client, number, op, outcome, result, value, from, asked, answered } = answer;
   const [look, icon] = OUTCOMES[outcome];
+  const waitingSign = outcome === '' ? '…' : '';
   return (
     <li class={`answer ${look}`}>
       <span class="sign">
@@ -69,7 +71,7 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       <span class="op" translate={false}>
         {op}
       </span>
-      <span class="took">{answered === null ? '…' : duration(answered - asked)}</span>
+      <span class="took">{answered === null ? waitingSign : duration(answered - asked)}</span>
       <span class="said">
         <b>{value === null ? result : 'ok'}</b>
         <span class="value">{value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}</span>

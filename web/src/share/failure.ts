@@ -28,6 +28,14 @@ export interface Panic {
   isOfProgram?: true;
 }
 
+/** What the search of a Rust test with `faults()` has found. */
+export interface FoundFaults {
+  /** "The test fails with seed 1 and one fault: …" */
+  sentence: string;
+  /** When the request was sent at which the first fault started, unless the test fails without one. */
+  firstAt?: number;
+}
+
 export interface Failure {
   /** The hash of the link's moment. A page that shares the run again keeps this field, even if the run has changed. */
   hash: string;
@@ -38,6 +46,7 @@ export interface Failure {
   /** How many of those there were in all. */
   earlierCount?: number;
   panic?: Panic;
+  faults?: FoundFaults;
 }
 
 /** The failure of a link at its own moment. A part that is damaged, or that a later version wrote, is left out. */
@@ -49,7 +58,22 @@ export function failureOf({ failure, moment }: SharedRun): Failure | null {
   const panic = unlessInvalid(() => panicOf(read['panic']));
   const earlier = unlessInvalid(() => earlierOf(read, moment.now));
   if (!call && !panic && !earlier) return null;
-  return { hash: moment.hash, ...(call && { call }), ...earlier, ...(panic && { panic }) };
+
+  const faults = panic && unlessInvalid(() => faultsOf(read['faults'], moment.now));
+  return {
+    hash: moment.hash,
+    ...(call && { call }),
+    ...earlier,
+    ...(panic && { panic }),
+    ...(faults && { faults }),
+  };
+}
+
+function faultsOf(value: unknown, now: number): FoundFaults {
+  const { sentence, firstAt } = objectAt(value, 'faults');
+  const faults: FoundFaults = { sentence: quotationOf(sentence, MAX_SENTENCE) };
+  if (firstAt !== undefined) faults.firstAt = integerAt(firstAt, 'firstAt', now);
+  return faults;
 }
 
 function earlierOf(
@@ -106,13 +130,16 @@ function panicOf(value: unknown): Panic {
 /** The most characters that the page quotes. */
 const MAX_QUOTATION = 200;
 
+/** That is enough for four faults. */
+const MAX_SENTENCE = 1000;
+
 /** One short line, without characters that would hide or reorder the page's own words. */
-function quotationOf(value: unknown): string {
+function quotationOf(value: unknown, limit = MAX_QUOTATION): string {
   const text = textAt(value, 'text', RUN_LIMITS.bytes);
   const line = text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();
 
   const characters = Array.from(line);
-  return characters.length > MAX_QUOTATION ? `${characters.slice(0, MAX_QUOTATION).join('')}…` : line;
+  return characters.length > limit ? `${characters.slice(0, limit).join('')}…` : line;
 }
 
 function unlessInvalid<T>(read: () => T): T | undefined {

@@ -80,13 +80,13 @@ test.for(['store.md', 'rust.md', 'own-program.md'])(
   },
 );
 
-test('the guide’s broken and repaired counters are the ones that we test', () => {
+test('the guide’s programs are the ones that we test', () => {
   const withoutIndent = (code: string) => code.replaceAll(/^ +/gm, '');
-  const counters = read('web/docs/own-program.md').match(/^async fn increment.*?^\}\n/gms)!;
+  const programs = read('web/docs/own-program.md').match(/^async fn .*?^\}\n/gms)!;
 
-  expect(counters).toHaveLength(2);
-  for (const counter of counters) {
-    expect(withoutIndent(read('wasm-tests/tests/store/programs.rs'))).toContain(withoutIndent(counter));
+  expect(programs).toHaveLength(5);
+  for (const program of programs) {
+    expect(withoutIndent(read('wasm-tests/tests/store/programs.rs'))).toContain(withoutIndent(program));
   }
 });
 

@@ -16,9 +16,9 @@ use super::waits::{Ending, WaitKey, WaitKind};
 /// are not `Send`. `join!`, `join_all` and the channels of the crate `futures` work. Use its `select_biased!`, because
 /// `select!` picks at random, and one seed would then give different runs.
 ///
-/// **A request is never lost for good.** The client sends it again until it is answered, even after a timeout or
-/// [`Task::crash`](crate::Task::crash). So such a write takes effect once the cluster recovers, while a real one may
-/// not, and a program that takes a timeout for success can pass. A request with [`to`](Self::to) is sent only once.
+/// The client sends a request again until it is answered, even after a timeout. So only
+/// [`Builder::faults`](crate::Builder::faults) tests what a program does about a write that never takes effect. A request
+/// with [`to`](Self::to) is sent only once.
 #[derive(Clone, Copy, Debug)]
 pub struct AsyncClient<'a> {
     client: Client<'a>,
@@ -116,6 +116,7 @@ impl<'a> AsyncClient<'a> {
     fn answer<T>(self, pending: Pending<'a, T>) -> Answer<'a, T> {
         let driver = self.client.driver;
         let wait = Wait::new(driver, self.timeout_ms, WaitKind::Request(pending.request));
+        driver.choose_fault(pending.request, Location::caller());
         Answer::Awaited { wait, pending, caller: Location::caller() }
     }
 }

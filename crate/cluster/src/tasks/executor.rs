@@ -14,10 +14,13 @@ use crate::panics::{fail, place_of};
 /// A task that starts this many requests and sleeps without an `await` is in a loop that has forgotten it.
 const MAX_UNAWAITED: u32 = 100_000;
 
-type Program = Pin<Box<dyn Future<Output = ()>>>;
+pub(super) type Program = Pin<Box<dyn Future<Output = ()>>>;
+
+/// Starts a task's program from its beginning.
+pub(super) type Start = Box<dyn Fn() -> Program>;
 
 /// How many tasks were spawned before this one.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct TaskId(usize);
 
 /// Names a task in messages: `C1's task (tests/lock.rs:12)`.
@@ -33,6 +36,16 @@ impl fmt::Display for TaskName {
     }
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum State {
+    Running,
+    /// A fault has killed it, and it will restart.
+    Dead,
+    Returned,
+    /// The test has ended it.
+    Crashed,
+}
+
 struct Spawned {
     name: TaskName,
     /// `None` while it is polled, and after it has finished or crashed.
@@ -40,6 +53,11 @@ struct Spawned {
     waker: Waker,
     /// Whether the test has called `wait` or `crash`.
     is_handled: bool,
+    state: State,
+    /// Only a task with this can die of a fault.
+    restart: Option<Start>,
+    /// Its requests' places in the clients' history.
+    requests: Vec<usize>,
 }
 
 #[derive(Default)]
@@ -53,6 +71,12 @@ pub(crate) struct Executor {
     /// How many requests and sleeps it has started since it last waited.
     unawaited: Cell<u32>,
     is_closed: Cell<bool>,
+    /// The task that the test has stopped waiting for.
+    stuck: Cell<Option<TaskId>>,
+    /// Each client as often as it is paused.
+    paused: RefCell<Vec<usize>>,
+    /// The tasks that were woken during a pause.
+    held: RefCell<Vec<TaskId>>,
 }
 
 impl Executor {
@@ -61,12 +85,19 @@ impl Executor {
     }
 
     /// Runs a new task up to its first wait, as JavaScript does with an async function.
-    pub(super) fn spawn(&self, name: TaskName, program: Program) -> TaskId {
+    pub(super) fn spawn(&self, name: TaskName, program: Program, restart: Option<Start>) -> TaskId {
         let task = TaskId(self.count());
         let waker = TaskWaker { task, ready: Arc::clone(&self.ready), thread: thread::current().id() };
 
-        let spawned =
-            Spawned { name, program: Some(program), waker: Arc::new(waker).into(), is_handled: false };
+        let spawned = Spawned {
+            name,
+            program: Some(program),
+            waker: Arc::new(waker).into(),
+            is_handled: false,
+            state: State::Running,
+            restart,
+            requests: Vec::new(),
+        };
         self.tasks.borrow_mut().push(spawned);
         self.poll(task, || ());
         task
@@ -89,6 +120,11 @@ impl Executor {
     }
 
     fn poll(&self, task: TaskId, before: impl Fn()) {
+        if self.paused.borrow().contains(&self.name(task).client) {
+            self.held.borrow_mut().push(task);
+            return;
+        }
+
         // Nothing may stay borrowed while the program runs, because a panic in wasm32 does not unwind.
         let Some(mut program) = self.tasks.borrow_mut()[task.0].program.take() else { return };
         let waker = self.tasks.borrow()[task.0].waker.clone();
@@ -98,6 +134,8 @@ impl Executor {
         before();
         if program.as_mut().poll(&mut Context::from_waker(&waker)).is_pending() {
             self.tasks.borrow_mut()[task.0].program = Some(program);
+        } else {
+            self.tasks.borrow_mut()[task.0].state = State::Returned;
         }
         self.current.set(None);
     }
@@ -115,9 +153,87 @@ impl Executor {
         }
     }
 
-    pub(super) fn crash(&self, task: TaskId) {
-        let program = self.tasks.borrow_mut()[task.0].program.take();
-        self.crashed.borrow_mut().extend(program);
+    /// Notes a task's request, and returns how many it has sent.
+    pub(crate) fn add_request(&self, task: TaskId, request: usize) -> usize {
+        let spawned = &mut self.tasks.borrow_mut()[task.0];
+        spawned.requests.push(request);
+        spawned.requests.len()
+    }
+
+    pub(crate) fn requests_of(&self, task: TaskId) -> Vec<usize> {
+        self.tasks.borrow()[task.0].requests.clone()
+    }
+
+    pub(crate) fn all_requests(&self) -> Vec<usize> {
+        self.tasks.borrow().iter().flat_map(|task| &task.requests).copied().collect()
+    }
+
+    pub(crate) fn pause(&self, client: usize) {
+        self.paused.borrow_mut().push(client);
+    }
+
+    pub(crate) fn resume(&self, client: usize) {
+        let mut paused = self.paused.borrow_mut();
+        if let Some(position) = paused.iter().position(|&other| other == client) {
+            paused.remove(position);
+        }
+
+        // The tasks of a client that is still paused are held again.
+        self.ready.lock().extend(self.held.take());
+    }
+
+    /// Ends a task for good. Returns false if it had returned already.
+    pub(super) fn crash(&self, task: TaskId) -> bool {
+        let has_returned = self.tasks.borrow()[task.0].state == State::Returned;
+        if !has_returned {
+            self.stop(task, State::Crashed);
+        }
+        !has_returned
+    }
+
+    /// Stops a task until [`restart`](Self::restart).
+    pub(crate) fn kill(&self, task: TaskId) {
+        self.stop(task, State::Dead);
+    }
+
+    fn stop(&self, task: TaskId, state: State) {
+        let spawned = &mut self.tasks.borrow_mut()[task.0];
+        spawned.state = state;
+        self.crashed.borrow_mut().extend(spawned.program.take());
+    }
+
+    pub(crate) fn can_restart(&self, task: TaskId) -> bool {
+        self.tasks.borrow()[task.0].restart.is_some()
+    }
+
+    /// Does nothing if the test has crashed the task meanwhile.
+    pub(crate) fn restart(&self, task: TaskId) {
+        let spawned = &mut self.tasks.borrow_mut()[task.0];
+        if spawned.state == State::Dead {
+            spawned.state = State::Running;
+            spawned.program = spawned.restart.as_ref().map(|start| start());
+            self.ready.lock().push_back(task);
+        }
+    }
+
+    pub(crate) fn is_running(&self, task: TaskId) -> bool {
+        self.tasks.borrow()[task.0].state == State::Running
+    }
+
+    pub(super) fn are_all_over(&self) -> bool {
+        self.tasks.borrow().iter().all(|task| matches!(task.state, State::Returned | State::Crashed))
+    }
+
+    pub(crate) fn have_all_returned(&self) -> bool {
+        self.tasks.borrow().iter().all(|task| task.state == State::Returned)
+    }
+
+    pub(super) fn mark_stuck(&self, task: TaskId) {
+        self.stuck.set(Some(task));
+    }
+
+    pub(crate) fn stuck_name(&self) -> Option<TaskName> {
+        self.stuck.get().map(|task| self.name(task))
     }
 
     pub(super) fn mark_handled(&self, task: TaskId) {
@@ -129,11 +245,11 @@ impl Executor {
         self.tasks.borrow().iter().find(|task| !task.is_handled).map(|task| task.name)
     }
 
-    pub(super) fn name(&self, task: TaskId) -> TaskName {
+    pub(crate) fn name(&self, task: TaskId) -> TaskName {
         self.tasks.borrow()[task.0].name
     }
 
-    pub(super) fn current(&self) -> Option<TaskId> {
+    pub(crate) fn current(&self) -> Option<TaskId> {
         self.current.get()
     }
 
@@ -155,7 +271,9 @@ impl Executor {
 
         let unfinished: Vec<Program> =
             self.tasks.borrow_mut().iter_mut().filter_map(|task| task.program.take()).collect();
-        drop((unfinished, self.crashed.take()));
+        let starts: Vec<Start> =
+            self.tasks.borrow_mut().iter_mut().filter_map(|task| task.restart.take()).collect();
+        drop((unfinished, starts, self.crashed.take()));
     }
 }
 

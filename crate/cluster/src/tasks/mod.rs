@@ -9,6 +9,6 @@ mod task;
 mod waits;
 
 pub use async_client::AsyncClient;
-pub(crate) use executor::{Executor, TaskName};
+pub(crate) use executor::{Executor, TaskId};
 pub use task::Task;
 pub(crate) use waits::{WaitKey, WaitKind, Waits};

@@ -118,6 +118,17 @@ impl Waits {
         }
     }
 
+    /// When the wait for this request times out, if a task has one.
+    pub(crate) fn deadline_of(&self, request: usize) -> Option<Micros> {
+        self.0.borrow().by_request.get(&request).map(|key| key.deadline)
+    }
+
+    /// Ends the wait for this request as if it had timed out.
+    pub(crate) fn fail_request(&self, request: usize, now: Micros) {
+        let key = self.0.borrow().by_request.get(&request).copied();
+        self.end_overdue(key.as_slice(), now);
+    }
+
     /// The waits whose deadlines have come, in the order in which they resume.
     pub(crate) fn overdue(&self, now: Micros) -> Vec<WaitKey> {
         let tables = self.0.borrow();

@@ -60,6 +60,8 @@ pub fn stalls(
     // The writes of a client that is cut off with its region may never have reached the majority.
     let history =
         history.filter(|exchange| !cluster.layout_at(exchange.asked).is_isolated(exchange.client.into()));
+    // Neither may those that a fault has hit on their way.
+    let history = history.filter(|exchange| exchange.given_up().is_none() && !exchange.is_delayed());
     let mut writes = history.filter(|exchange| !matches!(*exchange.op, Op::Get { .. })).peekable();
 
     let mut stalls = Vec::new();

@@ -1,12 +1,15 @@
-//! Actions on the cluster as a whole: on its regions and links, and faults that choose their replicas during the run.
+//! Actions on the cluster as a whole: on its regions, links and clients, and faults that choose their replicas later.
 //!
 //! `scenario/cluster_action_keys.rs` reads and writes them, and `trace/narrate_notice.rs` has their sentences.
 
 use crate::raft::Micros;
 
-use super::{Address, Flap, Layout, LinkSettings, RandomFaults, RoleFault, RollingRestart, Site};
+use super::{
+    Address, ClientId, Flap, GiveUpReason, Layout, LinkSettings, ProgramEvent, RandomFaults, RoleFault,
+    RollingRestart, Site,
+};
 
-/// An action on the cluster as a whole. It means the same under every seed.
+/// An action on the cluster as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ClusterAction {
     /// All regions and links are replaced.
@@ -35,6 +38,19 @@ pub enum ClusterAction {
     RandomFaults(RandomFaults),
     /// The running fault with this number stops, or all do.
     StopFaults(Option<u64>),
+    /// A client stops sending a request, and ignores its answers.
+    GiveUp {
+        /// The request's place in the clients' history.
+        request: usize,
+        /// What has happened to it.
+        reason: GiveUpReason,
+        /// How much later the program gets its error.
+        after: Option<Micros>,
+    },
+    /// The next retry of the request at this place in the history comes this much later.
+    Postpone(usize, Micros),
+    /// Something happens to a client's program, for this long. That only leaves a notice.
+    Program(ClientId, ProgramEvent, Option<Micros>),
 }
 
 impl ClusterAction {

@@ -6,8 +6,8 @@ use super::arguments::Keys;
 use super::read_limits::{self as limits, Cast, GREATEST_INTEGER};
 use super::write::{Record, list, millis};
 use super::{
-    BadInput, ClusterAction, FaultKind, FaultTarget, Flap, Item, Object, RandomFaults, RoleFault,
-    RollingRestart, Unit, layout_keys, written,
+    BadInput, ClusterAction, FaultKind, FaultTarget, Flap, GiveUpReason, Item, Object, ProgramEvent,
+    RandomFaults, RoleFault, RollingRestart, Unit, layout_keys, written,
 };
 
 const SECOND: Micros = Micros(1_000_000);
@@ -32,6 +32,9 @@ impl ClusterAction {
         "rolling_restart",
         "random_faults",
         "stop_faults",
+        "give_up",
+        "postpone",
+        "program",
     ];
 
     /// Its name in files.
@@ -51,6 +54,9 @@ impl ClusterAction {
             Self::RollingRestart(_) => "rolling_restart",
             Self::RandomFaults(_) => "random_faults",
             Self::StopFaults(_) => "stop_faults",
+            Self::GiveUp { .. } => "give_up",
+            Self::Postpone(..) => "postpone",
+            Self::Program(..) => "program",
         }
     }
 
@@ -87,6 +93,17 @@ impl ClusterAction {
                 lasts: object.read("for_ms", duration)?.unwrap_or(SECOND),
             }),
             "stop_faults" => Self::StopFaults(object.read("id", |item| item.whole(1, GREATEST_INTEGER))?),
+            "give_up" => Self::GiveUp {
+                request: request(object)?,
+                reason: give_up_reason(object.need("reason")?)?,
+                after: object.read("after_ms", duration)?,
+            },
+            "postpone" => Self::Postpone(request(object)?, duration(object.need("by_ms")?)?),
+            "program" => Self::Program(
+                cast.client(object.need("client")?)?,
+                program_event(object.need("event")?)?,
+                object.read("for_ms", duration)?,
+            ),
             _ => return Ok(None),
         }))
     }
@@ -142,6 +159,24 @@ impl ClusterAction {
             }
             Self::StopFaults(Some(id)) => record.field("id", id),
             Self::StopFaults(None) => {}
+            Self::GiveUp { request, reason, after } => {
+                record.field("request", &(*request as u64));
+                record.text("reason", reason.name());
+                if let Some(after) = after {
+                    record.field("after_ms", &millis(*after));
+                }
+            }
+            Self::Postpone(request, by) => {
+                record.field("request", &(*request as u64));
+                record.field("by_ms", &millis(*by));
+            }
+            Self::Program(client, event, lasts) => {
+                record.text("client", &client.to_string());
+                record.text("event", event.name());
+                if let Some(lasts) = lasts {
+                    record.field("for_ms", &millis(*lasts));
+                }
+            }
         }
     }
 }
@@ -152,6 +187,20 @@ fn duration(item: Item<'_>) -> Result<Micros, BadInput> {
 
 fn period(item: Item<'_>) -> Result<Micros, BadInput> {
     item.time(Unit::MS, SHORTEST_PERIOD, LONGEST)
+}
+
+fn request(object: &mut Object<'_>) -> Result<usize, BadInput> {
+    Ok(object.need("request")?.whole(0, u32::MAX.into())? as usize)
+}
+
+fn give_up_reason(item: Item<'_>) -> Result<GiveUpReason, BadInput> {
+    let named = GiveUpReason::ALL.into_iter().find(|reason| item.word() == Some(reason.name()));
+    named.ok_or_else(|| item.refused("lost, answer_lost, late, not_sent or crash"))
+}
+
+fn program_event(item: Item<'_>) -> Result<ProgramEvent, BadInput> {
+    let named = ProgramEvent::ALL.into_iter().find(|event| item.word() == Some(event.name()));
+    named.ok_or_else(|| item.refused("dies, pauses or is_cut_off"))
 }
 
 fn role_fault(object: &mut Object<'_>, cast: Cast) -> Result<RoleFault, BadInput> {

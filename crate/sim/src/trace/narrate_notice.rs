@@ -1,6 +1,6 @@
 //! Describes actions on the whole cluster, and which replicas their faults hit.
 
-use crate::scenario::{FaultKind, FaultTarget, Layout, LinkSettings, RoleFault, millis};
+use crate::scenario::{FaultKind, FaultTarget, Layout, LinkSettings, ProgramEvent, RoleFault, millis};
 use crate::sim::{ClusterAction, Notice, Noticed};
 
 use super::narrate_settings::{range, rounded};
@@ -74,6 +74,19 @@ impl ClusterAction {
             }
             Self::StopFaults(Some(id)) => format!("Stop fault number {id}"),
             Self::StopFaults(None) => "Stop all running faults".into(),
+            Self::GiveUp { request, reason, .. } => {
+                format!("Stop waiting for request {request} ({})", reason.text())
+            }
+            Self::Postpone(request, by) => format!("Retry request {request} {} ms later", millis(*by)),
+            Self::Program(client, event, lasts) => {
+                let verb = match event {
+                    ProgramEvent::Dies => "Crash",
+                    ProgramEvent::Pauses => "Pause",
+                    ProgramEvent::IsCutOff => "Cut off",
+                };
+                let lasts = lasts.map(|lasts| format!(" for {} ms", millis(lasts))).unwrap_or_default();
+                format!("{verb} {client}'s program{lasts}")
+            }
         }
     }
 }

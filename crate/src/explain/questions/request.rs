@@ -1,6 +1,7 @@
 //! Why did a client get this answer, or none yet?
 
 use crate::explain::answer::{Answer, Reason};
+use crate::explain::client_faults;
 use crate::explain::evidence::case::{Case, event_of};
 use crate::explain::trouble::diagnosis::Diagnosis;
 use crate::explain::words::{outcome_text, request_text};
@@ -26,6 +27,12 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
             None => format!("{client} has not sent a request yet."),
         });
     };
+
+    if let Some(given_up) = exchange.given_up() {
+        let verdict = format!("{} {}.", name(exchange), client_faults::outcome(given_up.reason));
+        return Answer::of(verdict).because([Reason::of(client_faults::consequence(exchange, given_up))]);
+    }
+
     let route = route(case, exchange);
     match &exchange.answer {
         Some((at, by, reply)) => answered(case, exchange, (*at, *by, reply)),

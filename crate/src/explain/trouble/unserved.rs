@@ -16,12 +16,12 @@ use super::cause::{Cause, CauseRank, Wait, WaitKind};
 use super::diagnosis::Diagnosis;
 use super::part::{self, Part};
 use super::repair::{self, Repair};
-use super::waiting::is_lost;
+use super::waiting::{is_delayed_now, is_lost};
 
 impl<'a> Diagnosis<'a> {
     /// Why a request waits, unless it is simply on its way.
     pub(crate) fn wait(&self, exchange: &Exchange) -> Option<Wait> {
-        if exchange.answer.is_some() {
+        if !exchange.is_awaited() || is_delayed_now(self.case.cluster, exchange) {
             return None;
         }
 
@@ -88,7 +88,8 @@ impl<'a> Diagnosis<'a> {
             let inbox = clients.inbox(ClientId(client))?;
             let open = inbox.open();
             let index = *open.get(open.partition_point(|&index| Some(index) <= inbox.last()))?;
-            Some((index, clients.history().get(index)?))
+            let exchange = clients.history().get(index)?;
+            (!is_delayed_now(self.case.cluster, exchange)).then_some((index, exchange))
         })
     }
 

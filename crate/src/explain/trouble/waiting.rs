@@ -41,7 +41,7 @@ impl Waiting {
         let oldest = diagnosis.oldest_requests().map(|(_, exchange)| exchange);
 
         let mut waiting = Self::default();
-        for exchange in oldest.chain(newest).filter(|exchange| exchange.answer.is_none()) {
+        for exchange in oldest.chain(newest).filter(|exchange| exchange.is_awaited()) {
             waiting.add(cluster, exchange);
         }
 
@@ -133,6 +133,11 @@ pub(crate) fn is_lost(cluster: &Cluster, exchange: &Exchange) -> bool {
     let is_held = cluster.replica(to).is_some_and(|replica| replica.waits_for(request).is_some());
 
     !is_held && !exchange.is_held_back() && in_flight(cluster, request).is_none()
+}
+
+/// Whether a request is on its way, and slow because of a fault.
+pub(super) fn is_delayed_now(cluster: &Cluster, exchange: &Exchange) -> bool {
+    exchange.is_delayed() && !exchange.has_timed_out() && !is_lost(cluster, exchange)
 }
 
 /// Whether no waiting request of any client can be answered.

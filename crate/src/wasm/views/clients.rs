@@ -5,10 +5,11 @@ use tsify::Tsify;
 
 use crate::explain::words::{outcome_text, request_text};
 use crate::kv::Op;
-use crate::sim::{ClientId, Exchange, Reply};
+use crate::sim::{ClientId, Exchange};
 use crate::wasm::measurement::has_load;
 use crate::wasm::simulation::Moment;
 
+use super::outcome_name;
 use super::values::{MissedView, stale};
 
 const MAX_ROWS: usize = 3;
@@ -21,7 +22,7 @@ const LOOK_BACK: usize = 512;
 pub struct RequestRowView {
     number: f64,
     op: String,
-    #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired'")]
+    #[tsify(type = "'' | 'ok' | 'fail' | 'redirect' | 'expired' | 'given up'")]
     outcome: &'static str,
     result: String,
     #[tsify(optional)]
@@ -43,7 +44,7 @@ impl RequestRowView {
         Self {
             number: number as f64,
             op: request_text(&exchange.op),
-            outcome: reply.map_or("", Reply::name),
+            outcome: outcome_name(exchange),
             result: outcome_text(exchange, &moment.cluster),
             to: to.map(|to| to.0.into()),
             stale,
@@ -57,6 +58,8 @@ pub struct ClientView {
     client: f64,
     current: RequestRowView,
     recent: Vec<RequestRowView>,
+    #[tsify(optional, type = "'dead' | 'paused' | 'cut off'")]
+    program: Option<&'static str>,
 }
 
 impl ClientView {
@@ -70,7 +73,8 @@ impl ClientView {
 
         // Under load, rows would pass faster than anyone can read.
         let recent = if has_load(&moment.cluster) { Vec::new() } else { recent_rows(client, moment) };
-        Some(Self { client: client.0.into(), current, recent })
+        let program = moment.cluster.program_fault_of(client).map(|fault| fault.event.state());
+        Some(Self { client: client.0.into(), current, recent, program })
     }
 }
 
@@ -86,7 +90,11 @@ fn current_row(client: ClientId, moment: &Moment) -> Option<RequestRowView> {
     {
         return Some(answered);
     }
-    row(inbox.last().max(inbox.open().last().copied())?)
+
+    let is_given_up =
+        |&index: &usize| clients.history().get(index).is_some_and(|one| one.given_up().is_some());
+    let given_up = inbox.newest().filter(is_given_up);
+    row(inbox.last().max(inbox.open().last().copied()).max(given_up)?)
 }
 
 fn recent_rows(client: ClientId, moment: &Moment) -> Vec<RequestRowView> {

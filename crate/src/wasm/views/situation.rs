@@ -346,7 +346,7 @@ impl RequestView {
         if let Op::Get { key } = &*exchange.op {
             view.reads = Some(key.as_str().into());
         }
-        let (None, Some((request, to))) = (&exchange.answer, exchange.last_request()) else {
+        let Some((request, to)) = exchange.last_request().filter(|_| exchange.is_awaited()) else {
             return Some(view);
         };
 
@@ -367,8 +367,8 @@ impl RequestView {
         let is_separated =
             |leader: &Node| cluster.post().network.separates(exchange.client.into(), leader.id().into());
         view.is_cut_off = cluster.newest_leader().is_some_and(is_separated);
-        view.is_overdue =
-            exchange.asked.after(cluster.blueprint().settings.election_timeout_least) < cluster.now();
+        let due = exchange.asked.after(cluster.blueprint().settings.election_timeout_least);
+        view.is_overdue = due < cluster.now() && !exchange.is_delayed();
         view.will_retry = clients.asks_again_at(request).is_some();
 
         if exchange.has_timed_out() {

@@ -91,7 +91,7 @@ pub(super) const CLAIMS: &[Claim] = &[
     // The tours of real bugs show that these can happen, and `host_faults.rs` follows the advice.
     ("$ lost entries that the leader does not send again", |said, found| {
         let matched = said.cluster.newest_leader()?.progress(found.ids[0])?.matched;
-        Some(has_lost_disk(said) && matched > said.cluster.replica(found.ids[0])?.log().last_index())
+        Some(matched > said.cluster.replica(found.ids[0])?.log().last_index())
     }),
     ("A replica that has lost an entry can help", |said, _| Some(has_lost_disk(said))),
     ("the replica can also vote twice", |said, _| Some(has_lost_disk(said))),

@@ -299,7 +299,7 @@ export function marksOf({ elections, faults, pauses, violations }: Tape): Float6
     ]),
     ...faults.map((fault) => {
       const { at } = fault;
-      if (fault.what === 'band') return { at, what: MARKED.CUT };
+      if (fault.what === 'band' || fault.what === 'program') return { at, what: MARKED.CUT };
       if (fault.what === 'links') return { at, what: fault.cuts.some(Boolean) ? MARKED.CUT : MARKED.HEAL };
       return { at, what: fault.what === 'crash' ? MARKED.CRASH : MARKED.RESTART };
     }),

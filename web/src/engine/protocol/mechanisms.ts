@@ -47,8 +47,8 @@ export interface RequestRow {
   number?: number;
   /** "put x=1". */
   op: string;
-  /** Empty until the answer has reached the client. */
-  outcome: '' | 'ok' | 'fail' | 'redirect' | 'expired';
+  /** Empty until the answer has reached the client, or a fault has made it give up. */
+  outcome: '' | 'ok' | 'fail' | 'redirect' | 'expired' | 'given up';
   /** The outcome in words: "waiting", "ok", the value of a get, "not the leader, ask S3". */
   result: string;
   /** The replica that was asked by name, or that gave a stale answer. */
@@ -64,6 +64,8 @@ export interface ClientFacts {
   current: RequestRow;
   /** Its last three requests, in the order sent. There are none under load, or in a playback. */
   recent?: RequestRow[];
+  /** Its program's state, while a fault lasts. */
+  program?: 'dead' | 'paused' | 'cut off';
 }
 
 export interface Lease {

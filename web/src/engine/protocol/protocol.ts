@@ -268,6 +268,8 @@ export type PastOperation = HistoryOperation & {
   rejection?: Pick<AnswerView, 'outcome' | 'result'>;
   /** A link's program stopped waiting for it. Only the page knows that. */
   hasTimedOut?: boolean;
+  /** What a fault did to it, such as "lost", and when its program stopped waiting. */
+  fault?: { text: string; ended: number | undefined };
 };
 
 /** Everything that the history view draws of a run, up to a time. */

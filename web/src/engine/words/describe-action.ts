@@ -115,6 +115,15 @@ export function actionText(action: Action, message?: string | null): string {
     case 'stop_faults':
       return action.id ? `stop fault ${action.id}` : 'stop all faults';
 
+    case 'give_up':
+      return `stop waiting for request ${action.request}`;
+    case 'postpone':
+      return `retry request ${action.request} ${msText(action.by_ms)} later`;
+    case 'program': {
+      const verb = { dies: 'crash', pauses: 'pause', is_cut_off: 'cut off' }[action.event];
+      return `${verb} ${action.client}’s program${action.for_ms ? ` for ${msText(action.for_ms)}` : ''}`;
+    }
+
     case 'kill_leader':
       return 'crash the leader for good';
     case 'kill_non_leader':

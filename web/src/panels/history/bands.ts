@@ -11,6 +11,12 @@ export interface Band {
   text: string;
 }
 
+/** A time in which a client's program is dead, paused or cut off. It is drawn on that client's row. */
+export type ProgramBand = Extract<Fault, { what: 'program' }>;
+
+export const programBandsOf = (faults: readonly Fault[]): ProgramBand[] =>
+  faults.filter((fault) => fault.what === 'program');
+
 /** Sorted by start time. */
 export function bandsOf(faults: readonly Fault[]): Band[] {
   const bands: Band[] = [];
@@ -28,7 +34,7 @@ export function bandsOf(faults: readonly Fault[]): Band[] {
       const band = down.get(fault.replica);
       if (band) band.to = at;
       down.delete(fault.replica);
-    } else {
+    } else if (fault.what === 'links') {
       if (cut) cut.to = at;
       const text = cutText(fault.cuts);
       cut = text === null ? null : { kind: 'cut', from: at, to: Infinity, text };

@@ -26,7 +26,8 @@ import {
 } from './view-state';
 import { barAt, marksIn, type Marks } from './marks';
 import { AXIS, BandNames, Bands, Bars, Clients, Grid, GUTTER, Times } from './picture';
-import { barTop, LANE } from './rows';
+import { ProgramBands } from './program-bands';
+import { barTop, endOf, LANE } from './rows';
 import { panned, ticks, timeAt, xOf, zoomed } from './span';
 import { isNavigationKey, stepFrom } from './navigation';
 
@@ -165,6 +166,7 @@ function RowsPicture({ parts, marks, full, width }: PictureProps & { parts: Char
         <Grid ticks={ticks(span.value, width)} span={span.value} width={width} height={height} />
         <Bands bands={marks.bands} height={height} />
         <Bars marks={marks} width={width} />
+        {now && <ProgramBands drawn={now} marks={marks} span={span.value} width={width} />}
         <Outline of={cursor.value} look="h-cursor" width={width} />
         <Outline of={linked.value} look="h-linked" width={width} />
         <Now width={width} height={height} />
@@ -178,9 +180,10 @@ function Outline({ of: at, look, width }: { of: number | null; look: string; wid
   const now = drawn.value;
   const place = at === null ? undefined : now?.rows.places[at];
   if (at === null || !now || !place) return null;
-  const { invoked, returned } = now.operations[at]!;
-  const x = xOf(span.value, width, invoked);
-  const end = returned === null ? x + 14 : xOf(span.value, width, returned);
+  const operation = now.operations[at]!;
+  const x = xOf(span.value, width, operation.invoked);
+  const ended = endOf(operation);
+  const end = ended === null ? x + 14 : xOf(span.value, width, ended);
   const y = barTop(now.rows, now.rows.rows[place.row]!, place.lane);
   return (
     <rect

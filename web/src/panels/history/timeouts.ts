@@ -7,6 +7,10 @@ export function withTimeouts(operations: PastOperation[], timeouts: readonly Tim
 
   return operations.map((operation) => {
     const isIt = ({ client, asked }: Timeout) => client === operation.client && asked === operation.invoked;
-    return timeouts.some(isIt) ? { ...operation, hasTimedOut: true } : operation;
+
+    // If a fault has ended the wait, the bar names that fault instead.
+    return timeouts.some(isIt) && operation.fault?.ended === undefined
+      ? { ...operation, hasTimedOut: true }
+      : operation;
   });
 }

@@ -7,9 +7,9 @@ import { linkFailure, linkTimeouts } from '../../state/run/linked-run';
 import { frame, runsSeen } from '../../state/run/run';
 import { replicas } from '../../state/run/paced-frame';
 import { hovered, type Hover } from '../../state/run/selection';
-import { bandsOf, sharedBandsOf } from './bands';
+import { bandsOf, programBandsOf, sharedBandsOf } from './bands';
 import { largestSize, SMALLEST } from './bar-size';
-import { spanAtEnd } from './end-span';
+import { firstCrash, spanAtEnd, spanAtFault } from './first-span';
 import { drawnOf, withLabelLines, type Bar, type Drawn } from './marks';
 import { heightAt, rowsOf } from './rows';
 import { isShort, shortSize } from './size';
@@ -25,7 +25,13 @@ const atSmallestSize = computed<Drawn | null>(() => {
 
   const bands = isShort.value ? sharedBandsOf(now.faults) : bandsOf(now.faults);
   const operations = withTimeouts(now.operations, linkTimeouts.value);
-  return drawnOf(operations, rowsOf(operations, isShort.value), bands, now.report);
+  return drawnOf(
+    operations,
+    rowsOf(operations, isShort.value),
+    bands,
+    now.report,
+    programBandsOf(now.faults),
+  );
 });
 
 /** The room for the rows, in pixels. Null until it is known. */
@@ -52,7 +58,7 @@ export const barsWidth = signal<number | null>(null);
 /** What the reader has chosen: a span, or the whole history as it grows. */
 const chosen = signal<Span | 'whole' | null>(null);
 
-/** Until the reader chooses, a test's panic shows the history's end. This lasts while the recording ends there. */
+/** Until the reader chooses, a test's panic shows where the bug is likely. This lasts while the recording ends there. */
 const afterPanic = computed<Span | null>(() => {
   const failure = linkFailure.value;
   if (!failure?.panic || past.value?.at !== failure.now || !recorded.value || barsWidth.value === null)
@@ -60,6 +66,9 @@ const afterPanic = computed<Span | null>(() => {
 
   // The requests that fit no order can be anywhere.
   if (recorded.value.misplaced.size > 0) return null;
+
+  const faultAt = failure.faults?.firstAt ?? firstCrash(recorded.value);
+  if (faultAt !== undefined) return spanAtFault(recorded.value, faultAt, limits.value, barsWidth.value);
   return spanAtEnd(recorded.value, limits.value, barsWidth.value);
 });
 

@@ -6,8 +6,9 @@ import { inquire } from '../../state/inquiries/find';
 import { linkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
 import { runsSeen } from '../../state/run/run';
 
-/** A test may expect a timeout, and then panic for another reason. */
-const isAboutCall = ({ call, panic }: Failure): boolean => call !== undefined && panic?.isOfCall !== false;
+/** A test may expect a timeout, and then panic for another reason. If it needs faults to fail, those are the news. */
+const isAboutCall = ({ call, panic, faults }: Failure): boolean =>
+  call !== undefined && panic?.isOfCall !== false && faults?.firstAt === undefined;
 
 /** A green "Linearizable" would distract from a failed call. The link names the history for earlier pages. */
 export function withoutHistory(run: SharedRun): SharedRun {
@@ -23,11 +24,11 @@ export async function explainFailure(run: SharedRun): Promise<void> {
   const failure = failureOf(run);
   if (!failure) return;
 
-  const { call, panic, hash, earlier = [] } = failure;
+  const { call, panic, faults, hash, earlier = [] } = failure;
   const { now } = run.moment;
   const waitError = call?.kind === 'wait' ? call.text : undefined;
   const last = call?.kind === 'wait' ? undefined : call;
-  const known = { now, hash, panic, waitError, isAboutCall: isAboutCall(failure) };
+  const known = { now, hash, panic, faults, waitError, isAboutCall: isAboutCall(failure) };
 
   const opened = runsSeen.peek();
   linkFailure.value = { ...known, isLoading: true };

@@ -1,6 +1,7 @@
 /** A client's bubble: its last requests, each with its outcome. */
 
 import type { ClientFacts, RequestRow } from '../../engine/protocol/mechanisms';
+import { clientName } from '../../engine/protocol/packed';
 import { framed, ICONS, middleOf, PAD, pairText } from './cards';
 import type { Namer } from './facts';
 import type { Drawing, Ink, Shape, Type } from '../draw/shapes';
@@ -26,6 +27,10 @@ const STATES = {
   waiting: { icon: 'clock', signInk: 'ink-2', ink: 'ink-2' },
   ok: { icon: 'check', signInk: 'ok', ink: 'ink' },
   late: { icon: 'clock', signInk: 'warn', ink: 'warn' },
+  'given up': { icon: 'cross', signInk: 'warn', ink: 'warn' },
+  paused: { icon: 'pause', signInk: 'warn', ink: 'warn' },
+  'cut off': { icon: 'cross', signInk: 'warn', ink: 'warn' },
+  dead: { icon: 'cross', signInk: 'bad', ink: 'bad' },
   redirect: { icon: 'arrow', signInk: 'warn', ink: 'warn' },
   fail: { icon: 'cross', signInk: 'bad', ink: 'bad' },
   expired: { icon: 'cross', signInk: 'bad', ink: 'bad' },
@@ -50,7 +55,7 @@ export function withTimeouts(facts: ClientFacts, timedOut: readonly number[] = [
 
   function marked(row: RequestRow): Row {
     const { number = -1, outcome, result } = row;
-    if (!timedOut.includes(number)) return row;
+    if (!timedOut.includes(number) || outcome === 'given up') return row;
     if (outcome === '') return { ...row, result: 'timed out', hasTimedOut: true };
 
     // The mark comes last, so a long value or a failure's reason must not push it out.
@@ -61,14 +66,19 @@ export function withTimeouts(facts: ClientFacts, timedOut: readonly number[] = [
 }
 
 export function bubbleLook(
-  { current, recent = [] }: ClientFacts,
+  { client, current, recent = [], program }: ClientFacts,
   hasOneRow: boolean,
   name: Namer,
 ): BubbleLook {
   // A stale answer always shows, even if three newer requests wait.
   const lacksStale = current.stale && !recent.some(({ stale }) => stale);
   const rows = hasOneRow || lacksStale ? [] : recent;
-  return { recent: rows.map((row) => rowOf(row, name)), current: rowOf(current, name) };
+  const look = { recent: rows.map((row) => rowOf(row, name)), current: rowOf(current, name) };
+  if (!program || current.stale) return look;
+
+  // The client's state takes the oldest request's place, and stays where room is short.
+  const state: BubbleRow = { prefix: '', request: clientName(client), result: program, state: program };
+  return { recent: [...look.recent.slice(-2), state], current: state };
 }
 
 function rowOf({ op, outcome, result, to, stale, hasTimedOut }: Row, name: Namer): BubbleRow {

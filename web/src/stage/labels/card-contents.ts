@@ -249,7 +249,7 @@ function leaseText(left: number): string {
 }
 
 function clientCard(facts: ClientFacts, room: Room, options: FactOptions): CardContent {
-  const { client, current, recent = [] } = facts;
+  const { client, current, recent = [], program } = facts;
   const { hidesEarlierRequests = false } = options;
   const key = clientName(client);
   const hasTimedOutLast = current.number !== undefined && current.number === options.timedOut?.at(-1);
@@ -259,10 +259,10 @@ function clientCard(facts: ClientFacts, room: Room, options: FactOptions): CardC
     kind: 'client',
     owner: client,
     look: bubbleLook(facts, room !== 'roomy' || hidesEarlierRequests, namerOf(options)),
-    sentence: `${options.nameOf?.(key) ?? key}: ${spoken.map(spokenRow).join('; ')}.`,
+    sentence: `${options.nameOf?.(key) ?? key}${program ? ` is ${program}` : ''}: ${spoken.map(spokenRow).join('; ')}.`,
     isWrong: current.stale !== undefined,
     isWaiting: current.outcome === '',
     hasTimedOutLast,
-    isUnseen: room === 'crowded' && !current.stale && !hasTimedOutLast,
+    isUnseen: room === 'crowded' && !current.stale && !hasTimedOutLast && !program,
   };
 }

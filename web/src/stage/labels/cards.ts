@@ -172,6 +172,7 @@ export const ICONS = {
   arrow: (x: number, y: number) => `M${x - 4.5} ${y + 4}v-2a3 3 0 0 1 3-3h6m-3-3l3 3l-3 3`,
   check: (x: number, y: number) => checkMark(x, y, 4),
   cross: (x: number, y: number) => crossMark(x, y, 3.25),
+  pause: (x: number, y: number) => `M${x - 2} ${y - 4}v8m4 0v-8`,
   clock: (x: number, y: number) => `M${x} ${y - 5}a5 5 0 1 0 .01 0M${x} ${y - 2.5}v2.8h2.2`,
 };
 

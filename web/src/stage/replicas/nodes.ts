@@ -225,8 +225,12 @@ export class Nodes {
       if (node.show({ ...states[i]!, violated, links })) hasChanged = true;
       node.describe(timerText(frame, i, playing.peek()));
     }
-    for (const [k, client] of this.#all.slice(this.#replicas.length).entries())
+    for (const [k, client] of this.#all.slice(this.#replicas.length).entries()) {
+      const program = frame.mechanisms?.clients?.find((facts) => facts.client === k)?.program;
       client.classList.toggle('idle', playback.peek()?.isIdle(k, frame.now) ?? false);
+      client.classList.toggle('dead', program === 'dead');
+      client.classList.toggle('held-up', program === 'paused' || program === 'cut off');
+    }
     if (this.#all[this.#stop]?.classList.contains('idle')) this.#rest(0);
     return hasChanged;
   }

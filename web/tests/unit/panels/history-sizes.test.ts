@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../../../src/engine/protocol/protocol';
 import { largestSize, SMALLEST, type BarSize } from '../../../src/panels/history/bar-size';
 import { barTexts } from '../../../src/panels/history/describe';
-import { spanAtEnd } from '../../../src/panels/history/end-span';
+import { spanAtEnd } from '../../../src/panels/history/first-span';
 import { drawnOf, marksIn, type Drawn } from '../../../src/panels/history/marks';
 import { heightAt, rowsOf } from '../../../src/panels/history/rows';
 import { whole } from '../../../src/panels/history/span';

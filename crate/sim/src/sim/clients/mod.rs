@@ -1,6 +1,7 @@
 //! The clients: whom they ask, how they react to answers, and the history of their operations.
 
 mod client_session;
+mod give_up;
 pub(crate) mod inbox;
 pub(crate) mod initial_sessions;
 mod open_requests;
@@ -24,6 +25,8 @@ use crate::sim::clients::retry_timers::RetryTimers;
 use crate::sim::network::envelope::{Body, Reply, RequestId};
 use crate::sim::network::post::Post;
 use crate::trace::record::{Answered, Record, What};
+
+pub use give_up::GivenUp;
 
 /// Finding a new leader takes a few redirects. This many mean that no replica has room for the request.
 const MAX_REDIRECTS: u8 = 5;
@@ -54,6 +57,11 @@ pub struct Exchange {
     /// How many of its requests were redirected.
     redirects: u8,
     is_held_back: bool,
+    /// Boxed for the same reason.
+    given_up: Option<Box<GivenUp>>,
+    /// Whether its client neither sends it again nor accepts an answer.
+    is_stopped: bool,
+    is_delayed: bool,
     timing: Timing,
 }
 
@@ -103,6 +111,30 @@ impl Exchange {
     #[must_use]
     pub const fn is_held_back(&self) -> bool {
         self.is_held_back
+    }
+
+    /// Whether its client still sends it and accepts an answer.
+    #[must_use]
+    pub const fn is_open(&self) -> bool {
+        self.answer.is_none() && !self.is_stopped
+    }
+
+    /// Whether the program still waits for the answer. A late write is open, but nobody waits for it.
+    #[must_use]
+    pub const fn is_awaited(&self) -> bool {
+        self.answer.is_none() && self.given_up.is_none()
+    }
+
+    /// When and why the program stopped waiting, if a fault made it do so.
+    #[must_use]
+    pub fn given_up(&self) -> Option<GivenUp> {
+        self.given_up.as_deref().copied()
+    }
+
+    /// Whether a fault has delayed it on its way to the cluster.
+    #[must_use]
+    pub const fn is_delayed(&self) -> bool {
+        self.is_delayed
     }
 
     /// Whether the client has retried it because no answer came.
@@ -202,6 +234,9 @@ impl Clients {
             timeouts: 0,
             redirects: 0,
             is_held_back: false,
+            given_up: None,
+            is_stopped: false,
+            is_delayed: false,
             timing: Timing::default(),
         });
         self.send_first(index, context);
@@ -209,7 +244,9 @@ impl Clients {
 
     /// Sends an operation for the first time. If clients use sessions and this one has none, it opens one first.
     fn send_first(&mut self, index: usize, context: &mut ClientContext<'_>) {
-        let Some(exchange) = self.history.get_mut(index) else { return };
+        let Some(exchange) = self.history.get_mut(index).filter(|exchange| exchange.is_open()) else {
+            return;
+        };
         let client = exchange.client;
 
         let needs_session = match *exchange.op {
@@ -332,7 +369,8 @@ impl Clients {
     }
 
     /// The index in the history of an unanswered request.
-    fn history_index(&self, id: RequestId) -> Option<usize> {
+    #[must_use]
+    pub fn history_index(&self, id: RequestId) -> Option<usize> {
         self.open.get(id, is_pending(&self.history))
     }
 
@@ -512,7 +550,7 @@ impl Clients {
             let Some(exchange) = self.history.get_mut(index) else { continue };
 
             let was_held_back = std::mem::take(&mut exchange.is_held_back);
-            if was_held_back && exchange.answer.is_none() {
+            if was_held_back && exchange.is_open() {
                 let to = self.beliefs.whom_to_ask(client, context.helpful, &mut self.random);
                 self.send(index, to, context);
             }
@@ -587,7 +625,7 @@ impl Clients {
 
 /// Returns a test for whether the operation at an index of the history still lacks its final answer.
 fn is_pending(history: &Chunks<Exchange>) -> impl Fn(usize) -> bool {
-    |index| history.get(index).is_some_and(|exchange| exchange.answer.is_none())
+    |index| history.get(index).is_some_and(Exchange::is_open)
 }
 
 #[cfg(test)]

@@ -39,6 +39,13 @@ impl RetryTimers {
         self.deadlines.push(Reverse((now.after(timeout), id)));
     }
 
+    /// Lets a request time out later.
+    pub fn postpone(&mut self, id: RequestId, by: Micros) {
+        let Some(deadline) = self.deadline_of(id) else { return };
+        self.deadlines.retain(|&Reverse((_, waiting))| waiting != id);
+        self.deadlines.push(Reverse((deadline.after(by), id)));
+    }
+
     /// Removes and returns the next request that has timed out by `now`.
     pub fn pop_expired(&mut self, now: Micros) -> Option<RequestId> {
         let &Reverse((deadline, id)) = self.deadlines.peek()?;

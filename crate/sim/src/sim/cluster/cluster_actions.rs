@@ -20,6 +20,13 @@ impl Cluster {
             return;
         }
 
+        if let ClusterAction::GiveUp { request, .. } | ClusterAction::Postpone(request, _) = *action
+            && !self.clients.can_give_up(request)
+        {
+            self.record_no_effect(&format!("no client waits for request {request}"));
+            return;
+        }
+
         // A fault that hits once and at once has a notice of its own, which names the replica.
         let needs_notice =
             !matches!(action, ClusterAction::Fault(RoleFault { every: None, within: None, .. }));
@@ -45,6 +52,9 @@ impl Cluster {
             ClusterAction::RollingRestart(restart) => self.start_rolling_restart(&action, *restart),
             ClusterAction::RandomFaults(faults) => self.start_random_faults(&action, *faults),
             ClusterAction::StopFaults(id) => self.stop_faults(*id),
+            &ClusterAction::GiveUp { request, reason, after } => self.give_up(request, reason, after),
+            &ClusterAction::Postpone(request, by) => self.postpone(request, by),
+            ClusterAction::Program(..) => {}
         }
 
         self.refresh_injector_deadline();

@@ -2,6 +2,7 @@
 //! kind, an action, is in `perform`.
 
 mod blocking;
+pub(crate) mod client_faults;
 mod cluster_actions;
 mod deadlines;
 mod host_faults;

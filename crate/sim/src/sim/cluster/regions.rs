@@ -39,6 +39,24 @@ impl Cluster {
         self.layout_at(time).route(from, to).loss.unwrap_or(self.network_at(time).loss)
     }
 
+    /// Why the loss of this link could hit no message, if it could hit none.
+    #[must_use]
+    pub fn why_loss_hits_nothing(&self, link: &LinkSettings) -> Option<String> {
+        link.loss.filter(|&loss| loss > 0.0)?;
+
+        let replicas_at = |site| self.layout().replicas_at(site, self.blueprint.roster.replicas);
+        let [one, other] = &link.between;
+        let (here, there) = (replicas_at(one), replicas_at(other));
+        if !here.is_empty() && !there.is_empty() && here.with(there).len() > 1 {
+            return None;
+        }
+
+        Some(format!(
+            "a loss between {one} and {other} hits no message, because only messages between replicas are lost. \
+             To lose clients' requests, use faults() in a Rust test"
+        ))
+    }
+
     /// A replica's shortest and longest election timeout at `time`.
     #[must_use]
     pub fn election_timeout_of(&self, id: NodeId, time: Micros) -> (Micros, Micros) {

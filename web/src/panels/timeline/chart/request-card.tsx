@@ -32,8 +32,8 @@ export function RequestCard() {
       </button>
 
       <p class="quiet-text">
-        {client} sent it at {ms(asked)} ms{outcome === '' || outcome === 'ok' ? '' : `, and got “${outcome}”`}
-        .{' '}
+        {client} sent it at {ms(asked)} ms
+        {['', 'ok', 'given up'].includes(outcome) ? '' : `, and got “${outcome}”`}.{' '}
         <button class="go" onClick={explain}>
           Why?
         </button>

@@ -1,0 +1,62 @@
+//! A correct program fails with faults if its test expects too much. This says how to change such a test.
+
+use playground_raft::raft::Micros;
+
+use crate::driver::Driver;
+use crate::panics::Panic;
+
+use super::Kind;
+use super::inject::RECOVERY_MS;
+
+const UNWRAPPED: &str = "With faults, any request of a task can give Err(Unknown), and this panic prints that error. \
+    No run failed in another way. Let the task try again, or let the test accept the error. If the task only checks \
+    the result, call `cluster.stop_faults()` before you spawn it.";
+
+const NOT_STOPPED: &str = "Faults went on while tasks were running. If this check expects that the tasks have \
+    recovered, call `cluster.stop_faults()` before it, and then give them time with `wait_until` or `sleep_ms`.";
+
+const JUST_STOPPED: &str = "The faults had only just ended. If this check expects that the tasks have recovered, \
+    give them time after `stop_faults`, with `wait_until` or `sleep_ms`.";
+
+const UNKNOWN_OUTCOME: &str = "A write that gives Err(Unknown) may or may not take effect, even later. If the program \
+    is right to give up then, let the test accept both outcomes.";
+
+const DELAYED: &str = "A client or its request can be held up for longer than any lease or deadline, and no program \
+    can prevent that. If this check relies on time, or on what a client believes, check what the store has accepted \
+    instead.";
+
+/// The advice that fits a failed run, if any. We cannot tell whether the program or the test is wrong.
+pub(crate) fn advice(driver: &Driver, panic: Option<&Panic>) -> Vec<&'static str> {
+    let kinds: Vec<Kind> = driver.faults.hits.borrow().iter().map(|hit| hit.fault.kind).collect();
+
+    // A stuck task or a broken invariant is no check of the test's.
+    if kinds.is_empty() || panic.is_some_and(Panic::is_of_crate) {
+        return Vec::new();
+    }
+    if panic.is_some_and(Panic::prints_a_requests_error) {
+        return vec![UNWRAPPED];
+    }
+
+    let mut advice = Vec::from_iter(about_recovery(driver));
+    if kinds.iter().any(|kind| kind.gives_an_error()) {
+        advice.push(UNKNOWN_OUTCOME);
+    }
+    if kinds.iter().any(|kind| matches!(kind, Kind::Pause | Kind::Slow) || kind.hits_replica()) {
+        advice.push(DELAYED);
+    }
+    advice
+}
+
+fn about_recovery(driver: &Driver) -> Option<&'static str> {
+    // A task that the test has crashed could not recover either.
+    let is_in_task = driver.executor.current_name().is_some();
+    if is_in_task || driver.executor.have_all_returned() {
+        return None;
+    }
+
+    match driver.faults.stopped_at.get() {
+        None => Some(NOT_STOPPED),
+        Some(at) if driver.now() < at.after(Micros::from_millis(RECOVERY_MS)) => Some(JUST_STOPPED),
+        Some(_) => None,
+    }
+}

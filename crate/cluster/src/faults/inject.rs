@@ -1,0 +1,361 @@
+//! Injects the faults of one run. All that touches the cluster is an action, so a link replays it.
+
+use std::cell::{Cell, RefCell};
+use std::collections::BTreeMap;
+use std::panic::Location;
+
+use playground_raft::raft::{Micros, NodeId};
+use playground_sim::scenario::{GiveUpReason, ProgramEvent};
+use playground_sim::sim::{Body, Exchange, MessageId, Reply};
+
+use crate::driver::{Driver, TIMEOUT_MS};
+use crate::tasks::TaskId;
+
+use super::words::Hit;
+use super::{Choice, Fault, Kind, Sent};
+
+/// How soon a request fails if its client is cut off, or if it will arrive late.
+const ERROR_MS: u64 = 100;
+
+/// How long after its repair a replica needs to catch up, and a delayed write after its arrival to take effect.
+pub(super) const RECOVERY_MS: u64 = 1000;
+
+/// A fault that waits for the right message of its request.
+#[derive(Clone, Copy)]
+struct Planned {
+    fault: Fault,
+    client: usize,
+    /// The request's place in the clients' history.
+    request: usize,
+    caller: &'static Location<'static>,
+    /// A request that is lost because its client is cut off is no fault of its own.
+    is_part_of_cut: bool,
+}
+
+/// What ends a fault.
+#[derive(Clone, Copy)]
+enum Ending {
+    FailRequest(usize),
+    Resume { client: usize },
+    Restart(TaskId),
+}
+
+#[derive(Default)]
+pub(crate) struct Faults {
+    /// `None` in a test without faults.
+    choice: RefCell<Option<Choice>>,
+    is_stopped: Cell<bool>,
+    /// The requests that could have got a fault.
+    pub(super) sent: RefCell<Vec<Sent>>,
+    /// How often each task has sent a request from each line.
+    rounds: RefCell<BTreeMap<(TaskId, &'static Location<'static>), u64>>,
+    planned: RefCell<Vec<Planned>>,
+    /// Sorted by time.
+    endings: RefCell<Vec<(Micros, Ending)>>,
+    cut_until: RefCell<BTreeMap<usize, Micros>>,
+    replica_hit_until: Cell<Micros>,
+    over_at: Cell<Micros>,
+    /// When `stop_faults` returned.
+    pub(super) stopped_at: Cell<Option<Micros>>,
+    pub(super) hits: RefCell<Vec<Hit>>,
+}
+
+impl Faults {
+    pub(crate) fn start(&self, choice: Choice) {
+        self.choice.replace(Some(choice));
+    }
+
+    pub(crate) fn are_on(&self) -> bool {
+        self.choice.borrow().is_some()
+    }
+
+    pub(crate) fn next_ending(&self) -> Micros {
+        self.endings.borrow().first().map_or(Micros::NEVER, |&(at, _)| at)
+    }
+
+    /// When the request was sent at which the first fault started.
+    pub(crate) fn first_at(&self) -> Option<Micros> {
+        self.hits.borrow().iter().map(|hit| hit.asked).min()
+    }
+
+    /// The faults that have started, or are about to.
+    fn count(&self) -> usize {
+        let planned = self.planned.borrow().iter().filter(|planned| !planned.is_part_of_cut).count();
+        self.hits.borrow().len() + planned
+    }
+
+    fn next_round(&self, task: TaskId, caller: &'static Location<'static>) -> u64 {
+        let mut rounds = self.rounds.borrow_mut();
+        let round = rounds.entry((task, caller)).or_default();
+        *round += 1;
+        *round
+    }
+}
+
+impl Driver {
+    /// The running task has sent a request.
+    pub(crate) fn choose_fault(&self, request: usize, caller: &'static Location<'static>) {
+        let faults = &self.faults;
+        let Some(task) = self.executor.current() else { return };
+        let place = (task, self.executor.add_request(task, request));
+        let Some(choice) = &*faults.choice.borrow() else { return };
+
+        let client = self.executor.name(task).client;
+        let is_cut_off = faults.cut_until.borrow().get(&client).is_some_and(|&until| self.now() < until);
+
+        let fault = if is_cut_off {
+            Some(Fault { place, kind: Kind::LoseRequest, ms: ERROR_MS })
+        } else if faults.is_stopped.get() {
+            None
+        } else {
+            let round = faults.next_round(task, caller);
+            let is_write = self.exchange(request, |exchange| exchange.op.is_write());
+            let sent = Sent { place, round, is_write, may_die: self.executor.can_restart(task) };
+
+            faults.sent.borrow_mut().push(sent);
+            choice.fault_for(sent, faults.count())
+        };
+
+        let planned =
+            fault.map(|fault| Planned { fault, client, request, caller, is_part_of_cut: is_cut_off });
+        faults.planned.borrow_mut().extend(planned);
+    }
+
+    /// Starts and ends the faults whose moment has come. This runs between events, while no task does.
+    pub(crate) fn advance_faults(&self) {
+        let faults = &self.faults;
+
+        if !faults.planned.borrow().is_empty() {
+            for planned in faults.planned.take() {
+                if self.exchange(planned.request, Exchange::is_awaited) && self.try_fault(planned).is_none() {
+                    faults.planned.borrow_mut().push(planned);
+                }
+            }
+        }
+
+        while faults.next_ending() <= self.now() {
+            let (_, ending) = faults.endings.borrow_mut().remove(0);
+            match ending {
+                Ending::FailRequest(request) => self.waits.fail_request(request, self.now()),
+                Ending::Resume { client } => self.executor.resume(client),
+                Ending::Restart(task) => self.executor.restart(task),
+            }
+        }
+    }
+
+    /// `None` if the fault's moment has not come.
+    fn try_fault(&self, planned: Planned) -> Option<()> {
+        let Planned { fault, client, request, caller, is_part_of_cut } = planned;
+        let Fault { kind, ms, .. } = fault;
+
+        let message = match kind {
+            Kind::LoseAnswer | Kind::DieAfter => self.success_in_flight(request)?,
+            _ => self.request_in_flight(request)?,
+        };
+
+        let mut replica = None;
+        let mut error_ms = 0;
+        match kind {
+            Kind::LoseRequest => error_ms = self.lose(message, request, GiveUpReason::Lost, ms)?,
+            Kind::LoseAnswer => error_ms = self.lose(message, request, GiveUpReason::AnswerLost, ms)?,
+            Kind::Late => {
+                self.delay(message, request, ERROR_MS + ms)?;
+                self.fail_request(request, GiveUpReason::Late, ERROR_MS);
+            }
+            Kind::Slow => self.delay(message, request, ms)?,
+            Kind::Pause => {
+                self.note_program(client, ProgramEvent::Pauses, Some(ms));
+                self.executor.pause(client);
+                self.end_after(ms, Ending::Resume { client });
+            }
+            Kind::CutOff => {
+                self.lose(message, request, GiveUpReason::Lost, ERROR_MS)?;
+                self.note_program(client, ProgramEvent::IsCutOff, Some(ms));
+                self.faults.cut_until.borrow_mut().insert(client, self.after(ms));
+            }
+            Kind::DieBefore => self.kill(message, planned, GiveUpReason::NotSent)?,
+            Kind::DieAfter => self.kill(message, planned, GiveUpReason::AnswerLost)?,
+            // Two of these at once could leave no majority for too long.
+            _ if self.now() < self.faults.replica_hit_until.get() => return Some(()),
+            Kind::CrashLeader | Kind::IsolateLeader | Kind::IsolateFollower => {
+                replica = Some(self.hit_replica(kind, ms)?);
+            }
+        }
+
+        let needs_recovery = kind.hits_replica() || matches!(kind, Kind::Late | Kind::Slow);
+        let over_at = self.after(if needs_recovery { ms + RECOVERY_MS } else { ms });
+        self.faults.over_at.set(self.faults.over_at.get().max(over_at));
+
+        if !is_part_of_cut {
+            let (op, asked) = self.exchange(request, |exchange| (exchange.op.clone(), exchange.asked));
+            self.faults.hits.borrow_mut().push(Hit { fault, client, op, asked, caller, replica, error_ms });
+        }
+        Some(())
+    }
+
+    /// Drops a request or its answer for good. Returns after how many milliseconds the program gets its error.
+    fn lose(&self, message: MessageId, request: usize, reason: GiveUpReason, ms: u64) -> Option<u64> {
+        self.drop_message(message)?;
+        Some(self.fail_request(request, reason, ms))
+    }
+
+    /// Lets a request give an error after `ms`, or at the program's own timeout. Returns the shorter time.
+    fn fail_request(&self, request: usize, reason: GiveUpReason, ms: u64) -> u64 {
+        let timeout = self.waits.deadline_of(request).unwrap_or(Micros::NEVER);
+        let ms = ms.min(timeout.0.saturating_sub(self.now().0).div_ceil(1000)).max(1);
+
+        self.give_up_request(request, reason, Some(ms));
+        self.end_after(ms, Ending::FailRequest(request));
+        ms
+    }
+
+    fn delay(&self, message: MessageId, request: usize, ms: u64) -> Option<()> {
+        self.inject(&format!(r#""do":"delay","message":{},"by_ms":{ms}"#, message.0))?;
+        self.inject(&format!(r#""do":"postpone","request":{request},"by_ms":{ms}"#));
+        Some(())
+    }
+
+    fn kill(&self, message: MessageId, planned: Planned, reason: GiveUpReason) -> Option<()> {
+        let Fault { place: (task, _), ms, .. } = planned.fault;
+
+        // A task that has returned does not die, although one of its requests may still be open.
+        if !self.executor.is_running(task) {
+            return None;
+        }
+        self.drop_message(message)?;
+        self.give_up_request(planned.request, reason, None);
+
+        self.executor.kill(task);
+        self.note_death(task, Some(ms));
+        self.end_after(ms, Ending::Restart(task));
+        Some(())
+    }
+
+    /// `None` while nobody leads.
+    fn hit_replica(&self, kind: Kind, ms: u64) -> Option<NodeId> {
+        let leader = self.cluster().newest_leader()?.id();
+        let replica = match kind {
+            Kind::IsolateFollower => {
+                let cluster = self.cluster();
+                let mut nodes = cluster.replicas().iter().filter_map(|replica| replica.node());
+                nodes.find(|node| node.id() != leader && !node.is_outside())?.id()
+            }
+            _ => leader,
+        };
+
+        let how = if kind == Kind::CrashLeader { "crash" } else { "isolate" };
+        self.inject(&format!(r#""do":"fault","kind":"{how}","target":"{replica}","for_ms":{ms}"#));
+        self.faults.replica_hit_until.set(self.after(ms + RECOVERY_MS));
+        Some(replica)
+    }
+
+    pub(crate) fn has_open_request(&self, task: TaskId) -> bool {
+        self.executor.requests_of(task).into_iter().any(|request| self.exchange(request, Exchange::is_open))
+    }
+
+    /// A task has died or was crashed, so it sends nothing again. With a duration, it restarts after that.
+    pub(crate) fn note_death(&self, task: TaskId, for_ms: Option<u64>) {
+        for request in self.executor.requests_of(task) {
+            if self.exchange(request, Exchange::is_open) {
+                self.give_up_request(request, GiveUpReason::Crash, None);
+            }
+        }
+        self.note_program(self.executor.name(task).client, ProgramEvent::Dies, for_ms);
+    }
+
+    #[track_caller]
+    pub(crate) fn stop_faults(&self) {
+        self.faults.is_stopped.set(true);
+        self.wait_until_faults_are_over();
+        self.faults.stopped_at.set(Some(self.now()));
+    }
+
+    /// Also waits for the answers to the requests that the faults have held up.
+    #[track_caller]
+    pub(crate) fn wait_until_faults_are_over(&self) {
+        let faults = &self.faults;
+        faults.planned.borrow_mut().retain(|planned| planned.is_part_of_cut);
+        if faults.hits.borrow().is_empty() {
+            return;
+        }
+
+        while self.now() < faults.over_at.get() {
+            self.wait(faults.over_at.get(), || None::<()>);
+        }
+
+        let mut open = self.executor.all_requests();
+        self.wait(self.after(TIMEOUT_MS), || {
+            // A request for one replica is sent only once, so it may never get an answer.
+            open.retain(|&request| self.exchange(request, |one| one.is_open() && one.asks_again()));
+            open.is_empty().then_some(())
+        });
+    }
+
+    /// Like [`wait`](Self::wait), but the limit starts again when a fault ends.
+    #[track_caller]
+    pub(crate) fn wait_past_faults<T>(&self, ms: u64, mut find: impl FnMut() -> Option<T>) -> Option<T> {
+        let mut deadline = self.after(ms);
+        loop {
+            let found = self.wait(deadline, &mut find);
+
+            let later = Micros(self.faults.over_at.get().0.saturating_add(ms.saturating_mul(1000)));
+            if found.is_some() || later <= deadline {
+                return found;
+            }
+            deadline = later;
+        }
+    }
+
+    fn drop_message(&self, message: MessageId) -> Option<()> {
+        self.inject(&format!(r#""do":"drop","message":{}"#, message.0))
+    }
+
+    fn give_up_request(&self, request: usize, reason: GiveUpReason, after_ms: Option<u64>) {
+        let after = after_ms.map(|ms| format!(r#","after_ms":{ms}"#)).unwrap_or_default();
+        self.inject(&format!(r#""do":"give_up","request":{request},"reason":"{}"{after}"#, reason.name()));
+    }
+
+    fn note_program(&self, client: usize, event: ProgramEvent, for_ms: Option<u64>) {
+        let lasts = for_ms.map(|ms| format!(r#","for_ms":{ms}"#)).unwrap_or_default();
+        self.inject(&format!(r#""do":"program","client":"C{client}","event":"{}"{lasts}"#, event.name()));
+    }
+
+    /// `None` if it is too late, for example because the message arrives in this very microsecond.
+    fn inject(&self, fields: &str) -> Option<()> {
+        if self.is_over() {
+            return None;
+        }
+        self.act(&format!("{{{fields}}}")).ok().map(|_| ())
+    }
+
+    fn end_after(&self, ms: u64, ending: Ending) {
+        let (at, mut endings) = (self.after(ms), self.faults.endings.borrow_mut());
+        let position = endings.partition_point(|&(other, _)| other <= at);
+        endings.insert(position, (at, ending));
+    }
+
+    fn exchange<T>(&self, request: usize, read: impl FnOnce(&Exchange) -> T) -> T {
+        read(self.cluster().clients().history().get(request).expect("the request was sent"))
+    }
+
+    /// After a retry, an earlier copy may still take effect, so losing this one would not lose the request.
+    fn request_in_flight(&self, request: usize) -> Option<MessageId> {
+        let cluster = self.cluster();
+        let exchange = cluster.clients().history().get(request).filter(|one| !one.has_timed_out())?;
+
+        let message = exchange.last_message();
+        cluster.post().slot_of(message).map(|_| message)
+    }
+
+    /// A compare-and-set that found another value has no such answer. To its program, that is like a lost request.
+    fn success_in_flight(&self, request: usize) -> Option<MessageId> {
+        let cluster = self.cluster();
+        let is_success = |body: &Body| match body {
+            Body::Answer { id, reply: Reply::Ok(_), .. } => {
+                cluster.clients().history_index(*id) == Some(request)
+            }
+            _ => false,
+        };
+        cluster.post().in_flight().find(|envelope| is_success(&envelope.body)).map(|envelope| envelope.id)
+    }
+}

@@ -1,0 +1,41 @@
+//! The words for requests that a fault has hit. The cluster is not to blame for these.
+
+use crate::scenario::GiveUpReason;
+use crate::sim::{Exchange, GivenUp};
+
+/// What became of a request, as the end of a sentence about it: "was lost".
+pub(crate) const fn outcome(reason: GiveUpReason) -> &'static str {
+    match reason {
+        GiveUpReason::Lost => "was lost",
+        GiveUpReason::AnswerLost => "took effect, but its answer was lost",
+        GiveUpReason::Late => "was late",
+        GiveUpReason::NotSent => "was never sent",
+        GiveUpReason::Crash => "was given up",
+    }
+}
+
+/// What that means for the client.
+pub(crate) fn consequence(exchange: &Exchange, GivenUp { at, reason }: GivenUp) -> String {
+    let client = exchange.client;
+
+    match reason {
+        GiveUpReason::Lost => {
+            format!("A fault dropped it before it reached the cluster, and {client} does not send it again.")
+        }
+        GiveUpReason::AnswerLost => {
+            format!("A fault dropped the answer, so {client} cannot tell this from a lost request.")
+        }
+        GiveUpReason::Late => match &exchange.answer {
+            Some((answered, by, _)) => format!(
+                "A fault delayed it, so {client}'s program got an error at {at} ms. The answer of {by} came at {answered} ms."
+            ),
+            None => format!(
+                "A fault delayed it, so {client}'s program gets an error, but it may still take effect."
+            ),
+        },
+        GiveUpReason::NotSent => format!("{client}'s program died first, at {at} ms."),
+        GiveUpReason::Crash => format!(
+            "{client}'s program crashed at {at} ms, and sends nothing again. It may or may not have taken effect."
+        ),
+    }
+}
