@@ -3,18 +3,7 @@
 use crate::scenario::GiveUpReason;
 use crate::sim::{Exchange, GivenUp};
 
-/// What became of a request, as the end of a sentence about it: "was lost".
-pub(crate) const fn outcome(reason: GiveUpReason) -> &'static str {
-    match reason {
-        GiveUpReason::Lost => "was lost",
-        GiveUpReason::AnswerLost => "took effect, but its answer was lost",
-        GiveUpReason::Late => "was late",
-        GiveUpReason::NotSent => "was never sent",
-        GiveUpReason::Crash => "was given up",
-    }
-}
-
-/// What that means for the client.
+/// What a fault means for the client.
 pub(crate) fn consequence(exchange: &Exchange, GivenUp { at, reason }: GivenUp) -> String {
     let client = exchange.client;
 

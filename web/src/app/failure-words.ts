@@ -100,7 +100,7 @@ const whyOfSummary = (summary: Sentence): Why => summary.question ?? { about: 'l
 
 /** The sentence is written for a terminal. Its part before the first colon has the seed and the number of faults. */
 function faultsHeadline(sentence: string): { bold: string; rest: string } {
-  const text = sentence.replaceAll(/`([^`]*)`/g, '“$1”');
+  const text = sentence.replaceAll(/`([^`]*)`/g, '“$1”').replaceAll(' -> ', ' → ');
   const end = text.indexOf(': ');
   return end < 0 ? { bold: text, rest: '' } : { bold: text.slice(0, end + 1), rest: text.slice(end + 2) };
 }

@@ -155,3 +155,23 @@ test('the exercises start from the settings and steps that our solutions test', 
   const [start] = /^use playground_cluster.*?(?=#\[test\])/ms.exec(read('web/docs/rust-exercises.md'))!;
   expect(read('wasm-tests/tests/store/solutions.rs')).toContain(start);
 });
+
+test('`act` refuses a loss that can hit no message, as in Rust', () => {
+  const cluster = new Cluster();
+  expect(() => cluster.act({ do: 'link', between: ['C1', 'S1'], loss: 1 })).toThrow('faults()');
+  cluster.act({ do: 'link', between: ['S1', 'S2'], loss: 1 });
+});
+
+test('a request that an action gives up is not sent again', async () => {
+  const cluster = new Cluster({ replicas: 1 });
+  const [client] = cluster.clients;
+  cluster.crash('S1');
+
+  const put = client!.put('x', '1');
+  cluster.act({ do: 'give_up', request: 0, reason: 'crash' });
+  await cluster.sleep(100);
+  cluster.restart('S1');
+
+  await expect(put).rejects.toMatchObject({ outcome: 'unknown' });
+  expect(await client!.get('x')).toBe(null);
+});

@@ -144,3 +144,23 @@ test('a phone lists a link’s actions beside the violation, and offers no repai
   );
   await expect.poll(() => she.stage.locator('.repair-start').count()).toBe(0);
 });
+
+const FAULTS = [
+  { link: 'lost-job', part: '.h-text', words: /put result=done → lost/ },
+  { link: 'polling-workers', part: '.h-text', words: /took effect, answer lost/ },
+  { link: 'late-write', part: '.h-text', words: /put x=1 → ok, late/ },
+  { link: 'paused-holder', part: '.h-program', words: /paused/ },
+  { link: 'dead-worker', part: '.h-program:has(path)' },
+];
+
+test.for(FAULTS)('the first screen of $link shows its fault, also on a phone', async ({ link, part, words }, { visit }) => {
+  for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 844 }]) {
+    const she = await visit({ viewport, at: storedLink(link) });
+    await she.page.getByText('and one fault:').first().waitFor();
+
+    const fault = she.history.locator(part, words ? { hasText: words } : {});
+    await fault.waitFor();
+    const { x, y, width, height } = (await fault.boundingBox())!;
+    expect([x >= 0, x + width <= viewport.width, y + height <= viewport.height]).toEqual([true, true, true]);
+  }
+});

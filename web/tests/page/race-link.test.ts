@@ -12,21 +12,23 @@ const verdictText = (she: Person) => expect.poll(() => verdict(she).innerText())
 test('a linearizable history does not suggest that the program is right, until the reader changes the run', async ({
   visit,
 }) => {
-  const she = await visit({ at: storedLink('lost-update'), panels: '' });
+  const she = await visit({ at: storedLink('plain-race'), panels: '' });
   await verdictText(she).toContain(SENTENCE);
 
   await she.page.getByRole('button', { name: 'Get count' }).click();
   await verdictText(she).toContain('6 operations');
 });
 
-test('that sentence is left out if the panic is not the program’s own, or if one client cannot have raced', async ({
+test('that sentence is left out if the panic is not the program’s own, if the run has a fault, or without a second client', async ({
   visit,
 }) => {
   const withPanic = (name: string, panic: object) =>
     changedLink(name, (run) => ({ ...run, failure: { ...(run.failure as object), panic } }));
 
   const links = [
-    await withPanic('lost-update', { message: 'there is no replica "S9"', isOfCall: false }),
+    storedLink('lost-update'),
+    storedLink('lost-job'),
+    await withPanic('plain-race', { message: 'there is no replica "S9"', isOfCall: false }),
     await withPanic('panic-after-timeout', { message: 'wrong', isOfCall: false, isOfProgram: true }),
   ];
   for (const at of links) {

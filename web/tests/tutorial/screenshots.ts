@@ -41,17 +41,17 @@ test('a learner is a follower whose log conflicts with an AppendEntries', async 
   await save(she.page, 'replica', (await card.boundingBox())!);
 });
 
-test('the link of the counter that loses an update', async ({ visit }) => {
+test('the link of the worker that loses a job', async ({ visit }) => {
   const screen = { viewport: { width: 1366, height: 768 }, deviceScaleFactor: 1.5 };
   const she = await visit({
     ...screen,
-    at: storedLink('lost-update'),
+    at: storedLink('lost-job'),
     panels: '',
     colorScheme: 'light',
     painted: true,
   });
 
-  await she.history.getByText('may be the cause').waitFor();
+  await she.history.getByText('→ lost').waitFor();
   await she.standsStill();
   await save(she.page, 'race', (await she.history.boundingBox())!);
 });

@@ -30,6 +30,18 @@ impl GiveUpReason {
         }
     }
 
+    /// The request's outcome, as the end of a sentence about it.
+    #[must_use]
+    pub const fn outcome(self) -> &'static str {
+        match self {
+            Self::Lost => "was lost",
+            Self::AnswerLost => "took effect, but its answer was lost",
+            Self::Late => "was late",
+            Self::NotSent => "was never sent",
+            Self::Crash => "was given up",
+        }
+    }
+
     /// The request's outcome in a few words.
     #[must_use]
     pub const fn text(self) -> &'static str {

@@ -5,7 +5,6 @@ use serde::Serialize;
 use crate::kv::Effect;
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
 use crate::scenario::Address;
-use crate::sim::Notice;
 use crate::sim::cluster::Cluster;
 use crate::sim::network::envelope::Outcome;
 
@@ -323,7 +322,9 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
         What::HeldUp { until } => {
             format!("{who} waits for its disk until {until} ms and cannot send or receive")
         }
-        What::Notice(number) => cluster.notices().get(number).map(Notice::text).unwrap_or_default(),
+        What::Notice(number) => {
+            cluster.notices().get(number).map(|notice| notice.text(cluster)).unwrap_or_default()
+        }
         What::Incident(number) => cluster
             .incidents()
             .get(number)

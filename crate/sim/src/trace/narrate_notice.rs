@@ -1,7 +1,7 @@
 //! Describes actions on the whole cluster, and which replicas their faults hit.
 
 use crate::scenario::{FaultKind, FaultTarget, Layout, LinkSettings, ProgramEvent, RoleFault, millis};
-use crate::sim::{ClusterAction, Notice, Noticed};
+use crate::sim::{Cluster, ClusterAction, Notice, Noticed};
 
 use super::narrate_settings::{range, rounded};
 
@@ -9,9 +9,9 @@ impl Notice {
     /// The notice as a line in the list of events.
     #[must_use]
     #[inline(never)]
-    pub fn text(&self) -> String {
+    pub fn text(&self, cluster: &Cluster) -> String {
         match &self.what {
-            Noticed::Acted(action) => action.text(),
+            Noticed::Acted(action) => describe_client_fault(action, cluster).unwrap_or_else(|| action.text()),
             Noticed::Ordered(true) => "Links keep order: off → on".into(),
             Noticed::Ordered(false) => "Links keep order: on → off".into(),
             Noticed::Hit { kind, target, replica } => {
@@ -88,6 +88,28 @@ impl ClusterAction {
                 format!("{verb} {client}'s program{lasts}")
             }
         }
+    }
+}
+
+/// An action names its request by a number, which means nothing to a reader.
+fn describe_client_fault(action: &ClusterAction, cluster: &Cluster) -> Option<String> {
+    let name = |request: usize| {
+        let exchange = cluster.clients().history().get(request)?;
+        Some(format!("{}'s {}", exchange.client, exchange.op.name().replace('_', "-")))
+    };
+
+    match *action {
+        ClusterAction::GiveUp { request, reason, .. } => {
+            Some(format!("{} {}", name(request)?, reason.outcome()))
+        }
+        ClusterAction::Postpone(request, by) => {
+            Some(format!("{} arrives {} ms late", name(request)?, millis(by)))
+        }
+        ClusterAction::Program(client, event, lasts) => {
+            let lasts = lasts.map(|lasts| format!(" for {} ms", millis(lasts))).unwrap_or_default();
+            Some(format!("{client}'s program is {}{lasts}", event.state()))
+        }
+        _ => None,
     }
 }
 

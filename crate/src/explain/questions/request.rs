@@ -29,7 +29,7 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
     };
 
     if let Some(given_up) = exchange.given_up() {
-        let verdict = format!("{} {}.", name(exchange), client_faults::outcome(given_up.reason));
+        let verdict = format!("{} {}.", name(exchange), given_up.reason.outcome());
         return Answer::of(verdict).because([Reason::of(client_faults::consequence(exchange, given_up))]);
     }
 

@@ -475,3 +475,20 @@ fn a_get_did_not_find_a_compare_and_set_that_failed() {
         ],
     );
 }
+
+#[test]
+fn a_request_that_a_fault_has_hit_is_not_open_and_the_cluster_gets_no_blame() {
+    let put = r#"{ "at_ms": 200, "do": "request", "client": "C1", "to": "leader", "op": "put", "key": "x", "value": "3" }"#;
+    let crashes = r#"{ "at_ms": 202, "do": "crash", "replica": "S1" }, { "at_ms": 202, "do": "crash", "replica": "S2" }"#;
+
+    for reason in ["lost", "answer_lost", "late", "not_sent", "crash"] {
+        let give_up = format!(r#"{{ "at_ms": 201, "do": "give_up", "request": 0, "reason": "{reason}" }}"#);
+        let run = led(3, 5000, &format!("{put}, {give_up}, {crashes}"));
+        let answer = run.answer(r#"{ "about": "request", "client": "C1" }"#);
+
+        let [only] = answer.reasons.as_slice() else { panic!("{:?}", answer.reasons) };
+        let text = format!("{} {}", answer.verdict, only.text);
+        assert!(text.starts_with("C1's put x=3 "), "{text}");
+        assert!(!["wait", "majority", "S1", "S2"].iter().any(|word| text.contains(word)), "{text}");
+    }
+}

@@ -1,6 +1,5 @@
 //! Chooses the caption under the stage: the latest turning point while it is still true, or the reader's own request.
 
-use crate::explain::client_faults;
 use crate::explain::words::{outcome_text, request_text};
 use crate::raft::{AppendRefusal, ChangeRefusal, Event, Node, NodeId, Pace, Role, VoteRefusal};
 use crate::sim::{Address, Cluster, Exchange, Record, Replica, Reply, Topic, Trace, Wait, What};
@@ -72,7 +71,7 @@ fn progress_of(exchange: &Exchange, cluster: &Cluster) -> String {
     let Exchange { client, entry, .. } = exchange;
     let op = request_text(&exchange.op);
     if let Some(given_up) = exchange.given_up() {
-        return format!("{client}'s {op} {}", client_faults::outcome(given_up.reason));
+        return format!("{client}'s {op} {}", given_up.reason.outcome());
     }
     if let Some((_, by, reply)) = &exchange.answer {
         return match reply {

@@ -2,9 +2,11 @@
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import { failureOf, type EarlierCall, type Failure } from '../../share/failure';
 import type { SharedRun } from '../../share/shared-run';
+import { embedded } from '../../state/browser/storage';
 import { inquire } from '../../state/inquiries/find';
 import { linkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
 import { runsSeen } from '../../state/run/run';
+import { showBottomPanel } from '../view';
 
 /** A test may expect a timeout, and then panic for another reason. If it needs faults to fail, those are the news. */
 const isAboutCall = ({ call, panic, faults }: Failure): boolean =>
@@ -17,6 +19,11 @@ export function withoutHistory(run: SharedRun): SharedRun {
 
   const { foot: _foot, ...view } = run.view;
   return { ...run, view };
+}
+
+/** A phone keeps the history closed for other links. Here the fault is in the past, so only the history shows it. */
+export function showFaults(run: SharedRun): void {
+  if (failureOf(run)?.faults && run.view.foot === 'history' && !embedded) showBottomPanel('history');
 }
 
 /** The run must be at the link's moment. */

@@ -1,0 +1,30 @@
+/** What the page shows for the link of a Rust test with `faults()`. */
+import { expect } from 'vitest';
+import type { Person } from '../person';
+import { changedLink, storedLink } from '../stored-links';
+import { test } from './page';
+
+const reads = (she: Person, words: RegExp | string) =>
+  expect.poll(() => she.page.locator('.scene-caption').innerText()).toMatch(words);
+
+test('the sentence names the fault, and no failed call blames the cluster', async ({ visit }) => {
+  const she = await visit({ at: storedLink('lost-job'), panels: '' });
+  await reads(she, /^The test fails with seed 1 and one fault: C1's “put result done” \(\S+\) is lost/);
+
+  const smallLines = await she.page.locator('.failure-aside').allInnerTexts();
+  expect(smallLines).toEqual([expect.stringContaining('the job is lost')]);
+
+  await she.history.getByText('hit by a fault').waitFor();
+  expect(await she.history.innerText()).not.toMatch(/timed out|without an answer/);
+});
+
+test('a sentence is only text, and a damaged one leaves the panic', async ({ visit }) => {
+  const withFaults = (faults: unknown) =>
+    changedLink('lost-job', (run) => ({ ...run, failure: { ...(run.failure as object), faults } }));
+
+  const she = await visit({ at: await withFaults({ sentence: 'One: <b>two</b>\u202e', firstAt: 0 }), panels: '' });
+  await reads(she, /^One: <b>two<\/b>\s*The test panicked/);
+
+  const he = await visit({ at: await withFaults({ sentence: 7 }), panels: '' });
+  await reads(he, /^The test panicked.*put result=done was lost\. A fault dropped it/s);
+});
