@@ -11,7 +11,6 @@ mod headless;
 use std::collections::BTreeSet;
 use std::fs;
 
-use raft_playground::course::read_any;
 use raft_playground::raft::{Event, Micros};
 use raft_playground::scenario::HostFault;
 use raft_playground::scenario::Json;

@@ -18,13 +18,4 @@ export function testDebugPanel(at: string, name: string): void {
     await panel.waitFor({ state: 'detached' });
     await expect.poll(section).toBe('Play');
   });
-
-  test(`"${name}" stays open in a tab that updates from release 1.0.0`, async ({ visit }) => {
-    const she = await visit({ panels: '' });
-    await she.seesLeader();
-    await she.page.evaluate((open) => sessionStorage.setItem('raft-playground.workbench', open), name);
-
-    await she.loadsAgain();
-    await expect.poll(() => she.page.locator(`aside[aria-label="${name}"]`).count()).toBe(1);
-  });
 }

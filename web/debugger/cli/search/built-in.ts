@@ -11,7 +11,7 @@ import { oneFile, whole } from '../../../cli/arguments';
 import { loadCore } from '../../../cli/core';
 import { writeText } from '../../../cli/files';
 import { print, printColored } from '../../../cli/output';
-import { opened, readScenario } from '../../../cli/scenario';
+import { noteRevision, opened, readScenario } from '../../../cli/scenario';
 import { Failure, FOUND, INTERRUPTED, OK } from '../../../cli/status';
 import { asFailure, MAX_THREADS, startThreads } from '../../../cli/threads';
 import { BUILT_IN_SCHEDULES, type SearchValues } from './options';
@@ -43,7 +43,10 @@ export async function inBuiltIn(values: SearchValues, positionals: string[], sta
           file: values.defence === undefined ? '--rule' : '--defence',
           text: JSON.stringify({ replicas: 5, ...off }),
         };
-  const scenario = opened(instance, given).export();
+  const core = opened(instance, given);
+  noteRevision(core);
+
+  const scenario = core.export();
   const varies = !values['keep-cluster'] && (positionals.length === 0 || rulesOff(scenario).length > 0);
   if (varies && positionals.length > 0) await print(`${OWN_CLUSTERS} To keep them, add --keep-cluster.\n`);
 

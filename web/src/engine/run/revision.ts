@@ -21,9 +21,15 @@ export function withRevision(text: string, revision: number): string {
   return text.replace(/\{(\s*\})?/, (_, end?: string) => `{"revision": ${revision}${end ?? ', '}`);
 }
 
-/** The text with which to open a stored run. Whatever was stored without a revision has the first. */
-export function withStoredRevision(text: string, revision = revisionIn(text) ?? 1): string {
-  return withRevision(text, revision);
+/** The start of a `workload.course` that names no version of the course's grader. */
+const COURSE_WITHOUT_VERSION = /"course"\s*:\s*\{(?![^}]*"version"\s*:)(?=\s*")/;
+
+/** The text with which to open a stored run. If no revision was stored beside it, its defaults are the first versions. */
+export function withStoredRevision(text: string, revision?: number): string {
+  if (revision !== undefined) return withRevision(text, revision);
+
+  const withCourseVersion = text.replace(COURSE_WITHOUT_VERSION, '$&"version": 1, ');
+  return withRevision(withCourseVersion, revisionIn(text) ?? 1);
 }
 
 /** Whether two texts differ in nothing but their revision. */

@@ -1,4 +1,4 @@
-/** The settings that can change during a run. The core declares them in `crate/sim/src/sim/settings`. */
+/** The settings that can change during a run. The core declares them in `crate/sim/src/scenario/settings`. */
 import { signal } from '@preact/signals';
 import type { FunctionComponent } from 'preact';
 import { useEffect } from 'preact/hooks';

@@ -8,7 +8,7 @@ import { randomBelow } from '../random';
 import { realPage, type RealPage } from '../real-page';
 
 const NEWER =
-  'was made by a newer version of Raft Playground: it has format version 3, and this version reads 2';
+  'was made by a newer version of Raft Playground: it has format version 4, and this version reads 3';
 
 const RUN: SharedRun = {
   scenario: 'first-election',

@@ -119,7 +119,11 @@ describe('a run', () => {
     const file = JSON.stringify({ ...added, run: later, raft_playground_run: 1 });
     await leadsTo(good(readRunFile(file)));
     const again = (await page.onScreen.runOnScreen())!;
-    const expected = { ...later, view: { ...run.view, ...added, selected: 'S2' } };
+
+    // The file is of version 1, so its run has the first revision.
+    const { text } = run.scenario as { text: string };
+    const scenario = { ...(later.scenario as object), text: text.replace('{', '{"revision": 1, ') };
+    const expected = { ...later, scenario, revision: 1, view: { ...run.view, ...added, selected: 'S2' } };
     expect(JSON.parse(runFileOf(again))).toEqual({ ...added, raft_playground_run: 3, run: expected });
     expect(good(await readLink(await fragmentOf(again)))).toEqual(again);
     await page.run.open(stored('first-election.json'));

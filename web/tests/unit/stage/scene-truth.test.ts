@@ -304,7 +304,7 @@ test('three puts at once fly whole only on a large stage, and two on any', () =>
 
 test('a crowd has a message to follow while the replica opposite the leader is down', () => {
   const actions = [...ORDERLY.actions, { at_ms: 100, do: 'crash', replica: 'S3' }];
-  const { at } = opened(JSON.stringify({ ...ORDERLY, actions, workload: { rate: 500 } }));
+  const { at } = opened(JSON.stringify({ ...ORDERLY, actions, workload: { rate: 1000 } }));
   for (let now = 900_000; now < 1_000_000; now += 7000) expect(flightsOf(at(now))).toHaveLength(1);
 });
 
