@@ -153,14 +153,24 @@ const FAULTS = [
   { link: 'dead-worker', part: '.h-program:has(path)' },
 ];
 
-test.for(FAULTS)('the first screen of $link shows its fault, also on a phone', async ({ link, part, words }, { visit }) => {
-  for (const viewport of [{ width: 1366, height: 768 }, { width: 390, height: 844 }]) {
-    const she = await visit({ viewport, at: storedLink(link) });
-    await she.page.getByText('and one fault:').first().waitFor();
+test.for(FAULTS)(
+  'the first screen of $link shows its fault, also on a phone',
+  async ({ link, part, words }, { visit }) => {
+    for (const viewport of [
+      { width: 1366, height: 768 },
+      { width: 390, height: 844 },
+    ]) {
+      const she = await visit({ viewport, at: storedLink(link) });
+      await she.page.getByText('and one fault:').first().waitFor();
 
-    const fault = she.history.locator(part, words ? { hasText: words } : {});
-    await fault.waitFor();
-    const { x, y, width, height } = (await fault.boundingBox())!;
-    expect([x >= 0, x + width <= viewport.width, y + height <= viewport.height]).toEqual([true, true, true]);
-  }
-});
+      const fault = she.history.locator(part, words ? { hasText: words } : {});
+      await fault.waitFor();
+      const { x, y, width, height } = (await fault.boundingBox())!;
+      expect([x >= 0, x + width <= viewport.width, y + height <= viewport.height]).toEqual([
+        true,
+        true,
+        true,
+      ]);
+    }
+  },
+);

@@ -22,7 +22,10 @@ test('a sentence is only text, and a damaged one leaves the panic', async ({ vis
   const withFaults = (faults: unknown) =>
     changedLink('lost-job', (run) => ({ ...run, failure: { ...(run.failure as object), faults } }));
 
-  const she = await visit({ at: await withFaults({ sentence: 'One: <b>two</b>\u202e', firstAt: 0 }), panels: '' });
+  const she = await visit({
+    at: await withFaults({ sentence: 'One: <b>two</b>\u202e', firstAt: 0 }),
+    panels: '',
+  });
   await reads(she, /^One: <b>two<\/b>\s*The test panicked/);
 
   const he = await visit({ at: await withFaults({ sentence: 7 }), panels: '' });

@@ -53,7 +53,8 @@ export function spanAtEnd(drawn: Drawn, limits: Span, width: number): Span | nul
   if (drawn.rows.isShort) return null;
 
   const span = spanOfLast(drawn, limits, width);
-  const lastWrite = drawn.operations.findLast(isWrite);
+  const writes = drawn.operations.filter(isWrite);
+  const lastWrite = writes.toSorted((a, b) => a.invoked - b.invoked).at(-1);
   if (!span || !lastWrite || lastWrite.invoked >= span.from) return span;
 
   // A program may poll for seconds after its bug, and a test often lets the cluster settle before it reads.

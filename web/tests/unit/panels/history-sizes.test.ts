@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { HistoryOperation } from '../../../src/engine/protocol/protocol';
 import { largestSize, SMALLEST, type BarSize } from '../../../src/panels/history/bar-size';
 import { barTexts } from '../../../src/panels/history/describe';
-import { spanAtEnd } from '../../../src/panels/history/first-span';
+import { spanAtEnd, spanAtFault } from '../../../src/panels/history/first-span';
 import { drawnOf, marksIn, type Drawn } from '../../../src/panels/history/marks';
 import { heightAt, rowsOf } from '../../../src/panels/history/rows';
 import { whole } from '../../../src/panels/history/span';
@@ -13,6 +13,12 @@ const WIDTH = 1200;
 
 const drawn = (operations: HistoryOperation[], size: BarSize): Drawn =>
   drawnOf(operations, rowsOf(operations, false, size), [], { verdict: 'linearizable', keys: [] });
+
+const lastWriteOf = (operations: HistoryOperation[]): HistoryOperation =>
+  operations
+    .filter(({ op, outcome }) => op !== 'get' && outcome !== 'fail')
+    .toSorted((a, b) => a.invoked - b.invoked)
+    .at(-1)!;
 
 /** Three clients send requests of seeded kinds and lengths, one after another. */
 function requests(seed: number, count: number): HistoryOperation[] {
@@ -70,9 +76,14 @@ test('at the end of a long history, each request that starts in sight has its wh
 
     // A test may sleep long before it panics.
     const span = spanAtEnd(history, whole(seed % 3 === 0 ? 10 * end : end), WIDTH)!;
-    expect(span.to, `seed ${seed}`).toBeGreaterThanOrEqual(end);
+    expect(span.to, `seed ${seed}`).toBeGreaterThanOrEqual(lastWriteOf(operations).returned!);
 
-    const bars = marksIn(history, span, WIDTH).bars.filter(({ x }) => x >= 0);
+    // A request after the last write may only begin at the right edge.
+    const isEarly = (operation: number) =>
+      operations[operation]!.invoked <= lastWriteOf(operations).returned!;
+    const bars = marksIn(history, span, WIDTH).bars.filter(
+      ({ x, operation }) => x >= 0 && isEarly(operation),
+    );
     expect(bars.length, `seed ${seed}`).toBeGreaterThan(0);
     for (const { text, operation } of bars) {
       expect(text.replace('\n', ' '), `seed ${seed}`).toBe(barTexts(operations[operation]!)[0]);
@@ -85,7 +96,7 @@ test('a history whose labels all fit is not zoomed', () => {
   expect(spanAtEnd(drawn(operations, LARGE), whole(endOf(operations)), 5 * WIDTH)).toBeNull();
 });
 
-test('if a test pauses and then only reads the result, the history opens before that pause', () => {
+test('if a test only reads at its end, the history opens on the last writes', () => {
   const race = requests(1, 30);
   const invoked = endOf(race) + 5_000_000;
   const endsWith = (op: 'get' | 'delete') => {
@@ -94,8 +105,25 @@ test('if a test pauses and then only reads the result, the history opens before 
   };
 
   expect(endsWith('get').from).toBeLessThan(endOf(race));
-  expect(endsWith('get').to).toBeGreaterThanOrEqual(endOf(race));
+  expect(endsWith('get').to).toBeGreaterThanOrEqual(lastWriteOf(race).returned!);
 
   // A slow client's write may be the bug itself.
   expect(endsWith('delete').to).toBeGreaterThan(invoked);
+});
+
+test('a history opens at its first fault, with the whole label of each request in sight', () => {
+  for (let seed = 1; seed <= 20; seed++) {
+    const operations = requests(seed, 90);
+    const history = drawn(operations, LARGE);
+    const { invoked } = operations[20 + seed]!;
+
+    const span = spanAtFault(history, invoked, whole(endOf(operations)), WIDTH)!;
+    expect([span.from < invoked, invoked < span.to], `seed ${seed}`).toEqual([true, true]);
+
+    const bars = marksIn(history, span, WIDTH).bars.filter(({ x, width }) => x >= 0 && x + width <= WIDTH);
+    expect(bars.length, `seed ${seed}`).toBeGreaterThan(0);
+    for (const { text, operation } of bars) {
+      expect(text.replace('\n', ' '), `seed ${seed}`).toBe(barTexts(operations[operation]!)[0]);
+    }
+  }
 });

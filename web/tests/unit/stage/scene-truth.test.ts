@@ -2,7 +2,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import type { Core, Instance } from '../../../src/engine/core/core';
 import { fieldOf, replicaName } from '../../../src/engine/protocol/packed';
-import { FLIGHT, REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
+import { FLIGHT, KIND, REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
 import { Simulator } from '../../../src/engine/simulator';
 import { factsOf } from '../../../src/stage/labels/facts';
 import { comparisonOf } from '../../../src/stage/labels/tray-labels';
@@ -305,7 +305,15 @@ test('three puts at once fly whole only on a large stage, and two on any', () =>
 test('a crowd has a message to follow while the replica opposite the leader is down', () => {
   const actions = [...ORDERLY.actions, { at_ms: 100, do: 'crash', replica: 'S3' }];
   const { at } = opened(JSON.stringify({ ...ORDERLY, actions, workload: { rate: 1000 } }));
-  for (let now = 900_000; now < 1_000_000; now += 7000) expect(flightsOf(at(now))).toHaveLength(1);
+  const frames = Array.from({ length: 15 }, (_, nth) => at(900_000 + nth * 7000));
+
+  // A leader sends its entries in batches, so at times only replies are in flight.
+  const hasEntries = (frame: (typeof frames)[number]) =>
+    flightsOf(frame, [], null).some(({ at: offset }) => frame.flights[offset + FLIGHT.KIND] === KIND.APPEND);
+  const withEntries = frames.filter(hasEntries);
+
+  expect(withEntries.length).toBeGreaterThan(5);
+  for (const frame of withEntries) expect(flightsOf(frame)).toHaveLength(1);
 });
 
 test('a rejection of a leader whose term is over says so', () => {
