@@ -29,7 +29,7 @@ export interface Panic {
 }
 
 /** What the search of a Rust test with `faults()` has found. */
-export interface FoundFaults {
+interface FoundFaults {
   /** "The test fails with seed 1 and one fault: …" */
   sentence: string;
   /** When the request was sent at which the first fault started, unless the test fails without one. */

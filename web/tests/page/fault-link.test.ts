@@ -15,7 +15,7 @@ test('the sentence names the fault, and no failed call blames the cluster', asyn
   expect(smallLines).toEqual([expect.stringContaining('the job is lost')]);
 
   await she.history.getByText('hit by a fault').waitFor();
-  expect(await she.history.innerText()).not.toMatch(/timed out|without an answer/);
+  await expect.poll(() => she.history.innerText()).not.toMatch(/timed out|without an answer/);
 });
 
 test('a sentence is only text, and a damaged one leaves the panic', async ({ visit }) => {

@@ -163,8 +163,8 @@ fn second(what: &What, sentence: String) -> String {
         What::Node(Event::Appended { .. } | Event::Committed { .. })
         | What::Synced
         | What::Asked { .. }
-        | What::Answered { .. } => sentence,
-        What::Incident(_) => sentence,
+        | What::Answered { .. }
+        | What::Incident(_) => sentence,
         What::Broken { invariant } => format!("{} is violated", spaced(invariant)).to_ascii_lowercase(),
         _ => undo(REWORDED_AGAIN, sentence),
     }
@@ -178,13 +178,13 @@ fn earlier(what: &What, sentence: String) -> String {
         | What::Synced
         | What::Asked { .. }
         | What::Answered { .. }
-        | What::InSession { .. } => sentence,
+        | What::InSession { .. }
+        | What::Incident(_) => sentence,
         // In the first wording, a rejection from a follower that has lost entries reads like a late one.
         What::Node(Event::TooLate { .. }) if sentence.contains("'s rejection: ") => {
             let start = sentence.split("rejection: ").next().unwrap_or_default();
             format!("{start}late refusal: it has sent other entries since")
         }
-        What::Incident(_) => sentence,
         What::Broken { invariant } => format!("{invariant} is broken").to_ascii_lowercase(),
         _ => undo(REWORDED, sentence),
     }

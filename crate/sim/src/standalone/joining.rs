@@ -25,7 +25,7 @@ impl StandaloneReplica {
         self.book.read_replica(Item::root(&Json::Text(id.into()), "id")).map(InvitationRequest::new)
     }
 
-    /// Asks for an invitation: see [`Node::request_invitation`]. Handle the output even if there is no invitation yet.
+    /// Asks for an invitation: see [`Node::request_invitation`](crate::raft::Node::request_invitation). Handle the output even if there is no invitation yet.
     pub fn request_invitation(
         &mut self,
         request: &mut InvitationRequest,

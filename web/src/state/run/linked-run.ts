@@ -3,7 +3,6 @@ import { computed, signal } from '@preact/signals';
 import type { Moment } from '../../engine/run/branches';
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import type { Stamped } from '../../engine/protocol/protocol';
-import type { FoundFaults } from '../../share/failure';
 import { actions, changes, frame, isReopening, runsSeen } from './run';
 
 export interface LinkedRun {
@@ -27,7 +26,7 @@ export interface LinkFailure {
   now: number;
   hash: string;
   panic: { message: string; place?: string; isOfProgram?: true } | undefined;
-  faults?: FoundFaults | undefined;
+  faults?: { sentence: string; firstAt?: number } | undefined;
   /** False if the test has panicked for another reason than a failed call. */
   isAboutCall: boolean;
   /** Whether the core is still working on the stories. */
