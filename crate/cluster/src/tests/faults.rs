@@ -90,18 +90,22 @@ fn a_test_that_only_unwraps_an_error_gets_advice() {
 fn a_check_of_recovery_gets_advice_until_it_stops_the_faults_and_waits() {
     let test = |cluster: &Cluster, recover: fn(&Cluster), crashes_first: bool| {
         let [ann] = cluster.clients();
-        let mut task = Some(ann.spawn(async |client| {
+        let task = ann.spawn(async |client| {
             loop {
                 let _ = client.put("x", "1").await;
                 client.sleep_ms(600).await;
             }
-        }));
+        });
 
         cluster.sleep_ms(700);
         recover(cluster);
-        task.take_if(|_| crashes_first).map(Task::crash);
-        assert!(ann.get("x").is_some());
-        task.map(Task::crash);
+
+        let check = || assert!(ann.get("x").is_some());
+        if !crashes_first {
+            check();
+        }
+        task.crash();
+        check();
     };
     let builder = || Cluster::builder().seeds(1..=20);
 

@@ -17,7 +17,7 @@ const START: u64 = 1_000_000;
 type Release = fn(&mut Node);
 const CURRENT: Release = |_| {};
 const RELEASE_1_5: Release = |node| {
-    node.set_pacing(Pacing { asks_before_resending: false, recovers_quickly: false, ..Pacing::DEFAULT })
+    node.set_pacing(Pacing { asks_before_resending: false, recovers_quickly: false, ..Pacing::DEFAULT });
 };
 const RELEASE_1_6: Release = |node| node.set_pacing(Pacing { recovers_quickly: false, ..Pacing::DEFAULT });
 
