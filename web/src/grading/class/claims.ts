@@ -3,6 +3,7 @@ import { areOfOneKind, isSameName, isSimilarName, keyOfName, lettersOf, plainWor
 import { PLATFORMS } from './platforms';
 import { schoolIdsOf, type Roster, type RosterEntry } from './roster';
 import { fitsEntry, RosterIndex, type Reading } from './roster-index';
+import { idsInCell } from './row-index';
 import type { Submitter } from './submitters';
 import { areTeammates, teamFinder, type Recipient } from './teams';
 import type { Uploader } from './uploaders';
@@ -17,6 +18,9 @@ export interface Claim {
 
 /** A shorter text, such as "A", is more likely an initial than a team's name. */
 const MIN_TYPED_TEAM_LENGTH = 3;
+
+/** Unlike a grade or a date. */
+const LONG_ID = /^[a-z]*\d{4,}[a-z]*$|@/;
 
 const alone = (entry: RosterEntry): Recipient => ({ entries: [entry] });
 
@@ -169,8 +173,16 @@ export class Claims {
     return byName.length === 0 && (sharesAWord(name, entry) || this.index.similarTo(name).length === 0);
   }
 
+  /** Also looks in the columns that were not chosen, because an ID column that fits nobody is not proposed. */
   #hasOtherId(entry: RosterEntry, { ids, byId }: Reading): boolean {
-    const own = schoolIdsOf(entry, this.#roster.platform);
-    return byId.length === 0 && ids.some((id) => own.some((other) => areOfOneKind(id, other)));
+    if (ids.length === 0 || byId.length > 0) return false;
+
+    const inCells = this.#roster.rows[entry.row]!.flatMap((cell) => idsInCell(cell)).filter((id) =>
+      LONG_ID.test(id),
+    );
+    const own = schoolIdsOf({ ...entry, ids: [...entry.ids, ...inCells] }, this.#roster.platform);
+    return (
+      !ids.some((id) => own.includes(id)) && ids.some((id) => own.some((other) => areOfOneKind(id, other)))
+    );
   }
 }

@@ -29,12 +29,13 @@ export async function copyLink(): Promise<void> {
 
 /** Saves what grading needs, if the assignment is new or changed. A browser may block that, so a button repeats it. */
 function withPrivateFile(made: Course, came: FeedbackMessage): FeedbackMessage {
-  const save = (): string => `Keep ${savePrivateFile(made)} from students: you need it to grade.`;
+  const save = (): string =>
+    `Saved ${savePrivateFile(made)}, which you need to grade. Don’t give it to students.`;
   const press = (): void => void (feedback.value = { text: save(), good: true });
 
   return {
     ...withWarnings(came, made.key !== undefined && practiceWarning(ownTasks.value)),
-    text: hasPrivateFile(made) ? came.text : `${came.text} Your private file was saved too. ${save()}`,
+    text: hasPrivateFile(made) ? came.text : `${came.text} ${save()}`,
     remedy: { text: 'Save the private file again', press },
   };
 }

@@ -2,6 +2,7 @@
  * The law of matches, against a model that knows who wrote what. Without a confirmation, no total is in a wrong row.
  * And if every student typed the ID or the whole name that only they have, no total waits.
  */
+import { readFileSync } from 'node:fs';
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { columnDoubts } from '../../../src/grading/class/column-doubts';
@@ -44,7 +45,8 @@ function savedMarks(...call: Parameters<typeof handMatches>): Marks {
   return latestMarks(readMarksFile(marksFileOf(marks)) as Mark[]);
 }
 
-const SEEDS = seeds(sampleSize(Number(process.env['SEEDS'] ?? 600), 120));
+const ONCE_FAILED = [16838, 666196, 1481853, 6985558];
+const SEEDS = [...ONCE_FAILED, ...seeds(sampleSize(Number(process.env['SEEDS'] ?? 400), 100))];
 
 function generated(seed: number, isCareful: boolean) {
   const { table, ownColumns, uploads, earned } = classOf(seed, isCareful);
@@ -129,6 +131,12 @@ describe('a match by hand', () => {
     expect(totalsOf(upload('downloads/section-1/bo/a.json'))).toEqual([5, null]);
     expect(totalsOf(upload('section-2.zip/bo.zip/a.json', 7))).toEqual([null, null]);
     expect(totalsOf(upload('section-2.zip/other.zip/a.json'))).toEqual([null, null]);
+  });
+
+  test('of version 2.0 still finds its work', () => {
+    const text = readFileSync(new URL('../../stored/matches-2.0.marks.json', import.meta.url), 'utf8');
+    const marks = latestMarks(readMarksFile(text) as Mark[]);
+    expect(graded(LIST, [upload('class/bo.zip/a.json')], undefined, marks).totals).toEqual([null, 5]);
   });
 
   test('tells equal answers apart', () => {

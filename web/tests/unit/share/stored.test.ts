@@ -11,7 +11,13 @@ import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { Queue } from '../../../src/engine/run/queue';
 import { ownTexts, type Course } from '../../../src/share/course';
-import { courseFileOf, courseFragment, readCourseFile, readCourseLink } from '../../../src/share/course-link';
+import {
+  courseFileOf,
+  courseFragment,
+  readCourseAndSalt,
+  readCourseFile,
+  readCourseLink,
+} from '../../../src/share/course-link';
 import { fragmentOf, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf, type SharedRun } from '../../../src/share/shared-run';
 import { realCore } from '../real-core';
@@ -183,6 +189,11 @@ describe('a hand-in', () => {
     expect(verdictWith(course.earlier!)).toBe('solved');
     expect(verdictWith([])).toBe('other-version');
   });
+});
+
+test('a private file has the assignment and its salt', () => {
+  const course = good(readCourseFile(stored('week-5.course.json')));
+  expect(readCourseAndSalt(stored('week-5-2.0.private.json'))).toEqual({ course, salt: 'between us' });
 });
 
 type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10';
