@@ -9,7 +9,7 @@ import './forced-colors.css';
 import './zoomed.css';
 import './ui/notices.css';
 import { bufferDrops } from './panels/early-drop';
-import { setProgressLoader } from './panels/own-progress';
+import { setProgressLoader } from './state/learner/progress-file';
 import { setSubmissionLoader } from './panels/own-submission';
 import { setDebuggerLoader } from './panels/programs';
 import { embedded } from './state/browser/storage';

@@ -1,5 +1,6 @@
 //! How the page and "Why?" word requests, outcomes and values. Traces keep the text of [`Op`].
 
+use crate::explain::trouble::waiting::is_lost_for_good;
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, NodeId, Payload};
 use crate::sim::{Cluster, Exchange, Reply};
@@ -89,7 +90,9 @@ pub(crate) fn outcome_text(exchange: &Exchange, cluster: &Cluster) -> String {
         return given_up.reason.text().into();
     }
 
-    let Some((_, by, reply)) = &exchange.answer else { return "waiting".into() };
+    let Some((_, by, reply)) = &exchange.answer else {
+        return if is_lost_for_good(cluster, exchange) { "no answer coming" } else { "waiting" }.into();
+    };
     reply_text(&exchange.op, reply, *by, named_leader(exchange, cluster))
 }
 

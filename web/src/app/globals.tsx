@@ -1,5 +1,5 @@
 /** Page-wide parts that load once the cluster runs: shortcuts, drop and paste, announcements, lessons and places. */
-import { untracked, useSignalEffect } from '@preact/signals';
+import { useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { Announcer } from '../panels/announcer';
 import { SeekProgress } from '../panels/seek-progress';
@@ -9,9 +9,7 @@ import { onDemand } from '../ui/on-demand';
 import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
 import { ViewSwitch } from '../stage/view/view-switch';
 import { isStoredByNewerVersion } from '../state/browser/storage';
-import { saveProgress } from '../panels/own-progress';
-import { isProgressUnsaved } from '../state/learner/progress';
-import { dismiss, notify } from '../state/browser/notices';
+import { notify } from '../state/browser/notices';
 import { activityOnStage, learning } from '../state/learner/learning';
 import { narration } from '../state/run/run';
 import { highlightLinked } from '../panels/highlight';
@@ -21,6 +19,7 @@ import { inStory } from './opening';
 import { Place } from './place';
 import { title } from '../panels/open-text';
 import { keepFocus } from '../ui/focus';
+import { submitFormsInSandbox } from '../ui/sandboxed-forms';
 import { speakSteps } from './spoken-steps';
 
 const Lessons = onDemand(() => import('../lessons/card/lessons-on-page').then((m) => m.LessonsOnPage));
@@ -39,16 +38,6 @@ function showTitle(): void {
   document.title = parts.join(' · ');
 }
 
-function warnWhileUnsaved(): (() => void) | undefined {
-  if (!isProgressUnsaved.value) return undefined;
-
-  const text = 'This browser cannot save your progress, because its storage is full or blocked.';
-  const warning = untracked(() =>
-    notify(text, 'info', { text: 'Save my progress', press: () => void saveProgress() }),
-  );
-  return () => dismiss(warning);
-}
-
 export function Globals() {
   // As early as possible: Safari lets a key copy a link only within its own event, not when it is replayed.
   useLayoutEffect(() => {
@@ -61,6 +50,7 @@ export function Globals() {
     };
   }, []);
   useEffect(keepFocus, []);
+  useEffect(submitFormsInSandbox, []);
   useEffect(speakSteps, []);
   // Stored panels mark a returning visitor, who gets no introduction.
   useEffect(() => (inStory.value ? undefined : syncPanelsToStorage()), [inStory.value]);
@@ -73,7 +63,6 @@ export function Globals() {
     if (openDialog.value === 'lessons' || openDialog.value === 'teach') learning.value = true;
   });
   useSignalEffect(showTitle);
-  useSignalEffect(warnWhileUnsaved);
 
   const place = openPlace.value;
   return (

@@ -32,17 +32,22 @@ export async function playStory(): Promise<void> {
 export function openPage(): void {
   // A link's run must be the first on the stage, so its loader cannot wait for a running cluster.
   const isLink = (embedded ? /^#(\d|scenario\.)/ : /^#\d/).test(location.hash);
+  // After a reload, the history may hold a run that is too long for a link.
+  const hasKeptRun = location.hash === '' && Boolean((history.state as { run?: unknown } | null)?.run);
+  const awaitsRun = isLink || hasKeptRun;
   void start(null);
   if (!embedded && !isLink && leavesStage(location.hash)) beginLoadingPlace();
-  void (isLink ? importOrNotify : onceRunning)(() => import('./settled')).then((part) =>
+  void (awaitsRun ? importOrNotify : onceRunning)(() => import('./settled')).then((part) =>
     part ? part.settled(inStory) : endLoadingPlace(),
   );
+
+  if (awaitsRun) return;
 
   if (!embedded && readStorage(PANELS_KEY) === null && location.hash === '') {
     void playStory();
     // The first paint already has the story's layout.
     inStory.value = true;
-  } else if (!isLink) void openDefault();
+  } else void openDefault();
 }
 
 async function openDefault(): Promise<void> {

@@ -22,7 +22,7 @@ import { Menu, type Item } from '../ui/menu';
 import { openCompare } from '../panels/compare/load';
 import { title } from '../panels/open-text';
 import { openStageLogs } from '../puzzles/open';
-import { mayHaveProgress } from '../site/position';
+import { mayHaveProgress } from '../site/returning-learner';
 import { markersItem, tableItem, ViewSwitch } from '../stage/view/view-switch';
 import { redo, undo } from '../state/run/moment';
 import { importOrNotify } from '../state/browser/parts';

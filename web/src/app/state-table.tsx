@@ -186,8 +186,22 @@ function Replicas({ now }: { now: Frame }) {
   );
 }
 
-const storesOf = (now: Frame | null): StoreFacts[] =>
+const allStoresOf = (now: Frame | null): StoreFacts[] =>
   now ? comparedStores(now.mechanisms?.stores ?? [], now) : [];
+
+/** A removed replica gets no more entries, so its store is not expected to agree. A playback may name no members. */
+function removedRowsOf(now: Frame): number[] {
+  const isMember = (row: number): boolean => membershipOf(now, row) !== 0;
+  if (!rowsOf(now).some(isMember)) return [];
+  return allStoresOf(now)
+    .map(({ replica }) => replica)
+    .filter((row) => !isMember(row));
+}
+
+function storesOf(now: Frame | null): StoreFacts[] {
+  const removed = now ? removedRowsOf(now) : [];
+  return allStoresOf(now).filter(({ replica }) => !removed.includes(replica));
+}
 
 /** A playback tells only of the keys that were used last. */
 function recentKeys(now: Frame) {
@@ -228,7 +242,11 @@ function Stores({ now }: { now: Frame }) {
 
   const { rows, total, differing } = table;
   const last = skipped.value + rows.length;
-  const summary = playback.value ? recentKeysSummary(total, differing) : allKeysSummary(total, differing);
+  const finding = playback.value ? recentKeysSummary(total, differing) : allKeysSummary(total, differing);
+  const removals = removedRowsOf(now).map(
+    (row) => `${shownName(replicaName(row))} was removed, so it is not compared.`,
+  );
+  const summary = [finding, ...removals].join(' ');
   return (
     <div class="state-stores">
       <Table title="Stores" corner="Key" now={now} summary={summary}>
@@ -269,7 +287,8 @@ interface StoreCellProps {
 function StoreCell({ now, row, stores, values }: StoreCellProps) {
   const store = stores.find(({ replica }) => replica === row);
   if (!store) {
-    const reason = playback.value ? 'unknown' : 'not a member';
+    let reason = playback.value ? 'unknown' : 'not a member';
+    if (removedRowsOf(now).includes(row)) reason = 'removed';
     return (
       <td>
         <small>{isUp(now, row) ? reason : 'down'}</small>

@@ -1,5 +1,5 @@
 /** The embedded page: shows the panels that its URL names, sized to its iframe. */
-import { useSignal, useSignalEffect } from '@preact/signals';
+import { useSignalEffect } from '@preact/signals';
 import { render } from 'preact';
 import { adopt } from '../adopt';
 import { Toolbar } from '../app/toolbar';
@@ -10,8 +10,6 @@ import { LEAST_RING_HEIGHT, leastTableHeight } from './least-height';
 import { Announcer } from '../panels/announcer';
 import { SeekProgress } from '../panels/seek-progress';
 import { Notices } from '../ui/notices';
-import { title } from '../panels/open-text';
-import { fragmentOfRun } from '../panels/share/address';
 import { Transport } from '../panels/transport';
 import { ViolationBanner } from '../app/commentary';
 import { hidesMessages, showsMarkers } from '../state/controls/view-choice';
@@ -24,6 +22,11 @@ import { parametersOf, type Panel, type Parameters } from './parameters';
 import { panelNamed } from '../app/panels';
 import { speakSteps } from '../app/spoken-steps';
 import { keepFocus } from '../ui/focus';
+import { takeDroppedFiles } from '../site/progress-drop';
+import { notify } from '../state/browser/notices';
+import { lastDownload } from '../ui/download';
+import { submitFormsInSandbox } from '../ui/sandboxed-forms';
+import { WholePage } from './whole-page';
 
 adopt(css);
 
@@ -42,8 +45,23 @@ export function show(root: HTMLElement): void {
   root.dataset['sentence'] = String(panels.includes('sentence'));
   keepFocus();
   speakSteps();
+  submitFormsInSandbox();
+  // An embed opens no files, and the browser must not leave the page for one.
+  takeDroppedFiles(() => undefined);
   lastMove.subscribe(playAfterAction);
+  lastDownload.subscribe(offerInNewTab);
   render(<Embed panels={panels} wrong={wrong} />, root);
+}
+
+/** A `sandbox` without `allow-downloads` blocks the download silently, but lets the file open in a tab. */
+function offerInNewTab(saved: typeof lastDownload.value): void {
+  if (saved === null) return;
+
+  const press = (): void => void open(URL.createObjectURL(saved.file), '_blank');
+  notify(`If ${saved.name} was not downloaded, the page around this frame blocks downloads.`, 'info', {
+    text: 'Open it in a new tab',
+    press,
+  });
 }
 
 /** A copied run starts paused, and its embed may have no Play button. */
@@ -117,24 +135,4 @@ function EmbeddedStage({ panels }: Pick<Parameters, 'panels'>) {
     </div>
   );
   return <StageArea bar={bar}>{null}</StageArea>;
-}
-
-/** Opens the current run in the full page. If the run is too long for a link, opens it as it was embedded. */
-function WholePage() {
-  const fragment = useSignal(location.hash);
-  const refresh = async () => (fragment.value = (await fragmentOfRun()) ?? fragment.peek());
-  return (
-    <a
-      class="whole-page"
-      href={`${location.origin}${location.pathname}${fragment.value}`}
-      target="_blank"
-      rel="noopener"
-      title={`Open “${title.value}” in the full playground`}
-      onPointerEnter={() => void refresh()}
-      onPointerDown={() => void refresh()}
-      onFocus={() => void refresh()}
-    >
-      Open in Raft Playground
-    </a>
-  );
 }

@@ -17,7 +17,7 @@ import {
   type Stamped,
   type Watch,
 } from './protocol/protocol';
-import type { Reply, Request } from './protocol/requests';
+import type { Reply, Request, SavedBranches } from './protocol/requests';
 import type { Inquiries } from './inquiries/inquiries';
 import { firstInTrays } from './run/followed-index';
 import { Queue } from './run/queue';
@@ -94,6 +94,7 @@ export class Simulator {
       case 'open':
         if (request.isNew) this.#instance.checkNewValues(request.text, 'scenario');
         if (request.keepsBranches && this.#run) return this.#reopen(this.#run, request.text, request.to ?? 0);
+        if (request.branches) return this.#openSaved(request.text, request.seed, request.branches);
         return this.#open(request.text, request.seed, request.actions ?? [], request.to ?? 0);
       case 'seed':
         return { type: 'seed', seed: this.#instance.freshSeed() };
@@ -146,6 +147,8 @@ export class Simulator {
         return timelineOf(run.timeline);
       case 'timeline':
         return timelineOf(run.timeline);
+      case 'save':
+        return savedOf(run);
       case 'peek':
         return glanceOf(run, Math.floor(request.to), request.branch);
       case 'act':
@@ -179,7 +182,22 @@ export class Simulator {
   /** Opens a run. The one on screen stays until the new one is ready. */
   #open(text: string, seed: number | undefined, actions: readonly Stamped[], to: number): Reply {
     const branches = new Branches(actions, startingAt(BEGINNING));
-    const run = this.#start(text, seed, branches, { now: to, processed: Infinity });
+    return this.#replaceWith(this.#start(text, seed, branches, { now: to, processed: Infinity }));
+  }
+
+  #openSaved(text: string, seed: number | undefined, { all, current }: SavedBranches): Reply {
+    const branches = new Branches([], startingAt(BEGINNING));
+    branches.restore(
+      all.map((branch) => ({ ...startingAt(branch.end), ...branch })),
+      current,
+    );
+
+    // A branch saves checkpoints only beyond its end.
+    Object.assign(branches.current, startingAt(branches.current.from));
+    return this.#replaceWith(this.#start(text, seed, branches, BEGINNING));
+  }
+
+  #replaceWith(run: Run): Reply {
     this.#run?.core.free();
     this.#run = run;
     return this.#opened(run);
@@ -457,6 +475,15 @@ function timelineOf(timeline: Timeline): Reply {
     marks: marks?.packed ?? new Float64Array(0),
     leaderships: marks?.leaderships,
   }));
+}
+
+function savedOf({ settings, queue, timeline }: Run): Reply {
+  const all = Array.from(
+    timeline.branches.all.values(),
+    ({ checkpoints: _checkpoints, apart: _apart, ...branch }) => branch,
+  );
+  const moment = { now: queue.now, processed: queue.processed };
+  return { type: 'saved', seed: settings.seed, moment, branches: { all, current: timeline.branch.number } };
 }
 
 /** The cluster at another moment, without going there. */

@@ -17,6 +17,7 @@ import { Mark } from '../replica/drawings';
 import '../replica/essay-styles';
 import { Shapes } from '../stage/draw/svg';
 import { FIGURE_THEME } from '../stage/figure/view';
+import { absorbSecondClick } from '../ui/second-click';
 import { filled } from '../ui/filled';
 import { useModel } from '../what-if/model';
 import { WORDS } from './words';
@@ -136,6 +137,7 @@ function Round({ chapter, kind, spec, generated, takesFocus, goOn }: RoundProps)
         <button
           class={isJudged && puzzlesLeftIn(chapter) === 0 ? '' : 'primary'}
           aria-disabled={!canCheck}
+          onClickCapture={absorbSecondClick}
           onClick={() => (isJudged ? goOn() : void check())}
         >
           {isJudged ? words.next : words.check}

@@ -2,6 +2,8 @@
  * Adds a replica or a client in mid-run, by replaying the run as if it had been waiting all along. Until then, it takes
  * no room on the stage.
  */
+import { leaderRow, membershipOf, replicaName } from '../engine/protocol/packed';
+import type { Action } from '../engine/protocol/protocol';
 import { inquire } from '../state/inquiries/find';
 import { goTo } from '../state/run/moment';
 import { isCut, linkNames } from '../state/controls/offers';
@@ -11,13 +13,40 @@ import {
   frame,
   isReopening,
   open,
+  pause,
   pauseFor,
   play,
   playing,
   scenarioText,
   settings,
 } from '../state/run/run';
+import { restoreRun, saveRun } from './saved-run';
 import { withClient, withSpare } from './settings/rewrite-scenario';
+
+/** Adds a replica with this change of members. Returns why that failed, if it did. The run is then as it was. */
+export async function addReplica(change: Action): Promise<string | null> {
+  const row = settings.peek()!.replicas;
+  const notAdded = `${replicaName(row)} was not added`;
+  if (leaderRow(frame.peek()!) < 0)
+    return `${notAdded}, because only a leader can add it. Wait for an election.`;
+
+  const wasPlaying = playing.peek();
+  pause();
+  const before = await saveRun();
+  if (before === null || !(await addSpare())) return `${notAdded}, because the run changed meanwhile.`;
+
+  // A leader that accepts the change makes the new replica a learner at once.
+  const isAccepted = (await act(change)) === null && membershipOf(frame.peek()!, row) !== 0;
+  if (!isAccepted) {
+    isReopening.value = true;
+    await restoreRun(before).finally(() => (isReopening.value = false));
+  }
+
+  if (wasPlaying) play();
+  return isAccepted
+    ? null
+    : `${notAdded}. Only a leader that is not busy with another change can add it. Let the run go on, and try again.`;
+}
 
 /**
  * A replica outside the configuration sends and receives nothing, so the past stays the same. Returns whether the run
@@ -29,11 +58,9 @@ export async function addSpare(): Promise<boolean> {
   if (text === null) return false;
 
   const { cuts } = frame.peek()!;
-  const wasPlaying = playing.peek();
   if (!(await replayWith(text))) return false;
 
   await reconnect(run.replicas, cuts);
-  if (wasPlaying) play();
   return true;
 }
 

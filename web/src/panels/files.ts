@@ -16,7 +16,7 @@ import { runsSeen } from '../state/run/run';
 import { openDialog, openPlace } from '../ui/dialogs';
 import { openCourseFile, openExerciseFile } from './course';
 import { LARGEST, openText } from './open-text';
-import { openProgress } from './own-progress';
+import { openProgress } from '../state/learner/progress-file';
 import { submissions, type SubmittedFile } from './own-submission';
 import { programs } from './programs';
 import { openShared } from './share/opening';

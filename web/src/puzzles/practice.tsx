@@ -5,6 +5,7 @@ import { ActivityFrame } from '../site/frame';
 import { notifyError } from '../state/browser/notices';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
+import { absorbSecondClick } from '../ui/second-click';
 import { isPracticed, PRACTICE_GOAL, recordAttempt, solvedCount, tallyOf } from './progress';
 import { PuzzleQuestionView } from './question';
 import { DIFFICULTIES, DIFFICULTY_TITLES, QUESTION_SUMMARIES, QUESTIONS } from '../share/puzzle-questions';
@@ -121,7 +122,7 @@ export function Practice({ limits, explore }: PracticeProps) {
           )}
         </div>
         {/* The same buttons before and after the answer, so that they keep the focus. */}
-        <div class="puzzle-row">
+        <div class="puzzle-row" onClickCapture={absorbSecondClick}>
           <button
             class={isDone ? '' : 'primary'}
             aria-disabled={result === null && answer === null}

@@ -6,6 +6,7 @@ import type { ReplicaAnswer, ReplicaCase } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { Icon } from '../ui/icons';
 import { useLiveOnceUsed } from '../ui/live-once-used';
+import { absorbSecondClick } from '../ui/second-click';
 import { useId } from '../ui/use-id';
 import { blankAnswer, changesText, controlsOf, isRequest, shownControlsOf, type Control } from './answer';
 import { CasePicture } from './case-picture';
@@ -54,7 +55,8 @@ export function CaseForm({ given, answer, onChange, onSubmit, head, takesFocus }
     onChange(last);
   }
 
-  function submit(reply?: boolean): void {
+  function submit(event: MouseEvent, reply?: boolean): void {
+    absorbSecondClick(event);
     markTaught(kind);
     onSubmit(reply === undefined ? answer : { ...answer, reply });
   }
@@ -95,15 +97,15 @@ export function CaseForm({ given, answer, onChange, onSubmit, head, takesFocus }
         </p>
         {isRequest(given) ? (
           <>
-            <button type="button" class="replica-yes" onClick={() => submit(true)}>
+            <button type="button" class="replica-yes" onClick={(event) => submit(event, true)}>
               <Icon name="ok" /> {replies.yes}
             </button>
-            <button type="button" class="replica-no" onClick={() => submit(false)}>
+            <button type="button" class="replica-no" onClick={(event) => submit(event, false)}>
               <Icon name="fail" /> {replies.no}
             </button>
           </>
         ) : (
-          <button type="button" class="primary" onClick={() => submit()}>
+          <button type="button" class="primary" onClick={(event) => submit(event)}>
             {words.buttons.done}
           </button>
         )}

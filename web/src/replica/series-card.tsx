@@ -9,6 +9,7 @@ import type {
 } from '../engine/pkg/raft_playground';
 import { refusalText } from '../puzzles/solver';
 import { filled } from '../ui/filled';
+import { absorbSecondClick } from '../ui/second-click';
 import { useWords } from '../what-if/figure/words';
 import { useModel } from '../what-if/model';
 import { blankAnswer } from './answer';
@@ -16,18 +17,17 @@ import { ideaOf } from './branches';
 import { CaseForm, promptOf } from './case-form';
 import { CasePicture } from './case-picture';
 import { Mark } from './drawings';
+import { ideaName, missedRule } from './missed-rule';
 import { Mistake } from './mistake';
 import { judge, loadCase, prepareCase, type Judged } from './model';
 import { casesLeftIn, neededFor } from './progress';
 import { recordResult, startSeries, withNextCase, type Series } from './series';
 import { Verdict } from './verdict';
-import { useReplicaWords, type Words } from './words';
+import { useReplicaWords } from './words';
 
 interface Props extends Pick<Series, 'chapter' | 'ideas' | 'isEndless'> {
   onAnswer?: () => void;
 }
-
-const ideaName = (idea: number, { ideas }: Words): string => (ideas as Record<number, string>)[idea]!;
 
 export function SeriesCard({ onAnswer, ...goal }: Props) {
   const [series, setSeries] = useState(() => startSeries(goal, Math.random));
@@ -54,13 +54,19 @@ export function SeriesCard({ onAnswer, ...goal }: Props) {
           nextSpec={upcoming[0] && { ...upcoming[0], chapter }}
           takesFocus={turn > 0}
           onJudged={record}
-          onNext={() => show(withNextCase(series, Math.random))}
+          onNext={(event) => {
+            absorbSecondClick(event);
+            show(withNextCase(series, Math.random));
+          }}
         />
       ) : (
         <Summary
           series={series}
           takesFocus={turn > 0}
-          onPractice={() => show(startSeries({ ...goal, isEndless: true }, Math.random))}
+          onPractice={(event) => {
+            absorbSecondClick(event);
+            show(startSeries({ ...goal, isEndless: true }, Math.random));
+          }}
         />
       )}
     </div>
@@ -104,7 +110,7 @@ interface CaseProps {
   nextSpec: ReplicaSpec | undefined;
   takesFocus: boolean;
   onJudged(verdict: ReplicaVerdict): void;
-  onNext(): void;
+  onNext(event: MouseEvent): void;
 }
 
 function LoadedCase(props: CaseProps) {
@@ -171,7 +177,13 @@ function Case({ series, practice, takesFocus, onJudged, onNext }: CaseProps & { 
 
   const { isRight, branch } = judged.verdict;
   const about = isRight ? words.verdict.idea : words.verdict.missedIdea;
-  const idea = <span>{filled(about, { idea: ideaName(ideaOf(branch!), words) })}</span>;
+  const idea = (
+    <span>
+      {filled(about, {
+        idea: isRight ? ideaName(ideaOf(branch!), words) : missedRule(judged.verdict, words),
+      })}
+    </span>
+  );
   const nextButton = (
     <button type="button" class="primary" onClick={onNext}>
       {series.upcoming.length > 0 ? words.buttons.next : words.buttons.finish}
@@ -216,7 +228,7 @@ function RightAnswer({ judged: { practice, answer, verdict }, idea, nextButton }
 interface SummaryProps {
   series: Series;
   takesFocus: boolean;
-  onPractice(): void;
+  onPractice(event: MouseEvent): void;
 }
 
 function Summary({ series, takesFocus, onPractice }: SummaryProps) {

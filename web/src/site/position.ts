@@ -1,7 +1,5 @@
 /** Where the learner is on the path, and which "What if?" questions and games they have finished. */
-import { readWork } from '../state/browser/saved-work';
 import { noteProgress, readProgress, writeProgress } from '../state/learner/progress';
-import { progressKey, studentKey } from '../state/learner/student';
 import type { ActivityKey } from './activity';
 
 const LAST_ACTIVITY = 'last-activity';
@@ -10,17 +8,6 @@ const LAST_ACTIVITY = 'last-activity';
 export const lastActivity = (): string | null => readProgress(LAST_ACTIVITY);
 
 export const setLastActivity = (key: ActivityKey | null): void => noteProgress(LAST_ACTIVITY, key);
-
-/** A cheap check, so that a visitor who only plays never loads the catalog. */
-export function mayHaveProgress(): boolean {
-  const keys = [
-    progressKey(LAST_ACTIVITY),
-    progressKey('essay'),
-    studentKey('lessons'),
-    'raft-playground.course',
-  ];
-  return keys.some((key) => readWork(key) !== null);
-}
 
 // One key for each question, so that two tabs cannot overwrite each other.
 const answeredName = (id: string): string => `what-if-answered ${id}`;

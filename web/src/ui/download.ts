@@ -1,5 +1,13 @@
+import { signal } from '@preact/signals';
+
+/** An embed offers it in another way too, because its frame may block downloads without telling us. */
+export const lastDownload = signal<{ name: string; file: Blob } | null>(null);
+
 export function download(name: string, type: string, content: string | Blob): void {
-  const url = URL.createObjectURL(new Blob([content], { type }));
+  const file = new Blob([content], { type });
+  lastDownload.value = { name, file };
+
+  const url = URL.createObjectURL(file);
   const link = document.createElement('a');
   link.href = url;
   link.download = name;

@@ -1,8 +1,12 @@
+import { readFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Frame, Page } from 'playwright-core';
 import { expect, inject } from 'vitest';
 import { PANELS, type Panel } from '../../src/embed/parameters';
+import type { Stamped } from '../../src/engine/protocol/protocol';
+import { fragmentOf, readLink } from '../../src/share/link';
+import { ORDERLY } from '../clusters';
 import { Person } from '../person';
 import { test as base } from './browser';
 import { DESKTOP, PHONE, type TabOptions } from './tabs';
@@ -308,4 +312,104 @@ test.for(['diagram', 'history'])('a finger on the %s scrolls back to the stage',
   }
   await finger.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
   await expect.poll(scrolled).toBeLessThan(before);
+});
+
+const MANUAL = readFileSync(new URL('../../docs/embed.md', import.meta.url), 'utf8');
+
+/** The manual's value, and the one that it gave up to release 1.11. */
+const SANDBOXES = [
+  /`(allow-scripts [^`]*)`/.exec(MANUAL)![1]!,
+  'allow-scripts allow-same-origin allow-popups',
+];
+
+const inSandbox = (sandbox: string, panels: string): How => ({
+  snippet: `<iframe sandbox="${sandbox}" src="${inject('pageAddress')}?embed=${panels}" width="900" height="800"></iframe>`,
+  tab: { acceptDownloads: true },
+});
+
+const ALL_CONTROLS = 'stage,toolbar,history,transport';
+
+test.for(SANDBOXES)('requests and dialogs work with sandbox="%s"', async (sandbox, { embeds }) => {
+  const { frame } = await embeds('', inSandbox(sandbox, `${ALL_CONTROLS},client`));
+  await frame.getByRole('button', { name: /leader, term/ }).waitFor();
+  const answers = frame.getByRole('list', { name: 'Answers, newest first' });
+
+  const request = frame.getByRole('textbox', { name: 'Request', exact: true });
+  await request.fill('put a 1');
+  await request.press('Enter');
+  await answers.getByText('put a=1').waitFor();
+  await request.fill('put b 2');
+  await frame.getByRole('button', { name: 'Send' }).click();
+  await answers.getByText('put b=2').waitFor();
+
+  for (const [item, button] of [
+    ['Partition', 'Cut'],
+    ['Change members', 'Change'],
+  ] as const) {
+    await frame.getByRole('button', { name: 'Network', exact: true }).click();
+    await frame.locator('.menu button', { hasText: item }).click();
+    await frame.locator('dialog').getByRole('button', { name: button, exact: true }).click();
+    await frame.locator('dialog').waitFor({ state: 'detached' });
+  }
+});
+
+async function savesHistory(frame: Frame): Promise<void> {
+  await frame.getByRole('button', { name: /^Put/ }).click();
+  await frame.locator('.history').getByRole('button', { name: 'SVG' }).click();
+}
+
+test('the manual’s sandbox allows downloads, and the earlier one opens the file in a tab', async ({
+  embeds,
+}) => {
+  const allowed = await embeds('', inSandbox(SANDBOXES[0]!, ALL_CONTROLS));
+  await Promise.all([allowed.page.waitForEvent('download'), savesHistory(allowed.frame)]);
+
+  const { page, frame } = await embeds('', inSandbox(SANDBOXES[1]!, ALL_CONTROLS));
+  await savesHistory(frame);
+  const [tab] = await Promise.all([
+    page.context().waitForEvent('page'),
+    frame.getByRole('button', { name: 'Open it in a new tab' }).click(),
+  ]);
+  await tab.waitForURL(/^blob:/);
+});
+
+test('the link to the full page has a put that was sent in the same instant', async ({ embeds }) => {
+  const { page, frame } = await embeds('', inSandbox(SANDBOXES[0]!, ALL_CONTROLS));
+  await frame.getByRole('button', { name: /leader, term/ }).waitFor();
+
+  const opening = page.context().waitForEvent('page');
+  await frame.getByRole('button', { name: /^Put/ }).evaluate((put: HTMLElement) => {
+    put.click();
+    document.querySelector<HTMLElement>('.whole-page')!.click();
+  });
+  const tab = await opening;
+  await tab.waitForURL(/#\d/);
+
+  const run = await readLink(new URL(tab.url()).hash);
+  expect(run).toMatchObject({ actions: [{ action: { do: 'request', op: 'put' } }] });
+});
+
+test('the history keeps its rows below a long note, and an embed ignores a dropped file', async ({
+  embeds,
+}) => {
+  const actions = [
+    ...['S2', 'S3', 'S4'].map((replica) => ({ at: 200_000, action: { do: 'crash', replica } })),
+    { at: 210_000, action: { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' } },
+  ] as Stamped[];
+  const moment = { now: 3_000_000, processed: 10_000, hash: '0'.repeat(16) };
+  const scenario = { name: 'Waiting', text: JSON.stringify(ORDERLY) };
+  const link = await fragmentOf({ scenario, seed: 7, actions, moment, view: {}, revision: 1 });
+
+  const { frame } = await embeds(`?embed=stage,history,transport${link}`, { width: 620, height: 620 });
+  await expect.poll(() => frame.locator('.history').innerText()).toContain('majority');
+  await expect
+    .poll(async () => (await frame.locator('.history-rows').boundingBox())?.height)
+    .toBeGreaterThan(40);
+
+  const isLeftToBrowser = await frame.evaluate(() => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File(['{"raft_playground_progress":1}'], 'raft-progress.json'));
+    return dispatchEvent(new DragEvent('drop', { dataTransfer, cancelable: true }));
+  });
+  expect(isLeftToBrowser).toBe(false);
 });

@@ -164,3 +164,22 @@ test("a replica's question can be asked directly on the stage", async ({ visit }
   await she.page.getByRole('menuitem', { name: 'How did it vote?' }).click();
   await says(she, /S3 had voted for S5 in term 2\.$/);
 });
+
+test('an answer looks outdated once the run plays on, and a lost put says so', async ({ visit }) => {
+  const she = await visit();
+  const put = { at_ms: 200, do: 'request', client: 'C1', to: 'S2', op: 'put', key: 'x', value: '1' };
+  const crash = { at_ms: 210, do: 'crash', replica: 'S2' };
+  await she.setSpeed('1/20');
+  await she.opens({ ...ORDERLY, actions: [...ORDERLY.actions, put, crash] });
+  await she.seesAnswer(/put x=1 .*no answer coming/);
+
+  await she.pause();
+  await she.client.getByRole('button', { name: /^Why/ }).first().click();
+  await she.inspector.getByText('is lost, and can no longer commit.').waitFor();
+  await expect.poll(() => she.inspector.innerText()).not.toContain('outdated');
+
+  await she.play();
+  await she.inspector.getByText('This may be outdated.').waitFor();
+  await she.pause();
+  await expect.poll(() => she.inspector.innerText()).not.toContain('outdated');
+});

@@ -4,9 +4,10 @@ use crate::explain::answer::{Answer, Reason};
 use crate::explain::client_faults;
 use crate::explain::evidence::case::{Case, event_of};
 use crate::explain::trouble::diagnosis::Diagnosis;
-use crate::explain::words::{outcome_text, request_text};
+use crate::explain::trouble::waiting::is_lost_for_good;
+use crate::explain::words::{op_of, outcome_text, request_text};
 use crate::kv::{Command, Op};
-use crate::raft::{Event, Micros, Node, NodeId, Payload, Role, Rule};
+use crate::raft::{Entry, Event, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Role, Rule};
 use crate::sim::{Address, Answered, Body, ClientId, Exchange, Kind, Record, Reply, RequestId, Wait, What};
 
 use super::{entry, leader, replica, served};
@@ -36,9 +37,46 @@ pub(super) fn explain(case: Case<'_>, client: ClientId, number: Option<usize>) -
     let route = route(case, exchange);
     match &exchange.answer {
         Some((at, by, reply)) => answered(case, exchange, (*at, *by, reply)),
+        None if can_never_commit(case, exchange) => {
+            let Answer { verdict, reasons } = unanswered(case, exchange, route.last().copied());
+            let cause = Diagnosis::of(case.cluster, case.trace).wait_words(exchange);
+
+            Answer::of(format!("{} is lost, and can no longer commit.", name(exchange)))
+                .because(cause.and_then(|(_, remedy)| remedy).map(Reason::of))
+                .because([Reason::of(verdict)])
+                .because(reasons)
+        }
         None => with_cause(case, exchange, unanswered(case, exchange, route.last().copied())),
     }
     .because(route.iter().flat_map(|&number| step(case, exchange, number)))
+}
+
+/// Whether a write is lost, and no log or message has an entry that could carry it out.
+///
+/// An entry does not name its request, and a snapshot not its entries. So an equal operation or a snapshot leaves
+/// the question open.
+fn can_never_commit(case: Case<'_>, exchange: &Exchange) -> bool {
+    let is_write = !matches!(*exchange.op, Op::Get { .. } | Op::OpenSession { .. });
+    if !is_write || !is_lost_for_good(case.cluster, exchange) {
+        return false;
+    }
+
+    let is_its_entry = |entry: &Entry| op_of(entry).is_some_and(|op| op == *exchange.op);
+    let may_be_in_log = |log: &Log| {
+        let is_alive = |index: LogIndex| {
+            let may_commit = |entry: &Entry| case.committed_term(index).is_none_or(|term| term == entry.term);
+            log.entry(index).is_some_and(|entry| may_commit(entry) && is_its_entry(entry))
+        };
+        log.snapshot().is_some() || (1..=log.last_index().0).map(LogIndex).any(is_alive)
+    };
+
+    let mut replicas = case.cluster.replicas().iter();
+    let is_stored = replicas.any(|one| may_be_in_log(one.log()) || may_be_in_log(&one.disk().durable().1));
+    let is_under_way = case.cluster.post().in_flight().any(|envelope| match &envelope.body {
+        Body::Raft(Message::AppendEntries { entries, .. }) => entries.as_slice().iter().any(is_its_entry),
+        _ => false,
+    });
+    !is_stored && !is_under_way
 }
 
 /// Puts the cause of a wait before what is known about the request itself.

@@ -239,7 +239,7 @@ fn a_request_that_finds_its_replica_down_is_lost() {
     run.says(
         r#"{ "about": "request", "client": "C1" }"#,
         &[
-            "C1's put x=3 waits: S1 is down, and C1 does not retry.",
+            "C1's put x=3 is lost, and can no longer commit.",
             "S1 will not answer the last request for C1's put x=3.",
             "C1's request found S1 down. <- 220.000 C1's request finds S1 down",
             "C1 does not retry elsewhere: the request was for this replica only.",

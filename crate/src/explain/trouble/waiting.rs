@@ -140,6 +140,12 @@ pub(super) fn is_delayed_now(cluster: &Cluster, exchange: &Exchange) -> bool {
     exchange.is_delayed() && !exchange.has_timed_out() && !is_lost(cluster, exchange)
 }
 
+/// Whether a request for one replica is lost. Its client never sends it again.
+pub(crate) fn is_lost_for_good(cluster: &Cluster, exchange: &Exchange) -> bool {
+    let is_retried = |(request, _)| cluster.clients().asks_again_at(request).is_some();
+    !exchange.asks_again() && !exchange.last_request().is_some_and(is_retried) && is_lost(cluster, exchange)
+}
+
 /// Whether no waiting request of any client can be answered.
 fn are_all_lost(cluster: &Cluster) -> bool {
     let clients = cluster.clients();

@@ -149,6 +149,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         }))
     }),
     ("A new request can succeed at $, which leads now", |said, found| Some(said.is_leader(found.ids[0]))),
+    ("is lost, and can no longer commit", |said, _| {
+        let clients = said.cluster.clients();
+        let mut named = exchanges(said).filter(|one| one.answer.is_none() && names_op(said.text, &one.op));
+        Some(named.any(|exchange| {
+            exchange.last_request().is_some_and(|(request, to)| {
+                let is_held =
+                    said.cluster.replica(to).is_some_and(|one| one.unanswered().any(|id| id == request));
+                !is_held && clients.asks_again_at(request).is_none()
+            })
+        }))
+    }),
     ("$ will not answer the last request for C#", |said, found| {
         let client = ClientId(found.numbers[0] as u8 - 1);
         let last = said

@@ -17,6 +17,38 @@ import type {
   Watch,
 } from './protocol';
 
+/** A moment of a run: a time, and the number of events so far, since several may share a time. */
+export interface Moment {
+  now: number;
+  processed: number;
+}
+
+/** One path that a run took. */
+export interface Branch {
+  number: number;
+  /** The branch that it left, and where; null for the first branch. */
+  parent: number | null;
+  from: Moment;
+  /** All actions from the start of the run, in order of time. */
+  actions: Stamped[];
+  name?: string;
+  /** If undo or a restart made this branch: the branch that still has the actions. */
+  undone?: number;
+}
+
+/** How far a branch has been run, and what happened on it. */
+export interface Extent {
+  end: Moment;
+  /** Its notable events, and up to which moment they are known. */
+  marks: { upTo: Moment; packed: Float64Array; leaderships: Float64Array } | null;
+}
+
+/** All branches of a run, as plain data. */
+export interface SavedBranches {
+  all: (Branch & Extent)[];
+  current: number;
+}
+
 export type Request =
   /**
    * Scenario text (ours, or a course test file). A seed replaces the file's. With `actions` and `to`, it restores
@@ -30,6 +62,8 @@ export type Request =
       to?: number;
       from?: string;
       keepsBranches?: boolean;
+      /** Replaces `actions`. The run then opens at its start. */
+      branches?: SavedBranches;
       /** Whether the user has just given us this text, and no saved run depends on it. */
       isNew?: boolean;
     }
@@ -55,6 +89,8 @@ export type Request =
   | { type: 'undo' | 'redo' }
   /** All branches of the run. */
   | { type: 'timeline' }
+  /** What `open` needs to bring the run back as it is now. */
+  | { type: 'save' }
   | { type: 'name'; branch: number; name: string }
   | { type: 'delete'; branch: number }
   /** Reads the state at another moment without moving there. */
@@ -89,6 +125,7 @@ export type Reply =
   | { type: 'export'; text: string }
   | { type: 'past'; past: Past }
   | { type: 'timeline'; timeline: TimelineView }
+  | { type: 'saved'; seed: number; moment: Moment; branches: SavedBranches }
   | { type: 'glance'; glance: Glance }
   | { type: 'ask'; answer: InquiryAnswer }
   | { type: 'seed'; seed: number }

@@ -1,29 +1,12 @@
 /** The tree of a run's branches, with undo and redo. `Simulator` and `Player` share it, and each replays in its own way. */
 import type { BranchView, Stamped } from '../protocol/protocol';
-import type { Reply } from '../protocol/requests';
+import type { Branch, Moment, Reply } from '../protocol/requests';
 
-/** A moment of a run: a time, and the number of events so far, since several may share a time. */
-export interface Moment {
-  now: number;
-  processed: number;
-}
+export type { Branch, Moment };
 
 export const BEGINNING: Moment = { now: 0, processed: 0 };
 
 const LONGEST_NAME = 60;
-
-/** One path that a run took. */
-export interface Branch {
-  number: number;
-  /** The branch that it left, and where; null for the first branch. */
-  parent: number | null;
-  from: Moment;
-  /** All actions from the start of the run, in order of time. */
-  actions: Stamped[];
-  name?: string;
-  /** If undo or a restart made this branch: the branch that still has the actions. */
-  undone?: number;
-}
 
 /** `Data` is what the engine keeps of each branch. `done` counts the actions of the current branch that have run. */
 export class Branches<Data> {
@@ -37,6 +20,14 @@ export class Branches<Data> {
     const sorted = actions.toSorted((one, other) => one.at - other.at);
     this.current = { ...data, number: 0, parent: null, from: BEGINNING, actions: sorted };
     this.all.set(0, this.current);
+  }
+
+  /** Replaces all branches with those of an earlier run. */
+  restore(branches: readonly (Branch & Data)[], current: number): void {
+    this.all.clear();
+    for (const branch of branches) this.all.set(branch.number, branch);
+    this.current = this.all.get(current)!;
+    this.#made = Math.max(...this.all.keys()) + 1;
   }
 
   /** The branch on which a moment of the current one lies: an ancestor, if the moment is before the branch began. */

@@ -1,6 +1,7 @@
 import { BEGINNING, isUpTo, type Branch, type Branches, type Moment } from './branches';
 import type { Core } from '../core/core';
 import type { Stamped } from '../protocol/protocol';
+import type { Extent } from '../protocol/requests';
 import type { QueueState, Queue } from './queue';
 
 /**
@@ -24,11 +25,7 @@ interface Checkpoint {
 }
 
 /** What a `Timeline` keeps of a branch. */
-export interface Checkpoints {
-  /** How far it has been run. */
-  end: Moment;
-  /** Its notable events, and up to which moment they are known. */
-  marks: { upTo: Moment; packed: Float64Array; leaderships: Float64Array } | null;
+export interface Checkpoints extends Extent {
   /** After `from`, in order of time. */
   checkpoints: Checkpoint[];
   /** Events between two checkpoints. */

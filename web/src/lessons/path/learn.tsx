@@ -2,7 +2,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
-import { openProgress, saveProgress } from '../../panels/own-progress';
+import { openProgress, saveProgress } from '../../state/learner/progress-file';
 import { pickFile } from '../../panels/scenario-list';
 import { addressOf, PRACTICE_PREFIX, type Activity } from '../../site/activity';
 import { Intro } from '../../site/cards';

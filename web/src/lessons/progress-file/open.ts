@@ -13,7 +13,7 @@ import { storeCodingLanguage, storedCodingLanguage } from '../../state/learner/c
 import { leaveActivity } from '../../state/learner/learning';
 import { storeAchievement } from '../../state/learner/progress';
 import { rememberFirstTitle } from '../../state/learner/step-titles';
-import { hasLearnedAnything, student, studentName } from '../../state/learner/student';
+import { FIRST_STUDENT, hasLearnedAnything, student, studentName } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
@@ -71,8 +71,10 @@ async function restoreForAuthor(arrival: Arrival): Promise<void> {
   if (known !== undefined) return restore(arrival, known);
   if (name !== '' && current.name !== '') return restore(arrival, randomId());
 
-  // The first student's assignments inherit practice answers, which the file's author may not have had.
-  if (current.name === '' && !(await hasWork(arrival.editor))) return restore(arrival, randomId());
+  if (current.name === '' && !(await hasWork(arrival.editor))) {
+    // The first student's assignments inherit practice answers, which the file's author may not have had.
+    return restore(arrival, current.id === FIRST_STUDENT ? randomId() : current.id);
+  }
   if (name === current.name) return restore(arrival, current.id);
 
   openDialog.value = 'lessons';

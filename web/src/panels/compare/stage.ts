@@ -2,8 +2,10 @@
 import { computed, signal } from '@preact/signals';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparePlan, Metric, RaftChoice } from '../../engine/pkg/raft_playground.js';
+import type { Stamped } from '../../engine/protocol/protocol';
 import { exportRun, isSecret } from '../../state/run/export-run';
 import { guard } from '../../state/run/limits';
+import { isTestFile } from '../../files/test-file';
 import { goTo } from '../../state/run/moment';
 import { prefersStill } from '../../state/browser/motion';
 import { notify } from '../../state/browser/notices';
@@ -11,6 +13,7 @@ import { revisionIn } from '../../engine/run/revision';
 import { changes, play, playback, scenarioText } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
+import { restoreRun, saveRun, withScenario, type SavedRun } from '../saved-run';
 import { hasOwnSettings } from '../settings/start-over';
 import { WINDOWS } from '../settings/raft-choice';
 import { carryPastSetup, carryVariation } from './carry-variation';
@@ -156,6 +159,11 @@ async function replaceOriginal(replace: (worker: CoreWorker) => Promise<void>): 
 
 let replaying: CoreWorker | undefined;
 
+/** The compared run as the reader left it, while the stage has a repeated one. */
+let original: SavedRun | null = null;
+
+const isOpeningRepeat = (): boolean => opened.peek()?.changes === Infinity;
+
 export async function watch(
   { request: of }: Result,
   { variant, seed }: RunId,
@@ -166,10 +174,13 @@ export async function watch(
 
   try {
     const { text, end, moment } = await worker.call('comparedScenario', [of, variant, seed, metric]);
+    if (!isWatching.peek() && !isOpeningRepeat()) original = await saveRun();
+
     const run = { of, variant, seed, text };
     opened.value = { ...run, changes: Infinity };
-    if (await openText(text, null, { to: 0 })) return;
+    const why = await openText(text, null, { to: 0 });
     opened.value = { ...run, changes: changes.peek() };
+    if (why) return;
 
     // The timeline shows only as much as the run has reached.
     await goTo(end);
@@ -184,7 +195,7 @@ export async function watch(
 }
 
 export async function showOriginal(): Promise<void> {
-  await openText(request.peek()!.scenario, null, { to: 0 });
+  await (original ? restoreRun(original) : openText(request.peek()!.scenario, null, { to: 0 }));
   opened.value = null;
 }
 
@@ -196,26 +207,57 @@ interface ScenarioFile {
   actions?: { at_ms: number; raft?: { window?: number } }[];
 }
 
-/** Puts a changed copy of the original run on the stage, and compares that. */
-async function editOriginal(edit: (file: ScenarioFile) => object): Promise<void> {
+interface Edit {
+  /** The keys of the scenario that change. */
+  fields: Partial<Record<keyof ScenarioFile, unknown>>;
+  /** A further action, after all others. */
+  added?: Stamped;
+}
+
+/** The compared run. A course's test has a format of its own, so its export stands in for it. */
+async function editableOriginal(): Promise<SavedRun | null> {
+  if (isWatching.peek() && original && !isTestFile(original.text)) return original;
+
+  const needsExport = isWatching.peek() || isTestFile(scenarioText.peek() ?? '');
+  if (needsExport && (await openText(request.peek()!.scenario, null, { to: 0 }))) return null;
+  return saveRun();
+}
+
+/** Changes the original run, and compares that. The reader's actions stay on their branches. */
+async function editOriginal(edit: (compared: ScenarioFile) => Edit): Promise<void> {
   await replacement.peek();
 
-  const file = JSON.parse(request.peek()!.scenario) as ScenarioFile;
-  const edited = { ...file, captions: undefined, shows: undefined, ...edit(file) };
-  if ((await openText(JSON.stringify(edited))) === null) await takeFromStage();
+  const { fields, added } = edit(JSON.parse(request.peek()!.scenario) as ScenarioFile);
+  const run = await editableOriginal();
+  if (run === null) return;
+
+  const file = {
+    ...(JSON.parse(run.text.trim()) as object),
+    captions: undefined,
+    shows: undefined,
+    ...fields,
+  };
+  const edited = withScenario(run, JSON.stringify(file));
+  const branch = edited.branches.all.find(({ number }) => number === edited.branches.current)!;
+  if (added) branch.actions = [...branch.actions, added];
+  if (!(await restoreRun(edited))) return;
+
+  if (!prefersStill()) play();
+  await takeFromStage();
 }
 
 export function addLoad(): Promise<void> {
   return editOriginal(({ clients, workload }) => ({
-    clients: Math.max(clients, 1),
-    workload: { ...workload, rate: 20 },
+    fields: { clients: Math.max(clients, 1), workload: { ...workload, rate: 20 } },
   }));
 }
 
 export function addLeaderCrash({ election_ms }: ComparePlan): Promise<void> {
   return editOriginal(({ actions = [], end_ms }) => {
     const at_ms = Math.ceil(Math.max(actions.at(-1)?.at_ms ?? 0, 2000) / 1000) * 1000 + election_ms;
-    const crash = { at_ms, do: 'fault', kind: 'crash', target: 'leader' };
-    return { actions: [...actions, crash], end_ms: end_ms && Math.max(end_ms, at_ms + 3 * election_ms) };
+    return {
+      fields: { end_ms: end_ms && Math.max(end_ms, at_ms + 3 * election_ms) },
+      added: { at: Math.round(at_ms * 1000), action: { do: 'fault', kind: 'crash', target: 'leader' } },
+    };
   });
 }

@@ -2,7 +2,8 @@
  * Keeps the open view, activity or workbench in the address bar, or else the current run, and opens links entered there.
  *
  * Opening or closing a view adds an entry to the browser's history. Back and Forward between those
- * entries change only the view, so they never discard work on the stage.
+ * entries change only the view, so they never discard work on the stage. Replacing a run of the reader's own adds an
+ * entry too, and Back returns to that run.
  */
 import { effect } from '@preact/signals';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
@@ -10,13 +11,23 @@ import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../..
 import { activityOnStage, leaveActivity } from '../../state/learner/learning';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../../state/run/loading';
 import { goingTo } from '../../state/run/moment';
-import { changes, frame, playing, runsSeen } from '../../state/run/run';
+import { changes, frame, playing, runsSeen, watchReplacements } from '../../state/run/run';
 import { FREE_PLAY } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
 import { openDialog, type DialogName } from '../../ui/dialogs';
 import { bottomPanels, view, workbench } from '../view';
 import { chosenView } from '../../state/controls/view-choice';
 import { openText } from '../open-text';
+import { restoreRun, type SavedRun } from '../saved-run';
+import {
+  currentEntry,
+  hasActions,
+  isOwnRun,
+  replacedRuns,
+  runOfEntry,
+  runToKeep,
+  type HistoryEntry,
+} from './own-runs';
 import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';
 import { openShared } from './opening';
 import { runOnScreen, whyNotShareable } from './on-screen';
@@ -40,9 +51,21 @@ let runFragment = '';
 /** Identifies the history entries since the user last entered a link. They share the stage. */
 let visit = Math.random();
 
-const stateOf = (fragment: string): string => `${visit}${fragment}`;
+/** Identifies the run on the stage in the history. Runs that the reader never touched may share one. */
+let runId = Math.random();
 
-const isOwnEntry = (): boolean => history.state === stateOf(location.hash);
+/** The latest copy of the run on the stage, if it is the reader's own. */
+let ownRun: SavedRun | null = null;
+
+/** Runs that were replaced, and still need an entry for Back to return to. */
+const awaitingEntry: { fragment: string; state: HistoryEntry }[] = [];
+
+/** Whether the browser has made or chosen the current entry, so that the replaced run's entry exists already. */
+let isNavigating = false;
+
+const stateOf = (fragment: string): HistoryEntry => ({ place: `${visit}${fragment}`, runId, run: ownRun });
+
+const isOwnEntry = (): boolean => currentEntry()?.place === stateOf(location.hash).place;
 
 /** The view of the current history entry. */
 let viewOfEntry: DialogName | undefined;
@@ -52,13 +75,18 @@ let following = 0;
 
 /** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. `restore` runs before the URL opens. */
 export async function syncAddress(restore?: () => Promise<void>): Promise<void> {
-  addEventListener('hashchange', () => void openAddress());
-  if (!embedded) document.body.addEventListener('click', followLink);
+  addEventListener('hashchange', () => void navigate());
+  if (!embedded) {
+    document.body.addEventListener('click', followLink);
+    // Two entries with different runs may have the same fragment.
+    addEventListener('popstate', () => void navigate());
+  }
   const coveredRun = embedded ? null : readStorageOnReload(COVERED_RUN);
   if (!embedded && !coveredRun && !isLink(location.hash)) noteOpeningRun();
-  if (coveredRun && routeOf(location.hash)) await openRun(coveredRun, false);
+  if (!(await restoreAfterReload()) && coveredRun && routeOf(location.hash)) await openRun(coveredRun, false);
   await restore?.();
   await openAddress(isOpenedAnew());
+  if (!embedded) watchReplacements(keepReplacedRun);
   // The address may name nothing that this page has.
   if (following === 0) endLoadingPlace();
 
@@ -86,6 +114,14 @@ export async function syncAddress(restore?: () => Promise<void>): Promise<void> 
       playing.value ? UPDATE_INTERVAL_MS.playing : UPDATE_INTERVAL_MS.standing,
     );
   });
+  // An action must not wait as long as a playing run's moment does.
+  let soon: ReturnType<typeof setTimeout> | undefined;
+  changes.subscribe(() => {
+    soon ??= setTimeout(() => {
+      soon = undefined;
+      if (playing.peek()) void write();
+    }, UPDATE_INTERVAL_MS.standing);
+  });
   // Write a new run at once, so that a reload does not bring back the previous one.
   let run = runsSeen.peek();
   runsSeen.subscribe((now) => {
@@ -96,6 +132,85 @@ export async function syncAddress(restore?: () => Promise<void>): Promise<void> 
   playing.subscribe((plays) => {
     if (!plays) void write();
   });
+}
+
+/** Returns whether it did. A link is enough for a run that fits into one and has a single branch. */
+async function restoreAfterReload(): Promise<boolean> {
+  const entry = embedded ? null : currentEntry();
+  if (entry === null) return false;
+
+  runId = entry.runId;
+  const hasLink = isLink(location.hash) || Boolean(readStorageOnReload(COVERED_RUN));
+  if (entry.run === null || (hasLink && entry.run.branches.all.length === 1)) return false;
+
+  if (!(await restoreOwnRun(entry.run))) return false;
+  if (!routeOf(location.hash)) written = runFragment = location.hash;
+  return true;
+}
+
+async function restoreOwnRun(run: SavedRun): Promise<boolean> {
+  isOpening = true;
+  const isRestored = await restoreRun(run).finally(() => (isOpening = false));
+  if (isRestored) ownRun = run;
+  return isRestored;
+}
+
+/** Whether the run on the stage came from a file. */
+let cameFromFile = false;
+
+/** A scenario without actions counts only if a file is involved, or else each new setting would add an entry. */
+async function keepReplacedRun(isFromFile: boolean): Promise<() => void> {
+  const run = await runToKeep();
+
+  return () => {
+    ownRun = null;
+    const isOwn = run !== null && (isFromFile || cameFromFile ? isOwnRun(run) : hasActions(run));
+    cameFromFile = isFromFile;
+
+    if (run && (isOwn || isNavigating)) replacedRuns.set(runId, run);
+    if (isOwn && !isNavigating)
+      awaitingEntry.push({ fragment: runFragment, state: { ...stateOf(runFragment), run } });
+    if (isOwn || isNavigating) runId = Math.random();
+  };
+}
+
+/** Opens the entry that the user has gone to, or the link that they have entered. */
+async function navigate(): Promise<void> {
+  const entry = embedded || routeOf(location.hash) ? null : currentEntry();
+  const run = entry && entry.runId !== runId ? runOfEntry(entry) : null;
+
+  // One step through the history fires two events.
+  if (run ? entry!.runId === returningTo : !hasUnopenedLink()) return;
+
+  isNavigating = !routeOf(location.hash);
+  try {
+    await (run ? returnToEntry(entry!, run) : openAddress());
+  } finally {
+    isNavigating = false;
+  }
+}
+
+/** The ID of the run that is being restored. */
+let returningTo: number | null = null;
+
+async function returnToEntry(entry: HistoryEntry, run: SavedRun): Promise<void> {
+  written = runFragment = location.hash;
+  returningTo = entry.runId;
+  following += 1;
+  try {
+    openDialog.value = null;
+    if (workbench.peek()?.address) workbench.value = null;
+    await leaveActivity();
+    if (await restoreOwnRun(run)) runId = entry.runId;
+  } finally {
+    following -= 1;
+    returningTo = null;
+    viewOfEntry = openView.peek()?.name;
+  }
+
+  // The reader may act in it now, and the entries get newer copies.
+  replacedRuns.delete(entry.runId);
+  void write();
 }
 
 /** A link within the page adds an entry that shares the stage. The browser's own entry would start a new visit. */
@@ -187,7 +302,7 @@ function hasUnopenedLink(): boolean {
 }
 
 /** The run as a fragment, or null if it is too long or cannot be shared. */
-export async function fragmentOfRun(inHaste = false): Promise<string | null> {
+async function fragmentOfRun(inHaste = false): Promise<string | null> {
   const run = await runOnScreen(inHaste);
   if (run === null || whyNotShareable(run) !== null) return null;
   const fragment = await fragmentOf(run);
@@ -197,9 +312,29 @@ export async function fragmentOfRun(inHaste = false): Promise<string | null> {
 async function write(isNew = false): Promise<void> {
   const run = runsSeen.peek();
   const fragment = isOpeningRunUntouched() ? null : await fragmentOfRun(isNew);
+  const copy = embedded || isOpeningRunUntouched() ? null : await runToKeep();
   if (runsSeen.peek() !== run || (isNew ? isOpening : goingTo.peek() !== null)) return;
   runFragment = fragment ?? '';
+  ownRun = copy && isOwnRun(copy) ? copy : null;
   showAddress();
+}
+
+const addressWith = (fragment: string): string => location.href.split('#')[0]! + fragment;
+
+/** The copy of the run that was last written to the history. */
+let copyInEntry: SavedRun | null = null;
+
+/** Puts them right before the new run, so that one step back is enough. Returns whether there were any. */
+function addEntriesOfReplacedRuns(): boolean {
+  const waiting = awaitingEntry.splice(0);
+  // From a lesson or an exercise, Back leads to the list that it was chosen from, and then to the run.
+  if (activityOnStage.peek() !== null) return false;
+
+  for (const [nth, { fragment, state }] of waiting.entries()) {
+    if (nth === 0 && viewOfEntry === undefined) history.replaceState(state, '', addressWith(fragment));
+    else history.pushState(state, '', addressWith(fragment));
+  }
+  return waiting.length > 0;
 }
 
 function showAddress(): void {
@@ -209,9 +344,15 @@ function showAddress(): void {
   const cover = shown?.address ?? activityOnStage.peek() ?? workbench.peek()?.address ?? null;
   if (!embedded) writeStorage(COVERED_RUN, cover && runFragment, 'sessionStorage');
   const fragment = cover ?? runFragment;
-  const next = location.href.split('#')[0]! + fragment;
-  if (shown?.name !== viewOfEntry) history.pushState(stateOf(fragment), '', next);
-  else if (next !== location.href || !isOwnEntry()) history.replaceState(stateOf(fragment), '', next);
+  const next = addressWith(fragment);
+
+  const hasReplacedRun = !shown && addEntriesOfReplacedRuns();
+  const isOutdated =
+    next !== location.href || !isOwnEntry() || currentEntry()?.runId !== runId || ownRun !== copyInEntry;
+  if (hasReplacedRun || shown?.name !== viewOfEntry) history.pushState(stateOf(fragment), '', next);
+  else if (isOutdated) history.replaceState(stateOf(fragment), '', next);
+
+  copyInEntry = ownRun;
   viewOfEntry = shown?.name;
   written = location.hash;
 }

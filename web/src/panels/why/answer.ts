@@ -1,5 +1,5 @@
 /** The answer to "Why?". It follows a paused run step by step, and holds still to be read while the run plays. */
-import { signal } from '@preact/signals';
+import { computed, signal } from '@preact/signals';
 import type { Explanation, Question } from '../../engine/protocol/protocol';
 import { poll } from '../../state/run/poll';
 import { goTo } from '../../state/run/moment';
@@ -13,9 +13,17 @@ interface Answered {
   /** The moment that the answer describes, in µs. */
   at: number;
   explanation: Explanation;
+  /** The run's hash at that moment. A failed call's answer has none, because it is about the past anyway. */
+  hash?: string;
 }
 
 export const answer = signal<Answered | null>(null);
+
+/** Whether things have happened that the answer does not know of. A paused run gets a new answer in a moment. */
+export const isOutdated = computed(() => {
+  const hash = answer.value?.hash;
+  return hash !== undefined && hash !== frame.value?.hash && (playing.value || held.value);
+});
 
 /** Freezes the answer after the user follows one of its links, until the run plays or the user asks again. */
 export const held = signal(false);
@@ -33,7 +41,7 @@ export function askHere(): void {
 /** Returns a function that stops asking. */
 export function syncAnswer(question: Question): () => void {
   if (question.about === 'call') {
-    answer.value = question;
+    answer.value = { at: question.at, explanation: question.explanation };
     return () => undefined;
   }
 
@@ -63,7 +71,7 @@ export function syncAnswer(question: Question): () => void {
       answeredChanges = askedChanges;
       if (ended()) return false;
       wanted.value = false;
-      if (reply?.type === 'explained') answer.value = { at, explanation: reply.answer };
+      if (reply?.type === 'explained') answer.value = { at, hash, explanation: reply.answer };
       return true;
     },
   });

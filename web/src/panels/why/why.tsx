@@ -7,7 +7,7 @@ import { question, selected } from '../../state/run/selection';
 import { adopt } from '../../adopt';
 import { count, withFreezes } from '../../ui/format';
 import { room, view } from '../view';
-import { answer, askHere, follow, held, syncAnswer } from './answer';
+import { answer, askHere, follow, held, isOutdated, syncAnswer } from './answer';
 import { timesOf, type Times } from './times';
 import css from './why.css?inline';
 import { ruleSentence } from '../../engine/words/rule-sentences';
@@ -28,7 +28,7 @@ export function Why({ of }: { of: Question }) {
   useEffect(() => closeWithAnotherBranch(of), [of]);
   const now = answer.value;
   return (
-    <div class="why">
+    <div class="why" data-outdated={isOutdated.value}>
       <header class="card-head" ref={head} tabIndex={-1}>
         <div>
           <p class="eyebrow">Why?</p>
@@ -119,7 +119,9 @@ function WayBack({ at }: { at: number }) {
 function Asked({ at, times }: { at: number; times: Times }) {
   return (
     <p class="why-asked">
-      at <span class="mono">{times.format(at)} ms</span>
+      {isOutdated.value && <b>This may be outdated. </b>}
+      {isOutdated.value ? 'It was true at ' : 'at '}
+      <span class="mono">{times.format(at)} ms</span>
       {held.value ? (
         <>
           {' '}

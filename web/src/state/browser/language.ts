@@ -40,11 +40,24 @@ export function redirectToTranslation(): boolean {
   return true;
 }
 
-/** The switch remembers the choice and keeps the anchor, which is the same in both languages. */
+/** The anchor of the chapter or section in the middle of the screen. The address may still name an earlier one. */
+function anchorInView(): string {
+  const isInView = (element: Element | null): boolean => {
+    const top = element?.getBoundingClientRect().top ?? -1;
+    return top >= 0 && top < innerHeight;
+  };
+  if (isInView(document.getElementById(location.hash.slice(1)))) return location.hash;
+
+  const parts = [...document.querySelectorAll('main > section[id], main h2[id]')];
+  const begun = parts.findLast((part) => part.getBoundingClientRect().top < innerHeight / 2);
+  return begun && scrollY > 0 ? `#${begun.id}` : '';
+}
+
+/** The switch remembers the choice and keeps the reader's place. Anchors are the same in both languages. */
 export function startLanguageSwitch(): void {
   const link = document.querySelector<HTMLAnchorElement>('a.language');
   link?.addEventListener('click', () => {
     if (isLanguage(link.hreflang)) storePageLanguage(link.hreflang);
-    link.hash = location.hash;
+    link.hash = anchorInView();
   });
 }

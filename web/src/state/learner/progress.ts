@@ -1,7 +1,9 @@
 /** The current student's progress on the learning path, by name. */
-import { computed } from '@preact/signals';
+import { computed, effect, untracked } from '@preact/signals';
+import { dismiss, notify } from '../browser/notices';
 import { askForPersistence } from '../browser/persistence';
 import { keysAtRisk, readWork, writeWork } from '../browser/saved-work';
+import { saveProgress } from './progress-file';
 import { isProgressName, progressKey } from './student';
 
 export const readProgress = (name: string): string | null => readWork(progressKey(name));
@@ -25,3 +27,13 @@ export const isProgressUnsaved = computed(() =>
     .map((key) => key.replace(/^raft-playground\.(student \w+ )?/, ''))
     .some((name) => isProgressName(name) || name === 'lessons' || name === 'steps-solved'),
 );
+
+// The essay shows no notices, and has a warning of its own.
+effect(() => {
+  if (!isProgressUnsaved.value) return undefined;
+
+  const text = 'This browser cannot save your progress, because its storage is full or blocked.';
+  const remedy = { text: 'Save my progress', press: () => void saveProgress() };
+  const warning = untracked(() => notify(text, 'info', remedy));
+  return () => dismiss(warning);
+});

@@ -1,7 +1,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { EngineWorker } from '../../engine/engine-worker';
 import type { Action, BadInput, Frame, Settings, Stamped } from '../../engine/protocol/protocol';
-import type { Reply, Request } from '../../engine/protocol/requests';
+import type { Reply, Request, SavedBranches } from '../../engine/protocol/requests';
 import type { Player } from '../../engine/playback/player';
 import { isBundledText } from './bundled-texts';
 import { guard, secrets } from './limits';
@@ -98,9 +98,23 @@ export const wallClock = (at: number): string | undefined => playback.value?.wal
 /** Puts a playback on the stage and plays it. */
 export async function playBack(player: Player): Promise<void> {
   await turn;
+  const onReplaced = await beforeReplacing?.(true);
   const opened = await player.request({ type: 'restart' });
-  if (opened.type === 'opened') begin(opened, null, player);
+  if (opened.type !== 'opened') return;
+
+  onReplaced?.();
+  begin(opened, null, player);
 }
+
+/** Looks at the run on the stage before another replaces it. What it returns is called if that succeeds. */
+type ReplacementWatcher = (isFromFile: boolean) => Promise<(() => void) | undefined>;
+
+let beforeReplacing: ReplacementWatcher | undefined;
+
+export const watchReplacements = (watcher: ReplacementWatcher): void => void (beforeReplacing = watcher);
+
+/** Skips the queue of requests, so that it also works while a run is about to be replaced. */
+export const askForSavedRun = (): Promise<Reply | null> => answerTo({ type: 'save' });
 
 /** Pending requests and loading parts, and how many of the requests replace the run. */
 const asking = signal(0);
@@ -205,6 +219,8 @@ export interface At {
   to?: number;
   /** Takes over the branches of the run on screen, with their actions. */
   keepsBranches?: boolean;
+  /** The branches of a run that was saved earlier. */
+  branches?: SavedBranches;
   /** Whether the user has just given us this text, and no saved run depends on it. */
   isNew?: boolean;
   /** The name of the file, for the message if it is refused. */
@@ -240,6 +256,12 @@ export async function ask(body: Request): Promise<Reply | null> {
 
 const replacesRun = ({ type }: Request): boolean => type === 'open' || type === 'restart';
 
+/** Whether the branches of the run on the stage are gone afterwards. */
+function discardsRun(body: Request): boolean {
+  if (body.type === 'restart') return body.seed !== undefined;
+  return body.type === 'open' && !isReopening.peek();
+}
+
 /** The tail of the request queue; null if nothing has to wait. */
 let turn: Promise<unknown> | null = null;
 
@@ -249,7 +271,10 @@ let turn: Promise<unknown> | null = null;
  */
 async function inTurn(body: Request): Promise<Reply | null> {
   const does = async (what = body) => {
+    const onReplaced = discardsRun(what) ? await beforeReplacing?.('from' in what) : undefined;
     const answer = await answerTo(what);
+    if (answer?.type === 'opened') onReplaced?.();
+
     const before = frame.peek();
     if (answer !== null) show(answer, what);
     noteMove(what, before);
@@ -334,6 +359,7 @@ function show(answer: Reply, asked: Request): void {
     case 'export':
     case 'glance':
     case 'past':
+    case 'saved':
     case 'seed':
     case 'timeline':
       break;

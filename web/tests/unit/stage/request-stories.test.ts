@@ -132,14 +132,20 @@ const knownTo = (client: string, { now, counters }: Frame, truths: Truth[]): Tru
     .filter((one) => one.client === client)
     .map((one) => (one.ended <= now ? one : { ...one, result: 'waiting' }));
 
+/** A row may give up on a request only if the run never answers it. */
+const trueResultsOf = ({ result, ended }: Truth): string[] =>
+  result === 'waiting' && ended === Infinity ? [result, 'no answer coming'] : [result];
+
 function expectTrueRows(frame: Frame, truths: Truth[]): void {
   const text = ({ op, result }: Pick<Truth, 'op' | 'result'>) => `${op}: ${result}`;
+  const textsOf = (truth: Truth) => trueResultsOf(truth).map((result) => text({ ...truth, result }));
 
   for (const [nth, client] of CLIENTS.entries()) {
-    const known = knownTo(client, frame, truths).map(text);
+    const known = knownTo(client, frame, truths).map(textsOf);
     const { current, recent = [] } = frame.mechanisms!.clients!.find((one) => one.client === nth) ?? {};
-    expect(recent.map(text), `${client} at ${frame.now}`).toEqual(known.slice(-3));
-    if (current) expect(known).toContain(text(current));
+    const lastThree = known.slice(-3).map((texts): unknown => expect.toBeOneOf(texts));
+    expect(recent.map(text), `${client} at ${frame.now}`).toEqual(lastThree);
+    if (current) expect(known.flat()).toContain(text(current));
   }
 }
 
@@ -304,7 +310,9 @@ test.for([...new Set([...seeds(STORIES), ...ONCE_FAILED])])(
         const lastThree = knownTo(client, page.look().frame, truths).slice(-3);
 
         // A narrow bubble wraps its rows, and may leave out their prefixes.
-        const rows = lastThree.map(({ prefix, op, result }) => `(?:${prefix})?${op} ${result}`);
+        const rows = lastThree.map(
+          (one) => `(?:${one.prefix})?${one.op} (?:${trueResultsOf(one).join('|')})`,
+        );
         expect(drawn.join(' '), `${client} in the ${view}`).toMatch(new RegExp(`^${rows.join(' ')}$`));
       }
     }

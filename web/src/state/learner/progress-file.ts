@@ -1,5 +1,5 @@
-/** Saves and opens a learner's progress. That code is a layer above the panels, so `main.tsx` says how to load it. */
-import { importOrNotify } from '../state/browser/parts';
+/** Saves and opens a learner's progress. That code is in a higher layer, so `main.tsx` says how to load it. */
+import { importOrNotify } from '../browser/parts';
 
 let load: () => Promise<{ saveProgress(): Promise<void>; openProgress(file: File): Promise<void> }>;
 

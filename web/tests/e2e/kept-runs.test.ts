@@ -1,0 +1,105 @@
+/** No single action loses a run: not a dropped file, a reload, or a look at another run in Compare. */
+import { expect } from 'vitest';
+import { ORDERLY } from '../clusters';
+import type { Person } from '../person';
+import { test } from './browser';
+
+const OTHER = JSON.stringify({ title: 'Other', replicas: 3 });
+
+/** Not by their role, because Compare hides the panels below the stage. */
+const branchRows = (she: Person) => she.page.locator('.branches-rows > li');
+
+async function expectRun(she: Person, hash: string, branches: number): Promise<void> {
+  await she.seesRun(ORDERLY.title);
+  await expect.poll(() => she.hash()).toBe(hash);
+  if ((await branchRows(she).count()) === 0) {
+    // A field of Compare would take the key.
+    await she.page.evaluate(() => (document.activeElement as HTMLElement).blur());
+    await she.page.keyboard.press('b');
+  }
+
+  await expect.poll(() => branchRows(she).count()).toBe(branches);
+}
+
+/** Crashes S3 on one branch, and S4 on a second. Returns the run's hash. */
+async function makesTwoBranches(she: Person): Promise<string> {
+  await she.standsAt(300, ORDERLY);
+  await she.crashes('S3');
+  await she.page.keyboard.press('ControlOrMeta+z');
+  await expect.poll(() => she.replica('S3').getAttribute('aria-label')).not.toContain('crashed');
+  await she.crashes('S4');
+  await she.standsStill();
+  return she.hash();
+}
+
+test.for(['on the stage', 'on Learn'])(
+  'Back returns to a run that a file dropped %s has replaced',
+  async (where, { visit }) => {
+    const she = await visit();
+    const hash = await makesTwoBranches(she);
+
+    if (where === 'on Learn') await she.goesTo('Learn');
+    await she.dropsAll([['other.json', OTHER]], she.page.locator('body'));
+    await she.seesRun('Other');
+    await expect.poll(() => she.page.locator('.site-place').count()).toBe(0);
+    await expect
+      .poll(() => she.page.evaluate(() => (history.state as { run?: { title: string } }).run?.title))
+      .toBe('Other');
+
+    await she.page.goBack();
+    await expectRun(she, hash, 2);
+
+    await she.page.goForward();
+    await she.seesRun('Other');
+    await she.page.goBack();
+    await expectRun(she, hash, 2);
+  },
+);
+
+test('a run that is too long for the address survives a reload, and so do branches', async ({ visit }) => {
+  const she = await visit();
+  await makesTwoBranches(she);
+
+  // Digits that do not compress.
+  const value = Array.from({ length: 1650 }, (_, nth) =>
+    Math.sin(nth + 1)
+      .toString(36)
+      .slice(4, 10),
+  ).join('');
+  await she.asks(`put x ${value}`);
+  await expect.poll(() => new URL(she.page.url()).hash).toBe('');
+  await she.standsStill();
+  const hash = await she.hash();
+
+  await she.loadsAgain();
+  await expectRun(she, hash, 2);
+  await she.seesAnswer(/put x=/);
+});
+
+test('Compare gives the run back as it was, and Add load keeps its branches', async ({ visit }) => {
+  const she = await visit();
+  const hash = await makesTwoBranches(she);
+
+  await she.picks('Tools', 'Compare');
+  const panel = she.page.getByRole('complementary', { name: 'Compare' });
+  await she.page.getByLabel('Seeds').selectOption('20');
+  await she.page.getByLabel('Vary').selectOption('replicas');
+  await expect.poll(() => panel.innerText()).toContain('Finished');
+  await panel
+    .getByRole('button', { name: /Watch the worst run/ })
+    .first()
+    .click();
+  await panel.getByRole('button', { name: 'Back to the original' }).click();
+  await expectRun(she, hash, 2);
+
+  await she.page.getByLabel('Vary').selectOption('raft.reads');
+  await panel.getByRole('button', { name: 'Add load' }).click();
+  await expect.poll(() => panel.innerText()).toContain('Get latency');
+  await expect.poll(() => branchRows(she).count()).toBe(2);
+
+  // The crash is still the reader's action, so starting over leaves it out.
+  await she.transport.getByRole('button', { name: 'Start the run over' }).click();
+  await expect.poll(() => branchRows(she).count()).toBe(3);
+  await expect.poll(() => she.clock()).toBe(300);
+  await expect.poll(() => she.replica('S4').getAttribute('aria-label')).not.toContain('crashed');
+});

@@ -1,0 +1,167 @@
+/** A learner's progress: its file, and the clicks that could count wrongly. */
+import { readFile } from 'node:fs/promises';
+import type { Locator, Page } from 'playwright-core';
+import { expect, inject } from 'vitest';
+import { controlOf, findsCase, replicaCard, rightSteps, takes, YES } from '../parts/replica';
+import { Person } from '../person';
+import { test } from './browser';
+
+const SAVED = await readFile(new URL('../stored/raft-progress-2.0.json', import.meta.url), 'utf8');
+
+const dropsProgress = (page: Page, target: string, text = SAVED) =>
+  new Person(page).dropsAll([['raft-progress-dana-fox.json', text]], page.locator(target));
+
+test.for([
+  ['#play', '.stage'],
+  ['#learn', '.learn'],
+  ['#course-tests', '.site-place'],
+  ['#teach.set-up', '.set-up'],
+  ['raft.html', 'main'],
+  ['manual/learn.html', 'main'],
+] as const)('a progress file that is dropped on %s opens on Learn', async ([at, target], { open }) => {
+  const page = await open({ at });
+  const she = new Person(page);
+  if (at.startsWith('#')) await she.canBegin();
+  await page.locator(target).waitFor();
+  await she.seesPictures(3);
+
+  await dropsProgress(page, target);
+  await she.seesNotice(/Opened the progress of Dana Fox: 1 finished chapter and 1 program/);
+  await page.getByText('1 of 12 chapters done').waitFor();
+});
+
+test('the grader says that a progress file is no submission', async ({ visit }) => {
+  const she = await visit({ at: '#teach.hand-ins' });
+  await she.page.locator('.hand-ins').waitFor();
+  await she.seesPictures(3);
+
+  await dropsProgress(she.page, '.hand-ins');
+  await she.page.getByText('this is a learner’s progress, not a submission').waitFor();
+});
+
+test('with a full storage, the essay says so at once and offers the file', async ({ open, visit }) => {
+  const page = await open({
+    at: 'raft.html',
+    acceptDownloads: true,
+    before: (tab) =>
+      tab.addInitScript(() => {
+        if (!location.pathname.endsWith('raft.html')) return;
+        Storage.prototype.setItem = () => {
+          throw new DOMException('full', 'QuotaExceededError');
+        };
+      }),
+  });
+  const warning = page.getByRole('alert').filter({ hasText: 'cannot save your progress' });
+  const question = page.locator('#one-server [id^="question-"]').last().locator('..');
+  await question.waitFor();
+  await expect.poll(() => warning.count()).toBe(0);
+
+  await question.getByRole('button').first().click();
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    warning.getByRole('button', { name: 'Save my progress' }).click(),
+  ]);
+  await warning.waitFor({ state: 'detached' });
+
+  const she = await visit({ at: '#learn' });
+  await dropsProgress(she.page, '.learn', await readFile(await download.path(), 'utf8'));
+  await she.seesNotice(/Opened your progress/);
+  await she.page.getByRole('link', { name: 'Read the chapter from its start' }).waitFor();
+});
+
+test('with a full storage, practice says so at once and offers the file', async ({ visit }) => {
+  const she = await visit({ at: '#practice', acceptDownloads: true });
+  await she.page.evaluate(() => {
+    Storage.prototype.setItem = () => {
+      throw new DOMException('full', 'QuotaExceededError');
+    };
+  });
+  await she.page.getByRole('button', { name: 'Show the solution' }).click();
+  await she.seesNotice(/cannot save your progress/);
+
+  const [download] = await Promise.all([
+    she.page.waitForEvent('download'),
+    she.notices.getByRole('button', { name: 'Save my progress' }).click(),
+  ]);
+  const file = await readFile(await download.path(), 'utf8');
+  expect(file).toContain('winners easy');
+});
+
+/** The page's timers stand still meanwhile, so the second click always counts as part of a double click. */
+async function doubleClicks(button: Locator, appears: Locator): Promise<void> {
+  const page = button.page();
+  await button.click({ trial: true });
+  const { x, y, width, height } = (await button.boundingBox())!;
+
+  await page.evaluate(() => {
+    const real = window.setTimeout;
+    const held: TimerHandler[] = [];
+    Object.assign(window, {
+      setTimeout: (run: TimerHandler, ms = 0) => (ms < 100 ? real(run, ms) : held.push(run) * 0),
+      releaseTimers() {
+        window.setTimeout = real;
+        for (const run of held) real(run, 0);
+      },
+    });
+  });
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await appears.waitFor();
+
+  const isCovered = await page.evaluate(
+    ([left, top]) => document.elementFromPoint(left!, top!)!.closest('.replica-card') === null,
+    [x + width / 2, y + height / 2],
+  );
+  expect(isCovered).toBe(true);
+  await page.mouse.click(x + width / 2, y + height / 2);
+  await page.evaluate('releaseTimers()');
+}
+
+test('a double click neither skips a verdict nor answers the next case', async ({ visit }) => {
+  const she = await visit({ at: '#replica' });
+  const card = replicaCard(she.page);
+
+  for (let answered = 1; answered <= 3; answered++) {
+    const steps = await rightSteps(card);
+    await takes(card, steps.slice(0, -1));
+    await doubleClicks(controlOf(card, steps.at(-1)!), card.locator('.replica-verdict'));
+    await doubleClicks(card.locator('.replica-end > .primary'), card.locator('.replica-bar'));
+    await expect
+      .poll(() => card.locator('.replica-results').getAttribute('aria-label'))
+      .toContain(`of ${answered}`);
+  }
+});
+
+test('a replica that accepts entries and appends none is told that rule', async ({ visit }) => {
+  const she = await visit({ at: '#replica' });
+  const card = replicaCard(she.page);
+  const isAppending = (step: object): boolean => JSON.stringify(step).includes('.replica-entries');
+
+  const steps = await findsCase(card, (_, right) => right.some(isAppending));
+  await takes(card, [...steps.slice(0, steps.findIndex(isAppending)), YES]);
+  await card.getByText('To practice again: Append exactly the entries that you lack').waitFor();
+});
+
+test('a puzzle whose solution was shown does not count after a reload', async ({ visit }) => {
+  const she = await visit({ at: '#practice' });
+  const progress = she.page.locator('.puzzle-progress');
+  await she.page.getByRole('button', { name: 'Show the solution' }).click();
+  await expect.poll(() => progress.innerText()).toContain('0 of 1 right');
+
+  await she.loadsAgain();
+  await she.page.locator('.puzzle-form input').first().click();
+  await she.page.getByRole('button', { name: 'Check' }).click();
+  await she.page.getByText('this answer does not count').waitFor();
+  await expect.poll(() => progress.innerText()).toContain('0 of 1 right');
+});
+
+test('switching the language stays in the chapter', async ({ open }) => {
+  const page = await open({ at: 'raft.html' });
+  await page.locator('#figure-8 > h2').evaluate((heading) => heading.scrollIntoView());
+
+  // Playwright's own click would first scroll the page toward the header.
+  const { x, y } = (await page.locator('a.language').boundingBox())!;
+  await page.mouse.click(x + 10, y + 10);
+
+  await page.waitForURL(`${inject('pageAddress')}raft-zh.html#figure-8`);
+  await expect.poll(() => page.locator('.contents [aria-current]').getAttribute('href')).toBe('#figure-8');
+});
