@@ -100,6 +100,13 @@ test('an exercise that was shared by its own link is graded, and its run can be 
   await page.getByText('This is the run that Ana submitted.').first().waitFor();
   await press(page, 'Back to grades');
   await page.getByRole('heading', { name: 'Ana: The straggler' }).waitFor();
+
+  await press(page, 'Watch the run');
+  const note = page.getByRole('button', { name: 'Back to grades' }).filter({ hasText: 'Back to grades' });
+  await note.waitFor();
+  await page.goBack();
+  await page.getByRole('heading', { name: 'Ana: The straggler' }).waitFor();
+  await expect.poll(() => note.count()).toBe(0);
 });
 
 test('the teacher overrules the grader, and releases her answers and reasons', async ({ open }) => {

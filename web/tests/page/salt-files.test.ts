@@ -46,6 +46,21 @@ test('below a host’s root, a salt is stored only once the teacher allows it', 
   expect(studentsText).not.toContain(salt);
 });
 
+test('a private file is enough to grade in another browser', async ({ open }) => {
+  const page = await open({ at: '#teach.hand-ins', asksToStore: true });
+  async function drop(name: string): Promise<void> {
+    const buffer = await readFile(new URL(`../stored/${name}`, import.meta.url));
+    const file = { name: name.replace('-2.0', ''), mimeType: 'application/json', buffer };
+    await page.getByLabel('Choose files…', { exact: true }).last().setInputFiles(file);
+  }
+
+  await drop('week-5-2.0.private.json');
+  await expect.poll(() => page.getByLabel('Salt', { exact: true }).inputValue()).toBe(SALT);
+  await drop('two-leaders-of-course.json');
+  await page.getByText('1 file: 1 solved').waitFor();
+  await expect.poll(() => storageOf(page)).not.toContain(SALT);
+});
+
 test('a salt moves from the browser to its file, which is needed to share again', async ({ open }) => {
   const page = await open({ at: '#teach' });
   const storage = () => storageOf(page);
