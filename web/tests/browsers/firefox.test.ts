@@ -51,6 +51,7 @@ test('progress moves from Firefox to Chromium, with its code', async ({ she, bro
     await he.page.getByText('1 of 12 chapters done').waitFor();
 
     await he.page.goto(`${inject('pageAddress')}#step.write-vote`);
+    await he.page.getByRole('dialog').getByText('JavaScript').first().click();
     await he.page.getByText('// Dana’s code').waitFor();
   } finally {
     await other.close();

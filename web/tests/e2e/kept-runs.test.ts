@@ -103,3 +103,27 @@ test('Compare gives the run back as it was, and Add load keeps its branches', as
   await expect.poll(() => she.clock()).toBe(300);
   await expect.poll(() => she.replica('S4').getAttribute('aria-label')).not.toContain('crashed');
 });
+
+test('Back returns to a run from a playback, from a bundled scenario, and from a lesson', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const hash = await makesTwoBranches(she);
+
+  await she.goesTo('Learn');
+  const header = { raft_playground_playback: 1, title: 'Others', members: ['ann', 'bob', 'cy'] };
+  await she.dropsAll([['others.jsonl', `${JSON.stringify(header)}\n`]], she.page.locator('body'));
+  await she.seesRun('Others');
+  await expect.poll(() => she.page.locator('.site-place').count()).toBe(0);
+  await expect.poll(() => new URL(she.page.url()).hash).toBe('');
+  await she.page.goBack();
+  await expectRun(she, hash, 2);
+
+  for (const address of ['#scenario.figure-7', '#lesson.02-first-election']) {
+    await she.page.evaluate((fragment) => (location.hash = fragment), address);
+    await expect.poll(() => she.scenario()).not.toBe(ORDERLY.title);
+    await she.standsStill();
+    await she.page.goBack();
+    await expectRun(she, hash, 2);
+  }
+});
