@@ -10,6 +10,7 @@ export interface Ours {
   __wbg_reset_state(): void;
   run(inFlight: number, puts: number, checked: boolean): number;
   run_batches(inFlight: number, puts: number): number;
+  run_separate(puts: number): number;
   Loaded: new (inFlight: number, puts: number, alone: boolean) => Loaded;
 }
 
@@ -64,6 +65,7 @@ export function measure(
     'peer-batched': (inFlight, puts) => instance(peer).run(inFlight, puts, 1),
     'ours-proposals': (inFlight, puts) => ours.run_batches(inFlight, puts),
     'peer-proposals': (inFlight, puts) => instance(peer).run_batches(inFlight, puts),
+    separate: (_, puts) => ours.run_separate(puts),
     'ours-page': (inFlight, puts) => throughOurQueue(ours, inFlight, puts, false),
     'ours-queue': (inFlight, puts) => throughOurQueue(ours, inFlight, puts, true),
     'peer-queue': (inFlight, puts) => peerThroughQueue(instance(peer), inFlight, puts, 0),
@@ -74,6 +76,9 @@ export function measure(
   for (let round = 0; round < rounds; round++) {
     for (const inFlight of [64, 0]) {
       for (const [contestant, run] of Object.entries(contestants)) {
+        // The minimal host always proposes 64 puts at a time.
+        if (contestant === 'separate' && inFlight === 0) continue;
+
         ours.__wbg_reset_state();
         const start = performance.now();
         const messages = run(inFlight, puts);
@@ -90,6 +95,7 @@ export const LOADS = {
   ours(ours: Ours, inFlight: number, puts: number): void {
     ours.run(inFlight, puts, true);
     ours.run_batches(inFlight, puts);
+    ours.run_separate(puts);
     for (const alone of [true, false]) throughOurQueue(ours, inFlight, puts, alone);
   },
   peer(peer: Peer, inFlight: number, puts: number): void {

@@ -37,7 +37,9 @@ impl Load {
                 latency_least: latency,
                 latency_most: latency,
                 loss: 0.0,
-                duplication: 0.0, ordered: false },
+                duplication: 0.0,
+                ordered: false,
+            },
             raft: Settings {
                 window: 1,
                 // One at a time, the next put waits until all know of the commit. raft-rs announces commits

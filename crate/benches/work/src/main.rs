@@ -1,9 +1,10 @@
-//! `work <in flight, 0 for one at a time> <puts> <bare|checked|proposals>`: prints the seconds and the messages of one run.
+//! `work <in flight, 0 for one at a time> <puts> <bare|checked|proposals|shared|separate>`: prints the seconds and the
+//! messages of one run.
 
 use std::time::Instant;
 
 use raft_playground::check::Checker;
-use work::{Load, Work};
+use work::{Load, Work, run_minimal_host};
 
 fn main() {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -15,9 +16,10 @@ fn main() {
     };
     let start = Instant::now();
     let puts = puts.parse().expect("a number");
-    let work = match watcher.as_str() {
-        "checked" => Work::run(load, puts, Checker::default()),
-        _ => Work::run(load, puts, ()),
+    let messages = match watcher.as_str() {
+        "checked" => Work::run(load, puts, Checker::default()).messages,
+        "shared" | "separate" => run_minimal_host(puts, watcher == "shared"),
+        _ => Work::run(load, puts, ()).messages,
     };
-    println!("{} {}", start.elapsed().as_secs_f64(), work.messages);
+    println!("{} {messages}", start.elapsed().as_secs_f64());
 }

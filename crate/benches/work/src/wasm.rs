@@ -26,6 +26,12 @@ pub fn run_batches(in_flight: u32, puts: u32) -> f64 {
     Work::run(load, u64::from(puts), ()).messages as f64
 }
 
+/// Runs 64 puts at a time on replicas that share no memory. Returns the messages sent.
+#[wasm_bindgen]
+pub fn run_separate(puts: u32) -> f64 {
+    crate::run_minimal_host(u64::from(puts), false) as f64
+}
+
 /// A cluster under load, driven by the page's JavaScript queue.
 ///
 /// The queue sees the first puts as an action. In page mode all puts are actions, due at once whenever the

@@ -5,7 +5,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use super::text::Text;
+use super::text::{Text, TextRange};
 
 /// A client's operation.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -145,16 +145,22 @@ impl Op {
     ///
     /// # Errors
     /// [`BadCommand`] if the bytes are not what [`Op::encode`] gives.
+    #[inline(always)]
     pub fn decode(command: &Rc<[u8]>) -> Result<Self, BadCommand> {
         Self::decode_at(command, 0)
     }
 
+    #[inline(always)]
     pub(super) fn decode_at(command: &Rc<[u8]>, start: usize) -> Result<Self, BadCommand> {
         let mut reader = Reader::new(command, start + 1);
 
         Ok(match command.get(start) {
             Some(&GET) => Self::Get { key: reader.last(Reader::text)? },
-            Some(&PUT) => Self::Put { key: reader.text()?, value: reader.last(Reader::text)? },
+            Some(&PUT) => {
+                // Most commands are puts. Checking both texts first spares moving each through a `Result`.
+                let (key, value) = (reader.range()?, reader.last(Reader::range)?);
+                Self::Put { key: Text::at(command, key), value: Text::at(command, value) }
+            }
             Some(&DELETE) => Self::Delete { key: reader.last(Reader::text)? },
             Some(&COMPARE_AND_SET) => Self::CompareAndSet {
                 key: reader.text()?,
@@ -237,12 +243,18 @@ impl<'a> Reader<'a> {
     }
 
     pub(super) fn text(&mut self) -> Result<Text, BadCommand> {
+        Ok(Text::at(self.bytes, self.range()?))
+    }
+
+    /// Reads where the next text is, and checks it.
+    #[inline(always)]
+    fn range(&mut self) -> Result<TextRange, BadCommand> {
         let length = self.count()?;
         let start = self.position;
         let end = start.checked_add(length).ok_or(BadCommand)?;
         self.position = end;
 
-        Text::within(self.bytes, start, end).ok_or(BadCommand)
+        TextRange::checked(self.bytes, start, end).ok_or(BadCommand)
     }
 
     /// Reads a 64-bit number, little-endian.
@@ -251,8 +263,8 @@ impl<'a> Reader<'a> {
     }
 
     /// Reads the last field. Nothing may follow it.
-    #[inline]
-    fn last<T>(&mut self, read: fn(&mut Self) -> Result<T, BadCommand>) -> Result<T, BadCommand> {
+    #[inline(always)]
+    fn last<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T, BadCommand>) -> Result<T, BadCommand> {
         let field = read(self)?;
         if self.is_at_end() { Ok(field) } else { Err(BadCommand) }
     }

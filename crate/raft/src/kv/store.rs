@@ -116,6 +116,7 @@ impl Store {
         }
     }
 
+    #[inline(always)]
     fn execute(&mut self, index: LogIndex, op: &Op, rules: SessionRules, hint: &mut Position) -> Answer {
         match op {
             Op::Get { key } => Answer::Ok(Some(self.get(key))),
@@ -212,6 +213,7 @@ impl Store {
     }
 
     /// The page where `key` belongs, and where it is (`Ok`) or would be (`Err`) in that page.
+    #[inline(always)]
     fn find(&self, key: &Text) -> (usize, Result<usize, usize>) {
         // Take the last page whose first key is not greater. Keys before all others belong in page 0.
         let later_pages = self.pages.get(1..).unwrap_or_default();
@@ -224,6 +226,7 @@ impl Store {
     }
 
     /// Sets a value. Looks for the key at `hint` first, and leaves its position there for the next store.
+    #[inline(always)]
     pub(super) fn put(&mut self, key: &Text, value: &Text, hint: &mut Position) {
         let (page, position) = *hint;
 
@@ -291,6 +294,7 @@ impl Store {
 }
 
 /// Where a key is (`Ok`) or would be (`Err`) among these pairs.
+#[inline(always)]
 fn find_in_page(pairs: &[(Text, Text)], key: &Text) -> Result<usize, usize> {
     // Most keys differ in their first eight bytes, which are faster to compare.
     let start = pairs.partition_point(|(stored_key, _)| stored_key.has_smaller_prefix(key));

@@ -18,27 +18,55 @@ pub struct Text {
     prefix: u64,
 }
 
-impl Text {
-    /// The text at `start..end` of `command`, unless that is out of bounds or not UTF-8.
-    #[must_use]
-    #[inline]
-    pub fn within(command: &Rc<[u8]>, start: usize, end: usize) -> Option<Self> {
+/// Where a text is in its command. Its bytes are known to be UTF-8.
+#[derive(Clone, Copy)]
+pub(super) struct TextRange {
+    start: u32,
+    end: u32,
+    prefix: u64,
+}
+
+impl TextRange {
+    /// `None` if `start..end` is out of bounds or not UTF-8.
+    #[inline(always)]
+    pub(super) fn checked(command: &[u8], start: usize, end: usize) -> Option<Self> {
         let bytes = command.get(start..end)?;
 
         // Every replica checks every command. Most texts are plain ASCII, which is faster to check.
-        if !bytes.is_ascii() {
-            std::str::from_utf8(bytes).ok()?;
+        if !is_ascii(bytes) && !is_utf8(bytes) {
+            return None;
         }
+        Some(Self { start: u32::try_from(start).ok()?, end: u32::try_from(end).ok()?, prefix: prefix(bytes) })
+    }
+}
 
-        let start = u32::try_from(start).ok()?;
-        let end = u32::try_from(end).ok()?;
-        Some(Self { command: Rc::clone(command), start, end, prefix: prefix(bytes) })
+/// The standard library's check prepares for long texts, which takes longer than a key's whole check.
+#[inline(always)]
+fn is_ascii(bytes: &[u8]) -> bool {
+    const HIGH_BITS: u64 = 0x8080_8080_8080_8080;
+
+    // The last word may overlap the one before it.
+    let Some(&last) = bytes.last_chunk() else { return bytes.iter().all(u8::is_ascii) };
+    let (words, _) = bytes.as_chunks::<8>();
+    words.iter().fold(u64::from_ne_bytes(last), |all, &word| all | u64::from_ne_bytes(word)) & HIGH_BITS == 0
+}
+
+#[cold]
+fn is_utf8(bytes: &[u8]) -> bool {
+    std::str::from_utf8(bytes).is_ok()
+}
+
+impl Text {
+    /// The range must have been checked in this command.
+    #[inline(always)]
+    pub(super) fn at(command: &Rc<[u8]>, TextRange { start, end, prefix }: TextRange) -> Self {
+        Self { command: Rc::clone(command), start, end, prefix }
     }
 
     /// The text as a string slice.
     #[must_use]
     pub fn as_str(&self) -> &str {
-        // This cannot fail: `within` has checked these bytes, and a command never changes.
+        // This cannot fail: `TextRange` has checked these bytes, and a command never changes.
         std::str::from_utf8(self.bytes()).unwrap_or_default()
     }
 
@@ -129,6 +157,23 @@ impl Ord for Text {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    fn within(command: &Rc<[u8]>, start: usize, end: usize) -> Option<Text> {
+        TextRange::checked(command, start, end).map(|range| Text::at(command, range))
+    }
+
+    #[test]
+    fn a_wrong_byte_is_found_at_any_place_of_any_length() {
+        for length in 1..40 {
+            assert!(within(&vec![b'a'; length].into(), 0, length).is_some(), "{length}");
+
+            for place in 0..length {
+                let mut bytes = vec![b'a'; length];
+                bytes[place] = 0xff;
+                assert!(within(&bytes.into(), 0, length).is_none(), "{place} of {length}");
+            }
+        }
+    }
     use proptest::prelude::*;
 
     proptest! {
@@ -161,8 +206,8 @@ mod tests {
     #[test]
     fn invalid_utf_8_is_rejected() {
         let command: Rc<[u8]> = Rc::from([b'a', 0xc3, 0xa9, b'b'].as_slice());
-        assert_eq!(Text::within(&command, 0, 4).as_deref(), Some("a\u{e9}b"));
-        assert_eq!(Text::within(&command, 0, 2), None);
-        assert_eq!(Text::within(&command, 3, 9), None);
+        assert_eq!(within(&command, 0, 4).as_deref(), Some("a\u{e9}b"));
+        assert_eq!(within(&command, 0, 2), None);
+        assert_eq!(within(&command, 3, 9), None);
     }
 }

@@ -22,16 +22,16 @@ const HOSTS: [&str; 3] = ["native", "Node", "Chromium"];
 
 /// The contestants, by their names in the programs and in the table.
 const CONTESTANTS: [(&str, &str); 13] = [
+    ("separate", "ours, minimal host, nothing shared"),
+    ("peer-proposals", "raft-rs, batch_append, batched proposals"),
     ("ours", "ours, queue in Rust"),
     ("ours-checked", "ours, queue in Rust, invariants checked"),
     ("ours-proposals", "ours, queue in Rust, batched proposals"),
     ("shared", "ours, minimal host, shared commands"),
-    ("separate", "ours, minimal host, nothing shared"),
     ("ours-queue", "ours, queue of the page"),
     ("ours-page", "ours, as on the page: checks, recording"),
     ("peer", "raft-rs, queue in Rust"),
     ("peer-batched", "raft-rs, queue in Rust, batch_append"),
-    ("peer-proposals", "raft-rs, batch_append, batched proposals"),
     ("peer-queue", "raft-rs, queue of the page"),
     ("peer-batched-queue", "raft-rs, queue of the page, batch_append"),
     ("peer-fifo", "raft-rs, first in first out in JavaScript"),
@@ -59,18 +59,13 @@ pub fn run(options: &Options) -> Outcome {
 struct Natives {
     ours: PathBuf,
     peer: PathBuf,
-    sharing: PathBuf,
 }
 
 impl Natives {
     fn build() -> Outcome<Self> {
         // The crate `raft` needs it.
         setup::protoc()?;
-        Ok(Self {
-            ours: native_program("work", "work")?,
-            peer: native_program("peer", "peer")?,
-            sharing: native_program("work", "sharing")?,
-        })
+        Ok(Self { ours: native_program("work", "work")?, peer: native_program("peer", "peer")? })
     }
 
     fn measure(&self, rounds: usize, samples: &mut Samples) -> Outcome {
@@ -92,7 +87,7 @@ impl Natives {
             }
 
             for mode in ["shared", "separate"] {
-                let line = output(&self.sharing, &[PUTS, mode]).ok_or("the bench `sharing` failed")?;
+                let line = output(&self.ours, &["64", PUTS, mode]).ok_or("the minimal host failed")?;
                 samples.add("native", "64", mode, &line)?;
             }
         }
@@ -191,6 +186,9 @@ fn checks_share(samples: &Samples, host: &str, load: &str) -> Option<f64> {
 fn print_goals(samples: &Samples) {
     let times = |host, load, ours, peer| samples.times(host, load, peer, ours).unwrap_or(f64::NAN);
     for host in HOSTS {
+        let fair = times(host, "64", "separate", "peer-proposals");
+        at_least(&format!("{host}: nothing shared, times raft-rs"), fair, "×", 2.0);
+
         let ratio = |load, peer| times(host, load, "ours", peer);
         at_least(&format!("{host}: 64 in flight, times raft-rs"), ratio("64", "peer"), "×", 3.0);
         at_least(

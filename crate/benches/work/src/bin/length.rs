@@ -62,7 +62,9 @@ fn with_clients() -> Scenario {
             latency_least: Micros(500),
             latency_most: Micros(2_000),
             loss: 0.01,
-            duplication: 0.0, ordered: false },
+            duplication: 0.0,
+            ordered: false,
+        },
         workload: Workload::Steady { rate: 200.0, gets: 0.5 },
         ..Scenario::default()
     }

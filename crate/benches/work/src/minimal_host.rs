@@ -1,18 +1,18 @@
-//! `sharing <puts> <shared|separate>`: what five replicas gain from running in one process. Prints the seconds and the
-//! messages of one run.
+//! Five replicas with no simulation around them. The leader proposes 64 puts with each write.
 //!
 //! Shared replicas have one copy of each command and one `DecodeCache`, as in the simulation. Separate replicas copy
-//! the commands that they receive, and each has its own cache. The leader proposes 64 puts with each write.
+//! the commands that they receive, and each has its own cache, as the peer's do.
 
 use std::collections::VecDeque;
 use std::rc::Rc;
-use std::time::Instant;
 
 use raft_playground::kv::{DecodeCache, SessionRules, Store};
 use raft_playground::raft::{
     Effects, Entry, Event, HardState, Input, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Persist,
     PersistId, ReadId, Roster, Rules, Settings, Snapshot,
 };
+
+use crate::load::command;
 
 const REPLICAS: u8 = 5;
 const BATCH: usize = 64;
@@ -98,23 +98,19 @@ fn new_node(id: u8) -> Node {
     )
 }
 
-fn main() {
-    let arguments: Vec<String> = std::env::args().skip(1).collect();
-    let [puts, mode] = arguments.as_slice() else { panic!("two arguments") };
-    let puts: u64 = puts.parse().expect("a number");
-
-    let start = Instant::now();
-    let mut host = Host { is_shared: mode == "shared", ..Host::default() };
+/// Applies the puts on all replicas, and returns the number of messages. Like the peer, it also frees its memory.
+pub fn run_minimal_host(puts: u64, is_shared: bool) -> u64 {
+    let mut host = Host { is_shared, ..Host::default() };
     let mut nodes: Vec<Node> = (0..REPLICAS).map(new_node).collect();
     nodes[0].step(Micros::ZERO, Input::TimeOut, &mut host);
     host.deliver_all(&mut nodes);
 
     for first in (0..puts).step_by(BATCH) {
-        nodes[0].propose_all(Micros::ZERO, (first..puts).take(BATCH).map(work::command), &mut host);
+        nodes[0].propose_all(Micros::ZERO, (first..puts).take(BATCH).map(command), &mut host);
         host.deliver_all(&mut nodes);
     }
 
     // The leader's no-op comes before the puts.
     assert!(nodes.iter().all(|node| node.commit_index().0 == 1 + puts));
-    println!("{} {}", start.elapsed().as_secs_f64(), host.messages);
+    host.messages
 }
