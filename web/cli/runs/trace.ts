@@ -13,6 +13,17 @@ import { withinMemory } from './memory';
 /** Events between two prints: a trace may be longer than memory. */
 const BATCH = 4096;
 
+/** Empty at the end. */
+function nextBatch(lines: Iterator<string>): string {
+  const batch: string[] = [];
+  while (batch.length < BATCH) {
+    const next = lines.next();
+    if (next.done) break;
+    batch.push(next.value);
+  }
+  return batch.join('');
+}
+
 export const trace = command({
   name: 'trace',
   summary: 'Print every event of a scenario',
@@ -55,8 +66,12 @@ export const trace = command({
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, until);
     if (format === 'playback') {
-      for (const line of linesOf(playbackOfRun(core, () => runTowards(queue, end, 1), end.now)))
-        await print(line);
+      const lines = linesOf(playbackOfRun(core, () => runTowards(queue, end, 1), end.now));
+      for (let done = false; !done;) {
+        const text = withinMemory(instance.memory, queue, () => nextBatch(lines));
+        await print(text);
+        done = text === '';
+      }
     } else {
       await print(core.take_journal());
       for (let done = false; !done;) {

@@ -1,13 +1,7 @@
 /** A run of our own replicas as a playback, for `trace --format playback`. */
 import type { Core } from '../engine/core/core';
-import type {
-  EventOf,
-  LogEntry,
-  MemberState,
-  Playback,
-  PlaybackEvent,
-  Role,
-} from '../engine/playback/events';
+import type { EventOf, Header, LogEntry, MemberState, PlaybackEvent, Role } from '../engine/playback/events';
+import { isSameEntry } from '../engine/playback/events';
 import { eventsOf } from './histories/history';
 import { TracedRpcs, type TracedMessage } from './traced-rpcs';
 
@@ -32,13 +26,32 @@ export interface Traced {
 
 const numbered = (letter: string, length: number) => Array.from({ length }, (_, i) => `${letter}${i + 1}`);
 
+/** An event waits until this many later ones exist, so that a message's `send` can still get its time of arrival. */
+const WAITING_EVENTS = 5000;
+
+/** A playback whose events are made while they are read, because a run may be longer than memory. */
+export interface WrittenPlayback {
+  header: Header;
+  /** They can be read once. Cuts, requests and answers come last, so they are not all in the order of time. */
+  events: Iterable<PlaybackEvent>;
+}
+
 /**
  * The core must keep an ndjson journal. `step` runs one event and returns true at the end: the journal lacks the commands
  * of entries, so they are read before a later event can replace them.
  */
-export function playbackOfRun(core: Core, step: () => boolean, end: number): Playback {
+export function playbackOfRun(core: Core, step: () => boolean, end: number): WrittenPlayback {
   const { title, replicas, clients, seed } = core.settings();
   const members = numbered('S', replicas);
+
+  function* events(): Generator<PlaybackEvent> {
+    yield* journalEvents(core, step, members);
+    yield* closingEvents(core, members);
+  }
+  return { header: { title, members, clients: numbered('C', clients), seed, end }, events: events() };
+}
+
+function* journalEvents(core: Core, step: () => boolean, members: string[]): Generator<PlaybackEvent> {
   const events: PlaybackEvent[] = [];
   const sent = new Map<number, EventOf<'send'>>();
   const rpcs = new TracedRpcs();
@@ -92,9 +105,16 @@ export function playbackOfRun(core: Core, step: () => boolean, end: number): Pla
       let from = Math.min(entries?.[0] ?? Infinity, log.length + 1, length + 1);
       // A snapshot or a restored disk replaces entries without naming them.
       while (from > 1 && log[from - 2]!.term !== entryAt(from - 1).term) from--;
-      log.length = from - 1;
-      while (log.length < length) log.push(entryAt(log.length + 1));
-      events.push({ at, type: 'log', member, from, entries: log.slice(from - 1) });
+
+      // Many events name entries that the log already has.
+      const common = Math.min(log.length, length);
+      while (from <= common && isSameEntry(log[from - 1]!, entryAt(from))) from++;
+
+      if (from <= Math.max(log.length, length)) {
+        log.length = from - 1;
+        while (log.length < length) log.push(entryAt(log.length + 1));
+        events.push({ at, type: 'log', member, from, entries: log.slice(from - 1) });
+      }
     }
     for (const entry of log.slice(committed.length, commit)) committed.push(entry);
   }
@@ -114,25 +134,25 @@ export function playbackOfRun(core: Core, step: () => boolean, end: number): Pla
       if (role !== undefined) takeLog(line, node);
       if (line.text !== undefined) events.push({ at, type: 'note', member: node, text: line.text });
     }
+    if (events.length >= 2 * WAITING_EVENTS) yield* events.splice(0, WAITING_EVENTS);
   }
+  yield* events;
+}
+
+/** What the journal lacks. */
+function* closingEvents(core: Core, members: string[]): Generator<PlaybackEvent> {
   for (const fault of core.faults()) {
     if (fault.what !== 'links') continue;
     const cut = members.flatMap((from, i) =>
       members.filter((_, k) => fault.cuts[i]! & (1 << k)).map((to): [string, string] => [from, to]),
     );
-    events.push({ at: fault.at, type: 'links', cut });
+    yield { at: fault.at, type: 'links', cut };
   }
+
   const broken = core.violation();
-  if (broken)
-    events.push({
-      at: broken.at,
-      type: 'violation',
-      name: broken.invariant,
-      text: broken.text,
-      members: broken.replicas,
-    });
-  return {
-    header: { title, members, clients: numbered('C', clients), seed, end },
-    events: [...events, ...eventsOf(core.history().operations)].sort((one, other) => one.at - other.at),
-  };
+  if (broken) {
+    const { at, invariant, text, replicas } = broken;
+    yield { at, type: 'violation', name: invariant, text, members: replicas };
+  }
+  yield* eventsOf(core.history().operations);
 }

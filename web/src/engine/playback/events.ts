@@ -84,6 +84,9 @@ export interface LogEntry {
   text: string;
 }
 
+export const isSameEntry = (one: LogEntry, other: LogEntry): boolean =>
+  one.term === other.term && one.text === other.text;
+
 /** A line of a program, or of a server's log. */
 export interface SourceLocation {
   file: string;

@@ -33,7 +33,13 @@ export const LARGEST_PLAYBACK = 200_000_000;
 
 export const isPlayback = (start: string): boolean => start.slice(0, 10_000).includes(`"${FORMAT}"`);
 
-export function* linesOf({ header, events }: Playback): Generator<string> {
+export function* linesOf({
+  header,
+  events,
+}: {
+  header: Header;
+  events: Iterable<PlaybackEvent>;
+}): Generator<string> {
   yield `${JSON.stringify({ [FORMAT]: VERSION, ...header })}\n`;
   for (const event of events) yield `${JSON.stringify(event)}\n`;
 }

@@ -12,7 +12,15 @@ import {
   type Violation,
 } from '../protocol/protocol';
 import { ClientMessages } from './client-messages';
-import type { EventOf, Header, LogEntry, MemberState, SourceLocation, PlaybackEvent } from './events';
+import {
+  isSameEntry,
+  type EventOf,
+  type Header,
+  type LogEntry,
+  type MemberState,
+  type SourceLocation,
+  type PlaybackEvent,
+} from './events';
 import { rpcOf } from './guessed-rpc';
 import { signOf, type Sign } from './messages';
 import { Interpreter, type Meanings } from './variables';
@@ -289,15 +297,17 @@ export class Tape {
     const before = standings.at(-1)!;
     // The stage cannot show a log with a gap.
     if (from < 1 || from > before.length + 1) return;
-    const log = from > before.log.length ? before.log : before.log.slice(0, from - 1);
-    for (const entry of entries) log.push(entry);
-    standings.push({
-      ...before,
-      at,
-      log,
-      length: log.length,
-      snapshot: Math.min(snapshot ?? before.snapshot, log.length),
-    });
+
+    // Earlier standings share the array, so only an entry that really changes needs a copy.
+    let { log } = before;
+    for (const [nth, entry] of entries.entries()) {
+      const position = from - 1 + nth;
+      if (position < log.length && !isSameEntry(log[position]!, entry)) log = log.slice(0, position);
+      if (position === log.length) log.push(entry);
+    }
+
+    const length = from - 1 + entries.length;
+    standings.push({ ...before, at, log, length, snapshot: Math.min(snapshot ?? before.snapshot, length) });
   }
 
   #power(event: EventOf<'crash' | 'restart'>): void {

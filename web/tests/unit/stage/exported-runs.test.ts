@@ -20,8 +20,9 @@ function exported(text: string): Tape {
   core.keep_journal('ndjson');
   const queue = new Queue(core, instance.memory);
   const { header, events } = playbackOfRun(core, () => queue.runUntil(END, 1), END);
+  const inOrder = [...events].sort((one, other) => one.at - other.at);
   core.free();
-  return new Tape(header, events);
+  return new Tape(header, inOrder);
 }
 
 // The inference assumes Raft's rules.
@@ -61,3 +62,43 @@ test('each bundled run has the same commit notes live and as a playback', () => 
   }
   expect(states).toEqual(new Set(['counting', 'committed', 'earlier-term']));
 }, 120_000);
+
+test('a playback is written while its run goes on, and names each entry once for each replica', () => {
+  const core = instance.open(JSON.stringify({ clients: 3, workload: { rate: 200 } }), undefined);
+  core.keep_journal('ndjson');
+  const queue = new Queue(core, instance.memory);
+
+  let [firstAt, entries] = [Infinity, 0];
+  for (const event of playbackOfRun(core, () => queue.runUntil(8e6, 1), 8e6).events) {
+    firstAt = Math.min(firstAt, queue.now);
+    if (event.type === 'log' && event.member === 'S1') entries += event.entries.length;
+  }
+
+  expect(firstAt).toBeLessThan(4e6);
+  expect(entries).toBe(core.replica('S1').lastIndex);
+  core.free();
+});
+
+test('entries that a playback repeats or removes copy no log, and a changed one leaves earlier moments alone', () => {
+  const entry = (text: string) => ({ term: 1, text });
+  const write = (at: number, from: number, ...texts: string[]) =>
+    ({ at, type: 'log', member: 'a', from, entries: texts.map(entry) }) as const;
+
+  const writes = [
+    write(1, 1, 'x', 'y'),
+    write(2, 2, 'y', 'z'),
+    write(3, 2),
+    write(4, 2, 'y'),
+    write(5, 3, 'other'),
+  ];
+  const standings = new Tape({ title: '', members: ['a'] }, writes).standings[0]!.slice(-5);
+
+  const texts = standings.map(({ log, length }) =>
+    log
+      .slice(0, length)
+      .map(({ text }) => text)
+      .join(' '),
+  );
+  expect(texts).toEqual(['x y', 'x y z', 'x', 'x y', 'x y other']);
+  expect(new Set(standings.slice(0, 4).map(({ log }) => log)).size).toBe(1);
+});
