@@ -1,12 +1,14 @@
 //! Serializes the store for snapshots (§7). The serialized bytes are called its *image*.
 
+use std::io::Write;
 use std::rc::Rc;
 
 use super::cache::Position;
 use super::digest::Digest;
-use super::op::{BadCommand, Reader, write_text};
+use super::op::{BadCommand, Reader};
 use super::sessions::Sessions;
 use super::store::Store;
+use super::text::Text;
 
 /// The bytes are not a valid image. No correct replica sends such a snapshot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,19 +30,22 @@ impl Store {
         let mut end = self.digest().number().to_le_bytes().to_vec();
         self.sessions().write(&mut end);
 
-        // A vector that grew step by step would need several times the memory of a large store.
         let count = (self.len() as u32).to_le_bytes();
         let pairs: usize =
             self.iter().map(|(key, value)| key.len() + value.len() + 2 * size_of::<u32>()).sum();
-        let mut bytes = Vec::with_capacity(count.len() + pairs + end.len());
 
-        bytes.extend_from_slice(&count);
-        for (key, value) in self.iter() {
-            write_text(&mut bytes, key);
-            write_text(&mut bytes, value);
+        // A large store is written in place, because turning a vector into an `Rc` would copy it.
+        let mut image: Rc<[u8]> = std::iter::repeat_n(0, count.len() + pairs + end.len()).collect();
+        let mut room = Rc::get_mut(&mut image).expect("nobody shares it yet");
+        let mut write = |bytes: &[u8]| room.write_all(bytes).expect("the room was counted");
+
+        write(&count);
+        for text in self.iter().flat_map(<[&Text; 2]>::from) {
+            write(&(text.len() as u32).to_le_bytes());
+            write(text.as_bytes());
         }
-        bytes.append(&mut end);
-        bytes.into()
+        write(&end);
+        image
     }
 
     /// Restores a store from its image. Its texts share the image's bytes.
