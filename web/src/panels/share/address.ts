@@ -75,11 +75,11 @@ let following = 0;
 
 /** Starts syncing the URL. In an embed that is the frame's URL, which is not visible. `restore` runs before the URL opens. */
 export async function syncAddress(restore?: () => Promise<void>): Promise<void> {
-  addEventListener('hashchange', () => void navigate());
+  addEventListener('hashchange', onHashChange);
   if (!embedded) {
     document.body.addEventListener('click', followLink);
     // Two entries with different runs may have the same fragment.
-    addEventListener('popstate', () => void navigate());
+    addEventListener('popstate', onPopState);
   }
   const coveredRun = embedded ? null : readStorageOnReload(COVERED_RUN);
   if (!embedded && !coveredRun && !isLink(location.hash)) noteOpeningRun();
@@ -174,28 +174,25 @@ async function keepReplacedRun(isFromFile: boolean): Promise<() => void> {
   };
 }
 
-/** Opens the entry that the user has gone to, or the link that they have entered. */
-async function navigate(): Promise<void> {
-  const entry = embedded || routeOf(location.hash) ? null : currentEntry();
-  const run = entry && entry.runId !== runId ? runOfEntry(entry) : null;
-
-  // One step through the history fires two events.
-  if (run ? entry!.runId === returningTo : !hasUnopenedLink()) return;
-
+/** Runs `open` for an entry that the user has gone to, or a link that they have entered. */
+async function navigate(open: () => Promise<void>): Promise<void> {
   isNavigating = !routeOf(location.hash);
-  try {
-    await (run ? returnToEntry(entry!, run) : openAddress());
-  } finally {
-    isNavigating = false;
-  }
+  await open().finally(() => (isNavigating = false));
 }
 
-/** The ID of the run that is being restored. */
-let returningTo: number | null = null;
+/** This comes before `hashchange`, which then finds its address open already. */
+function onPopState(): void {
+  const entry = routeOf(location.hash) ? null : currentEntry();
+  const run = entry && entry.runId !== runId ? runOfEntry(entry) : null;
+  if (entry && run) void navigate(() => returnToEntry(entry, run));
+}
+
+function onHashChange(): void {
+  if (hasUnopenedLink()) void navigate(openAddress);
+}
 
 async function returnToEntry(entry: HistoryEntry, run: SavedRun): Promise<void> {
   written = runFragment = location.hash;
-  returningTo = entry.runId;
   following += 1;
   try {
     openDialog.value = null;
@@ -204,7 +201,6 @@ async function returnToEntry(entry: HistoryEntry, run: SavedRun): Promise<void> 
     if (await restoreOwnRun(run)) runId = entry.runId;
   } finally {
     following -= 1;
-    returningTo = null;
     viewOfEntry = openView.peek()?.name;
   }
 
