@@ -37,8 +37,9 @@ test('the answers follow the keyboard, the mouse and pasted text', async ({ visi
   await button(she, 'Undo').click();
   await expect.poll(() => textBox(she).inputValue()).toContain('S2: 1 1 1 (down)');
 
+  const download = she.page.waitForEvent('download');
   await picks(she, 'Share', 'In black and white');
-  const svg = await textOf(await she.page.waitForEvent('download'));
+  const svg = await textOf(await download);
   expect(svg.match(/>t\d</g)).toHaveLength(6);
   expect(svg).not.toContain('var(');
 });
