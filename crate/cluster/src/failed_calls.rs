@@ -44,6 +44,16 @@ impl FailedCalls {
         self.earlier.borrow().clone()
     }
 
+    /// The places in the history of all requests that gave an error.
+    pub(crate) fn requests(&self) -> Vec<usize> {
+        let (earlier, last) = (self.earlier.borrow(), self.last.borrow());
+        let request_of = |failed: &FailedCall| match failed.call {
+            Call::Request(request) => Some(request),
+            _ => None,
+        };
+        earlier.iter().chain(&*last).filter_map(request_of).collect()
+    }
+
     pub(crate) fn fail(&self, failed: FailedCall) {
         self.replace_last(Some(failed));
     }

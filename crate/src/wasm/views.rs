@@ -20,7 +20,10 @@ use crate::check::{Checker, Violation};
 use crate::explain::{Law, deciding_rule, has_cause, words};
 use crate::kv::Session;
 use crate::raft::{Configuration, Log, LogIndex, Node, NodeId, Pace, Payload, Rule};
-use crate::sim::{ClientId, Cluster, Envelope, Exchange, Record, Replica, Reply, Topic, describe, fields};
+use crate::sim::{
+    ClientId, Cluster, ClusterAction, Envelope, Exchange, Noticed, Record, Replica, Reply, Topic, describe,
+    fields,
+};
 
 use super::hosts;
 
@@ -58,6 +61,34 @@ pub struct EventView {
     #[serde(skip_serializing_if = "std::ops::Not::not")]
     #[tsify(optional)]
     explained: bool,
+    /// Set if it is a fault of a client, for which the cluster's state is no reason.
+    #[tsify(optional)]
+    #[serde(rename = "clientFault", skip_serializing_if = "Option::is_none")]
+    client_fault: Option<ClientFaultView>,
+}
+
+/// Whom a fault of a client has hit.
+#[derive(Serialize, Tsify)]
+pub struct ClientFaultView {
+    client: String,
+    /// The request's place among all requests of the run, unless the fault has hit the program.
+    #[tsify(optional)]
+    request: Option<usize>,
+}
+
+impl ClientFaultView {
+    fn of(record: &Record, cluster: &Cluster) -> Option<Self> {
+        let Noticed::Acted(action) = &cluster.notice(record)?.what else { return None };
+
+        let (client, request) = match **action {
+            ClusterAction::Program(client, ..) => (client, None),
+            ClusterAction::GiveUp { request, .. } | ClusterAction::Postpone(request, _) => {
+                (cluster.clients().history().get(request)?.client, Some(request))
+            }
+            _ => return None,
+        };
+        Some(Self { client: client.to_string(), request })
+    }
 }
 
 impl EventView {
@@ -76,6 +107,7 @@ impl EventView {
             peer: record.peer().map(|peer| peer.to_string()),
             entries: record.entries().map(|(first, last)| (first.0 as f64, last.0 as f64)),
             explained: has_cause(record),
+            client_fault: ClientFaultView::of(record, cluster),
         }
     }
 }

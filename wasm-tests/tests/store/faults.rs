@@ -211,5 +211,67 @@ fn the_search_tries_the_same_runs_natively_and_in_web_assembly() {
     });
 
     let sum = hashes.iter().copied().fold(0, u64::wrapping_add);
-    assert_eq!((hashes.len(), sum), (108, 16_752_298_384_765_636_952));
+    assert_eq!((hashes.len(), sum), (108, 9_030_716_893_278_468_756));
+}
+
+#[test]
+#[should_panic(expected = "the last write is missing")]
+fn a_fault_is_found_behind_many_calls_of_one_helper() {
+    with_faults(1).test(|cluster| {
+        let [ann] = cluster.clients();
+        let task = ann.spawn_restarting(async |client| {
+            if get_until_ok(client, "done").await.is_none() {
+                for key in ["a", "b", "c", "d", "e", "f", "g", "done", "last"] {
+                    while client.put(key, "1").await.is_err() {}
+                }
+            }
+        });
+
+        task.wait();
+        assert!(ann.get("last").is_some(), "the last write is missing");
+    });
+}
+
+#[test]
+fn a_write_that_timed_out_without_a_fault_has_arrived_after_the_last_task() {
+    with_faults(2).test(|cluster| {
+        let [ann, bob] = cluster.clients();
+        let _ = ann.spawn(async |client| client.timeout_ms(1).put("x", "1").await).wait();
+
+        let value = bob.get("x");
+        cluster.sleep_ms(1000);
+        assert_eq!(bob.get("x"), value);
+    });
+}
+
+#[test]
+fn a_restarting_task_drops_what_it_has_captured_when_it_returns() {
+    with_faults(1).test(|cluster| {
+        let shared = Rc::new("x");
+        let key = Rc::clone(&shared);
+
+        cluster.clients::<1>()[0].spawn_restarting(async move |client| client.name() + &key).wait();
+        assert_eq!(Rc::strong_count(&shared), 1);
+        cluster.clients::<1>()[0].spawn(sign).wait();
+    });
+}
+
+#[test]
+fn a_dead_tasks_destructor_cannot_fail_the_test() {
+    struct MustFinish;
+
+    impl Drop for MustFinish {
+        fn drop(&mut self) {
+            panic!("it was not finished");
+        }
+    }
+
+    with_faults(1).test(|cluster| {
+        let task = cluster.clients::<1>()[0].spawn_restarting(async |client| {
+            let guard = MustFinish;
+            sign(client).await;
+            std::mem::forget(guard);
+        });
+        task.wait();
+    });
 }

@@ -31,3 +31,18 @@ test('a sentence is only text, and a damaged one leaves the panic', async ({ vis
   const he = await visit({ at: await withFaults({ sentence: 7 }), panels: '' });
   await reads(he, /^The test panicked.*put result=done was lost\. A fault dropped it/s);
 });
+
+test('at the fault, the sentence and "Why?" are about the request, although there is no leader yet', async ({ visit }) => {
+  const request = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' };
+  const actions = [
+    { at_ms: 1, ...request },
+    { at_ms: 2, do: 'give_up', request: 0, reason: 'lost' },
+  ];
+
+  const she = await visit({ panels: '' });
+  await she.standsAt(2, { title: 'Lost', clients: 1, actions });
+  await reads(she, /^C1's put was lost\.\s*Why\?/);
+
+  await she.page.getByRole('button', { name: 'Why is that?' }).click();
+  await expect.poll(() => she.page.locator('.why-verdict').innerText()).toBe("C1's put x=1 was lost.");
+});

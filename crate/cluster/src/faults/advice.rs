@@ -21,24 +21,30 @@ const JUST_STOPPED: &str = "The faults had only just ended. If this check expect
 const UNKNOWN_OUTCOME: &str = "A write that gives Err(Unknown) may or may not take effect, even later. If the program \
     is right to give up then, let the test accept both outcomes.";
 
-const DELAYED: &str = "A client or its request can be held up for longer than any lease or deadline, and no program \
-    can prevent that. If this check relies on time, or on what a client believes, check what the store has accepted \
-    instead.";
+const DELAYED: &str = "A client or its request can be held up for longer than any lease or deadline, and the program \
+    must stay correct then. But if this check relies on time, or on what a client believes, check what the store has \
+    accepted instead.";
+
+const NEEDS_CALM: &str = "Faults also hit replicas, and each can last 15 seconds. If this call needs a healthy cluster, \
+    call `cluster.stop_faults()` before it. If the run has reached its `end_ms`, leave that setting out.";
 
 /// The advice that fits a failed run, if any. We cannot tell whether the program or the test is wrong.
 pub(crate) fn advice(driver: &Driver, panic: Option<&Panic>) -> Vec<&'static str> {
     let kinds: Vec<Kind> = driver.faults.hits.borrow().iter().map(|hit| hit.fault.kind).collect();
 
     // A stuck task or a broken invariant is no check of the test's.
-    if kinds.is_empty() || panic.is_some_and(Panic::is_of_crate) {
+    if kinds.is_empty() || driver.executor.stuck_name().is_some() || driver.violated.get().is_some() {
         return Vec::new();
+    }
+    if panic.is_some_and(Panic::is_of_crate) {
+        return vec![NEEDS_CALM];
     }
     if panic.is_some_and(Panic::prints_a_requests_error) {
         return vec![UNWRAPPED];
     }
 
     let mut advice = Vec::from_iter(about_recovery(driver));
-    if kinds.iter().any(|kind| kind.gives_an_error()) {
+    if !driver.failed_calls.requests().is_empty() {
         advice.push(UNKNOWN_OUTCOME);
     }
     if kinds.iter().any(|kind| matches!(kind, Kind::Pause | Kind::Slow) || kind.hits_replica()) {

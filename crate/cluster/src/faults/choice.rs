@@ -42,8 +42,8 @@ impl Choice {
 
 impl RandomChoice {
     fn draw(&self, request: Sent) -> Option<Fault> {
-        // A line's chance falls with each use. Otherwise a loop that polls would get all faults.
-        if self.random.below(self.one_in * request.round) != 0 {
+        // A source's chance falls with each use. Otherwise a loop that polls would get all faults.
+        if self.random.below(self.one_in * request.place.round) != 0 {
             return None;
         }
 

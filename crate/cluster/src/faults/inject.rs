@@ -4,6 +4,7 @@ use std::cell::{Cell, RefCell};
 use std::collections::BTreeMap;
 use std::panic::Location;
 
+use playground_raft::kv::Digest;
 use playground_raft::raft::{Micros, NodeId};
 use playground_sim::scenario::{GiveUpReason, ProgramEvent};
 use playground_sim::sim::{Body, Exchange, MessageId, Reply};
@@ -12,7 +13,7 @@ use crate::driver::{Driver, TIMEOUT_MS};
 use crate::tasks::TaskId;
 
 use super::words::Hit;
-use super::{Choice, Fault, Kind, Sent};
+use super::{Choice, Fault, Kind, Place, Sent, Source};
 
 /// How soon a request fails if its client is cut off, or if it will arrive late.
 const ERROR_MS: u64 = 100;
@@ -27,7 +28,6 @@ struct Planned {
     client: usize,
     /// The request's place in the clients' history.
     request: usize,
-    caller: &'static Location<'static>,
     /// A request that is lost because its client is cut off is no fault of its own.
     is_part_of_cut: bool,
 }
@@ -47,8 +47,8 @@ pub(crate) struct Faults {
     is_stopped: Cell<bool>,
     /// The requests that could have got a fault.
     pub(super) sent: RefCell<Vec<Sent>>,
-    /// How often each task has sent a request from each line.
-    rounds: RefCell<BTreeMap<(TaskId, &'static Location<'static>), u64>>,
+    /// How many requests have come from each source.
+    rounds: RefCell<BTreeMap<Source, u64>>,
     planned: RefCell<Vec<Planned>>,
     /// Sorted by time.
     endings: RefCell<Vec<(Micros, Ending)>>,
@@ -84,22 +84,23 @@ impl Faults {
         self.hits.borrow().len() + planned
     }
 
-    fn next_round(&self, task: TaskId, caller: &'static Location<'static>) -> u64 {
+    fn next_place(&self, source: Source) -> Place {
         let mut rounds = self.rounds.borrow_mut();
-        let round = rounds.entry((task, caller)).or_default();
+        let round = rounds.entry(source).or_default();
         *round += 1;
-        *round
+        Place { source, round: *round }
     }
 }
 
 impl Driver {
     /// The running task has sent a request.
-    pub(crate) fn choose_fault(&self, request: usize, caller: &'static Location<'static>) {
+    pub(crate) fn choose_fault(&self, request: usize, line: &'static Location<'static>) {
         let faults = &self.faults;
         let Some(task) = self.executor.current() else { return };
-        let place = (task, self.executor.add_request(task, request));
+        self.executor.add_request(task, request);
         let Some(choice) = &*faults.choice.borrow() else { return };
 
+        let place = faults.next_place(Source { task, line, key_hash: self.exchange(request, key_hash) });
         let client = self.executor.name(task).client;
         let is_cut_off = faults.cut_until.borrow().get(&client).is_some_and(|&until| self.now() < until);
 
@@ -108,16 +109,14 @@ impl Driver {
         } else if faults.is_stopped.get() {
             None
         } else {
-            let round = faults.next_round(task, caller);
             let is_write = self.exchange(request, |exchange| exchange.op.is_write());
-            let sent = Sent { place, round, is_write, may_die: self.executor.can_restart(task) };
+            let sent = Sent { place, is_write, may_die: self.executor.can_restart(task) };
 
             faults.sent.borrow_mut().push(sent);
             choice.fault_for(sent, faults.count())
         };
 
-        let planned =
-            fault.map(|fault| Planned { fault, client, request, caller, is_part_of_cut: is_cut_off });
+        let planned = fault.map(|fault| Planned { fault, client, request, is_part_of_cut: is_cut_off });
         faults.planned.borrow_mut().extend(planned);
     }
 
@@ -145,7 +144,7 @@ impl Driver {
 
     /// `None` if the fault's moment has not come.
     fn try_fault(&self, planned: Planned) -> Option<()> {
-        let Planned { fault, client, request, caller, is_part_of_cut } = planned;
+        let Planned { fault, client, request, is_part_of_cut } = planned;
         let Fault { kind, ms, .. } = fault;
 
         let message = match kind {
@@ -188,7 +187,7 @@ impl Driver {
 
         if !is_part_of_cut {
             let (op, asked) = self.exchange(request, |exchange| (exchange.op.clone(), exchange.asked));
-            self.faults.hits.borrow_mut().push(Hit { fault, client, op, asked, caller, replica, error_ms });
+            self.faults.hits.borrow_mut().push(Hit { fault, client, request, op, asked, replica, error_ms });
         }
         Some(())
     }
@@ -216,12 +215,19 @@ impl Driver {
     }
 
     fn kill(&self, message: MessageId, planned: Planned, reason: GiveUpReason) -> Option<()> {
-        let Fault { place: (task, _), ms, .. } = planned.fault;
+        let (task, ms) = (planned.fault.place.source.task, planned.fault.ms);
 
         // A task that has returned does not die, although one of its requests may still be open.
         if !self.executor.is_running(task) {
             return None;
         }
+
+        // Nor does it die before a request if it has already sent a later one.
+        if reason == GiveUpReason::NotSent && self.executor.requests_of(task).last() != Some(&planned.request)
+        {
+            return None;
+        }
+
         self.drop_message(message)?;
         self.give_up_request(planned.request, reason, None);
 
@@ -270,15 +276,15 @@ impl Driver {
         self.faults.stopped_at.set(Some(self.now()));
     }
 
-    /// Also waits for the answers to the requests that the faults have held up.
+    /// Also waits for the answers to the tasks' open requests, which a fault or a timeout may have left behind.
     #[track_caller]
     pub(crate) fn wait_until_faults_are_over(&self) {
         let faults = &self.faults;
-        faults.planned.borrow_mut().retain(|planned| planned.is_part_of_cut);
-        if faults.hits.borrow().is_empty() {
+        if !faults.are_on() {
             return;
         }
 
+        faults.planned.borrow_mut().retain(|planned| planned.is_part_of_cut);
         while self.now() < faults.over_at.get() {
             self.wait(faults.over_at.get(), || None::<()>);
         }
@@ -358,4 +364,10 @@ impl Driver {
         };
         cluster.post().in_flight().find(|envelope| is_success(&envelope.body)).map(|envelope| envelope.id)
     }
+}
+
+fn key_hash(exchange: &Exchange) -> u64 {
+    let mut digest = Digest::default();
+    digest.mix_bytes(exchange.op.key().map_or(&[], |key| key.as_bytes()));
+    digest.number()
 }

@@ -9,6 +9,10 @@ mod inject;
 mod search;
 mod words;
 
+use std::panic::Location;
+
+use crate::tasks::TaskId;
+
 pub(crate) use advice::advice;
 pub(crate) use choice::Choice;
 pub(crate) use inject::Faults;
@@ -54,10 +58,6 @@ impl Kind {
         matches!(self, Self::CrashLeader | Self::IsolateLeader | Self::IsolateFollower)
     }
 
-    const fn gives_an_error(self) -> bool {
-        matches!(self, Self::LoseRequest | Self::LoseAnswer | Self::Late | Self::CutOff)
-    }
-
     const fn fits(self, request: Sent) -> bool {
         match self {
             // To a program, a get whose answer is lost or late is like a get that is lost.
@@ -88,15 +88,26 @@ impl Kind {
     }
 }
 
-/// A request by its task and its number in that task. Unlike a time, this mostly survives a change of other faults.
-type Place = (crate::tasks::TaskId, usize);
+/// Where a task's requests come from. One line of a helper function sends many, so the key tells them apart.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+struct Source {
+    task: TaskId,
+    line: &'static Location<'static>,
+    key_hash: u64,
+}
+
+/// Names a request. Unlike a time, this mostly survives a change of other faults.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Place {
+    source: Source,
+    /// How many requests have come from this source, including this one.
+    round: u64,
+}
 
 /// What the choice of a fault knows about a request.
 #[derive(Clone, Copy, Debug)]
 struct Sent {
     place: Place,
-    /// How many requests the task has sent from this line, including this one.
-    round: u64,
     is_write: bool,
     may_die: bool,
 }

@@ -6,11 +6,12 @@ use crate::{Builder, Cluster};
 
 use super::{Choice, Fault, Kind, Sent};
 
-/// The most runs with a single fault, and the most seeds that shrinking tries without a fault.
-const MAX_TRIES: usize = 200;
+/// The most seeds that shrinking tries without a fault.
+const MAX_SEEDS_WITHOUT_FAULTS: usize = 200;
 
-/// How many requests from each line of a task get each kind of fault alone.
-const FIRST_ROUNDS: u64 = 3;
+/// The most runs with a single fault, and how many are enough once each source's first request has had all kinds.
+const MAX_SINGLE_FAULTS: usize = 1000;
+const ENOUGH_SINGLE_FAULTS: usize = 200;
 
 const NOTHING_TESTED: &str = "faults() has tested nothing, because no task sent a request before the test ended or \
     called stop_faults. Only the requests of tasks get faults, so run your program with `client.spawn(program)`";
@@ -93,7 +94,7 @@ impl Search<'_> {
 
     fn shrink(&mut self, mut best: Failure) -> Failure {
         // Any fault shifts the timing, and would get the blame for a plain race.
-        for &seed in self.seeds.iter().take(MAX_TRIES) {
+        for &seed in self.seeds.iter().take(MAX_SEEDS_WITHOUT_FAULTS) {
             if best.faults.is_empty() || self.improve(&mut best, seed, Vec::new()) {
                 return best;
             }
@@ -167,16 +168,16 @@ impl Search<'_> {
     }
 }
 
-/// Each kind of fault for the first requests from each line of each task, the simplest first.
+/// Each kind of fault for the first request from each source, the simplest kind first. Then for the second, and so on.
 fn single_faults(sent: &[Sent]) -> Vec<Fault> {
     let mut faults = Vec::new();
-    for round in 1..=FIRST_ROUNDS {
-        for kind in Kind::ALL {
-            let requests = sent.iter().filter(|&&request| request.round == round && kind.fits(request));
-            faults.extend(requests.map(|request| Fault { place: request.place, kind, ms: kind.usual_ms() }));
-        }
+    for kind in Kind::ALL {
+        let requests = sent.iter().filter(|&&request| kind.fits(request));
+        faults.extend(requests.map(|request| Fault { place: request.place, kind, ms: kind.usual_ms() }));
     }
+    faults.sort_by_key(|fault| fault.place.round);
 
-    faults.truncate(MAX_TRIES);
+    let of_first_requests = faults.partition_point(|fault| fault.place.round == 1);
+    faults.truncate(of_first_requests.clamp(ENOUGH_SINGLE_FAULTS, MAX_SINGLE_FAULTS));
     faults
 }

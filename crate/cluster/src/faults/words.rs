@@ -1,7 +1,5 @@
 //! The sentence with which a failure begins.
 
-use std::fmt;
-use std::panic::Location;
 use std::rc::Rc;
 
 use playground_raft::kv::Op;
@@ -19,52 +17,49 @@ const MAX_LETTERS: usize = 30;
 pub(super) struct Hit {
     pub(super) fault: Fault,
     pub(super) client: usize,
+    /// The request's place in the clients' history.
+    pub(super) request: usize,
     pub(super) op: Rc<Op>,
     /// When the request was sent.
     pub(super) asked: Micros,
-    /// The program's line that sent it.
-    pub(super) caller: &'static Location<'static>,
     /// The replica that the fault has hit, if any.
     pub(super) replica: Option<NodeId>,
     /// When a lost request or answer gives its error.
     pub(super) error_ms: u64,
 }
 
-impl fmt::Display for Hit {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let Self { fault: Fault { kind, ms, .. }, error_ms, .. } = self;
+impl Hit {
+    /// `has_failed` says whether its request gave an error.
+    fn text(&self, has_failed: bool) -> String {
+        let Self { fault: Fault { place, kind, ms }, error_ms, .. } = self;
         let client = format!("C{}", self.client);
-        let op = format!("`{}` ({})", request_text(&self.op), place_of(self.caller));
+        let op = format!("`{}` ({})", request_text(&self.op), place_of(place.source.line));
         let replica = self.replica.map(|id| id.to_string()).unwrap_or_default();
 
         match kind {
             Kind::LoseRequest => {
-                write!(out, "{client}'s {op} is lost, and gives Err(Unknown) after {error_ms} ms")
+                format!("{client}'s {op} is lost, and gives Err(Unknown) after {error_ms} ms")
             }
-            Kind::LoseAnswer => write!(
-                out,
+            Kind::LoseAnswer => format!(
                 "{client}'s {op} takes effect, but its answer is lost, so it gives Err(Unknown) after {error_ms} ms"
             ),
-            Kind::Late => write!(out, "{client}'s {op} gives Err(Unknown), but still arrives {ms} ms later"),
-            Kind::Slow => write!(out, "{client}'s {op} is slow, and arrives {ms} ms late"),
-            Kind::Pause => write!(out, "{client} is paused for {ms} ms after it sends {op}"),
+            Kind::Late => format!("{client}'s {op} gives Err(Unknown), but still arrives {ms} ms later"),
+            Kind::Slow if has_failed => format!("{client}'s {op} arrives {ms} ms late, so it times out"),
+            Kind::Slow => format!("{client}'s {op} is slow, and arrives {ms} ms late"),
+            Kind::Pause => format!("{client} is paused for {ms} ms after it sends {op}"),
             Kind::CutOff => {
-                write!(out, "{client} is cut off for {ms} ms, so its requests are lost, from {op} on")
+                format!("{client} is cut off for {ms} ms, so its requests are lost, from {op} on")
             }
-            Kind::DieBefore => {
-                write!(out, "{client} dies before it can send {op}, and restarts after {ms} ms")
-            }
+            Kind::DieBefore => format!("{client} dies before it can send {op}, and restarts after {ms} ms"),
             Kind::DieAfter => {
-                write!(out, "{client} dies after its {op} takes effect, and restarts after {ms} ms")
+                format!("{client} dies after its {op} takes effect, and restarts after {ms} ms")
             }
-            Kind::CrashLeader => {
-                write!(out, "the leader {replica} is down for {ms} ms, from {client}'s {op} on")
-            }
+            Kind::CrashLeader => format!("the leader {replica} is down for {ms} ms, from {client}'s {op} on"),
             Kind::IsolateLeader => {
-                write!(out, "the leader {replica} is cut off for {ms} ms, from {client}'s {op} on")
+                format!("the leader {replica} is cut off for {ms} ms, from {client}'s {op} on")
             }
             Kind::IsolateFollower => {
-                write!(out, "the follower {replica} is cut off for {ms} ms, from {client}'s {op} on")
+                format!("the follower {replica} is cut off for {ms} ms, from {client}'s {op} on")
             }
         }
     }
@@ -78,7 +73,10 @@ impl Driver {
         }
 
         let start = format!("The test fails with seed {}", self.scenario.seed);
-        let hits: Vec<String> = self.faults.hits.borrow().iter().map(Hit::to_string).collect();
+        let failed = self.failed_calls.requests();
+        let text = |hit: &Hit| hit.text(failed.contains(&hit.request));
+
+        let hits: Vec<String> = self.faults.hits.borrow().iter().map(text).collect();
         Some(match hits.as_slice() {
             [] => format!("{start}, even without a fault."),
             [only] => format!("{start} and one fault: {only}."),

@@ -9,6 +9,7 @@ use std::sync::{Arc, Mutex, MutexGuard, PoisonError};
 use std::task::{Context, Wake, Waker};
 use std::thread::{self, ThreadId};
 
+use crate::failure::drop_silently;
 use crate::panics::{fail, place_of};
 
 /// A task that starts this many requests and sleeps without an `await` is in a loop that has forgotten it.
@@ -65,6 +66,8 @@ pub(crate) struct Executor {
     tasks: RefCell<Vec<Spawned>>,
     /// Kept to the test's end, because a process that dies runs no destructor, such as that of a lock's guard.
     crashed: RefCell<Vec<Program>>,
+    /// The same for the programs that a fault has killed.
+    killed: RefCell<Vec<Program>>,
     ready: Arc<Ready>,
     /// The task that is being polled. After its panic, this still names it.
     current: Cell<Option<TaskId>>,
@@ -136,6 +139,10 @@ impl Executor {
             self.tasks.borrow_mut()[task.0].program = Some(program);
         } else {
             self.tasks.borrow_mut()[task.0].state = State::Returned;
+
+            // Another task may wait until what this one has captured is dropped, such as a channel's sender.
+            let restart = self.tasks.borrow_mut()[task.0].restart.take();
+            drop((program, restart));
         }
         self.current.set(None);
     }
@@ -153,11 +160,8 @@ impl Executor {
         }
     }
 
-    /// Notes a task's request, and returns how many it has sent.
-    pub(crate) fn add_request(&self, task: TaskId, request: usize) -> usize {
-        let spawned = &mut self.tasks.borrow_mut()[task.0];
-        spawned.requests.push(request);
-        spawned.requests.len()
+    pub(crate) fn add_request(&self, task: TaskId, request: usize) {
+        self.tasks.borrow_mut()[task.0].requests.push(request);
     }
 
     pub(crate) fn requests_of(&self, task: TaskId) -> Vec<usize> {
@@ -199,7 +203,9 @@ impl Executor {
     fn stop(&self, task: TaskId, state: State) {
         let spawned = &mut self.tasks.borrow_mut()[task.0];
         spawned.state = state;
-        self.crashed.borrow_mut().extend(spawned.program.take());
+
+        let programs = if state == State::Dead { &self.killed } else { &self.crashed };
+        programs.borrow_mut().extend(spawned.program.take());
     }
 
     pub(crate) fn can_restart(&self, task: TaskId) -> bool {
@@ -268,6 +274,11 @@ impl Executor {
     /// Drops all programs at the test's end. Each of them keeps the driver alive.
     pub(crate) fn close(&self) {
         self.is_closed.set(true);
+
+        // We only free their memory. A real process would never have run these destructors, so their panics mean nothing.
+        for program in self.killed.take() {
+            drop_silently(program);
+        }
 
         let unfinished: Vec<Program> =
             self.tasks.borrow_mut().iter_mut().filter_map(|task| task.program.take()).collect();

@@ -244,3 +244,29 @@ fn the_report_of_a_stuck_task_leads_with_the_line_of_its_spawn() {
         assert!(first_line.contains(&format!("in C1's task ({}:{line})", file!())), "{first_line}");
     });
 }
+
+#[test]
+fn a_slow_request_that_times_out_is_said_to_do_so() {
+    let (sentence, report) = report_of(Cluster::builder(), |cluster| {
+        let [ann] = cluster.clients();
+        ann.put("x", "1");
+
+        // Only a request that is still on its way makes the program wait for its whole timeout.
+        let start = cluster.now_ms();
+        let task =
+            ann.spawn(async |client| (client.timeout_ms(4000).get("x").await.is_ok(), client.now_ms()));
+        let (is_ok, end) = task.wait();
+        assert!(is_ok || end - start < 3999.0);
+    });
+
+    assert!(sentence.ends_with("arrives 5000 ms late, so it times out."), "{sentence}");
+    assert!(report.contains("may or may not take effect"), "{report}");
+}
+
+#[test]
+fn a_call_that_a_fault_keeps_from_working_gets_advice() {
+    let (_, report) = report_of(Cluster::builder().scenario(r#"{ "end_ms": 3000 }"#), |cluster| {
+        cluster.clients::<1>()[0].spawn(async |client| put_until_ok(client, "x", "1").await).wait();
+    });
+    assert!(report.contains("`end_ms`, leave that setting out"), "{report}");
+}

@@ -49,6 +49,7 @@ impl Caption {
                     peer: None,
                     entries: None,
                     explained: false,
+                    client_fault: None,
                 });
             }
         }

@@ -47,8 +47,15 @@ export function eventSentence(event: EventView): Sentence {
     // A playback's event may be a line that a program printed, which stays as it is.
     ...partsOf(event.kind === 'output' ? text : withPeriod(text)),
     event,
-    question: event.explained ? { about: 'event', event: event.number } : undefined,
+    question: questionAbout(event),
   };
+}
+
+function questionAbout({ explained, number, clientFault }: EventView): Sentence['question'] {
+  if (!clientFault) return explained ? { about: 'event', event: number } : undefined;
+
+  const { client, request } = clientFault;
+  return request === undefined ? null : { about: 'request', client, number: request };
 }
 
 const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
