@@ -32,7 +32,9 @@ test('a sentence is only text, and a damaged one leaves the panic', async ({ vis
   await reads(he, /^The test panicked.*put result=done was lost\. A fault dropped it/s);
 });
 
-test('at the fault, the sentence and "Why?" are about the request, although there is no leader yet', async ({ visit }) => {
+test('at the fault, the sentence and "Why?" are about the request, although there is no leader yet', async ({
+  visit,
+}) => {
   const request = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' };
   const actions = [
     { at_ms: 1, ...request },
