@@ -25,7 +25,9 @@ test('each crate builds from its package, and the README’s test passes outside
 
   for (const name of CRATES) {
     await run('tar', ['-xzf', join(PACKAGED, 'package', `${name}-0.1.0.crate`)]);
-    expect(readFileSync(join(unpacked(name), 'LICENSE'), 'utf8')).toContain('MIT License');
+    expect(readFileSync(join(unpacked(name), 'LICENSE'), 'utf8')).toBe(
+      readFileSync(join(ROOT, 'LICENSE'), 'utf8'),
+    );
   }
   expect(WITH_README.filter((name) => !existsSync(join(unpacked(name), 'README.md')))).toEqual([]);
 
