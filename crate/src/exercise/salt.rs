@@ -4,6 +4,9 @@
 //! All use HMAC-SHA-256 (RFC 2104). The salt is the teacher's secret. It yields the course key, which links
 //! carry, and the key yields everything a student's page needs. Hidden seeds come from the salt directly, so
 //! no page can compute them. A seed is the first six bytes of a MAC, big-endian, and so is below 2^48.
+//!
+//! A puzzle's seed is the low 32 bits of a prediction's, for draws 0, 1, 2 and so on, skipping repeated puzzles. The first
+//! hidden seed for code is taken modulo 2^31.
 
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;

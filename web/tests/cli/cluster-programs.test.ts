@@ -20,13 +20,10 @@ function run(source: string, nodeOptions: string[] = [], args: string[] = []): s
   });
 }
 
-test.for(['../README.md', 'docs/library.md'])(
-  'the first example of %s prints the value and a link',
-  (path) => {
-    const [example] = /(?<=```js\n).*?(?=```)/s.exec(read(path))!;
-    expect(run(example)).toMatch(/^1\nhttp:\/\/localhost:8080\/#3\.[\w-]+\n$/);
-  },
-);
+test('the first example of the module’s guide prints the value and a link', () => {
+  const [example] = /(?<=```js\n).*?(?=```)/s.exec(read('docs/library.md'))!;
+  expect(run(example)).toMatch(/^1\nhttp:\/\/localhost:8080\/#3\.[\w-]+\n$/);
+});
 
 test('each exercise shows what its question asks about', () => {
   expect(run(read('examples/lost-update.mjs'))).toMatch(

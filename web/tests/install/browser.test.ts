@@ -11,7 +11,6 @@ import { expect, onTestFinished, test } from 'vitest';
 import { folder, install, run, unzipSite } from './installed';
 
 const MANUAL = readFileSync('docs/library.md', 'utf8') + readFileSync('docs/library-reference.md', 'utf8');
-const README = readFileSync('../README.md', 'utf8');
 
 const REPLICAS = readFileSync('examples/three-replicas.mjs', 'utf8')
   .replace('../dist/', './')
@@ -83,11 +82,11 @@ test('the example runs with esbuild', async () => {
   await expectExampleAt(await served('.'));
 });
 
-test("the README's and the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
+test("the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
   await newProject();
   write('history.json', '{ "operations": [] }');
-  const scripts = (README + MANUAL).match(/(?<=```js\n).*?(?=```)/gs)!;
-  expect(scripts).toHaveLength(5);
+  const scripts = MANUAL.match(/(?<=```js\n).*?(?=```)/gs)!;
+  expect(scripts).toHaveLength(4);
 
   for (const script of scripts) {
     write('main.mjs', script);

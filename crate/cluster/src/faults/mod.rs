@@ -1,6 +1,6 @@
 //! `Builder::faults`: what can happen to a task's request.
 //!
-//! [`search`] runs a test many times, each with a [`Choice`] of faults. `inject.rs` carries those out in one run, and
+//! [`search()`] runs a test many times, each with a [`Choice`] of faults. `inject.rs` carries those out in one run, and
 //! `words.rs` and `advice.rs` write the report.
 
 mod advice;

@@ -1,12 +1,6 @@
 //! The bench `page`: how fast the built page is in Chromium, and how much memory it needs.
 //!
-//! These figures are from two 2.6 GHz cores:
-//!
-//! - A frame costs the main thread 1.6 ms, and RaftScope's 6.9 ms. Version 1.3, five idle replicas: `cargo xtask
-//!   bench page --rounds=3 --peer=FOLDER`. Chromium without a GPU. Over all six loads, 8 frames were dropped and
-//!   2,232 shown.
-//! - The page's heap grows by 284 kB in the first minute, and then by 15 kB a minute. That bench's run, sampled for
-//!   12 minutes. Its usual three minutes give 70 kB a minute, and miss the bound of 20.
+//! The heap grows most in the first minute, so its bound only holds for a long run. Use `--whole` for that figure.
 
 use std::collections::BTreeMap;
 use std::process::Stdio;

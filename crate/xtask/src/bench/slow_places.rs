@@ -1,7 +1,6 @@
 //! The bench `slow-places`: whether pauses get our correct Go programs a failure, a finding or a lead.
 //!
-//! Correct code gets no failure and no lead in 1,000 runs with slow places. It runs on our Raft and three services
-//! that use it. Our own small testers, not MIT's. These seeds were used for tuning.
+//! It runs on our Raft and three services that use it, with our own small testers. These seeds were used for tuning.
 
 use super::Options;
 use super::samples::{at_least, at_most};

@@ -1,8 +1,6 @@
 //! The bench `work`: puts on five replicas, with our core and with the crate `raft` (raft-rs).
 //!
-//! Raft's `inline` and `cold` attributes make it 17–19% faster in Chromium. Version 1.2: the loads of this bench,
-//! built with all of them and with none; medians of 11 runs. Without wasm-opt, and on a busy machine. They were not
-//! measured one by one.
+//! Raft's `inline` and `cold` attributes exist for these loads, so run this before you change one.
 
 use std::fs;
 use std::path::{Path, PathBuf};

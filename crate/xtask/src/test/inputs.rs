@@ -31,7 +31,7 @@ pub struct Inputs {
 }
 
 /// Texts that no program is built from, apart from the manual.
-const TEXTS: &[&str] = &["README.md", ".github", "crate/ARCHITECTURE.md", "crate/HEURISTICS.md", "web/docs"];
+const TEXTS: &[&str] = &["README.md", ".github", "crate/ARCHITECTURE.md", "web/docs"];
 
 const TESTS: &[&str] = &["web/tests", "web/debugger/tests"];
 

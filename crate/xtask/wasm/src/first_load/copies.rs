@@ -1,7 +1,7 @@
 //! Replaces short copies of memory by generated functions.
 //!
 //! The compiler moves a message or an effect with the instruction `memory.copy`, for which engines leave
-//! WebAssembly. That took a sixth of the time of a put. A function that loads and stores word by word takes a few
+//! WebAssembly. That is slow for a few bytes. A function that loads and stores word by word takes a few
 //! nanoseconds. There is one for each length, and a call of it is shorter than the instruction that it replaces.
 //!
 //! Not copying is better still: a processor stalls when it reads as one word what was just written in parts.
