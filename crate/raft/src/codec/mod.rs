@@ -102,7 +102,7 @@ impl Persist {
         decode(&[WRITE, OLD_WRITE], bytes)
     }
 
-    /// Decodes the first write of a stream, and advances `bytes` past it. To read a file after a crash, use [`recover`].
+    /// Decodes the first write of a stream, and advances `bytes` past it. To read a file after a crash, use a `LogFile`.
     ///
     /// # Errors
     /// If the bytes do not start with a write. Then `bytes` stays as it was.

@@ -33,7 +33,7 @@ const END_MARK: u64 = 0xFFFF_FFFF << 32;
 #[non_exhaustive]
 pub enum DecodeError {
     /// The bytes end before the record does. On a stream, wait for more. For a file, use
-    /// [`recover`](super::recover), which tells an interrupted write from damage.
+    /// a `LogFile`, which tells an interrupted write from damage.
     Incomplete,
     /// The record's length or checksum is wrong, or a file lacks records that were synced.
     Damaged,

@@ -153,7 +153,7 @@ impl LogFile {
     /// The old file does not name its owner, so **you must make sure that it is this replica's.**
     ///
     /// # Errors
-    /// If the file is missing, if [`recover`] refuses it, or if its writes' IDs show that one was repeated. It is then
+    /// If the file is missing, if it is damaged, or if its writes' IDs show that one was repeated. It is then
     /// left as it was. Also if it cannot be read or written.
     pub fn convert(path: impl AsRef<Path>, options: &NodeOptions) -> Result<(), LogFileError> {
         exclusively(existing_file(path.as_ref())?, |disk| Self::convert_on(disk, options)).map(drop)
