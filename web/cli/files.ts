@@ -35,8 +35,11 @@ export async function reading<T>(name: string, work: () => Promise<T>): Promise<
 }
 
 /** The text of a file, or of standard input for "-". Refuses more than `most` bytes. */
-export const readText = (name: string, most = MAX_FILE_BYTES, decode = decoded): Promise<string> =>
-  reading(name, async () => decode(await bytesOf(name, most)));
+export const readText = (
+  name: string,
+  most = MAX_FILE_BYTES,
+  decode: (bytes: Uint8Array<ArrayBuffer>) => string = decoded,
+): Promise<string> => reading(name, async () => decode(await bytesOf(name, most)));
 
 /** Like `readText`, for a caller that decodes the bytes itself within `reading`. */
 export async function bytesOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {

@@ -5,7 +5,7 @@
  */
 import { stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
-import { encodingOf } from '../src/files/decoded';
+import { tolerantDecoder } from '../src/files/decoded';
 import { languageOfFile } from '../src/share/other-language';
 import { isSource } from '../src/share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../src/share/format';
@@ -73,7 +73,7 @@ const SCRIPT_OR_BUILD_FILE = /^(makefile|go\.(mod|sum|work))$|\.(sh|bash|ps1|bat
 async function contentOf(path: string): Promise<Content | undefined> {
   const bytes = await beginningOf(path, LARGEST_PROGRAM_FILE).catch(() => null);
   if (bytes === null) return undefined;
-  const [name, text] = [basename(path), new TextDecoder(encodingOf(bytes)).decode(bytes)];
+  const [name, text] = [basename(path), tolerantDecoder(bytes).decode(bytes)];
   const isCode =
     isSource(name, text) || languageOfFile(name) !== undefined || SCRIPT_OR_BUILD_FILE.test(name);
   if (isCode || text.startsWith('#!')) return { what: 'source code' };

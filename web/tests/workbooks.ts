@@ -2,8 +2,11 @@
 import { escaped } from '../src/files/xml';
 import { zipOf } from './zips';
 
-/** A text, or a number as the file spells it. The style 1 shows a number as a date. */
-export type Cell = string | { stored: string; style?: 1 };
+/** The styles 0 to 4 show a number plainly, as a date, as a duration, with six digits, and rounded. */
+const FORMATS = [0, 14, 46, 164, 1];
+
+/** A text, or a number as the file spells it. */
+export type Cell = string | { stored: string; style?: number };
 
 function cellXml(cell: Cell, address: string): string {
   if (typeof cell === 'string') return `<c r="${address}" t="inlineStr"><is><t>${escaped(cell)}</t></is></c>`;
@@ -17,22 +20,29 @@ function rowXml(cells: readonly Cell[], nth: number): string {
 
 const RELATION = 'http://schemas.openxmlformats.org/officeDocument/2006/relationships';
 
-/** Each sheet has its rows, or their XML. */
-export function workbookOf(sheets: Record<string, Cell[][] | string>): Buffer<ArrayBuffer> {
+const TYPE = 'application/vnd.openxmlformats-officedocument.spreadsheetml';
+
+/** Each sheet has its rows, or their XML. The options are XML for each sheet, and for the workbook. */
+export function workbookOf(
+  sheets: Record<string, Cell[][] | string>,
+  { afterRows = '', properties = '' } = {},
+): Buffer<ArrayBuffer> {
   const parts: Record<string, string> = {};
   let [names, relations] = ['', ''];
 
   for (const [nth, [name, rows]] of Object.entries(sheets).entries()) {
     const data = typeof rows === 'string' ? rows : rows.map(rowXml).join('');
-    parts[`xl/worksheets/sheet${nth}.xml`] = `<worksheet><sheetData>${data}</sheetData></worksheet>`;
+    parts[`xl/worksheets/sheet${nth}.xml`] =
+      `<worksheet><sheetData>${data}</sheetData>${afterRows}</worksheet>`;
     names += `<sheet name="${escaped(name)}" sheetId="${nth + 1}" r:id="id${nth}"/>`;
     relations += `<Relationship Id="id${nth}" Type="${RELATION}/worksheet" Target="worksheets/sheet${nth}.xml"/>`;
   }
 
   return zipOf({
     ...parts,
-    'xl/workbook.xml': `<workbook xmlns:r="${RELATION}"><sheets>${names}</sheets></workbook>`,
+    '[Content_Types].xml': `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="${TYPE}.sheet.main+xml"/><Override PartName="/xl/styles.xml" ContentType="${TYPE}.styles+xml"/></Types>`,
+    'xl/workbook.xml': `<workbook xmlns:r="${RELATION}" xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">${properties}<sheets>${names}</sheets></workbook>`,
     'xl/_rels/workbook.xml.rels': `<Relationships>${relations}</Relationships>`,
-    'xl/styles.xml': '<styleSheet><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>',
+    'xl/styles.xml': `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000"/></numFmts><cellXfs>${FORMATS.map((id) => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
   });
 }

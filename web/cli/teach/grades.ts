@@ -6,6 +6,7 @@ import {
   fillGradebook,
   gradeColumns,
   maximumOf,
+  pasteAdvice,
   type Answers,
   type GradeColumn,
 } from '../../src/grading/class/gradebook';
@@ -15,7 +16,7 @@ import { keyOfName } from '../../src/grading/class/names';
 import { MAX_ROSTER_BYTES, rosterIn, withClues, type Roster } from '../../src/grading/class/roster';
 import { columnDoubts } from '../../src/grading/class/column-doubts';
 import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/roster-cells';
-import { rosterInFile } from '../../src/grading/class/roster-file';
+import { bestFitting, rostersInFile } from '../../src/grading/class/roster-file';
 import type { ColumnChoice } from '../../src/grading/class/roster-layout';
 import {
   hasOrderedConflict,
@@ -42,6 +43,10 @@ import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } f
 export const gradeOptions = {
   grades: output('table', 'write a row per student, with the total; - prints it instead'),
   roster: input('a gradebook or class list as CSV or .xlsx, which --grades writes back as a filled-in CSV'),
+  sheet: value(
+    'NAME',
+    "the workbook's sheet with the class (default: the one that fits the most submissions)",
+  ),
   'student-column': list(
     'NAME',
     "a column of the roster with the students' own names or IDs, by its heading or number",
@@ -67,12 +72,25 @@ export interface GradeOutput extends MatchChoices {
   acceptsOtherVersions: boolean;
   skipped?: Syllabus['skipped'];
   marks?: Syllabus['marks'];
-  gradebook?: {
-    roster: Roster;
-    column: GradeColumn;
-    columnName: string | undefined;
-    choice: ColumnChoice | undefined;
-  };
+  classList?: ClassList;
+  /** Known once the submissions are. */
+  gradebook?: Gradebook;
+}
+
+/** The file of `--roster`, and the options that say how to read it. */
+interface ClassList {
+  file: string;
+  /** A workbook has one for each sheet. */
+  rosters: Roster[];
+  columnName: string | undefined;
+  studentColumns: readonly string[] | undefined;
+  assignment: AssignmentSummary | undefined;
+}
+
+interface Gradebook {
+  roster: Roster;
+  column: GradeColumn;
+  choice: ColumnChoice | undefined;
 }
 
 function columnIn(roster: Roster, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
@@ -113,21 +131,23 @@ function choiceIn({ rows, header: known }: Roster, names: readonly string[], fil
   return { header, columns: [...new Set(columns)].sort((one, other) => one - other) };
 }
 
-async function readRosterFile(file: string, gradesFile: string): Promise<Roster> {
-  const { roster, sheet } = await reading(file, async () =>
-    rosterInFile(await bytesOf(file, MAX_ROSTER_BYTES)),
-  );
-  if ('place' in roster) throw new Failure(plain(`${file}: ${roster.place}: ${roster.message}`));
-  if (sheet === undefined) return roster;
+async function readRosters(file: string, sheet: string | undefined, gradesFile: string): Promise<Roster[]> {
+  const rosters = await reading(file, async () => rostersInFile(await bytesOf(file, MAX_ROSTER_BYTES)));
+  if ('place' in rosters) throw new Failure(plain(`${file}: ${rosters.place}: ${rosters.message}`));
 
-  if (/\.xls\w?$/i.test(gradesFile))
+  const names = rosters.flatMap(({ worksheet }) => worksheet?.name ?? []);
+  if (names.length > 0 && /\.xls\w?$/i.test(gradesFile))
     throw new Failure('the filled gradebook is a CSV file, so give --grades a name that ends in .csv');
-  warn(
-    plain(
-      `${file}: reading the sheet “${sheet}”, the first that has rows. The filled gradebook is a CSV file`,
-    ),
+  if (sheet === undefined) return rosters;
+  if (names.length === 0) throw new Failure(plain(`--sheet needs a workbook, but ${file} is a text file`));
+
+  const named = rosters[names.findIndex((name) => name.trim().toLowerCase() === sheet.trim().toLowerCase())];
+  if (named) return [named];
+
+  const choices = names.map((name) => `"${name}"`).join(', ');
+  throw new Failure(
+    plain(`${file}: no sheet "${sheet}" lists students. Give --sheet one of these: ${choices}`),
   );
-  return roster;
 }
 
 function meaningOf<Meaning>(
@@ -168,38 +188,61 @@ export async function gradeOutputOf(
   }
 
   if (rosterFile === undefined) {
-    const forRoster = ['column', 'student-column', 'confirm-suggestions', 'scale', 'decimal-mark'] as const;
+    const forRoster = [
+      'sheet',
+      'column',
+      'student-column',
+      'confirm-suggestions',
+      'scale',
+      'decimal-mark',
+    ] as const;
     const misplaced = forRoster.find((option) => values[option] !== undefined && values[option] !== false);
     if (misplaced) throw new Failure(`--${misplaced} needs --roster`);
     return file === undefined ? undefined : { file, ...choices };
   }
   if (file === undefined) throw new Failure('--roster needs --grades FILE, for the copy with the grades');
 
-  const read = await readRosterFile(rosterFile, file);
-  const choice = studentColumns && choiceIn(read, studentColumns, rosterFile);
-  const roster = choice ? rosterIn(read, cluesOf([], ''), choice) : read;
-  if ('place' in roster) throw new Failure(`${rosterFile}: ${roster.place}: ${roster.message}`);
-  const column = columnIn(roster, name, assignment);
+  const rosters = await readRosters(rosterFile, values.sheet, file);
+  const classList = { file: rosterFile, rosters, columnName: name, studentColumns, assignment };
 
-  const canAdd = canAddColumn(roster);
-  if (column !== null && (column.index !== null || canAdd))
-    return { file, ...choices, gradebook: { roster, column, columnName: name, choice } };
-  const headings = gradeColumns(roster).map(({ heading }) => `"${plain(heading)}"`);
-  if (canAdd) headings.push('or a new name');
-  throw new Failure(`${rosterFile}: choose the column for the grades with --column: ${headings.join(', ')}`);
+  // Among several sheets, only the submissions can tell which one matters.
+  if (rosters.length === 1) gradebookOf(rosters[0]!, classList);
+  return { file, ...choices, classList };
 }
 
-/** The submissions' names may reveal the roster's header, and with it a column for the grades. */
+function gradebookOf(read: Roster, { file, columnName, studentColumns, assignment }: ClassList): Gradebook {
+  const choice = studentColumns && choiceIn(read, studentColumns, file);
+  const roster = choice ? rosterIn(read, cluesOf([], ''), choice) : read;
+  if ('place' in roster) throw new Failure(`${file}: ${roster.place}: ${roster.message}`);
+
+  const column = columnIn(roster, columnName, assignment);
+  const canAdd = canAddColumn(roster);
+  if (column !== null && (column.index !== null || canAdd)) return { roster, column, choice };
+
+  const headings = gradeColumns(roster).map(({ heading }) => `"${plain(heading)}"`);
+  if (canAdd) headings.push('or a new name');
+  throw new Failure(`${file}: choose the column for the grades with --column: ${headings.join(', ')}`);
+}
+
+/** The submissions' names show the right sheet. They may reveal its header, and with it a column for the grades. */
 export function withRosterFor(results: readonly Result[], wanted: GradeOutput): GradeOutput {
-  if (!wanted.gradebook) return wanted;
+  const { classList } = wanted;
+  if (!classList) return wanted;
 
   const assignment = results.find((result) => result.assignment)?.assignment;
   const clues = cluesOf(rowsOf(results), assignment?.title ?? '');
-  const { column: earlier, columnName, choice } = wanted.gradebook;
-  const roster = withClues(wanted.gradebook.roster, clues, choice);
-  const column = columnIn(roster, columnName, assignment) ?? earlier;
 
-  return { ...wanted, gradebook: { roster, column, columnName, choice } };
+  const best = bestFitting(classList.rosters, clues);
+  if (best.worksheet) {
+    const hint = classList.rosters.length > 1 ? '. To choose another, add --sheet NAME' : '';
+    warn(plain(`${classList.file}: reading the sheet “${best.worksheet.name}”${hint}`));
+  }
+
+  const earlier = gradebookOf(best, classList);
+  const roster = withClues(earlier.roster, clues, earlier.choice);
+  const column = columnIn(roster, classList.columnName, assignment) ?? earlier.column;
+
+  return { ...wanted, gradebook: { ...earlier, roster, column } };
 }
 
 /** The assignment that `verify` was given. Shards of earlier releases do not name it. */
@@ -360,6 +403,9 @@ async function writeSheet(sheet: Sheet, { file, gradebook, answers }: GradeOutpu
   await writeText(file, text);
 
   for (const note of notesOnColumns(roster, sheet)) warn(plain(note));
+
+  const advice = pasteAdvice(roster, column);
+  if (advice) warn(plain(advice));
 
   const which = column.index === null ? 'the new column' : 'the column';
   warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${which} "${column.heading}"`));

@@ -174,7 +174,7 @@ const LINE_STARTS = ['{"folder":"', '{"file":"'];
 
 /** A shard that was killed, or whose disk was full, can end in the middle of a line or of a character. */
 async function readShard(name: string, programs?: ProgramResults): Promise<Shard> {
-  const text = await readText(name, undefined, (bytes) => decoded(bytes, true));
+  const text = await readText(name, undefined, (bytes) => decoded(bytes, { isCut: true }));
   const shard: Shard = { results: [], tested: [], cutOff: [] };
   const lines = text.split(/\r\n?|\n/);
   for (const [nth, line] of lines.entries()) {

@@ -1,16 +1,11 @@
-/**
- * Reads zip files (PKWARE's APPNOTE) piece by piece. fflate inflates, but its own `unzip` needs the whole file in memory,
- * believes the sizes that it states, and checks no checksum.
- */
-import { Inflate } from 'fflate';
+/** Reads zip files piece by piece, within our limits. */
+import type { Entry as ZipEntry, FileEntry } from '@zip.js/zip.js';
 import { NoText } from './decoded';
 
 /** In bytes, for all zip files that are opened together. Only the files that are read count. */
 export const MAX_UNPACKED = 500_000_000;
 
 const MAX_ENTRIES = 50_000;
-/** The list of entries, in bytes. */
-const LARGEST_DIRECTORY = 20_000_000;
 
 /** Why a zip file, or one file in it, cannot be read. */
 export class BadZip extends NoText {}
@@ -53,215 +48,88 @@ export interface Entry {
 /** In a browser, each use of a blob is a round trip to another process. Small files are faster in memory. */
 export type Bytes = Blob | Uint8Array<ArrayBuffer>;
 
-const sizeOf = (bytes: Bytes): number => ('size' in bytes ? bytes.size : bytes.length);
+const library = () => import('./zip-library');
 
-const damaged = (): BadZip => new BadZip('this is not a zip file, or it is damaged or truncated');
-
-async function read(zip: Bytes, from: number, length: number): Promise<DataView<ArrayBuffer>> {
-  if (from < 0 || from + length > sizeOf(zip)) throw damaged();
-  if (!('size' in zip)) return new DataView(zip.slice(from, from + length).buffer);
-  const buffer = await zip
-    .slice(from, from + length)
-    .arrayBuffer()
-    .catch(() => {
-      throw new BadZip('it cannot be read');
-    });
-  return new DataView(buffer);
-}
-
-const u16 = (view: DataView, at: number): number => view.getUint16(at, true);
-const u32 = (view: DataView, at: number): number => view.getUint32(at, true);
-const u64 = (view: DataView, at: number): number => Number(view.getBigUint64(at, true));
-
-const SIGNATURE = { local: 0x04034b50, central: 0x02014b50, end: 0x06054b50, zip64Locator: 0x07064b50 };
+const OPTIONS = {
+  // A submission that was damaged on its way must not be graded as tampered with.
+  checkCrc32: true,
+  // One student's odd path must not block the whole class.
+  strictness: 'tolerant',
+} as const;
 
 /** The files in a zip, sorted by path. Leaves out the metadata that macOS adds. Unpacks nothing. */
 export async function entriesOf(zip: Bytes, { withFolders = false } = {}): Promise<Entry[]> {
-  try {
-    const { count, directory } = await directoryOf(zip);
-    const entries: Entry[] = [];
-    for (let [nth, at] = [0, 0]; nth < count; nth++) {
-      const header = headerAt(directory, at);
-      const { path, size, isLink, modifiedAt } = header;
-      const isWanted = path.endsWith('/') ? withFolders : path !== '';
-      if (isWanted && !/(^|\/)__MACOSX\//.test(path))
-        entries.push({
-          path,
-          size,
-          isLink,
-          modifiedAt,
-          pieces: () => checked(inflated(zip, header), header),
-        });
-      at = header.next;
-    }
-    return entries.sort((one, other) => Number(one.path > other.path) - Number(one.path < other.path));
-  } catch (failure) {
-    // A field lies beyond the end of its record.
-    throw failure instanceof RangeError ? damaged() : failure;
-  }
+  const all = (await listed(zip)).map(entryOf);
+
+  const isWanted = ({ path }: Entry): boolean =>
+    (path.endsWith('/') ? withFolders : path !== '') && !/(^|\/)__MACOSX\//.test(path);
+  return all
+    .filter(isWanted)
+    .sort((one, other) => Number(one.path > other.path) - Number(one.path < other.path));
 }
 
-async function directoryOf(zip: Bytes): Promise<{ count: number; directory: DataView<ArrayBuffer> }> {
-  // The end record has 22 bytes. Zip64's locator comes before it, and a comment may follow.
-  const tailSize = Math.min(sizeOf(zip), 20 + 22 + 0xffff);
-  const tail = await read(zip, sizeOf(zip) - tailSize, tailSize);
-  let end = tailSize - 22;
-  while (u32(tail, end) !== SIGNATURE.end) end -= 1;
-  let [count, size, offset] = [u16(tail, end + 10), u32(tail, end + 12), u32(tail, end + 16)];
-  if (end >= 20 && u32(tail, end - 20) === SIGNATURE.zip64Locator) {
-    const wide = await read(zip, u64(tail, end - 12), 56);
-    [count, size, offset] = [u64(wide, 32), u64(wide, 40), u64(wide, 48)];
-  }
-  if (count > MAX_ENTRIES || size > LARGEST_DIRECTORY)
-    throw new BadZip(`it exceeds the limit of ${MAX_ENTRIES.toLocaleString('en')} files. Unpack it yourself`);
-  return { count, directory: await read(zip, offset, size) };
-}
-
-interface Header extends Omit<Entry, 'pieces'> {
-  isEncrypted: boolean;
-  method: number;
-  crc: number;
-  packedSize: number;
-  /** Of its local header in the zip. */
-  offset: number;
-  /** Of the next header in the directory. */
-  next: number;
-}
-
-function headerAt(directory: DataView<ArrayBuffer>, at: number): Header {
-  if (u32(directory, at) !== SIGNATURE.central) throw damaged();
-  const extra = at + 46 + u16(directory, at + 28);
-  const comment = extra + u16(directory, at + 30);
-  const name = new Uint8Array(directory.buffer, at + 46, extra - at - 46);
-  const extras = new DataView(directory.buffer, extra, comment - extra);
-  // Zip64's extra field has those of the three numbers that do not fit in 32 bits.
-  const zip64 = fieldOf(extras, EXTRA.zip64);
-  let wide = -8;
-  const numberAt = (position: number): number =>
-    u32(directory, position) === 0xffffffff && zip64 ? u64(zip64, (wide += 8)) : u32(directory, position);
-  return {
-    path: pathOf(unicodeName(name, extras) ?? name),
-    size: numberAt(at + 24),
-    packedSize: numberAt(at + 20),
-    offset: numberAt(at + 42),
-    isLink: u16(directory, at + 40) >> 12 === 0o12,
-    modifiedAt: dosTime(u16(directory, at + 14), u16(directory, at + 12)),
-    isEncrypted: (u16(directory, at + 8) & 1) === 1,
-    method: u16(directory, at + 10),
-    crc: u32(directory, at + 16),
-    next: comment + u16(directory, at + 32),
-  };
-}
-
-/** MS-DOS counts years from 1980, and seconds in pairs. */
-function dosTime(date: number, time: number): number {
-  const day = new Date(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31);
-  return day.setHours(time >> 11, (time >> 5) & 63, (time & 31) * 2);
-}
-
-const EXTRA = { zip64: 1, unicodePath: 0x7075 };
-
-/** The data of the extra field with this number, as far as `extras` holds it. */
-function fieldOf(extras: DataView<ArrayBuffer>, number: number): DataView<ArrayBuffer> | undefined {
-  for (let at = 0; at + 4 <= extras.byteLength; at += 4 + u16(extras, at + 2)) {
-    const size = Math.min(u16(extras, at + 2), extras.byteLength - at - 4);
-    if (u16(extras, at) === number) return new DataView(extras.buffer, extras.byteOffset + at + 4, size);
-  }
-  return undefined;
-}
-
-/**
- * WinRAR and 7-Zip write a name in the system's code page, and again as UTF-8 in an extra field (APPNOTE 4.6.9). That
- * field has a version, and the checksum of the first name: another program may have renamed the file since.
- */
-function unicodeName(name: Uint8Array, extras: DataView<ArrayBuffer>): Uint8Array<ArrayBuffer> | undefined {
-  const field = fieldOf(extras, EXTRA.unicodePath);
-  if (!field || field.byteLength <= 5 || field.getUint8(0) !== 1) return undefined;
-  if (u32(field, 1) !== ~crcAfter(-1, name) >>> 0) return undefined;
-  return new Uint8Array(field.buffer, field.byteOffset + 5, field.byteLength - 5);
-}
-
-/** The upper half of code page 437, the format's own encoding of names. */
-const CP437 =
-  'ÇüéâäàåçêëèïîìÄÅÉæÆôöòûùÿÖÜ¢£¥₧ƒáíóúñÑªº¿⌐¬½¼¡«»░▒▓│┤╡╢╖╕╣║╗╝╜╛┐└┴┬├─┼╞╟╚╔╩╦╠═╬╧╨╤╥╙╘╒╓╫╪┘┌█▄▌▐▀αßΓπΣσµτΦΘΩδ∞φε∩≡±≥≤⌠⌡÷≈°∙·√ⁿ²■\u00a0';
-
-/** macOS writes UTF-8 without setting the flag for it, and PowerShell 5 writes backslashes. */
-function pathOf(bytes: Uint8Array<ArrayBuffer>): string {
-  let path = new TextDecoder().decode(bytes);
-  if (path.includes('\ufffd'))
-    path = Array.from(bytes, (byte) => CP437[byte - 0x80] ?? String.fromCharCode(byte)).join('');
-  return path.replaceAll('\\', '/').replace(/^(\.?\/)+/, '');
-}
-
-const METHOD = { stored: 0, deflate: 8 };
-
-/** More than the largest block that inflates only as a whole, which has 64 kB. */
-const READ_STEP = 131_072;
-/** Deflate can shrink a file a thousandfold, so one step gives at most about 4 MB. */
-const INFLATE_STEP = 4_096;
-
-async function* inflated(zip: Bytes, header: Header): AsyncGenerator<Uint8Array<ArrayBuffer>, void> {
-  const { method, offset, packedSize } = header;
-  if (header.isEncrypted) throw new BadZip('it is password-protected. Unpack it yourself');
-  if (method !== METHOD.stored && method !== METHOD.deflate)
-    throw new BadZip(`it is compressed with method ${method}, not with deflate. Unpack it yourself`);
-  const local = await read(zip, offset, 30);
-  if (u32(local, 0) !== SIGNATURE.local) throw damagedEntry();
-  const start = offset + 30 + u16(local, 26) + u16(local, 28);
-  const ready: Uint8Array<ArrayBuffer>[] = [];
-  const inflate = new Inflate((piece) => {
-    if (piece.length > 0) ready.push(piece);
+async function listed(zip: Bytes): Promise<ZipEntry[]> {
+  const { BlobReader, Uint8ArrayReader, ZipReader } = await library().catch(() => {
+    throw new BadZip('the reader for zip files could not be loaded. Try again');
   });
-  for (let at = 0; at < packedSize; at += READ_STEP) {
-    const packed = new Uint8Array((await read(zip, start + at, Math.min(READ_STEP, packedSize - at))).buffer);
-    if (method === METHOD.stored) {
-      yield packed;
-      continue;
+  const reader = new ZipReader('size' in zip ? new BlobReader(zip) : new Uint8ArrayReader(zip), OPTIONS);
+
+  const entries: ZipEntry[] = [];
+  try {
+    for await (const entry of reader.getEntriesGenerator()) {
+      if (entries.push(entry) > MAX_ENTRIES) throw tooMany();
     }
-    let pieces = 0;
-    for (let from = 0; from < packed.length; from += INFLATE_STEP) {
-      try {
-        inflate.push(packed.subarray(from, from + INFLATE_STEP));
-      } catch {
-        throw damagedEntry();
-      }
-      pieces += ready.length;
-      yield* ready.splice(0);
-    }
-    // fflate would go on collecting whatever follows the end of the stream.
-    if (pieces === 0 && packed.length === READ_STEP) throw damagedEntry();
+  } catch (failure) {
+    if (failure instanceof BadZip) throw failure;
+    if ((failure as Error).name === 'NotReadableError') throw new BadZip('it cannot be read');
+    throw new BadZip('this is not a zip file, or it is damaged or truncated');
   }
+  return entries;
 }
 
-const damagedEntry = (): BadZip => new BadZip('it is damaged in the zip file');
+const tooMany = (): BadZip =>
+  new BadZip(`it exceeds the limit of ${MAX_ENTRIES.toLocaleString('en')} files. Unpack it yourself`);
 
-const CRC_TABLE = Int32Array.from({ length: 256 }, (_, byte) => {
-  let crc = byte;
-  for (let bit = 0; bit < 8; bit++) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
-  return crc;
+const entryOf = (entry: ZipEntry): Entry => ({
+  // PowerShell 5 writes backslashes.
+  path: entry.filename.replaceAll('\\', '/').replace(/^(\.?\/)+/, ''),
+  size: entry.uncompressedSize,
+  isLink: entry.symlink,
+  modifiedAt: entry.lastModDate.getTime(),
+  pieces: () => piecesOf(entry as FileEntry),
 });
 
-/** A checksum begins with -1, and its bits are inverted at the end. */
-function crcAfter(before: number, bytes: Uint8Array): number {
-  let crc = before;
-  for (let at = 0; at < bytes.length; at++) crc = CRC_TABLE[(crc ^ bytes[at]!) & 0xff]! ^ (crc >>> 8);
-  return crc;
+async function* piecesOf(entry: FileEntry): AsyncGenerator<Uint8Array<ArrayBuffer>, void> {
+  const { readable, writable } = new TransformStream<Uint8Array<ArrayBuffer>, Uint8Array<ArrayBuffer>>();
+  const reader = readable.getReader();
+
+  // The library can fail before it touches the stream.
+  const written = entry.getData(writable);
+  written.catch(() => reader.cancel().catch(() => {}));
+
+  try {
+    for (let piece = await reader.read(); !piece.done; piece = await reader.read()) yield piece.value;
+    await written;
+  } catch (failure) {
+    throw await refusalOf(entry, failure as Error);
+  } finally {
+    reader.cancel().catch(() => {});
+  }
 }
 
-/** A hand-in that was damaged on its way must not be judged as tampered with. */
-async function* checked(
-  pieces: AsyncIterable<Uint8Array<ArrayBuffer>>,
-  header: Header,
-): AsyncGenerator<Uint8Array<ArrayBuffer>, void> {
-  let [size, crc] = [0, -1];
-  for await (const piece of pieces) {
-    size += piece.length;
-    // Not just this file: a zip that understates its sizes gets around the budget with every entry.
-    if (size > header.size) throw new TooLarge('it unpacks to more than its declared size, so it is damaged');
-    crc = crcAfter(crc, piece);
-    yield piece;
-  }
-  if (size !== header.size || ~crc >>> 0 !== header.crc) throw damagedEntry();
+async function refusalOf({ encrypted, compressionMethod }: FileEntry, { message }: Error): Promise<BadZip> {
+  const { ERR_INVALID_UNCOMPRESSED_SIZE, ERR_UNSUPPORTED_COMPRESSION } = await library();
+
+  if (encrypted) return new BadZip('it is password-protected. Unpack it yourself');
+  if (message === ERR_UNSUPPORTED_COMPRESSION)
+    return new BadZip(
+      `it is compressed with method ${compressionMethod}, not with deflate. Unpack it yourself`,
+    );
+
+  // Not just this file: a zip that understates its sizes gets around the budget with every entry.
+  if (message === ERR_INVALID_UNCOMPRESSED_SIZE)
+    return new TooLarge('it does not unpack to its declared size, so it is damaged');
+  return new BadZip('it is damaged in the zip file');
 }
 
 /** A file that was unpacked, or why it could not be. */

@@ -10,8 +10,9 @@ export const BYTE_ORDER_MARK = '\ufeff';
  * Where a formula begins, at the beginning of a cell. A spreadsheet may separate cells by commas, semicolons or tabs,
  * whatever the file does, so a cell may also begin in the middle of a student's text. Blanks, quotes and invisible
  * characters may come first, and Japanese spreadsheets also accept full-width signs (OWASP, CSV Injection).
+ * The blanks exclude tabs and line ends, which begin a cell themselves. Otherwise, many of them take quadratic time.
  */
-const FORMULA = /(^|[,;\t\r\n])(["\s\p{C}]*)(?=[=+\-@＝＋－＠])/gu;
+const FORMULA = /(^|[,;\t\r\n])((?:(?![\t\r\n])["\s\p{C}])*)(?=[=+\-@＝＋－＠])/gu;
 
 /**
  * Puts an apostrophe before whatever the teacher's spreadsheet would take for a formula, so

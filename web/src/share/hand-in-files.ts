@@ -8,7 +8,7 @@ export const MAX_READ_BYTES = 400_004;
 /** Decodes the first bytes of a hand-in, or says why they are not text. */
 export function textIn(bytes: Uint8Array<ArrayBuffer>): string | NoText {
   try {
-    return decoded(bytes, bytes.length === MAX_READ_BYTES);
+    return decoded(bytes, { isCut: bytes.length === MAX_READ_BYTES });
   } catch (failure) {
     if (failure instanceof NoText) return failure;
     throw failure;

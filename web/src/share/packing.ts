@@ -13,21 +13,22 @@ export async function packed(text: string): Promise<string> {
 
 /** Returns undefined for damaged input, and null as soon as the output exceeds `most` bytes. */
 export async function unpacked(letters: string, most: number): Promise<string | null | undefined> {
-  const bytes = bytesOf(letters);
-  const text = bytes && (await inflated(bytes, most));
+  const text = await inflated(letters, most);
   if (text !== undefined) return text;
 
   // Mail wraps, quotes and escapes a link, and appends to it. The checksum tells whether undoing that worked.
-  try {
-    const { base64In, withoutTrailingBytes } = await import('./link-repair');
-    const repaired = withoutTrailingBytes(bytesOf(base64In(letters))!, most);
-    return repaired && (await inflated(repaired, most));
-  } catch {
-    return undefined;
+  const repair = await import('./link-repair').catch(() => null);
+  for (const repaired of repair?.repairsOf(letters) ?? []) {
+    const found = await inflated(repaired, most);
+    if (found !== undefined) return found;
   }
+  return undefined;
 }
 
-async function inflated(bytes: Uint8Array<ArrayBuffer>, most: number): Promise<string | null | undefined> {
+async function inflated(letters: string, most: number): Promise<string | null | undefined> {
+  const bytes = bytesOf(letters);
+  if (!bytes) return undefined;
+
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream(FORMAT)).getReader();
   const decoder = new TextDecoder('utf-8', { fatal: true });
   let [text, length] = ['', 0];

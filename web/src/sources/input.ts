@@ -1,6 +1,6 @@
 /** Files as people have them, read piece by piece: a log may be larger than the memory of a tab. */
 import { Gunzip } from 'fflate';
-import { encodingOf } from '../files/decoded';
+import { hasZerosBetweenLetters, NOT_TEXT, tolerantDecoder } from '../files/decoded';
 
 /** What is wrong with a file, in words for the person who has it. */
 export class Unreadable extends Error {}
@@ -29,7 +29,7 @@ const hasMagic = (bytes: Uint8Array, offset: number, magic: string): boolean =>
 
 /** The text of a file in pieces. Broken characters become U+FFFD: a log may be cut anywhere. */
 export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGenerator<string, void> {
-  let decoder: TextDecoder | undefined;
+  let decoder: ReturnType<typeof tolerantDecoder> | undefined;
   for await (const piece of unpacked(bytes, () =>
     notes.push(`${name} is damaged or truncated: only its beginning was read.`),
   )) {
@@ -37,7 +37,10 @@ export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGen
     if (!decoder) {
       const archive = ARCHIVES.find(([, offset, magic]) => hasMagic(piece, offset, magic));
       if (archive) throw new Unreadable(`this is ${archive[0]}`);
-      decoder = new TextDecoder(encodingOf(piece));
+
+      const firstLetters = tolerantDecoder(piece).decode(piece.subarray(0, 16));
+      if (hasZerosBetweenLetters(firstLetters)) throw new Unreadable(NOT_TEXT);
+      decoder = tolerantDecoder(piece);
     }
     yield decoder.decode(piece, { stream: true });
   }

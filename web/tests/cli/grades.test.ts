@@ -146,7 +146,64 @@ test('a workbook comes back as a CSV file, and another encoding is refused', asy
   expect((await call([...verify, list, '--grades', `${filled}.xlsx`])).stderr).toContain('ends in .csv');
 
   const old = await write('workbook/old.csv', Buffer.from('Name\nBob Müller\n', 'latin1'));
-  expect((await call([...verify, old, '--grades', '-'])).stderr).toContain('would have “Müller”');
+  expect((await call([...verify, old, '--grades', '-'])).stderr).toContain('not in UTF-8');
+});
+
+test('the sheet that fits the submissions is read, unless --sheet names another', async () => {
+  const upload = await write('sheets/a.json', answered('Bo Ng', [true, true, false]));
+  const sheets = {
+    Summary: [['Exported from Numbers']],
+    A: [['Name'], ['Ann Lee']],
+    B: [['Name'], ['Bo Ng']],
+  };
+  const list = await write('sheets/list.xlsx', workbookOf(sheets));
+  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+
+  expect((await call(verify)).stdout).toContain('Bo Ng,2');
+  expect((await call([...verify, '--sheet', 'a'])).stdout).toContain('Ann Lee,\r\n');
+  expect((await call([...verify, '--sheet', 'C'])).stderr).toContain('one of these: "Summary", "A", "B"');
+});
+
+test('of a workbook, only the students, teams and grades are saved, in the same rows', async () => {
+  const upload = await write('columns/a.json', answered('Red', [true, true, false]));
+  const rows = [
+    [],
+    ['Spring'],
+    ['Group', 'Born', 'Name', 'Week 5', 'Sum'],
+    ['Red', { stored: '36266', style: 1 }, 'Ann Lee', '', { stored: '9' }],
+    ['', '', 'Bo Ng'],
+    [],
+    ['', '', 'Cy Wu', { stored: '1.5' }],
+  ];
+  const afterRows = '<mergeCells><mergeCell ref="A2:E2"/><mergeCell ref="A4:A5"/></mergeCells>';
+  const list = await write('columns/list.xlsx', workbookOf({ Class: rows }, { afterRows }));
+
+  const { stdout, stderr } = await call([
+    'verify',
+    upload,
+    '--exercise',
+    course,
+    '--roster',
+    list,
+    '--grades',
+    '-',
+  ]);
+  expect(stdout).toBe(
+    '\ufeff,,\r\nSpring,,\r\nGroup,Name,Week 5\r\nRed,Ann Lee,2\r\n,Bo Ng,2\r\n,,\r\n,Cy Wu,1.5\r\n',
+  );
+  expect(stderr).toContain('copy the cells C3 to C7, and paste their values into cell D3');
+});
+
+test('a platform’s workbook also keeps the columns that its import needs', async () => {
+  const upload = await write('platform/ngbo_7_70_a.json', answered('Bo Ng', [true, true, false]));
+  const rows = [
+    ['Student', 'ID', 'SIS Login ID', 'Section', 'Quiz (1)', 'Week 5 (2)', 'Final Score'],
+    ['Ng, Bo', '7', 'bng', 'A', '4', '', '80'],
+  ];
+  const list = await write('platform/list.xlsx', workbookOf({ Class: rows }));
+
+  const { stdout } = await call(['verify', upload, '--exercise', course, '--roster', list, '--grades', '-']);
+  expect(stdout).toBe('\ufeffStudent,ID,SIS Login ID,Section,Week 5 (2)\r\n"Ng, Bo",7,bng,A,2\r\n');
 });
 
 test('--student-column chooses among columns that disagree, and a match by hand counts', async () => {

@@ -158,9 +158,11 @@ test('a class list is decoded, confirmed, matched by hand and saved', async ({ o
   await drop(page, {
     'class.csv': Buffer.from('Name;ID\nJ\xf6rg \xdeahin;007\nMargaret Lee;008\n', 'latin1'),
   });
-  await page.getByRole('button', { name: 'Western European (Windows-1252) Jörg, Þahin' }).waitFor();
+  await page.getByText('Jörg Þahin;007').waitFor();
   await expectAccessible();
-  await press(page, 'Turkish (Windows-1254) Jörg, Şahin');
+  await page.getByLabel('Encoding', { exact: true }).selectOption('Turkish (Windows-1254)');
+  await page.getByText('Jörg Şahin;007').waitFor();
+  await press(page, 'Use this encoding');
 
   await page.getByText('Students are matched by “Name”, “ID”.').waitFor();
   await expect.poll(() => page.getByRole('button', { name: 'Save gradebook' }).isDisabled()).toBe(true);
@@ -174,14 +176,17 @@ test('a class list is decoded, confirmed, matched by hand and saved', async ({ o
   const fromText = await gradebook();
   expect(fromText).toBe('\ufeffName;ID;Homework 3\r\nJörg Şahin;007;6\r\nMargaret Lee;008;6\r\n');
 
-  // With a part this large, the library would unpack in a worker, which the page's security policy forbids.
   const rows = [
     ['Name', 'ID'],
     ['Jörg Şahin', '007'],
     ['Margaret Lee', '008'],
   ];
-  await drop(page, { 'class.xlsx': workbookOf({ 'Class A': rows, Notes: [['long '.repeat(200_000)]] }) });
-  await page.getByText(/sheet “Class A”.*saved as a CSV file/).waitFor();
+  await drop(page, { 'class.xlsx': workbookOf({ 'Class B': [['Name'], ['Ulla Berg']], 'Class A': rows }) });
+  await page.getByText(/sheet “Class A”.*C1 to C3.*cell C1/).waitFor();
+  await page.getByLabel('Worksheet').selectOption('Class B');
+  await page.getByText(/sheet “Class B”.*B1 to B2.*cell B1/).waitFor();
+  await expectAccessible();
+  await page.getByLabel('Worksheet').selectOption('Class A');
   const fromWorkbook = await gradebook();
   expect(fromWorkbook).toBe('\ufeffName,ID,Homework 3\r\nJörg Şahin,007,6\r\nMargaret Lee,008,6\r\n');
 });

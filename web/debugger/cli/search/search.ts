@@ -1,5 +1,5 @@
 import { stat } from 'node:fs/promises';
-import { encodingOf } from '../../../src/files/decoded';
+import { tolerantDecoder } from '../../../src/files/decoded';
 import { isSource } from '../../../src/share/program-files';
 import { command, type Call } from '../../../cli/command';
 import { beginningOf } from '../../../cli/files';
@@ -81,7 +81,7 @@ async function isScenario(path: string): Promise<boolean> {
   // A pipe can be read only once.
   if (!file?.isFile()) return file !== null;
   const start = await beginningOf(path, 1000).catch(() => new Uint8Array());
-  return new TextDecoder(encodingOf(start)).decode(start).trimStart().startsWith('{');
+  return tolerantDecoder(start).decode(start).trimStart().startsWith('{');
 }
 
 function whyMisplaced(option: string, isProgram: boolean): string {

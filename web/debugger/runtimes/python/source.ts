@@ -1,5 +1,5 @@
 /** Decodes Python source that names its encoding in a coding line (PEP 263). */
-import { decoded, NoText, windows1252 } from '../../../src/files/decoded';
+import { decoded, NoText, UnknownEncoding } from '../../../src/files/decoded';
 
 /** On the first line, or on the second if the first has no code. */
 const CODING_LINE = /^((?:[ \t\f]*(?:#.*)?(?:\r\n?|\n))??[ \t\f]*#.*?coding[:=][ \t]*)([-\w.]+)/;
@@ -12,8 +12,10 @@ export function decodedSource(bytes: Uint8Array<ArrayBuffer>): string {
   try {
     return decoded(bytes);
   } catch (failure) {
+    if (!(failure instanceof UnknownEncoding)) throw failure;
+
     const name = CODING_LINE.exec(latin1(bytes.subarray(0, 1000)))?.[2];
-    if (name === undefined || /^(utf|u8|(us.)?ascii)/i.test(name) || bytes.includes(0)) throw failure;
+    if (name === undefined || /^(utf|u8|(us.)?ascii)/i.test(name)) throw failure;
     return decodedAs(name, bytes).replace(CODING_LINE, '$1utf-8');
   }
 }
@@ -38,9 +40,9 @@ function decodedAs(name: string, bytes: Uint8Array<ArrayBuffer>): string {
     .replace(/^(iso-)?latin-/, 'latin');
   // To the web, Latin-1 means Windows-1252.
   if (/^(latin1?|l1|iso-?8859-1)(-|$)/.test(label)) return latin1(bytes);
-  if (/^(cp|windows-)1252$/.test(label)) return windows1252(bytes);
+
   try {
-    return new TextDecoder(LABELS.get(label) ?? label, { fatal: true }).decode(bytes);
+    return decoded(bytes, { label: LABELS.get(label) ?? label });
   } catch {
     throw new NoText(`it is not valid ${name}, the encoding that it declares. Save it again as UTF-8`);
   }

@@ -1,6 +1,6 @@
 /** Looks up each submission's name or ID in every column of a roster, and in the columns that may share a name. */
 import { formsOf, lettersOf, wordsOf } from './names';
-import { textIn, widthOf, type Cells } from './roster-cells';
+import { isEmptyRow, textIn, widthOf, type Cells } from './roster-cells';
 import { idsInCell, isText, nameIn, RowIndex } from './row-index';
 
 /** One column, or two or three with the parts of a name, and what the submissions find there. */
@@ -43,13 +43,17 @@ const byFit = (one: Fit, other: Fit): number =>
 
 /** All that fit somebody, the best first. `submitters` has each submitter's names and IDs. */
 export function fitsIn(rows: readonly Cells[], header: number, submitters: readonly string[][]): Fit[] {
-  const body = rows.slice(header + 1);
   const texts = [...new Set(submitters.flat())];
+  if (texts.length === 0) return [];
+
+  // A spreadsheet may save a million empty rows.
+  const filledRows = [...rows.keys()].filter((row) => row > header && !isEmptyRow(rows[row]!));
+  const body = filledRows.map((row) => rows[row]!);
 
   function fitOf(columns: number[], singles: readonly Fit[] = []): Fit {
     const index = new RowIndex(
       body.map((cells, nth) => ({
-        row: header + 1 + nth,
+        row: filledRows[nth]!,
         names: [nameIn(cells, columns)],
         ids: columns.length === 1 ? idsInCell(cells[columns[0]!]) : [],
       })),
@@ -75,7 +79,7 @@ export function fitsIn(rows: readonly Cells[], header: number, submitters: reado
     return fit;
   }
 
-  const all = Array.from({ length: texts.length > 0 ? widthOf(body) : 0 }, (_, column) => column);
+  const all = Array.from({ length: widthOf(body) }, (_, column) => column);
   const singles = all.map((column) => fitOf([column]));
 
   const named = columnsWithWords(body, all, texts);

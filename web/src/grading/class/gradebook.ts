@@ -136,24 +136,64 @@ function decimalMarkOf({ platform, delimiter, rows }: Roster): DecimalMark | und
   return delimiter !== ';' || has(/^-?\d+\.\d\d?$/) ? '.' : undefined;
 }
 
+/** A workbook has formulas and formats that a CSV file would get wrong, so most of its columns are left out. */
+function savedColumns(roster: Roster, grade: GradeColumn): number[] {
+  const all = Array.from({ length: widthOf(roster.rows) }, (_, column) => column);
+  if (!roster.worksheet) return all;
+
+  const { platform, platformColumn, studentColumns, teamColumn } = roster;
+  const own = [...studentColumns, platformColumn, teamColumn, grade.index];
+  const table = tableOf(roster);
+  return all.filter((column) => own.includes(column) || formatOf(platform).importNeeds?.(column, table));
+}
+
+/** A copy of the roster's rows, and the index of the grade in them. Empty rows are not copied. */
+function rowsToSave(roster: Roster, grade: GradeColumn): { rows: string[][]; index: number } {
+  const { header, studentColumns, worksheet } = roster;
+  const columns = savedColumns(roster, grade);
+  const index = grade.index === null ? columns.length : columns.indexOf(grade.index);
+
+  const emptyRow = Array<string>(Math.max(columns.length, index + 1)).fill('');
+  const rows = roster.rows.map((row, nth) => {
+    if (isEmptyRow(row) && nth !== header) return worksheet ? emptyRow : row;
+
+    // Importers need the same number of cells in every row below a title.
+    const length = nth < header && !worksheet ? row.length : emptyRow.length;
+    return Array.from({ length }, (_, place) => {
+      const column = columns[place] ?? -1;
+      return guarded(row[column] ?? '', header < 0 || studentColumns.includes(column));
+    });
+  });
+  return { rows, index };
+}
+
+/** How the grades get into the teacher's workbook. Undefined if the file is for a platform, or was text. */
+export function pasteAdvice(roster: Roster, grade: GradeColumn): string | undefined {
+  if (!roster.worksheet || roster.platform) return undefined;
+
+  const columns = savedColumns(roster, grade);
+  const from = lettersOfColumn(grade.index === null ? columns.length : columns.indexOf(grade.index));
+  const to = lettersOfColumn(grade.index ?? widthOf(roster.rows));
+
+  // A spreadsheet refuses to paste over a title that is merged across the columns.
+  const first = Math.max(roster.header, 0) + 1;
+  const last = roster.entries.at(-1)!.row + 1;
+  return `The saved CSV file has the same rows as the sheet “${roster.worksheet.name}”. Open it, copy the cells ${from}${first} to ${from}${last}, and paste their values into cell ${to}${first} of that sheet.`;
+}
+
+/** 0 is "A", and 26 is "AA". */
+const lettersOfColumn = (index: number): string =>
+  index < 0 ? '' : lettersOfColumn(Math.floor(index / 26) - 1) + String.fromCharCode(65 + (index % 26));
+
 export function fillGradebook(
   roster: Roster,
   { students, most }: Sheet,
   column: GradeColumn,
   answers: Answers = {},
 ): Gradebook {
-  const { platform, header, studentColumns } = roster;
+  const { platform, header } = roster;
   const format = formatOf(platform);
-  const rows = roster.rows.map((row) =>
-    row.map((cell, index) => guarded(cell, header < 0 || studentColumns.includes(index))),
-  );
-  const width = widthOf(rows);
-  const index = column.index ?? width;
-  // Importers need the same number of cells in every row.
-  for (const row of rows.slice(Math.max(header, 0))) {
-    if (isEmptyRow(row)) continue;
-    while (row.length < Math.max(width, index + 1)) row.push('');
-  }
+  const { rows, index } = rowsToSave(roster, column);
 
   const questions = new Set<keyof Answers>();
   if (hasOtherMaximum(roster, column, most)) questions.add('scales');
@@ -167,7 +207,7 @@ export function fillGradebook(
 
   if (column.index === null) {
     if (header >= 0) rows[header]![index] = withoutFormulas(column.heading);
-    const pointsRow = rows.find(isPointsRow);
+    const pointsRow = rows[roster.rows.findIndex(isPointsRow)];
     if (pointsRow) pointsRow[index] = written(most);
   }
 

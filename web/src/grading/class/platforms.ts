@@ -35,6 +35,8 @@ export interface GradebookFormat {
   /** The delimiters that the importer reads; undefined keeps the file's own. */
   delimiters?: readonly string[];
   needsQuotes?: true;
+  /** Whether the importer needs this column, besides the student's ID and the grade. */
+  importNeeds?(column: number, table: Table): boolean;
   /** A column that must end every row. */
   lastColumn?: { heading: string; cell: string };
 }
@@ -75,6 +77,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
         advice: (maximum) =>
           `When you import, let Brightspace create a numeric grade item with a maximum of ${maximum}. It caps grades at the maximum.`,
       },
+      importNeeds: (column, { head }) => /^(orgdefinedid|username)$/.test(headingOf(head[column]!)),
       delimiters: [','],
       lastColumn: { heading: 'End-of-Line Indicator', cell: '#' },
     },
@@ -103,6 +106,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
           `Blackboard shows this column as “${display}”, but these grades are points. Change it to “Score”, and export again.`
         );
       },
+      importNeeds: (column, { head }) => /^(lastname|firstname|studentid)$/.test(headingOf(head[column]!)),
       delimiters: [','],
       needsQuotes: true,
     },
@@ -120,6 +124,7 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
         const isComputed = /(Current|Final|Override) (Score|Points|Grade)/.test(head[column]!);
         return CANVAS_COLUMN.test(head[column]!) || (column > columnOf('section', head) && !isComputed);
       },
+      importNeeds: (column, { head }) => column <= columnOf('section', head),
       delimiters: [',', ';'],
     },
   },
@@ -139,6 +144,11 @@ export const PLATFORMS: Record<PlatformName, Platform> = {
       },
       maximum: (_, table) => numberInCell(table.body[0]?.[moodleMaximumColumn(table)]),
       newColumn: null,
+      importNeeds(column, table) {
+        // Moodle needs the date of the grade. In another language, we cannot tell which column has it.
+        const modified = columnOf('lastmodifiedgrade', table.head);
+        return modified < 0 || column === modified || column === moodleMaximumColumn(table);
+      },
       delimiters: [',', ';'],
     },
   },

@@ -1,6 +1,8 @@
 /** Reads a class: a platform's gradebook, any other table, or a list of names. */
+import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
 import Papa from 'papaparse';
-import { decoded, encodingOf, NoText } from '../../files/decoded';
+import { decoded, NoText } from '../../files/decoded';
+import type { Worksheet } from '../../files/workbook';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
 import { shareAWord, tidy, wordsOf, type Person } from './names';
@@ -30,10 +32,14 @@ interface RosterFile {
   savedDelimiter?: string;
   lineEnd: string;
   hasByteOrderMark: boolean;
+  /** Set if the rows are from a workbook. */
+  worksheet?: Omit<Worksheet, 'rows'>;
 }
 
 export interface Roster extends RosterFile, Layout {
   entries: RosterEntry[];
+  /** The column with the students' teams, or -1. */
+  teamColumn: number;
 }
 
 const startOf = (bytes: Uint8Array): string => String.fromCharCode(...bytes.subarray(0, 4));
@@ -45,11 +51,10 @@ export function workbookKindOf(bytes: Uint8Array): 'zip' | 'binary' | null {
 }
 
 /** Keeps the byte order mark, which Excel needs to read the file again. Throws a `NoText`. */
-export function decodeRoster(bytes: Uint8Array<ArrayBuffer>): string {
+export function decodeRoster(bytes: Uint8Array): string {
   if (workbookKindOf(bytes) !== null) throw new NoText('this is a workbook: save it as “CSV UTF-8” first');
 
-  const isMarked = startOf(bytes).startsWith('\xef\xbb\xbf') || encodingOf(bytes) !== 'utf-8';
-  return (isMarked ? BYTE_ORDER_MARK : '') + decoded(bytes);
+  return (getBOMEncoding(bytes) ? BYTE_ORDER_MARK : '') + decoded(bytes);
 }
 
 /** Counting separators is not enough: with semicolons, every "Lee, Ann" has an unquoted comma. */
@@ -100,6 +105,21 @@ function teamColumnIn(platform: PlatformName | null, table: Table): number {
   return texts.size < table.body.length ? grade - 1 : -1;
 }
 
+/** Each row's team. A name that is merged over several rows holds for all of them. */
+function teamsIn({ rows, worksheet }: RosterFile, teamColumn: number): string[] {
+  if (teamColumn < 0) return [];
+
+  const merges = worksheet?.merges.filter(({ column }) => column === teamColumn) ?? [];
+  const lastRows = new Map(merges.map(({ firstRow, lastRow }) => [firstRow, lastRow]));
+
+  let current = { team: '', lastRow: -1 };
+  return rows.map((cells, row) => {
+    if (row > current.lastRow)
+      current = { team: textIn(cells, [teamColumn]), lastRow: lastRows.get(row) ?? row };
+    return current.team;
+  });
+}
+
 const NO_CLUES: Clues = { submitters: [], platforms: [], title: '' };
 
 export function readRoster(file: string): Roster | BadInput {
@@ -126,8 +146,8 @@ export function readRoster(file: string): Roster | BadInput {
 /** How a gradebook is saved if it cannot keep the form in which it came. */
 const FOR_EXCEL = { savedDelimiter: ',', lineEnd: '\r\n', hasByteOrderMark: true };
 
-export const rosterOfCells = (rows: string[][]): Roster | BadInput =>
-  rosterIn({ rows, delimiter: ',', ...FOR_EXCEL }, NO_CLUES);
+export const rosterOfSheet = ({ rows, ...worksheet }: Worksheet): Roster | BadInput =>
+  rosterIn({ rows, worksheet, delimiter: ',', ...FOR_EXCEL }, NO_CLUES);
 
 export function readPastedRoster(text: string): Roster | BadInput {
   const roster = readRoster(text);
@@ -205,6 +225,7 @@ export function rosterIn(file: RosterFile, clues: Clues, choice?: ColumnChoice):
 
   const isMarkedLate = lateMarkReader(head);
   const teamColumn = teamColumnIn(platform, { head, body });
+  const teams = teamsIn(file, teamColumn);
   const people = new Map(body.map((cells) => [cells, personIn(cells, layout)]));
   // The teacher can still choose a row by its text, and the submissions may yet show where the names are.
   const needsLabels = platform === null && [...people.values()].every(({ name }) => name === '');
@@ -223,7 +244,7 @@ export function rosterIn(file: RosterFile, clues: Clues, choice?: ColumnChoice):
     const isNobody = platform === null && person.name === '' && person.ids.length === 0 && label === '';
     if (platformId === null || isNobody) continue;
 
-    const team = textIn(cells, [teamColumn]);
+    const team = teams[row];
     all.push({
       row,
       ...person,
@@ -242,7 +263,7 @@ export function rosterIn(file: RosterFile, clues: Clues, choice?: ColumnChoice):
         'it lists no students. Expected a column such as “Name”, “Email” or “ID”, and a row for each student',
     };
   }
-  return { ...file, ...layout, entries };
+  return { ...file, ...layout, entries, teamColumn };
 }
 
 function labelOf(cells: Cells, { studentColumns }: Layout): string {

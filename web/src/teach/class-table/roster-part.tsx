@@ -1,7 +1,7 @@
 /** The roster above the sheet: how to add one, which column gets the grades, and its download. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { labelOfEncoding } from '../../files/encodings';
-import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook';
+import { canAddColumn, gradeColumns, newColumn, pasteAdvice } from '../../grading/class/gradebook';
 import { formatOf } from '../../grading/class/platforms';
 import type { Roster } from '../../grading/class/roster';
 import { filesOfInput } from '../../panels/dropped';
@@ -13,6 +13,7 @@ import { choose } from '../assignment/grading-choices';
 import { wrong } from '../submissions/hand-ins';
 import { FilePicker } from '../assignment/parts';
 import {
+  chooseSheet,
   pastedRoster,
   rosterError,
   rosterFile,
@@ -92,6 +93,7 @@ function Gradebook({ of }: { of: Roster }) {
           {filled ? `${count(filled.filled)} of ${students} graded` : students}
         </span>
       </p>
+      <SheetChoice of={of} />
       <ColumnChoice of={of} />
       <button class="primary" disabled={!canSaveTotals.value || !filled?.text} onClick={exportGradebook}>
         <Icon name="save" />
@@ -100,7 +102,7 @@ function Gradebook({ of }: { of: Roster }) {
       <button class="quiet" onClick={() => setRoster('')}>
         Remove
       </button>
-      <FileNote />
+      <FileNote of={of} />
       {of.isSettled || results.value.length === 0 ? null : <StudentColumns of={of} />}
       <GradebookQuestions />
       {filled && filled.warnings.length > 0 ? (
@@ -115,21 +117,23 @@ function Gradebook({ of }: { of: Roster }) {
 }
 
 /** Says how the file was read, if the gradebook cannot be saved in the same form. */
-function FileNote() {
-  const { sheet, converted } = rosterFile.value ?? {};
+function FileNote({ of }: { of: Roster }) {
+  const { converted } = rosterFile.value ?? {};
 
   // The button with which the teacher chose the encoding is gone.
   const button = useRef<HTMLButtonElement>(null);
   useLayoutEffect(() => button.current?.focus(), [converted]);
 
-  if (sheet !== undefined) {
+  if (of.worksheet && of.platform) {
     return (
       <p class="roster-note">
-        This is the sheet “{sheet}”, the first that has rows. The gradebook is saved as a CSV file, without
-        formatting, formulas or other sheets.
+        The sheet “{of.worksheet.name}” is saved as a CSV file, with only the columns that {of.platform} needs
+        for the import.
       </p>
     );
   }
+  if (of.worksheet && gradeColumn.value)
+    return <p class="roster-note">{pasteAdvice(of, gradeColumn.value)}</p>;
   if (!converted) return null;
 
   return (
@@ -139,6 +143,20 @@ function FileNote() {
         Change encoding
       </button>
     </p>
+  );
+}
+
+function SheetChoice({ of }: { of: Roster }) {
+  const names = rosterFile.value?.rosters.flatMap(({ worksheet }) => worksheet?.name ?? []) ?? [];
+  if (!of.worksheet || names.length < 2) return null;
+
+  return (
+    <Select
+      label="Worksheet"
+      value={of.worksheet.name}
+      options={names.map((name) => [name, name])}
+      set={chooseSheet}
+    />
   );
 }
 

@@ -2,14 +2,14 @@
 import { batch, computed, signal } from '@preact/signals';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { tooLarge, UnknownEncoding } from '../../files/decoded';
-import { decodedAs, readingsOf, type Encoding, type Reading } from '../../files/encodings';
+import { decodedAs, type Encoding } from '../../files/encodings';
 import {
   MAX_ROSTER_BYTES,
   readConvertedRoster,
   readPastedRoster,
   type Roster,
 } from '../../grading/class/roster';
-import { rosterInFile } from '../../grading/class/roster-file';
+import { rostersInFile } from '../../grading/class/roster-file';
 import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
 import type { DecimalMark } from '../../grading/class/gradebook';
 import type { ColumnChoice } from '../../grading/class/roster-layout';
@@ -23,14 +23,14 @@ import { forgetChoices } from '../assignment/grading-choices';
 export interface UndecodedRoster {
   name: string;
   bytes: Uint8Array<ArrayBuffer>;
-  readings: Reading[];
 }
 
 interface RosterFile {
   name: string;
-  roster: Roster;
-  /** The sheet's name, for a workbook. */
-  sheet?: string | undefined;
+  /** A workbook has one for each sheet. */
+  rosters: Roster[];
+  /** Set if the teacher chose the sheet. */
+  chosen?: Roster;
   /** Set if the teacher chose the encoding. */
   converted?: { from: UndecodedRoster; encoding: Encoding };
 }
@@ -42,24 +42,38 @@ export const pastedRoster = signal('');
 /** The file whose encoding the page is asking for. Meanwhile, the previous roster stays. */
 export const undecodedRoster = signal<UndecodedRoster | null>(null);
 
-const read = computed(() => {
-  if (rosterFile.value) return rosterFile.value.roster;
-  return pastedRoster.value.trim() === '' ? null : readPastedRoster(pastedRoster.value);
+const pasted = computed(() =>
+  pastedRoster.value.trim() === '' ? null : readPastedRoster(pastedRoster.value),
+);
+
+/** The rosters among which the submissions decide, as they read without the submissions. */
+export const candidates = computed((): Roster[] => {
+  const file = rosterFile.value;
+  if (file) return file.chosen ? [file.chosen] : file.rosters;
+  return pasted.value && 'rows' in pasted.value ? [pasted.value] : [];
 });
 
-/** The roster as it reads without the submissions. */
-export const rosterAlone = computed(() => (read.value && 'rows' in read.value ? read.value : null));
-export const rosterError = computed(() => (read.value && 'place' in read.value ? read.value : null));
+export const rosterError = computed(() => (pasted.value && 'place' in pasted.value ? pasted.value : null));
 
-export function setRoster(pasted: string, file: RosterFile | null = null): void {
+export function chooseSheet(name: string): void {
+  const file = rosterFile.value!;
+  rosterFile.value = { ...file, chosen: file.rosters.find(({ worksheet }) => worksheet?.name === name)! };
+}
+
+export function setRoster(text: string, file: RosterFile | null = null): void {
   batch(() => {
-    pastedRoster.value = pasted;
+    pastedRoster.value = text;
     rosterFile.value = file;
     undecodedRoster.value = null;
-    draftColumns.value = null;
-    confirmedDoubts.value = [];
-    forgetChoices('column');
+    forgetColumns();
   });
+}
+
+/** The choices for one list or sheet do not hold for another. */
+export function forgetColumns(): void {
+  draftColumns.value = null;
+  confirmedDoubts.value = [];
+  forgetChoices('column');
 }
 
 /** The columns while the teacher changes them. */
@@ -69,23 +83,20 @@ export const draftColumns = signal<ColumnChoice | null>(null);
 export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** A record is named after the header, or else after the first row. */
-const recordKeys = computed(() =>
-  (rosterAlone.value?.rows ?? [])
-    .slice(0, TOP_ROWS)
-    .map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}`),
-);
+const recordKeysOf = (rows: Roster['rows']): string[] =>
+  rows.slice(0, TOP_ROWS).map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}`);
 
-export const confirmedColumns = computed((): ColumnChoice | undefined => {
-  for (const [row, key] of recordKeys.value.entries()) {
+export function confirmedColumnsOf({ rows }: Roster): ColumnChoice | undefined {
+  for (const [row, key] of recordKeysOf(rows).entries()) {
     const { columns, hasHeadings } = objectIn(readWork(key));
     if (Array.isArray(columns) && columns.every(Number.isInteger))
       return { header: hasHeadings === true ? row : -1, columns: columns as number[] };
   }
   return undefined;
-});
+}
 
 export function confirmColumns({ rows, header, studentColumns: columns, doubts }: Roster): void {
-  const keys = recordKeys.value;
+  const keys = recordKeysOf(rows);
   const firstFilled = rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row));
   const own = Math.max(header, firstFilled, 0);
   const record = JSON.stringify({ columns, hasHeadings: header >= 0 });
@@ -133,28 +144,30 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
 
   const bytes = new Uint8Array(buffer);
   try {
-    const { roster, sheet } = await rosterInFile(bytes);
-    return takeIfValid(roster, { name, sheet });
+    return takeIfValid(await rostersInFile(bytes), { name });
   } catch (failure) {
     if (!(failure instanceof UnknownEncoding))
       return [`${name}: ${(failure as Error).message}. ${PASTE_INSTEAD}`];
 
-    undecodedRoster.value = { name, bytes, readings: readingsOf(bytes) };
+    undecodedRoster.value = { name, bytes };
     return [];
   }
 }
 
 const PASTE_INSTEAD = 'You can also copy its cells, and paste them as your class list.';
 
-/** Returns the errors. The encoding must be one that has a reading. */
+/** Returns the errors. The encoding must fit the file. */
 export function chooseEncoding(from: UndecodedRoster, encoding: Encoding): string[] {
   const roster = readConvertedRoster(decodedAs(from.bytes, encoding)!);
-  return takeIfValid(roster, { name: from.name, converted: { from, encoding } });
+  return takeIfValid('place' in roster ? roster : [roster], {
+    name: from.name,
+    converted: { from, encoding },
+  });
 }
 
-function takeIfValid(roster: Roster | BadInput, file: Omit<RosterFile, 'roster'>): string[] {
-  if ('place' in roster) return [`${file.name}: ${roster.place}: ${roster.message}.`];
+function takeIfValid(rosters: Roster[] | BadInput, file: Omit<RosterFile, 'rosters'>): string[] {
+  if ('place' in rosters) return [`${file.name}: ${rosters.place}: ${rosters.message}.`];
 
-  setRoster('', { ...file, roster });
+  setRoster('', { ...file, rosters });
   return [];
 }

@@ -2,6 +2,7 @@
 import { computed } from '@preact/signals';
 import { columnFor, fillGradebook, maximumOf, type Answers } from '../../grading/class/gradebook';
 import { withClues } from '../../grading/class/roster';
+import { bestFitting } from '../../grading/class/roster-file';
 import type { Clues } from '../../grading/class/roster-layout';
 import { missingWithPoints, sheetAsCsv, sheetOf } from '../../grading/class/sheet';
 import { cluesOf } from '../../grading/class/students';
@@ -27,11 +28,12 @@ import {
   skippedFiles,
 } from './hand-ins';
 import {
-  confirmedColumns,
+  candidates,
+  confirmedColumnsOf,
   confirmedDoubts,
   decimalMark,
   draftColumns,
-  rosterAlone,
+  forgetColumns,
   rosterFile,
 } from './roster-state';
 import { bundled, tasksSetUp } from '../assignment/set-up';
@@ -91,6 +93,15 @@ export const assignmentTitle = computed(() => (droppedCourse.value ?? setUpCours
 const cluesAsText = computed(() => JSON.stringify(cluesOf(rows.value, assignmentTitle.value)));
 
 export const clues = computed(() => JSON.parse(cluesAsText.value) as Clues);
+
+const rosterAlone = computed(() =>
+  candidates.value.length > 0 ? bestFitting(candidates.value, clues.value) : null,
+);
+
+// Further submissions may fit another sheet.
+computed(() => rosterAlone.value?.worksheet?.name).subscribe(forgetColumns);
+
+const confirmedColumns = computed(() => rosterAlone.value && confirmedColumnsOf(rosterAlone.value));
 
 const proposedRoster = computed(() => rosterAlone.value && withClues(rosterAlone.value, clues.value));
 

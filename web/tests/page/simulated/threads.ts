@@ -1,5 +1,5 @@
 /** The page and its workers take turns in one thread, on a clock that only the test moves. */
-import { deflateSync, inflateSync } from 'node:zlib';
+import { deflateSync, gunzipSync, inflateRawSync, inflateSync } from 'node:zlib';
 import { createClock } from '@sinonjs/fake-timers';
 import { moduleAt, scripts } from './scripts';
 
@@ -35,12 +35,26 @@ export class Threads {
     const clearTimeout = (id: never) => id > 0 && this.clock.clearTimeout(id);
     return {
       ...{ setTimeout, clearTimeout, setInterval, clearInterval, queueMicrotask, structuredClone },
-      ...{ Blob, File, Response, TextDecoder, TextEncoder },
+      ...{
+        Blob,
+        File,
+        Response,
+        TextDecoder,
+        TextEncoder,
+        ReadableStream,
+        TransformStream,
+        WritableStream,
+        AbortController,
+      },
       performance: { now: () => this.clock.now },
       console: { ...console, error: (said: unknown) => this.#problems.push(String(said)) },
       crypto: { getRandomValues: this.#chance, subtle: crypto.subtle },
-      CompressionStream: wholeStream(deflateSync),
-      DecompressionStream: wholeStream(inflateSync),
+      CompressionStream: wholeStream({ deflate: deflateSync }),
+      DecompressionStream: wholeStream({
+        deflate: inflateSync,
+        'deflate-raw': inflateRawSync,
+        gzip: gunzipSync,
+      }),
       // The page fetches only the core, which is already compiled.
       fetch: moduleAt,
       WebAssembly: Object.create(WebAssembly, {
@@ -95,9 +109,12 @@ export class Threads {
 }
 
 /** A stream that converts all its bytes at once. The timing of Node's own depends on another thread. */
-function wholeStream(convert: (bytes: Buffer) => Buffer): unknown {
+function wholeStream(formats: Record<string, (bytes: Buffer) => Buffer>): unknown {
   return class extends TransformStream<Uint8Array, Uint8Array> {
-    constructor() {
+    constructor(format: string) {
+      const convert = formats[format];
+      if (!convert) throw new TypeError(`unsupported format: ${format}`);
+
       const chunks: Uint8Array[] = [];
       super({
         transform: (chunk) => void chunks.push(chunk),

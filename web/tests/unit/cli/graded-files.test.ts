@@ -62,9 +62,7 @@ describe('in a folder', () => {
     expect(why).toBeInstanceOf(NoText);
     const read = unread(file, why as NoText);
     expect([read.verdict, read.tag]).toEqual(['unreadable', '']);
-    expect(read.reason).toBe(
-      'this is not in UTF-8. In Windows-1252, line 2 would have “José”. Save it again as UTF-8',
-    );
+    expect(read.reason).toBe('this is not in UTF-8. Save it again as UTF-8');
   });
 
   test('system files are neither judged nor counted as skipped', async () => {

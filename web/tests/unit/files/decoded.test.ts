@@ -20,12 +20,23 @@ describe('a file', () => {
     ['UTF-8 with a mark', bytesOf(`\uFEFF${TEXT}`)],
     ['UTF-16, as Windows PowerShell writes it', utf16(false)],
     ['UTF-16 the other way round', utf16(true)],
-    ['UTF-16 without a mark', utf16(false, units)],
-    ['UTF-16 the other way round, without a mark', utf16(true, units)],
   ])('is read in %s', (_, bytes) => expect(decoded(bytes)).toBe(TEXT));
 
-  test('in an old Windows encoding is refused with the word and advice, never misread', async () => {
-    const why = 'this is not in UTF-8. In Windows-1252, line 3 would have “Zoë’s”. Save it again as UTF-8';
+  test.each([TEXT, 'Name\nAnn', '名前,ID\n'])('in UTF-16 without a mark is refused: %j', (text) => {
+    const bytes = Buffer.from(text, 'utf16le');
+    expect(() => decoded(bytes)).toThrow('UTF-16 without a byte order mark');
+    expect(() => decoded(bytes.swap16())).toThrow('UTF-16 without a byte order mark');
+  });
+
+  test('is read in a chosen encoding, unless it has a mark', () => {
+    expect(decoded(old(TEXT), { label: 'Windows-1252' })).toBe(TEXT);
+    expect(decoded(utf16(true), { label: 'Windows-1252' })).toBe(TEXT);
+  });
+
+  test('in UTF-8 may have zeros', () => expect(decoded(bytesOf('a\0\n\0\0\0'))).toBe('a\0\n\0\0\0'));
+
+  test('in an old Windows encoding is refused with advice, never misread', async () => {
+    const why = 'this is not in UTF-8. Save it again as UTF-8';
     // Valid UTF-8 may come before it, including U+FFFD.
     for (const before of ['{\n\n', '{"a":"é\ufffd\ufffd",\n\n', '\ufeff{\r\n\r\n']) {
       const bytes = new Uint8Array([...bytesOf(before), ...old(TEXT)]);
@@ -49,7 +60,7 @@ describe('a file', () => {
 
   test('that is cut within a character is read up to there', () => {
     const bytes = bytesOf('{"tag":"José');
-    expect(decoded(bytes.slice(0, -1), true)).toBe('{"tag":"Jos');
+    expect(decoded(bytes.slice(0, -1), { isCut: true })).toBe('{"tag":"Jos');
     expect(() => decoded(bytes.slice(0, -1))).toThrow('UTF-8');
   });
 
@@ -62,7 +73,6 @@ describe('a file', () => {
     // Cut after an ASCII byte, which always ends a character.
     const before = bytes.subarray(0, bytes.findLastIndex((byte) => byte < 0x80) + 1);
     const broken = new Uint8Array([...before, 0xe9, 0x2e, ...bytes.subarray(before.length)]);
-    expect(() => decoded(broken)).toThrow(`line ${before.filter((byte) => byte === 0x0a).length + 1} would`);
-    expect(() => decoded(broken)).toThrow('é.');
+    expect(() => decoded(broken)).toThrow('not in UTF-8');
   });
 });

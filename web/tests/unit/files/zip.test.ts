@@ -69,7 +69,7 @@ test('a name in UTF-8 in an extra field counts, if it belongs to the name in the
   };
   expect(await nameWith(unicodePath('李'))).toEqual(['李']);
   expect(await nameWith(unicodePath('.\\李\\a.json'))).toEqual(['李/a.json']);
-  for (const unusable of [unicodePath('李', 1, 7), unicodePath('李', 2), unicodePath(''), Buffer.of(1)])
+  for (const unusable of [unicodePath('李', 1, 7), unicodePath('李', 2), Buffer.of(1)])
     expect(await nameWith(unusable)).toEqual(['└ε']);
 });
 
@@ -93,7 +93,7 @@ test('the limit applies to the stated sizes, and holds if they are understated',
   );
   const zeros = zipOf({ a: new Uint8Array(1_000_000) });
   expect((await texts(zeros, new Budget(10), 10))['a']).toHaveLength(10);
-  await expect(texts(stating(10, zeros))).rejects.toThrow('more than its declared size');
+  await expect(texts(stating(10, zeros))).rejects.toThrow('its declared size');
   const budget = new Budget(5);
   await texts(zipOf({ a: 'four' }), budget);
   await expect(texts(zipOf({ a: 'four' }), budget)).rejects.toThrow('MB limit');

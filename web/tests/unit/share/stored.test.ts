@@ -267,15 +267,16 @@ describe('browser storage', () => {
 
   test('restores the columns that a teacher chose for a list with these headings', async () => {
     comesBack('teacher-columns-1.10');
-    const { confirmedColumns, setRoster } = await import('../../../src/teach/submissions/roster-state');
+    const { candidates, confirmedColumnsOf, setRoster } =
+      await import('../../../src/teach/submissions/roster-state');
 
     setRoster(
       "Another class\nS.No,Roll No,Name of the Student,Father's Name,Batch\n1,7001,Ann Lee,Al Lee,A1",
     );
-    expect(confirmedColumns.value).toEqual({ header: 1, columns: [1, 2] });
+    expect(confirmedColumnsOf(candidates.value[0]!)).toEqual({ header: 1, columns: [1, 2] });
 
     setRoster('S.No,Name of the Student,Roll No\n1,Ann Lee,7001');
-    expect(confirmedColumns.value).toBeUndefined();
+    expect(confirmedColumnsOf(candidates.value[0]!)).toBeUndefined();
   });
 
   test('restores test files', async () => {
