@@ -86,11 +86,20 @@ export async function autograder(settings: AutograderSettings, read: ReadSiteFil
 async function addScript(script: string, files: AutograderFiles, read: ReadSiteFile): Promise<void> {
   const content = await read(script);
   files.set(script, content);
-  for (const [name] of new TextDecoder().decode(content).matchAll(/assets\/[\w.-]+\.(?:js|wasm)/g)) {
+  for (const name of assetsIn(script, new TextDecoder().decode(content))) {
     if (files.has(name)) continue;
     if (name.endsWith('.js')) await addScript(name, files, read);
     else files.set(name, await read(name));
   }
+}
+
+function assetsIn(script: string, code: string): string[] {
+  const named = code.match(/assets\/[\w.-]+\.(?:js|wasm)/g) ?? [];
+  if (!script.startsWith('assets/')) return named;
+
+  // One asset imports another without the folder's name.
+  const imports = code.matchAll(/\b(?:from|import) ?\(?["`]\.\/([\w.-]+\.js)["`]/g);
+  return [...named, ...Array.from(imports, ([, name]) => `assets/${name}`)];
 }
 
 export const isExecutable = (name: string): boolean => name === 'setup.sh' || name === 'run_autograder';

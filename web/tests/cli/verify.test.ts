@@ -343,7 +343,8 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
   await mkdir(submission, { recursive: true });
   await writeFile(join(submission, 'TWO-LEADERS.JSON'), solved);
   await writeFile(join(submission, 'two-leaders.pdf'), 'no hand-in');
-  await writeFile(join(submission, 'unasked.json'), solvedToo);
+  // The reader of zip files is loaded on demand.
+  await writeFile(join(submission, 'more.zip'), zipOf({ 'unasked.json': solvedToo }));
   await writeFile(join(submission, 'zeal.json'), await ownExercise('two-leaders'));
   const path = `${join(process.execPath, '..')}:/usr/bin:/bin`;
   const bare = { AUTOGRADER: join(folder, 'autograder'), PATH: path, NODE_PATH: '' };
