@@ -1,4 +1,7 @@
-/** Writes a file so that a full disk or a killed process leaves its earlier content whole. */
+/**
+ * Writes a file so that a full disk or a killed process leaves its earlier content whole. `write-file-atomic` would
+ * replace a named pipe, or a link to a file that does not exist yet, with a regular file.
+ */
 import { randomUUID } from 'node:crypto';
 import fs from 'node:fs';
 import { dirname, isAbsolute, sep } from 'node:path';

@@ -1,5 +1,5 @@
 /** What the build adds to each section of the essay: its figures' questions, its cases and puzzle, what is left, its lines of the rules, Next, and optional practice. */
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 import type { Words } from '../../src/essay/words.ts';
 import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
 import { ideasOf } from '../../src/replica/branches.ts';

@@ -1,5 +1,5 @@
 /** The essay's still pictures. They are narrow enough to read on a phone, and need no script. */
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 
 type Words = (key: string) => string;
 

@@ -1,6 +1,6 @@
 /** The HTML that the essay, the glossary and the lecture share. */
+import { escaped } from '../../src/files/xml.ts';
 import { POLICY } from '../config/content-security-policy.ts';
-import { escaped } from '../manual/markdown.ts';
 import { previewTags } from '../site/about.ts';
 import { headerHtml } from '../site/header.ts';
 import { WORDS, type Words } from '../../src/essay/words.ts';

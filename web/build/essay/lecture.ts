@@ -11,7 +11,7 @@
  * Teachers link to slides by number. So a diagram, a homework, and the slides of a `lettered` part up to its question,
  * are numbered like 14a and leave the others' numbers alone.
  */
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 import { FIGURES } from '../../src/essay/figures/figures.ts';
 import { captionOf, filled, WORDS, type FigureText } from '../../src/essay/words.ts';
 import { courseFragment } from '../../src/share/course-link.ts';

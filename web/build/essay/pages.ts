@@ -1,5 +1,5 @@
 /** The files of the essay and its companions, by name. */
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 import { ESSAY_LINK } from '../../src/state/learner/essay.ts';
 import { THEME_KEY } from '../../src/state/browser/storage.ts';
 import { CHINESE, type Language } from '../../src/state/browser/language.ts';

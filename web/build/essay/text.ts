@@ -11,7 +11,7 @@
  */
 import { readFileSync } from 'node:fs';
 import { Marked, type MarkedToken } from 'marked';
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 import type { FigureText, Question } from '../../src/essay/words.ts';
 import type { ChapterTask } from '../../src/site/activity.ts';
 import type { Language } from '../../src/state/browser/language.ts';

@@ -1,11 +1,12 @@
 /** The HTML around a page of the manual: the header with the search, the list of pages, and the page's contents. */
+import { escaped } from '../../src/files/xml.ts';
 import { POLICY } from '../config/content-security-policy.ts';
 import { previewTags } from '../site/about.ts';
 import { headerHtml } from '../site/header.ts';
 import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { withNamesUntranslated } from '../../translations/names.ts';
 import { alternateLinks, languageSwitch, linkIn, withLinksIn } from '../../translations/pages.ts';
-import { escaped, htmlName, type Page } from './markdown.ts';
+import { htmlName, type Page } from './markdown.ts';
 import { movedFrom } from './moved.ts';
 
 export const HOME = 'index.html';

@@ -6,6 +6,7 @@ import { pythonLanguage } from '@codemirror/lang-python';
 import { classHighlighter, highlightCode } from '@lezer/highlight';
 import Slugger from 'github-slugger';
 import { Marked, Renderer, type MarkedToken, type Token } from 'marked';
+import { escaped } from '../../src/files/xml.ts';
 
 export interface Section {
   /** The same anchor as on GitHub, so that links work in both places. */
@@ -30,9 +31,6 @@ const LANGUAGES = new Map([
   ['json', jsonLanguage],
   ['python', pythonLanguage],
 ]);
-
-export const escaped = (text: string): string =>
-  text.replace(/[&<>"]/g, (letter) => `&#${letter.charCodeAt(0)};`);
 
 export const htmlName = (target: string): string => target.replace(/^([^:#]+)\.md(?=#|$)/, '$1.html');
 

@@ -1,6 +1,7 @@
 /** The manual's files, from whatever Markdown files `web/docs` has. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { posix } from 'node:path';
+import { escaped } from '../../src/files/xml.ts';
 import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 import { glossaryOf } from '../../src/ui/glossary-entries.ts';
 import { linkIn, readText, TRANSLATED, translationNote, withTermsMarked } from '../../translations/pages.ts';
@@ -8,7 +9,7 @@ import chineseWords from '../../translations/zh/words.json' with { type: 'json' 
 import { sourceAndLicense } from '../site/about.ts';
 import { FLAKY_LAB, withoutLabLink } from './lab-link.ts';
 import { documentOf, groupsOf, INDEXES } from './layout.ts';
-import { escaped, pageOf, type Page } from './markdown.ts';
+import { pageOf, type Page } from './markdown.ts';
 import { removedPages } from './moved.ts';
 import type { Entry } from '../../src/site/search.ts';
 

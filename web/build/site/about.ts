@@ -1,7 +1,7 @@
 /** What the site tells a stranger about itself: link previews, its license, and where its source is. */
 import { readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
-import { escaped } from '../manual/markdown.ts';
+import { escaped } from '../../src/files/xml.ts';
 
 const NAME = 'Raft Playground';
 const SUMMARY =

@@ -1,3 +1,4 @@
+import { plural } from '../../src/engine/words/grammar';
 import type { History, LinearizabilityOptions } from '../../src/engine/pkg/raft_playground.js';
 import { check_linearizable } from '../../src/engine/pkg/raft_playground.js';
 import { withoutAnnotations } from '../../src/sources/histories/history';
@@ -19,7 +20,7 @@ import { loadCore } from '../core';
 import { readText } from '../files';
 import { advice } from './advice';
 import { readInitial } from './initial';
-import { count, inWords } from './text';
+import { inWords } from './text';
 import { print, Progress } from '../output';
 import { Failure, FOUND, OK, WRONG } from '../status';
 
@@ -117,7 +118,7 @@ function textOf({ report, operations, dependsOn }: Judged, all: boolean | undefi
   if (dependsOn.length === 0) return inWords(report, operations, all) + advice(report);
 
   const doubts = dependsOn.map((question) => `${DOUBTS[question]}\n`);
-  return `unknown: ${count(operations.length, 'operation')}\n${doubts.join('')}`;
+  return `unknown: ${plural(operations.length, 'operation')}\n${doubts.join('')}`;
 }
 
 /** Our format is a JSON object. A JSON list of objects counts too: someone meant it as ours. */

@@ -1,3 +1,4 @@
+import { plural } from '../../src/engine/words/grammar';
 import type {
   HistoryOperation,
   KeyReport,
@@ -24,7 +25,7 @@ export function inWords(
 ): string {
   const { verdict, keys } = report;
   const steps = keys.reduce((sum, key) => sum + key.steps, 0);
-  const size = `${count(operations.length, 'operation')} on ${count(keys.length, 'key')}, ${count(steps, 'step')}`;
+  const size = `${plural(operations.length, 'operation')} on ${plural(keys.length, 'key')}, ${plural(steps, 'step')}`;
   return [
     `${verdict}: ${size}`,
     ...unexplained(report, operations, all),
@@ -61,7 +62,7 @@ function misplaced(key: KeyReport, operations: readonly HistoryOperation[], all:
     ...prefix.map(operationLine),
     '  and then there is no place for',
     ...placeless.map(operationLine),
-    ...(others > 0 ? [`    and ${count(others, 'other')}: --json lists them all`] : []),
+    ...(others > 0 ? [`    and ${plural(others, 'other')}: --json lists them all`] : []),
   ];
 }
 
@@ -79,13 +80,13 @@ function explained(
     ...key.points
       .slice(0, most)
       .map(({ operation: at }) => `    ${describeOperation(at, operations[at]!, all)}`),
-    ...(key.points.length > most ? [`    and ${count(key.points.length - most, 'other')}`] : []),
+    ...(key.points.length > most ? [`    and ${plural(key.points.length - most, 'other')}`] : []),
   ]);
   const left = ordered.length - shown.length;
   const isWhole = left === 0 && ordered.every(({ points }) => points.length <= most);
   return [
     ...lines,
-    ...(left > 0 ? [`  and ${count(left, 'other key')}`] : []),
+    ...(left > 0 ? [`  and ${plural(left, 'other key')}`] : []),
     ...(isWhole ? [] : ['  --all prints the whole order']),
   ];
 }
@@ -102,10 +103,7 @@ function describeOperation(number: number, operation: HistoryOperation, all: boo
 function quoted(text: string | null, all: boolean): string {
   if (all || text === null || text.length <= 3 * ENDS) return JSON.stringify(text);
   const [begin, end] = [text.slice(0, ENDS), text.slice(-ENDS)].map((part) => JSON.stringify(part));
-  return `${begin!} … ${end!} (${count(text.length, 'character')})`;
+  return `${begin!} … ${end!} (${plural(text.length, 'character')})`;
 }
 
 const named = ({ key }: KeyReport): string => `  key ${quoted(key, false)}`;
-
-export const count = (number: number, what: string): string =>
-  `${number.toLocaleString('en')} ${what}${number === 1 ? '' : 's'}`;

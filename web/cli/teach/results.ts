@@ -1,3 +1,4 @@
+import { plural } from '../../src/engine/words/grammar';
 import { counted, pointsEarned, rounded } from '../../src/grading/class/counting';
 import { automaticShare, isWritten, withItems } from '../../src/grading/class/items';
 import type { Marks } from '../../src/grading/class/marks';
@@ -207,7 +208,7 @@ export function asGradescope(
     })),
   ];
   const score = rounded(tests.reduce((sum, test) => sum + test.score, 0));
-  const output = [handIns(submitted(results).length), remark, ...reasonsFor(answered)]
+  const output = [plural(submitted(results).length, 'submission'), remark, ...reasonsFor(answered)]
     .filter((line) => line !== '')
     .join('\n');
   return { score, output, tests };
@@ -250,8 +251,6 @@ function inWords(results: readonly Result[], titles: ReadonlyMap<string, string>
   );
   const all = byVerdict(results, results[0]?.assignment?.names) || 'none';
   const isProject = results[0]?.assignment?.tests !== undefined;
-  const what = isProject ? 'Tests of all projects' : handIns(results.length);
+  const what = isProject ? 'Tests of all projects' : plural(results.length, 'submission');
   return `${lines.join('\n')}${lines.length > 0 ? '\n' : ''}${what}: ${all}\n`;
 }
-
-const handIns = (many: number): string => `${many} submission${many === 1 ? '' : 's'}`;

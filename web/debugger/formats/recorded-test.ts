@@ -3,12 +3,12 @@
  * first has ordinary events, and each event of another group is wrapped in one of the type "group". So a page that knows
  * neither still shows the first group.
  */
+import { isObject } from '../../src/files/json-object';
 import type { TestExplanation } from '../core/pkg/raft_debugger.js';
 import type { Header, Playback, PlaybackEvent } from '../../src/engine/playback/events';
 import { eventChecker, linesOf, mistakeInHeader } from '../../src/engine/playback/format';
 import {
   FLAG,
-  isObject,
   listOf,
   mistakeInFields,
   objectOf,

@@ -1,4 +1,5 @@
 /** Saves the stage as SVG, or as a PNG that the browser renders from it. */
+import { base64Of } from '../files/base64';
 import { palette, type Palette } from '../stage/draw/palette';
 import { TYPEFACE } from '../stage/painter/add-typeface';
 import { StageDrawing, type StageFile } from '../stage/export/stage-file';
@@ -36,7 +37,7 @@ export function withTypeface(picture: StageFile): StageFile {
   if (!file) return picture;
 
   if (fontFace === undefined) {
-    const data = btoa(Array.from(new Uint8Array(file), (byte) => String.fromCharCode(byte)).join(''));
+    const data = base64Of(new Uint8Array(file));
     const { family, weight, sizeAdjust } = TYPEFACE;
     const source = `url(data:font/woff2;base64,${data})`;
     fontFace = `@font-face{font-family:'${family}';font-weight:${weight};size-adjust:${sizeAdjust};src:${source}}`;

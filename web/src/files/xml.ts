@@ -1,4 +1,4 @@
-/** Text for the SVG files that the page writes. */
+/** Text for the XML and HTML that we write. */
 
 /** Replaces what XML 1.0 cannot hold, even as a character reference: most control characters, and lone surrogates. */
 export const wellFormed = (xml: string): string =>

@@ -1,4 +1,5 @@
 /** What a search for bugs finds, and its sentences. */
+import { plural } from '../engine/words/grammar';
 import type { ActionLine } from '../engine/pkg/raft_playground.js';
 import type { SourceLocation } from '../engine/playback/events';
 import type { Stamped } from '../engine/protocol/protocol';
@@ -65,5 +66,5 @@ export const MAY_BE_HIDDEN = 'A timing change alone can hide a bug from a schedu
 /** How far a search got before a person stopped it. A search that repeats one schedule has no total. */
 export function stoppedAfter(tried: number, total: number): string {
   if (total === 0) return 'Stopped before the end.';
-  return `Stopped after ${tried.toLocaleString('en')} of ${total.toLocaleString('en')} schedule${total === 1 ? '' : 's'}.`;
+  return `Stopped after ${tried.toLocaleString('en')} of ${plural(total, 'schedule')}.`;
 }

@@ -1,3 +1,5 @@
+import { bytesOfBase64 } from '../files/base64';
+
 /** Decodes a `data:` address. `fetch` could do that too, but a page's Content Security Policy may forbid it. */
 export function bytesAt(address: string): Promise<BufferSource> {
   const base64 = address.slice(address.indexOf(',') + 1);
@@ -6,8 +8,5 @@ export function bytesAt(address: string): Promise<BufferSource> {
   const nodeBuffer = Reflect.get(globalThis, 'Buffer') as typeof Buffer | undefined;
   if (nodeBuffer) return Promise.resolve(nodeBuffer.from(base64, 'base64'));
 
-  const text = atob(base64);
-  const bytes = new Uint8Array(text.length);
-  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
-  return Promise.resolve(bytes);
+  return Promise.resolve(bytesOfBase64(base64));
 }

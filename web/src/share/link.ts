@@ -4,6 +4,7 @@
  * Links must open forever. An incompatible change to `SharedRun` needs a new version, and the readers of
  * older versions stay. `tests/unit/links.txt` has links of every version, with their expected hashes.
  */
+import { escaped } from '../files/xml';
 import type { BadInput } from '../engine/protocol/protocol';
 import { jsonIn } from './fragment';
 import { packed } from './packing';
@@ -45,8 +46,5 @@ const HEIGHT = 620;
 
 /** `page` is this page's URL, without query and fragment. */
 export function snippetOf(page: string, fragment: string, title: string): string {
-  return `<iframe src="${attribute(`${page}?embed=${PANELS}${fragment}`)}" title="${attribute(`Raft Playground: ${title}`)}" width="100%" height="${HEIGHT}" style="border: 1px solid #ccd" loading="lazy"></iframe>`;
+  return `<iframe src="${escaped(`${page}?embed=${PANELS}${fragment}`)}" title="${escaped(`Raft Playground: ${title}`)}" width="100%" height="${HEIGHT}" style="border: 1px solid #ccd" loading="lazy"></iframe>`;
 }
-
-const attribute = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('"', '&quot;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');

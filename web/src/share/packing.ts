@@ -1,4 +1,5 @@
 /** Compresses text into URL-safe base64 with the browser's own compression. */
+import { base64Of, bytesOfBase64 } from '../files/base64';
 
 /** The zlib format: its checksum detects lost or changed characters. */
 const FORMAT = 'deflate';
@@ -6,9 +7,7 @@ const FORMAT = 'deflate';
 export async function packed(text: string): Promise<string> {
   const stream = new Blob([text]).stream().pipeThrough(new CompressionStream(FORMAT));
   const bytes = new Uint8Array(await new Response(stream).arrayBuffer());
-  let binary = '';
-  for (const byte of bytes) binary += String.fromCharCode(byte);
-  return btoa(binary).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
+  return base64Of(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
 /** Returns undefined for damaged input, and null as soon as the output exceeds `most` bytes. */
@@ -51,8 +50,7 @@ async function inflated(letters: string, most: number): Promise<string | null | 
 function bytesOf(letters: string): Uint8Array<ArrayBuffer> | undefined {
   if (!/^[\w-]*$/.test(letters)) return undefined;
   try {
-    const binary = atob(letters.replaceAll('-', '+').replaceAll('_', '/'));
-    return Uint8Array.from(binary, (byte) => byte.charCodeAt(0));
+    return bytesOfBase64(letters.replaceAll('-', '+').replaceAll('_', '/'));
   } catch {
     return undefined;
   }

@@ -1,14 +1,13 @@
 /** What a puzzle says besides its logs, for its picture and for a student's feedback. */
+import { listed } from '../engine/words/words';
 import type { Puzzle } from '../engine/pkg/raft_playground';
 
 export const highestTerm = ({ replicas, leader }: Puzzle): number =>
   Math.max(leader?.term ?? 0, ...replicas.flatMap(({ log }) => log ?? []));
 
-const LIST = new Intl.ListFormat('en-GB');
-
 /** "S1, S2 and S4", as the core writes it. */
 export const namesOf = ({ replicas }: Puzzle, which: readonly number[]): string =>
-  LIST.format(which.map((replica) => replicas[replica]!.name));
+  listed(which.map((replica) => replicas[replica]!.name));
 
 export const lastTermOf = (puzzle: Puzzle): string => `No term after ${highestTerm(puzzle)} exists.`;
 

@@ -1,4 +1,8 @@
-/** Validates untrusted JSON. Each function returns the expected value, or reports what is wrong and where. */
+/**
+ * Validates untrusted JSON. Each function returns the expected value, or reports what is wrong and where. A first visit
+ * loads this file, and `valibot` would add a kilobyte to it.
+ */
+import { isObject } from '../files/json-object';
 import type { BadInput } from '../engine/protocol/protocol';
 
 /** Thrown by validators and caught by `readJson`. */
@@ -34,10 +38,8 @@ export function readJson<T>(
 }
 
 export function objectAt(value: unknown, place: string): Readonly<Record<string, unknown>> {
-  if (typeof value !== 'object' || value === null || Array.isArray(value)) {
-    throw new ValidationError(place, 'is missing or not an object');
-  }
-  return value as Record<string, unknown>;
+  if (!isObject(value)) throw new ValidationError(place, 'is missing or not an object');
+  return value;
 }
 
 /** An object that has at least these keys. */

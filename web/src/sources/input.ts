@@ -15,6 +15,7 @@ export interface Input {
 /** gzip can shrink a log a thousandfold, so it is unpacked in small steps. */
 const PACKED_STEP = 16_384;
 
+/** fflate cannot tell these apart. For each, it reports only an error such as "unexpected EOF". */
 const ARCHIVES: [name: string, offset: number, magic: string][] = [
   ['a zip archive: unpack it first', 0, 'PK\x03\x04'],
   ['a tar archive: unpack it first', 257, 'ustar'],

@@ -1,4 +1,5 @@
 /** Opens what happened elsewhere: finds out what each file is, and makes one playback of them. */
+import { plural } from '../engine/words/grammar';
 import { isBadInput } from '../engine/core/core';
 import { tooLarge } from '../files/decoded';
 import type { LinearizabilityOptions, LinearizabilityReport } from '../engine/pkg/raft_playground.js';
@@ -20,7 +21,6 @@ import { clusterOf } from './logs/cluster/cluster';
 import { playbackOfLogs } from './logs/playback';
 import { Scan, TooMany } from './logs/cluster/scan';
 import { reportOn, type Report } from './logs/answer/why';
-import { counted } from './logs/facts/words';
 
 export interface Opened {
   playback: Playback;
@@ -108,7 +108,7 @@ async function readEach(inputs: readonly Input[], read: (input: Input) => Promis
     }
   }
   return wrong.length > MAX_NAMED
-    ? [...wrong.slice(0, MAX_NAMED), counted(wrong.length - MAX_NAMED, 'more file')]
+    ? [...wrong.slice(0, MAX_NAMED), plural(wrong.length - MAX_NAMED, 'more file')]
     : wrong;
 }
 
@@ -127,10 +127,10 @@ function diagnosed(scan: Scan, wrong: string[], notes: string[]) {
   const cluster = clusterOf(scan, notes);
   if (scan.untimed > 0)
     notes.push(
-      `Left out: ${counted(scan.untimed, 'line')} without a date and time. Print them with journalctl -o short-iso-precise, or kubectl logs --timestamps.`,
+      `Left out: ${plural(scan.untimed, 'line')} without a date and time. Print them with journalctl -o short-iso-precise, or kubectl logs --timestamps.`,
     );
   if (scan.repeats > 0)
-    notes.push(`Left out: ${counted(scan.repeats, 'line')} in the middle of long runs of the same message.`);
+    notes.push(`Left out: ${plural(scan.repeats, 'line')} in the middle of long runs of the same message.`);
   return { cluster, report: reportOn(cluster, scan), notes: [...notes, ...leftOut(wrong)] };
 }
 

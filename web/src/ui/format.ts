@@ -1,4 +1,7 @@
 /** Number formatting and parsing, and the colours of terms. */
+import { count, plural } from '../engine/words/grammar';
+
+export { count, plural };
 
 /** Formats µs as ms: "12,412.3". Always one decimal, so that the text does not jump. */
 export function ms(us: number): string {
@@ -16,14 +19,6 @@ export function exactMs(us: number): string {
 export function duration(us: number): string {
   if (us >= 1_000_000) return `${(us / 1_000_000).toFixed(2)} s`;
   return `${(us / 1000).toFixed(us >= 10_000 ? 1 : 2)} ms`;
-}
-
-export function count(n: number): string {
-  return String(n).replace(/\B(?=(\d{3})+$)/g, ',');
-}
-
-export function plural(n: number, one: string, many = `${one}s`): string {
-  return `${count(n)} ${n === 1 ? one : many}`;
 }
 
 export interface Limits {

@@ -1,6 +1,6 @@
 /** Reads a project's points: a table with a row for each test, as a person types it or a spreadsheet saves it. */
-import Papa from 'papaparse';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
+import { parseRows } from '../../../src/grading/csv-rows';
 import { isValidPoints, MAX_POINTS, type Points } from '../../../src/share/course';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
 
@@ -22,9 +22,7 @@ type Row = readonly string[];
 const tidyCell = (cell: string): string => (/\p{L}/u.test(cell) ? cell.normalize('NFKC') : cell).trim();
 
 function rowsOf(text: string, delimiter: string): Row[] {
-  const lines = text.replace(/\r+\n?/g, '\n');
-  const { data } = Papa.parse<string[]>(lines, { delimiter, newline: '\n' });
-  const rows = data.map((row) => row.map(tidyCell));
+  const rows = parseRows(text, delimiter).data.map((row) => row.map(tidyCell));
   return delimiter === ' ' ? rows.map(filled) : rows;
 }
 

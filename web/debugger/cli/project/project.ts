@@ -1,5 +1,6 @@
 /** `verify --points`: grades whole projects. Each test becomes a task, so the class table and `merge` need nothing new. */
 import { parse } from 'node:path';
+import { plural } from '../../../src/engine/words/grammar';
 import { version } from '../../../package.json';
 import { filesRunNotes } from '../../../src/grading/class/reasons';
 import { decodeRoster } from '../../../src/grading/class/roster';
@@ -134,7 +135,7 @@ interface Grading {
 
 async function gradeAll(submissions: readonly Submission[], grading: Grading): Promise<Result[]> {
   const { length } = submissions;
-  warn(`Grading ${length} project${length === 1 ? '' : 's'}. If this stops, the same command resumes.`);
+  warn(`Grading ${plural(length, 'project')}. If this stops, the same command resumes.`);
 
   const results: Result[][] = [];
   const queue = submissions.entries();

@@ -5,7 +5,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, realpathSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
-import { fitsRule, isObject, type Rule } from '../../../src/engine/playback/rules';
+import { isObject } from '../../../src/files/json-object';
+import { fitsRule, type Rule } from '../../../src/engine/playback/rules';
 import { inCache, readCached, writeCached } from '../user-cache';
 
 const VERSION = 1;

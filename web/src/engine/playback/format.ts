@@ -2,13 +2,13 @@
  * A playback as JSON Lines: the header with the format's version, then one event per line. Readers skip types and
  * fields that they do not know, so the version only rises if an older page would show something wrong.
  */
+import { isObject } from '../../files/json-object';
 import type { BadInput } from '../protocol/protocol';
 import { MAX_CLIENTS, MAX_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
 import {
   CHANGE,
   either,
   FLAG,
-  isObject,
   listOf,
   mistakeInFields,
   NULL,

@@ -1,11 +1,9 @@
 /** Checks the shape of JSON that comes from a file or from the sandbox. */
+import { isObject } from '../../files/json-object';
 
 /** What a field may hold, in words and as a test. */
 export type Rule = readonly [allowed: string, fits: (value: unknown) => boolean];
 export type Fields = Record<string, Rule>;
-
-export const isObject = (value: unknown): value is Record<string, unknown> =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
 
 export const TEXT: Rule = ['a string', (value) => typeof value === 'string'];
 export const FLAG: Rule = ['true or false', (value) => typeof value === 'boolean'];

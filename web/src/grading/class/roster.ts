@@ -1,10 +1,10 @@
 /** Reads a class: a platform's gradebook, any other table, or a list of names. */
 import { getBOMEncoding } from '@exodus/bytes/encoding-browser.js';
-import Papa from 'papaparse';
 import { decoded, NoText } from '../../files/decoded';
 import type { Worksheet } from '../../files/workbook';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { BYTE_ORDER_MARK } from '../csv';
+import { parseRows } from '../csv-rows';
 import { shareAWord, tidy, wordsOf, type Person } from './names';
 import { formatOf, PLATFORMS, type PlatformName, type Table } from './platforms';
 import { idIn, isEmptyRow, isPointsRow, textIn, TOP_ROWS, type Cells } from './roster-cells';
@@ -61,7 +61,7 @@ export function decodeRoster(bytes: Uint8Array): string {
 function delimiterOf(text: string): string {
   let best = { delimiter: ',', score: 0 };
   for (const delimiter of ['\t', ';', '|', ',']) {
-    const rows = Papa.parse<string[]>(text, { delimiter, preview: TOP_ROWS, skipEmptyLines: true }).data;
+    const rows = parseRows(text, delimiter, { preview: TOP_ROWS, skipEmptyLines: true }).data;
     const splitsMost = rows.filter((row) => row.length > 1).length > rows.length / 2;
     const score = 2 * headerIn(rows).headings + Number(splitsMost);
     if (score > best.score || (score === best.score && score % 2 === 0)) best = { delimiter, score };
@@ -125,13 +125,9 @@ const NO_CLUES: Clues = { submitters: [], platforms: [], title: '' };
 export function readRoster(file: string): Roster | BadInput {
   const hasByteOrderMark = file.startsWith(BYTE_ORDER_MARK);
   const lineEnd = /^[^\n]*\r/.test(file) ? '\r\n' : '\n';
-  // Papa Parse expects one kind of line end. Those within quoted cells must stay as they are.
-  const text = file
-    .slice(Number(hasByteOrderMark))
-    .replace(/(?<![^,;\t|\r\n"])"[^"]*"|\r\n?/g, (found) => (found.startsWith('"') ? found : '\n'))
-    .replace(/\n$/, '');
+  const text = file.slice(Number(hasByteOrderMark));
   const delimiter = delimiterOf(text);
-  const parsed = Papa.parse<string[]>(text, { delimiter, newline: '\n' });
+  const parsed = parseRows(text, delimiter);
   const [error] = parsed.errors;
   if (error)
     return { place: `row ${(error.row ?? 0) + 1}`, message: 'a quotation mark is missing or misplaced' };

@@ -1,4 +1,5 @@
 /** The end of an exercise's card: the name, the buttons, the submitted answer and the verdict. */
+import { capitalized } from '../../engine/words/grammar';
 import type { Judgement } from '../../engine/protocol/exercise-protocol';
 import { focusRequestField, room } from '../../panels/view';
 import { isStorageRefusing } from '../../state/browser/saved-work';
@@ -172,12 +173,10 @@ function Verdict({ of }: { of: Judgement }) {
   return (
     <div ref={box} class={`verdict ${solved ? 'good' : 'bad'}`} role="status">
       <p>
-        <b>{capitalize(word)}</b>
+        <b>{capitalized(word)}</b>
         {kind === 'tune' ? ', on practice seeds' : ''}
-        {reason ? `. ${capitalize(reason)}` : ''}
+        {reason ? `. ${capitalized(reason)}` : ''}
       </p>
     </div>
   );
 }
-
-const capitalize = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);

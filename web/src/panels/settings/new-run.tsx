@@ -1,5 +1,6 @@
 /** The form for a new run: the numbers of replicas and clients, and the seed. */
 import { useSignal } from '@preact/signals';
+import { capitalized } from '../../engine/words/grammar';
 import type { Settings } from '../../engine/protocol/protocol';
 import { ask, settings } from '../../state/run/run';
 import { readNumber } from '../../ui/format';
@@ -22,7 +23,7 @@ export function NewRun({ run }: { run: Settings }) {
     };
     for (const [name, n] of Object.entries(cluster)) {
       if (typeof n === 'string') {
-        wrong.value = `${name[0]?.toUpperCase()}${name.slice(1)}: ${n}`;
+        wrong.value = `${capitalized(name)}: ${n}`;
         return;
       }
     }

@@ -1,4 +1,5 @@
 /** Rewrites a scenario for a restart with another cluster. */
+import { isObject } from '../../files/json-object';
 import { layoutKeys } from '../../engine/protocol/regions';
 import { clientNames, replicaNames, rowOf } from '../../engine/protocol/packed';
 import type { Settings } from '../../engine/protocol/protocol';
@@ -121,7 +122,4 @@ function asObject(text: string | null): Record<string, unknown> | null {
   }
 }
 
-const asRecord = (value: unknown): Record<string, unknown> | null =>
-  typeof value === 'object' && value !== null && !Array.isArray(value)
-    ? (value as Record<string, unknown>)
-    : null;
+const asRecord = (value: unknown): Record<string, unknown> | null => (isObject(value) ? value : null);

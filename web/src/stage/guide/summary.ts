@@ -1,5 +1,6 @@
 /** The sentence while there is no step to tell: who leads, and what waits and why. The core has chosen the cause. */
 
+import { capitalized } from '../../engine/words/grammar';
 import { isDeposed, isFrozen, isLeader, isUp, leaderRow, rowsOf, termOf } from '../../engine/protocol/packed';
 import type { Frame } from '../../engine/protocol/protocol';
 import { listed } from '../../engine/words/words';
@@ -8,7 +9,7 @@ import { count, lossPercent } from '../../ui/format';
 import { namerOf, type FactOptions, type Namer } from '../labels/facts';
 import { voterSets } from '../labels/side-labels';
 import { hasRow, isLasting, lacksMajority, reachedCount, reachedShare, reaches } from '../steps/reach';
-import { capitalized, fitted, type Sentence } from '../steps/sentence';
+import { fitted, type Sentence } from '../steps/sentence';
 
 /** More replicas than this are counted, and not named. */
 const MAX_NAMED = 3;

@@ -1,5 +1,6 @@
 /** What the label beside a replica says: its role, and whatever else sets it apart. */
 
+import { capitalized } from '../../engine/words/grammar';
 import {
   fieldOf,
   isDeposed,
@@ -97,7 +98,7 @@ export function sinceText({ downSince }: ReplicaState, wallClock?: string): stri
 
 export function roleLabel(state: ReplicaState, isYours = false): RoleLabel {
   const { up, member, host, deposed } = state;
-  const word = up ? capital(roleWord(state)) : 'Down';
+  const word = up ? capitalized(roleWord(state)) : 'Down';
   const yours = isYours ? `${word && ' · '}yours` : '';
 
   const refusesToStart = host >= NOTE.EMPTY_DISK;
@@ -109,11 +110,9 @@ export function roleLabel(state: ReplicaState, isYours = false): RoleLabel {
   const firstWord = note.split(' ')[0]!;
 
   // Where only one word fits, a fault of the host takes the place of the role, which the circle shows too.
-  if (host >= NOTE.PAUSED) return { long, short: ['', capital(firstWord), yours] };
+  if (host >= NOTE.PAUSED) return { long, short: ['', capitalized(firstWord), yours] };
   // "Leader · old" would read as a deposed leader.
-  if (set && note === set) return { long, short: [capital(set), '', yours] };
+  if (set && note === set) return { long, short: [capitalized(set), '', yours] };
   // The hollow crown shows that a leader is deposed.
   return { long, short: [word, note && note !== 'deposed' ? ` · ${firstWord}` : '', yours] };
 }
-
-const capital = (word: string): string => word.charAt(0).toUpperCase() + word.slice(1);

@@ -64,8 +64,6 @@ const NUMBERS = ['none', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 
 export const share = (part: number, whole: number): string =>
   whole < NUMBERS.length ? `${NUMBERS[part]} of ${NUMBERS[whole]}` : `${part} of ${whole}`;
 
-export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
-
 /** The most characters of a command that a sentence has room for. */
 const MAX_LETTERS = 24;
 

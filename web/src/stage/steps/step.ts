@@ -1,10 +1,11 @@
 /** A step is one thing that is worth a sentence. Every step of a frame is true of that frame. */
 
+import { capitalized } from '../../engine/words/grammar';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { majority } from '../../state/controls/roles';
 import { namerOf, type FactOptions, type FullSeats } from '../labels/facts';
 import { voterSets } from '../labels/side-labels';
-import { capitalized, share, type Sentence } from './sentence';
+import { share, type Sentence } from './sentence';
 import type { Told } from '../view/shown-facts';
 
 export interface Step extends Sentence, Partial<Told> {

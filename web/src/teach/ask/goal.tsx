@@ -1,5 +1,6 @@
 /** The rows of the goal: its lines, the teacher's solution, and what students may do. */
 import { useSignal } from '@preact/signals';
+import { listed } from '../../engine/words/words';
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../../lessons/exercise/actions';
 import { describeSolution } from '../../engine/words/describe-action';
 import { AskFirst } from '../../ui/fields';
@@ -90,7 +91,7 @@ function Line({ goal, nth }: { goal: Goal; nth: number }) {
 function LimitRows({ goal, start }: { goal: Goal; start: Start }) {
   const isOpen = useSignal(false);
   const { allowed, actions, seconds } = limitsOf(goal, start);
-  const kinds = new Intl.ListFormat('en').format(allowed.map((name) => name.replaceAll('_', ' ')));
+  const kinds = listed(allowed.map((name) => name.replaceAll('_', ' ')));
 
   const set = (change: Partial<Limits>) => editItem(goal, { limits: { ...goal.limits, ...change } });
   const toggle = (name: ActionName) =>

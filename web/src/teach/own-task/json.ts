@@ -1,4 +1,5 @@
 /** Edits JSON one value at a time and formats it readably. Untouched values stay as they are. */
+import { isObject } from '../../files/json-object';
 
 export type Json = string | number | boolean | null | Json[] | JsonObject;
 export interface JsonObject {
@@ -10,9 +11,6 @@ export type Path = readonly (string | number)[];
 
 /** The max line width, where a value can be split. */
 const WIDTH = 120;
-
-export const isObject = (json: Json | undefined): json is JsonObject =>
-  typeof json === 'object' && json !== null && !Array.isArray(json);
 
 /** Parses a JSON object. Returns null for anything else. */
 export function objectIn(text: string): JsonObject | null {

@@ -3,6 +3,7 @@
  * The browser stores the text, and the core parses it after each change.
  */
 import { batch, computed, effect, signal } from '@preact/signals';
+import { isObject } from '../../files/json-object';
 import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { beginExercise } from '../../lessons/exercise/open';
@@ -17,7 +18,6 @@ import { sharedForPractice } from '../assignment/keys';
 import { warningsAbout } from './warnings';
 import {
   clusterSizeOf,
-  isObject,
   laidOut,
   objectIn,
   valueAt,

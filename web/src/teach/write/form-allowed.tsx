@@ -1,9 +1,10 @@
 /** The form's section for allowed actions and the budget. */
+import { isObject } from '../../files/json-object';
 import { replicaNames } from '../../engine/protocol/packed';
 import { ACTION_NAMES, ACTIONS, type ActionName } from '../../lessons/exercise/actions';
 import { at, clusterSize, write } from './draft';
 import { Group, NumberAt } from './draft-fields';
-import { isObject, type Json, type Path } from '../own-task/json';
+import { type Json, type Path } from '../own-task/json';
 
 const permits = (): Json[] => {
   const allowed = at(['allowed']);

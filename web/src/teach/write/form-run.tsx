@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
+import { isObject } from '../../files/json-object';
 import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import { describeAction } from '../../engine/words/describe-action';
 import { plural } from '../../ui/format';
@@ -9,7 +10,6 @@ import { bundledScenarios } from '../../state/run/scenarios';
 import { at, clusterSize, write } from './draft';
 import { Group, NumberAt, Remove } from './draft-fields';
 import { putStageIn } from './from-stage';
-import { isObject } from '../own-task/json';
 
 /** Ids and titles of the bundled scenarios. */
 const gallery = signal<[string, string][]>([]);

@@ -110,7 +110,7 @@ test('anchors are those of GitHub, HTML stays text, and a source file is named b
   const { sections } = pageOf('a.md', text);
   expect(sections.map(({ id }) => id)).toEqual(['its-x', 'twice', 'twice-1']);
   expect(sections[2]!.html).toContain(
-    '<p>A &#60;b&#62;tag&#60;/b&#62; and rules (<code>crate/raft/src/raft/rule.rs</code>).</p>',
+    '<p>A &lt;b&gt;tag&lt;/b&gt; and rules (<code>crate/raft/src/raft/rule.rs</code>).</p>',
   );
 });
 

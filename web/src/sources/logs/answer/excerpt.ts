@@ -1,4 +1,5 @@
 /** The answer on lines that allow no verdict on the cluster: what each of them shows, and what to look at next. */
+import { plural } from '../../../engine/words/grammar';
 import { PROBLEMS } from '../advice/advice';
 import { annotationsOf, type Annotated } from './annotations';
 import type { End } from '../problems/end';
@@ -12,7 +13,7 @@ import { lastSigns, type Sign } from '../facts/signs';
 import { statedLosses } from './stated-losses';
 import { isVaultLock } from './statements';
 import type { DocLink } from '../advice/vendor-docs';
-import { capitalized, counted, listed, timeOfDay, UNKNOWN_WRITER } from '../facts/words';
+import { capitalized, listed, timeOfDay, UNKNOWN_WRITER } from '../facts/words';
 
 export interface Annotation {
   /** In ms since 1970. Undefined if the line has no time. */
@@ -122,7 +123,7 @@ function annotationOf(one: Annotated, problem: Problem | undefined, cluster: Clu
   // The middle of a long run of one message is not kept, so a large count is only a lower bound.
   const repeats =
     count > 2 * evidence.length
-      ? ` (${counted(count, 'such line')}${count >= 20 ? ' or more' : ''}${since})`
+      ? ` (${plural(count, 'such line')}${count >= 20 ? ' or more' : ''}${since})`
       : '';
   const fix = isNamed ? problem : undefined;
   return {

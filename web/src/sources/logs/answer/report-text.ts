@@ -1,17 +1,18 @@
 /** Whole answers as text, for the page and the command line alike. */
+import { plural } from '../../../engine/words/grammar';
 import { PROBLEMS } from '../advice/advice';
 import { isJson, messageIn } from '../facts/errors';
 import type { Excerpt } from './excerpt';
 import type { Cluster } from '../facts/facts';
 import type { DocLink } from '../advice/vendor-docs';
 import type { Loss, Problem, Report } from './why';
-import { counted, listed, timeOfDay, UNKNOWN_WRITER, wallTime } from '../facts/words';
+import { listed, timeOfDay, UNKNOWN_WRITER, wallTime } from '../facts/words';
 
 export function overview({ program, lines, logged }: Report): string {
   const known = logged.filter((name) => name !== UNKNOWN_WRITER);
   const others = known.length > 0 ? 'perhaps others' : 'one or more members';
   const writers = known.length < logged.length ? [...known, others] : known;
-  return `${counted(lines, 'line')} of ${program}, from ${listed(writers)}.`;
+  return `${plural(lines, 'line')} of ${program}, from ${listed(writers)}.`;
 }
 
 const shown = (label: string, text: string | undefined) => (text === undefined ? [] : [`  ${label}${text}`]);
@@ -52,7 +53,7 @@ export function linesOfProblem(problem: Problem, clock: Cluster['clock']): strin
 export const TITLES = { annotations: 'What the lines show', steps: 'Next steps (these change nothing)' };
 
 export const earlierLines = (count: number): string =>
-  `${counted(count, 'earlier statement')} ${count === 1 ? 'is' : 'are'} omitted.`;
+  `${plural(count, 'earlier statement')} ${count === 1 ? 'is' : 'are'} omitted.`;
 
 function linesOfExcerpt({ end, clock }: Report, excerpt: Excerpt): string[] {
   const lines = ['', `${TITLES.annotations}:`];

@@ -2,6 +2,7 @@
  * What one line shows, whatever the lines around it are. Each statement is in the past tense, and must hold in every
  * situation in which a server writes that line.
  */
+import { plural } from '../../../engine/words/grammar';
 import { ADVERTISE, advice, type Advice, type ProblemCause } from '../advice/advice';
 import { dnsAdvice, fatalAdvice, joinAdvice, peerAdvice, tlsAdvice } from '../advice/error-advice';
 import { errorIn, hasError, hasNetworkError } from '../facts/errors';
@@ -9,7 +10,7 @@ import { runsEtcd, type Fact, type Kind, type Product, type Reason } from '../fa
 import { ALWAYS_FATAL, exitAdvice, KNOWN } from '../problems/fatal-errors';
 import { listText, ownAddressIn, serversIn } from '../cluster/member-lists';
 import { unlisted } from '../problems/member-problems';
-import { counted, span } from '../facts/words';
+import { span } from '../facts/words';
 
 export interface Statement {
   why: string;
@@ -232,7 +233,7 @@ const STATEMENTS: Partial<Record<Kind, (subject: Subject) => Statement | string>
   members: ({ line, who }) => `${who}’s member list had ${listText(line.text)}.`,
   'masked-list': ({ line, who }) => {
     const voters = serversIn(line.text).filter(({ isVoter }) => isVoter);
-    return `${who}’s member list had ${counted(voters.length, 'voter')}.`;
+    return `${who}’s member list had ${plural(voters.length, 'voter')}.`;
   },
   'unlisted-address': ({ line }) =>
     named(

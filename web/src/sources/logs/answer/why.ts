@@ -1,4 +1,5 @@
 /** "Why is there no leader?": the report on a cluster's logs. */
+import { plural } from '../../../engine/words/grammar';
 import { CAUSES, PROBLEMS } from '../advice/advice';
 import { missingLogs } from '../losses/change';
 import { endOf, type End, type Scene } from '../problems/end';
@@ -14,7 +15,7 @@ import type { Scan } from '../cluster/scan';
 import { isWarning } from '../dialects/servers';
 import { otherStops } from '../facts/stops';
 import type { Warning } from '../dialects/warnings';
-import { agreeing, capitalized, counted, listed } from '../facts/words';
+import { agreeing, capitalized, listed } from '../facts/words';
 
 export type { Loss, Problem };
 
@@ -131,7 +132,7 @@ function summaryOf(losses: Loss[]): string {
   const named = causes.map(
     ([cause, { length }]) => CAUSES[cause].label.toLowerCase() + (length > 1 ? ` (${length})` : ''),
   );
-  return `The leader was lost ${losses.length === 1 ? 'once' : counted(losses.length, 'time')}: ${named.join(', ')}.`;
+  return `The leader was lost ${losses.length === 1 ? 'once' : plural(losses.length, 'time')}: ${named.join(', ')}.`;
 }
 
 const WARNINGS: [Kind, string][] = [

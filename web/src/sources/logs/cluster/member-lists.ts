@@ -1,9 +1,10 @@
 /** What the member lists of HashiCorp's raft establish. A server prints its list when it starts, and a leader when it changes it. */
+import { plural } from '../../../engine/words/grammar';
 import { grouped, isRole, NEAR, type Fact, type Product } from '../facts/facts';
 import { LONGEST_LINE } from '../dialects/recent-lines';
 import { isStepDown, showsLeader } from '../facts/signs';
 import type { Stream } from '../facts/stream';
-import { counted, listed } from '../facts/words';
+import { listed } from '../facts/words';
 
 /** Vault's first election timeout is up to 30 s. */
 const FIRST_TIMEOUT = 35_000;
@@ -43,8 +44,7 @@ export const isWholeList = ({ kind, text }: Fact): boolean =>
 export function listText(line: string): string {
   const groups = grouped(serversIn(line), ({ isVoter }) => (isVoter ? 'voter' : 'non-voter'));
   const parts = [...groups].map(
-    ([noun, servers]) =>
-      `${counted(servers.length, noun)} (${listed(servers.map(({ address }) => address))})`,
+    ([noun, servers]) => `${plural(servers.length, noun)} (${listed(servers.map(({ address }) => address))})`,
   );
   return parts.join(' and ');
 }

@@ -1,6 +1,7 @@
 /** The lines in which a server says that it stops. An answer mentions every stop, even one that cost no leader. */
+import { plural } from '../../../engine/words/grammar';
 import { grouped, type Cluster, type Fact } from './facts';
-import { capitalized, counted, listed, timeOfDay } from './words';
+import { capitalized, listed, timeOfDay } from './words';
 
 /** systemd kills a service that has not stopped after 90 s. */
 export const STOPPING = 100_000;
@@ -51,7 +52,7 @@ export function otherStops({ facts, clock }: Cluster, isMentioned: (line: Fact) 
 
     const times = others.slice(-MAX_TIMES).map(([first]) => timeOf(first!));
     const earlier =
-      others.length > MAX_TIMES ? `, and ${counted(others.length - MAX_TIMES, 'time')} before that` : '';
+      others.length > MAX_TIMES ? `, and ${plural(others.length - MAX_TIMES, 'time')} before that` : '';
     sentences.push(capitalized(`${member} began to shut down at ${listed(times)}${earlier}.`));
   }
   return sentences;

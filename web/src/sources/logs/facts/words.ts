@@ -1,4 +1,5 @@
 /** Times and lists in words. */
+import { listed as listOfAll } from '../../../engine/words/words';
 import type { Cluster } from './facts';
 
 export function span(ms: number): string {
@@ -9,8 +10,7 @@ export function span(ms: number): string {
   return `${Math.floor(minutes / 60)} h${minutes % 60 === 0 ? '' : ` ${minutes % 60} min`}`;
 }
 
-const LIST = new Intl.ListFormat('en-GB');
-export const listed = (names: Iterable<string>): string => LIST.format(new Set(names));
+export const listed = (names: Iterable<string>): string => listOfAll([...new Set(names)]);
 
 /** "m1 is", or "m1 and m2 are". */
 export const agreeing = (names: readonly string[], one: string, several: string): string =>
@@ -29,9 +29,6 @@ export const capitalized = (text: string): string =>
     /(?<=^|\. )(?:this member|a member|a client|a process|a peer)/g,
     (name) => name[0]!.toUpperCase() + name.slice(1),
   );
-
-export const counted = (count: number, noun: string): string =>
-  `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`;
 
 /** As the logs have it, not in the reader's zone: they will look for this time in them. */
 export function wallTime(at: number, { zone, hasYear }: Cluster['clock']): string {

@@ -1,4 +1,5 @@
 /** Why members that run elect no leader. These causes are inferred from several lines. */
+import { plural } from '../../../engine/words/grammar';
 import { advice, LAST_RESORT, type Advice, type ProblemCause } from '../advice/advice';
 import { ageOf, failuresOf, lastOfEach, peers, writers, type Case, type Found } from './case';
 import { missingLogs } from '../losses/change';
@@ -7,7 +8,7 @@ import { peerAdvice } from '../advice/error-advice';
 import { errorIn } from '../facts/errors';
 import { blocksMajority, runsEtcd, votersAmong, type Cluster, type Fact, type Reason } from '../facts/facts';
 import { IN_VAIN, namesOf, RECENT, type Member } from './members-at-end';
-import { agreeing, counted, listed, sorted } from '../facts/words';
+import { agreeing, listed, sorted } from '../facts/words';
 
 /**
  * For a majority that is down. Timeouts never show that: the others may work on behind a cut, and forcing a new cluster
@@ -34,7 +35,7 @@ export function noPeers(one: Case): Found[] {
   const expects = lines('expects').findLast(({ detail }) => detail !== undefined);
   const failures = failuresOf(seekers);
   const isEnough = found.length >= Number(expects?.detail ?? 3);
-  const seen = `${counted(found.length, 'server')} (${listed(found)})`;
+  const seen = `${plural(found.length, 'server')} (${listed(found)})`;
   const count =
     found.length === 0
       ? ''
@@ -90,7 +91,7 @@ function countText({ voters: { size, isListed } }: Cluster, down: number): strin
   if (!isListed) return '';
 
   const needed = Math.floor(size / 2) + 1;
-  return ` That leaves ${Math.max(0, size - down)} of ${counted(size, 'voter')}, and an election needs ${needed}.`;
+  return ` That leaves ${Math.max(0, size - down)} of ${plural(size, 'voter')}, and an election needs ${needed}.`;
 }
 
 export function noMajority(one: Case): Found[] {
@@ -196,7 +197,7 @@ export function unanswered(one: Case): Found[] {
     const emptyTerms = Math.min(...seekers.map((member) => member.emptyTerms));
     const history =
       emptyTerms >= IN_VAIN
-        ? ` No entry has reached ${listed(who)} in the last ${counted(emptyTerms, 'term')}.`
+        ? ` No entry has reached ${listed(who)} in the last ${plural(emptyTerms, 'term')}.`
         : '';
     // etcd logs each answer. HashiCorp's raft logs a refusal only at level debug.
     const isEtcd = runsEtcd(cluster.product);

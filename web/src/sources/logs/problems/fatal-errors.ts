@@ -1,11 +1,12 @@
 /** The errors of which processes died, known or not, each with the members that it hit. */
+import { plural } from '../../../engine/words/grammar';
 import { advice, type Advice, type ProblemCause } from '../advice/advice';
 import type { Found } from './case';
 import type { Scene } from './end';
 import { dnsAdvice, fatalAdvice, tlsAdvice } from '../advice/error-advice';
 import { errorIn, shapeOf } from '../facts/errors';
 import { grouped, NEAR, type Fact, type Product, type Reason } from '../facts/facts';
-import { agreeing, counted, listed } from '../facts/words';
+import { agreeing, listed } from '../facts/words';
 
 interface Known {
   cause: ProblemCause;
@@ -109,7 +110,7 @@ export function fatalErrors({ cluster, lines, members, last }: Scene): Found[] {
     return {
       cause,
       members: who,
-      why: `${what} died ${deaths > 1 ? `${counted(deaths, 'time')} ` : ''}${how}: ${errorIn(line.text, true)}.${after}`,
+      why: `${what} died ${deaths > 1 ? `${plural(deaths, 'time')} ` : ''}${how}: ${errorIn(line.text, true)}.${after}`,
       evidence,
       help: help?.(line, cluster.product),
     };

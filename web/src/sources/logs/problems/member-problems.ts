@@ -1,11 +1,12 @@
 /** What is wrong with a member itself: its disk, its clock, its place in the cluster. */
+import { plural } from '../../../engine/words/grammar';
 import { advice } from '../advice/advice';
 import { ageOf, lastOfEach, writers, type Case, type Found } from './case';
 import { failedTakeovers } from './end';
 import { namesOf } from './members-at-end';
 import { errorIn } from '../facts/errors';
 import { grouped, NEAR, type Fact, type Kind } from '../facts/facts';
-import { agreeing, counted, listed, span } from '../facts/words';
+import { agreeing, listed, span } from '../facts/words';
 
 export function fullDisks(one: Case): Found[] {
   const { members, lines, first } = one;
@@ -29,7 +30,7 @@ export function notEstablished(one: Case): Found[] {
   const lines = lasting.length > 0 ? lasting : one.lines('not-established', one.latest?.at).slice(-1);
   if (lines.length === 0) return [];
   const who = lines.length === 1 ? `The new leader ${lines[0]!.self} fails` : 'Each new leader fails';
-  const often = lines.length === 1 ? '' : ` (${counted(lines.length, 'time')} so far)`;
+  const often = lines.length === 1 ? '' : ` (${plural(lines.length, 'time')} so far)`;
   const isDoubtful = lasting.length === 0;
   return [
     {

@@ -107,6 +107,7 @@ test('a flood of warnings is thinned out, and the answer stays', async () => {
 test.each([
   ['2024-01-01 10:00:00 GET /index.html', /info level/],
   ['PK\x03\x04', /zip archive/],
+  ['r\0a\0f\0t\0', /UTF-16 without a byte order mark/],
 ])('%j is refused with the reason', async (text, reason) => {
   await expect(open([text])).rejects.toThrow(reason);
 });
