@@ -29,8 +29,8 @@ export interface Group {
   pages: Page[];
 }
 
-/** The pages that only list other pages. */
-export const INDEXES = [HOME, 'debugger-index.html'];
+/** The pages that list other pages. */
+export const INDEXES = [HOME, 'debugger.html'];
 
 /** Each `###` of an index is a group of the pages that it links to. Any other page comes last. */
 export function groupsOf(pages: Page[]): Group[] {

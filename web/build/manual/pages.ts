@@ -54,7 +54,7 @@ function forwardingPage(file: string, target: string): Page {
 export function manualFiles(lab?: Uint8Array): Map<string, string | Uint8Array> {
   const read = (name: string, language: Language): string => {
     const text = readText(`docs/${name}`, language);
-    if (name === 'about.md') return `${text}\n${sourceAndLicense()}`;
+    if (name === 'versions.md') return `${text}\n${sourceAndLicense()}`;
     return lab ? text : withoutLabLink(text, language);
   };
   const names = readdirSync(DOCS).sort();

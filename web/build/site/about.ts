@@ -43,7 +43,7 @@ export function frontPagePreview(): Plugin {
   };
 }
 
-/** Markdown for the end of `docs/about.md`. */
+/** Markdown for the end of `docs/versions.md`. */
 export function sourceAndLicense(): string {
   const license = readFileSync(new URL('../../../LICENSE', import.meta.url), 'utf8');
   const licenseSection = `## License\n\n~~~\n${license}\n~~~\n`;

@@ -54,6 +54,6 @@ ${skipLink}
 <input type="search" aria-label="${labels.search}" placeholder="${labels.hint}" autocomplete="off" spellcheck="false">
 </div>
 <button class="site-more" popovertarget="site-tools" aria-label="${labels.more}">${MORE_ICON}</button>
-<div class="site-tools" id="site-tools" popover>${links}<a href="${manual}index.html">${labels.help}</a><a href="${manual}about.html">${labels.about}</a></div>
+<div class="site-tools" id="site-tools" popover>${links}<a href="${manual}index.html">${labels.help}</a><a href="${manual}versions.html#about-and-license">${labels.about}</a></div>
 </header>`;
 }

@@ -1,7 +1,7 @@
 /** The place in the manual (`web/docs`) for each part of the page. A test checks that all of them exist. */
 export const MANUAL_TOPICS = {
   home: 'index.html',
-  about: 'about.html',
+  about: 'versions.html#about-and-license',
   install: 'install.html',
   page: 'page.html',
   branches: 'page.html#control-time',

@@ -84,7 +84,7 @@ const GUIDES: Partial<Record<string, string>> = {
   show: 'show.md',
   run: 'scenarios.md',
   explore: 'explore.md',
-  gradescope: 'gradescope.md',
+  gradescope: 'grading.md#gradescope',
   open: 'go.md#watch-it-on-the-page',
   grade: 'course-tests.md',
   serve: 'install.md#install-the-command',
@@ -121,13 +121,17 @@ function sectionOf(command: About): string[] {
 test('the manual lists the commands as they are declared', () => {
   const blocks = [
     '# Commands and options',
-    'This page is generated from the same declarations as `raft-playground help COMMAND`, which adds examples. [Command-line conventions](command-line.md) describes files and output formats.',
+    'The commands below are generated from the same declarations as `raft-playground help COMMAND`, which adds examples. [Command-line conventions](#command-line-conventions) describes files and output formats.',
     ALL.map(({ name }) => `[\`${name}\`](#${name})`).join(', '),
     ...ALL.flatMap(sectionOf),
     '## Shared options',
     [...SHARED].join('\n'),
   ];
-  const [file, page] = [new URL('../../../docs/commands.md', import.meta.url), `${blocks.join('\n\n')}\n`];
+  const file = new URL('../../../docs/commands.md', import.meta.url);
+
+  // The page's last section is written by hand.
+  const before = readFileSync(file, 'utf8');
+  const page = [...blocks, before.slice(before.indexOf('## Command-line conventions'))].join('\n\n');
   if (process.env['RECORD'] === '1') writeFileSync(file, page);
   // The formatter may change which characters are escaped.
   const unescaped = (text: string): string => text.replaceAll('\\', '');

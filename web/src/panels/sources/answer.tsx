@@ -1,7 +1,7 @@
 /** "Why is there no leader?": the column beside the stage for server logs. */
 import { micromark } from 'micromark';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import guide from '../../../docs/lost-leader.md?raw';
+import guide from '../../../docs/logs.md?raw';
 import { adopt } from '../../adopt';
 import { CAUSES } from '../../sources/logs/advice/advice';
 import type { Rebuilt } from '../../sources/logs/rebuild';
@@ -101,12 +101,11 @@ export function Answer() {
   );
 }
 
-/** The manual's page, up to where it needs the command line, and without its links to other pages. */
+/** The manual's section, up to where it needs the command line, and without its links to other pages. */
 const GUIDE = micromark(
   guide
-    .slice(guide.indexOf('\n'), guide.indexOf('\nThe command line'))
-    .replace(/\[([^\]]+)\]\([^)]+\)/g, '$1')
-    .replace(/^##/gm, '###'),
+    .slice(guide.indexOf('A cluster can only elect'), guide.indexOf('\nThe command line'))
+    .replace(/\[([^\]]+)\]\([^)]+\)/g, '$1'),
 );
 
 function Pick({ label, beside }: { label: string; beside: readonly File[] }) {

@@ -19,7 +19,7 @@ test.for(['index.html', 'raft.html', 'glossary-zh.html', 'lecture.html', 'manual
 );
 
 test('the site has the license and the picture for previews', () => {
-  expect(built('manual/about.html')).toContain('Permission is hereby granted');
+  expect(built('manual/versions.html')).toContain('Permission is hereby granted');
   expect(built('manual/screenshot.png')).toMatch(/^.PNG/);
 });
 
