@@ -25,11 +25,11 @@ export const fileOf = (folder, id) => join(folder, `${nameOf(id)}.jsonl`);
  * This file says that the cluster has been created, and has its ID. Without it, losing all state files would create a new
  * cluster, and two files of another cluster would outvote the third. Release 1.2.0 left it empty.
  *
- * Each further line has the position at which a replica last stopped. Every backup has this file, so a restore of the
+ * Each further line has a position that a replica has reached. Every backup has this file, so a restore of the
  * whole folder also restores those positions.
  */
 const CREATED = 'raft-example.created';
-const STOPPED = /^(?<name>S\d) stopped at term (?<term>\d+), index (?<lastIndex>\d+)/gm;
+const REACHED = /^(?<name>S\d) reached term (?<term>\d+)(?:, index (?<lastIndex>\d+))?/gm;
 
 /** That file's name until every state file has a header. */
 const CREATING = 'raft-example.creating';
@@ -88,28 +88,40 @@ const idIn = (text) => /\b[\da-f]{16}\b/.exec(text)?.[0];
 /** Records the position of a replica that has stopped. A damaged or older file keeps its earlier position. */
 export function recordStop(folder, owner) {
   const position = intactPosition(folder, owner);
-  if (position !== undefined && !isBehind(position, lastStop(folder, owner)))
-    setLastStop(folder, owner, position);
+  if (position !== undefined) advance(folder, owner, position);
+}
+
+/**
+ * Records that a running replica has stored this term. A power failure leaves no time to record a stop. But each start
+ * brings a new term, so every copy of the stopped store is behind this position.
+ */
+export function recordTerm(folder, owner, term) {
+  advance(folder, owner, { term, lastIndex: 0 });
+}
+
+function advance(folder, owner, position) {
+  if (!isBehind(position, recordedPosition(folder, owner))) setPosition(folder, owner, position);
 }
 
 /** Why a replica must not start, if its file is an older copy. Such a replica has forgotten votes or puts. */
 export function whyOutdated(folder, owner) {
-  const stop = lastStop(folder, owner);
-  const position = stop && intactPosition(folder, owner);
-  if (position === undefined || !isBehind(position, stop)) return undefined;
+  const reached = recordedPosition(folder, owner);
+  const position = reached && intactPosition(folder, owner);
+  if (position === undefined || !isBehind(position, reached)) return undefined;
 
   return (
     `${fileOf(folder, owner.replica)} is an older copy: it ends at ${positionText(position)}, ` +
-    `but the replica stopped at ${positionText(stop)}.`
+    `but the replica had reached ${positionText(reached)}.`
   );
 }
 
-const positionText = ({ term, lastIndex }) => `term ${term}, index ${lastIndex}`;
+const positionText = ({ term, lastIndex }) =>
+  lastIndex === 0 ? `term ${term}` : `term ${term}, index ${lastIndex}`;
 
 /** The leader of a later term may have shortened the log. */
-function isBehind({ term, lastIndex }, stop) {
-  if (stop === undefined) return false;
-  return term === stop.term ? lastIndex < stop.lastIndex : term < stop.term;
+function isBehind({ term, lastIndex }, reached) {
+  if (reached === undefined) return false;
+  return term === reached.term ? lastIndex < reached.lastIndex : term < reached.term;
 }
 
 function intactPosition(folder, owner) {
@@ -123,25 +135,25 @@ function intactPosition(folder, owner) {
 }
 
 /** The recorded positions by the replicas' names, or `undefined` unless the folder names this cluster. */
-function stopsIn(folder, cluster) {
+function positionsIn(folder, cluster) {
   const text = readIfPresent(join(folder, CREATED));
   if (idIn(text) !== cluster) return undefined;
 
-  const stops = new Map();
-  for (const { groups } of text.matchAll(STOPPED)) {
-    stops.set(groups.name, { term: Number(groups.term), lastIndex: Number(groups.lastIndex) });
+  const positions = new Map();
+  for (const { groups } of text.matchAll(REACHED)) {
+    positions.set(groups.name, { term: Number(groups.term), lastIndex: Number(groups.lastIndex ?? 0) });
   }
-  return stops;
+  return positions;
 }
 
-const lastStop = (folder, { cluster, replica }) => stopsIn(folder, cluster)?.get(nameOf(replica));
+const recordedPosition = (folder, { cluster, replica }) => positionsIn(folder, cluster)?.get(nameOf(replica));
 
-function setLastStop(folder, { cluster, replica }, position) {
-  const stops = stopsIn(folder, cluster);
-  if (stops === undefined) return;
-  stops.set(nameOf(replica), position);
+function setPosition(folder, { cluster, replica }, position) {
+  const positions = positionsIn(folder, cluster);
+  if (positions === undefined) return;
+  positions.set(nameOf(replica), position);
 
-  const lines = [...stops].map(([name, stop]) => `${name} stopped at ${positionText(stop)}\n`);
+  const lines = [...positions].map(([name, reached]) => `${name} reached ${positionText(reached)}\n`);
   const text = `${cluster}\n${lines.sort().join('')}`;
   replaceAtomically(join(folder, CREATED), (descriptor) => fs.writeFileSync(descriptor, text));
 }
@@ -249,7 +261,7 @@ export function replaceFile(folder, owner) {
   }
 
   createState(file, owner);
-  setLastStop(folder, owner, { term: 0, lastIndex: 0 });
+  setPosition(folder, owner, { term: 0, lastIndex: 0 });
   return kept;
 }
 

@@ -13,6 +13,7 @@ import {
   nameOf,
   prepareFiles,
   recordStop,
+  recordTerm,
   replaceFile,
   sessionsKeptIn,
   whyOutdated,
@@ -138,6 +139,7 @@ class Processes extends EventEmitter {
   }
 
   #notice(message) {
+    this.#noteTerm(message);
     this.#clients.get(message.dst)?.receive(message);
 
     if (message.type === 'AppendEntries' && message.term >= this.#leader.term && this.hasMajority()) {
@@ -147,6 +149,15 @@ class Processes extends EventEmitter {
 
     // A leader that has lost its quorum steps down without a message, and then tries to be elected again.
     if (message.type === 'PreVote' && message.src === this.#leader.id) this.#leader.id = undefined;
+  }
+
+  /** A replica stores its term before it sends it. Only a pre-vote names a term that has not begun. */
+  #noteTerm({ src, type, term = 0 }) {
+    const replica = this.#running.get(src);
+    if (term <= replica.term || type.startsWith('PreVote')) return;
+
+    replica.term = term;
+    this.#record(recordTerm, { cluster: this.#id, replica: src }, term);
   }
 
   /** The client with this ID, such as 00C1. The first call creates it. */
@@ -196,7 +207,7 @@ class Processes extends EventEmitter {
 
     // The process may also be killed from another terminal.
     const exited = once(child, 'close').then(() => {
-      this.#recordStop(owner);
+      this.#record(recordStop, owner);
       this.relay.remove(id);
       this.#running.delete(id);
       if (this.#leader.id === id) this.#leader.id = undefined;
@@ -205,7 +216,7 @@ class Processes extends EventEmitter {
       if (!this.hasMajority()) this.#leader = { id: undefined, term: 0 };
       this.emit('down', id);
     });
-    this.#running.set(id, { child, exited });
+    this.#running.set(id, { child, exited, term: 0 });
     this.relay.add(id, secret);
 
     const ready = new Promise((resolve) => this.relay.once(`hello ${id}`, resolve));
@@ -215,11 +226,11 @@ class Processes extends EventEmitter {
     if (child.signalCode === 'SIGHUP' && !this.#stopped) await this.start(id);
   }
 
-  #recordStop(owner) {
+  #record(write, owner, term) {
     try {
-      recordStop(this.#folder, owner);
+      write(this.#folder, owner, term);
     } catch (error) {
-      console.error(`Cannot record where ${nameOf(owner.replica)} stopped: ${reasonOf(error)}`);
+      console.error(`Cannot record the position of ${nameOf(owner.replica)}: ${reasonOf(error)}`);
     }
   }
 

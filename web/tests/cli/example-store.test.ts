@@ -345,6 +345,22 @@ async function serve(home = folder) {
   return { server, pid: server.pid!, port: Number(/UDP port (\d+)/.exec(greeting)![1]), ended };
 }
 
+test('an older copy of one file also counts as damaged after the whole store was killed', async () => {
+  const [home, backup] = [join(folder, 'home'), join(folder, 'backup')];
+  type(['put color red'], { args: [home] });
+  cpSync(home, backup, { recursive: true });
+
+  // It is ready once its members are confirmed, so the leader and a follower have spoken in a new term.
+  const { server, ended } = await serve(home);
+  server.kill('SIGKILL');
+  await ended;
+  for (const file of ['S1.jsonl', 'S2.jsonl', 'S3.jsonl']) cpSync(join(backup, file), join(home, file));
+  expect(type([], { args: [home] }).stderr).toMatch(/is an older copy.*is an older copy/s);
+
+  cpSync(backup, home, { recursive: true });
+  expect(type(['get color'], { args: [home] }).stdout).toMatch(/^Three.*"red"/s);
+});
+
 const REQUEST = { src: '00D1', dst: '0001', leader: 'FFFF', MID: 'm', type: 'open_session' };
 
 /** Returns a function that sends one datagram to the store, and waits for the answer. */
