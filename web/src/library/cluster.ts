@@ -275,7 +275,7 @@ export class Cluster {
   async link(site: string): Promise<string> {
     const page = pageAt(site);
 
-    const { title, seed } = this.#driver.read((run) => run.settings());
+    const { title, seed, revision } = this.#driver.read((run) => run.settings());
     const { processed } = this.#driver.read((run) => run.counters());
     const violation = this.#driver.read((run) => run.violation());
     const shared: SharedRun = {
@@ -285,6 +285,7 @@ export class Cluster {
       moment: { now: this.#driver.now, processed, hash: this.hash },
       // An invariant usually breaks before any client notices, so the history would still say "Linearizable".
       view: violation ? {} : { foot: 'history' },
+      revision,
     };
 
     const failure = this.#driver.lastCall.failureAt(this.hash);

@@ -2,6 +2,7 @@ import { expect } from 'vitest';
 import { Simulator } from '../../src/engine/simulator';
 import { failureOf, type Failure } from '../../src/share/failure';
 import { readLink } from '../../src/share/link';
+import { textToReplay } from '../../src/share/shared-run';
 import { realCore } from '../unit/real-core';
 
 const loadCore = await realCore();
@@ -14,7 +15,7 @@ export async function hashOfLink(link: string): Promise<string> {
   // Test files share this module. A session from an earlier file would use a core that another file has replaced.
   const simulator = new Simulator(loadCore);
   const { scenario, seed, actions, moment } = run;
-  simulator.answer({ type: 'open', text: scenario.text, seed, actions, to: moment.now });
+  simulator.answer({ type: 'open', text: textToReplay(scenario.text, run), seed, actions, to: moment.now });
   const reply = simulator.answer({ type: 'go', processed: moment.processed });
   if (reply.type !== 'frame') throw new Error(JSON.stringify(reply));
 

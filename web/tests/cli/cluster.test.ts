@@ -38,6 +38,14 @@ test('a program and a seed give one hash, also beside other clusters, and its li
   }
 });
 
+test('a link replays the workload of the course with the same version of its grader', async () => {
+  const course = { requests: 100, mix: 0.5, start_wait_ms: 500, lifetime_ms: 3000, max_packets: 20_000 };
+  const { cluster } = start({ clients: 3, workload: { course } });
+  await cluster.sleep(2000);
+
+  expect(await replayedHash(cluster)).toBe(cluster.hash);
+});
+
 // If free play's defaults change, `Cluster` must keep the old ones for these revisions.
 test.for([3, 4, 5])('a program that sets revision %i keeps its run across releases', async (revision) => {
   const { cluster, client } = start({ revision });
