@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import index from '../../../crate/scenarios/index.json';
+import { NEWEST_REVISION, withRevision } from '../../src/engine/run/revision';
 import type { CompareResult, Metric } from '../../src/library/compare';
 import { call } from '../command-line';
 
@@ -102,7 +103,8 @@ const ETCD_CLAIMS: typeof CLAIMS = {
 test.for(index.filter(({ group }) => group === 'Experiments'))('$id', async ({ id, file, compare }) => {
   const text = readFileSync(new URL(`../../../crate/scenarios/${file}`, import.meta.url), 'utf8');
   const options = ['--seeds', String(SEEDS), '--vary', compare!.vary, '--jobs', '1', '--json'];
-  const { stdout } = await call(['run', '-', ...options], text);
+  // The page opens an experiment with the newest revision, whichever its file names.
+  const { stdout } = await call(['run', '-', ...options], withRevision(text, NEWEST_REVISION));
   const { plan, runs, summary } = JSON.parse(stdout) as CompareResult;
 
   const unsafeVariants = new Set(summary.flagged.filter((one) => one.is_unsafe).map((one) => one.variant));
