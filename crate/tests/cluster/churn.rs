@@ -10,11 +10,9 @@ use super::trial::{Trial, put};
 /// Five replicas whose messages are lost, repeated, and overtake each other.
 fn over_a_bad_network(seed: u64) -> Trial {
     let network = NetworkSettings {
-        latency_least: Micros::from_millis(1),
-        latency_most: Micros::from_millis(60),
         loss: 0.1,
         duplication: 0.1,
-        ordered: false,
+        ..NetworkSettings::with_latency(Micros::from_millis(1), Micros::from_millis(60))
     };
     Trial::new(&Scenario { clients: 2, seed, network, ..Scenario::default() })
 }

@@ -111,13 +111,7 @@ fn terms_do_not_rise_as_long_as_the_leader_is_heard() {
 /// Runs a cluster with 10 ms latency until it has a leader, and returns that term.
 fn first_led_term(replicas: u8, seed: u64, rules: Rules) -> Option<u64> {
     let latency = Micros::from_millis(10);
-    let network = NetworkSettings {
-        latency_least: latency,
-        latency_most: latency,
-        loss: 0.0,
-        duplication: 0.0,
-        ordered: false,
-    };
+    let network = NetworkSettings::with_latency(latency, latency);
     let mut run = Run::new(&Scenario { replicas, seed, rules, network, ..Scenario::default() }, ());
     let leads = |role| role == Role::Leader;
     run.run_until_that(Micros::from_millis(30_000), |cluster| {

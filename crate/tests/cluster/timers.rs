@@ -7,13 +7,7 @@ use super::trial::{Trial, s};
 
 /// Five replicas without a leader, whose messages take 10 ms.
 fn five() -> Trial {
-    let network = NetworkSettings {
-        latency_least: Micros::from_millis(10),
-        latency_most: Micros::from_millis(10),
-        loss: 0.0,
-        duplication: 0.0,
-        ordered: false,
-    };
+    let network = NetworkSettings::with_latency(Micros::from_millis(10), Micros::from_millis(10));
     Trial::new(&Scenario { network, ..Scenario::default() })
 }
 

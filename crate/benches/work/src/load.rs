@@ -33,13 +33,7 @@ impl Load {
         let one_at_a_time = matches!(self, Self::OneAtATime);
         Scenario {
             clients: 0,
-            network: NetworkSettings {
-                latency_least: latency,
-                latency_most: latency,
-                loss: 0.0,
-                duplication: 0.0,
-                ordered: false,
-            },
+            network: NetworkSettings::with_latency(latency, latency),
             raft: Settings {
                 window: 1,
                 // One at a time, the next put waits until all know of the commit. raft-rs announces commits

@@ -133,13 +133,7 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
         revision: scenario::Revision::FIRST,
         replicas,
         clients: CLIENTS,
-        network: NetworkSettings {
-            latency_least: HOP,
-            latency_most: HOP,
-            loss,
-            duplication: 0.0,
-            ordered: false,
-        },
+        network: NetworkSettings { loss, ..NetworkSettings::with_latency(HOP, HOP) },
         workload: Workload::Course { requests, mix, start_wait, lifetime, max_packets },
         grader: object.read("grader", scenario::grader_version)?.unwrap_or(GraderVersion::V2),
         end: Some(start_wait.after(lifetime).after(end_wait)),
@@ -278,13 +272,7 @@ mod tests {
             }
         );
         assert_eq!(scenario.end, Some(seconds(5 + 30 + 2)));
-        let hop = NetworkSettings {
-            latency_least: HOP,
-            latency_most: HOP,
-            loss: 0.0,
-            duplication: 0.0,
-            ordered: false,
-        };
+        let hop = NetworkSettings::with_latency(HOP, HOP);
         assert_eq!(scenario.network, hop);
         assert_eq!(scenario.raft, Scenario::default().raft);
         assert_eq!(scenario.about, "500 requests in 30 s, 80 % of them gets.");

@@ -28,8 +28,7 @@ struct Wire {
 impl Wire {
     fn new(loss: f64) -> Self {
         let hop = Micros(100);
-        let settings =
-            NetworkSettings { latency_least: hop, latency_most: hop, loss, duplication: 0.0, ordered: false };
+        let settings = NetworkSettings { loss, ..NetworkSettings::with_latency(hop, hop) };
         let mut post = Post::new(Network::new(settings, 1), 1);
         post.grader.books = Some(Box::default());
         let living = NodeSet::first(5);

@@ -406,13 +406,7 @@ impl StandaloneReplica {
 }
 
 /// No loss and no delay, because the host has its own network.
-const AT_ONCE: NetworkSettings = NetworkSettings {
-    latency_least: Micros(0),
-    latency_most: Micros(0),
-    loss: 0.0,
-    duplication: 0.0,
-    ordered: false,
-};
+const AT_ONCE: NetworkSettings = NetworkSettings::with_latency(Micros(0), Micros(0));
 
 /// Converts a time on the host's clock. Time never goes backward.
 fn moment(ms: f64, before: Micros) -> Result<Micros, BadInput> {

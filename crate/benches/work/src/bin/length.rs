@@ -58,13 +58,7 @@ fn under_load<W: Watcher>(compacting: bool, events: u64, watcher: W) -> Run<W> {
 fn with_clients() -> Scenario {
     Scenario {
         clients: 8,
-        network: NetworkSettings {
-            latency_least: Micros(500),
-            latency_most: Micros(2_000),
-            loss: 0.01,
-            duplication: 0.0,
-            ordered: false,
-        },
+        network: NetworkSettings { loss: 0.01, ..NetworkSettings::with_latency(Micros(500), Micros(2_000)) },
         workload: Workload::Steady { rate: 200.0, gets: 0.5 },
         ..Scenario::default()
     }

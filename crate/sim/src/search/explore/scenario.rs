@@ -38,13 +38,7 @@ pub(super) fn write(model: &Model, steps: &[u32]) -> Written {
         replicas: model.bounds.replicas,
         raft: model.blueprint.settings.clone(),
         rules: model.blueprint.rules,
-        network: NetworkSettings {
-            latency_least: LATENCY,
-            latency_most: LATENCY,
-            loss: 0.0,
-            duplication: 0.0,
-            ordered: false,
-        },
+        network: NetworkSettings::with_latency(LATENCY, LATENCY),
         end: times.last().map(|last| last.after(PAUSE).after(PAUSE)),
         ..Scenario::default()
     };

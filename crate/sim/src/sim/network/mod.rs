@@ -246,13 +246,8 @@ mod tests {
     const B: Address = Address::Replica(NodeId(1));
 
     fn network(loss: f64, duplication: f64) -> Network {
-        let settings = NetworkSettings {
-            latency_least: Micros(100),
-            latency_most: Micros(300),
-            loss,
-            duplication,
-            ordered: false,
-        };
+        let settings =
+            NetworkSettings { loss, duplication, ..NetworkSettings::with_latency(Micros(100), Micros(300)) };
         Network::new(settings, 7)
     }
 
