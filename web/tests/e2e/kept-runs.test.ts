@@ -9,6 +9,9 @@ const OTHER = JSON.stringify({ title: 'Other', replicas: 3 });
 /** Not by their role, because Compare hides the panels below the stage. */
 const branchRows = (she: Person) => she.page.locator('.branches-rows > li');
 
+const titleInHistory = (she: Person) =>
+  she.page.evaluate(() => (history.state as { run?: { title: string } }).run?.title);
+
 async function expectRun(she: Person, hash: string, branches: number): Promise<void> {
   await she.seesRun(ORDERLY.title);
   await expect.poll(() => she.hash()).toBe(hash);
@@ -42,9 +45,7 @@ test.for(['on the stage', 'on Learn'])(
     await she.dropsAll([['other.json', OTHER]], she.page.locator('body'));
     await she.seesRun('Other');
     await expect.poll(() => she.page.locator('.site-place').count()).toBe(0);
-    await expect
-      .poll(() => she.page.evaluate(() => (history.state as { run?: { title: string } }).run?.title))
-      .toBe('Other');
+    await expect.poll(() => titleInHistory(she)).toBe('Other');
 
     await she.page.goBack();
     await expectRun(she, hash, 2);
@@ -55,6 +56,30 @@ test.for(['on the stage', 'on Learn'])(
     await expectRun(she, hash, 2);
   },
 );
+
+test('Back returns to a pasted scenario, and to changed settings, without a step for each change', async ({
+  visit,
+}) => {
+  const she = await visit();
+  await she.opens(ORDERLY);
+  const pasted = await she.replicas();
+
+  await she.shows('settings');
+  for (const count of [6, 7]) {
+    await she.settings.getByLabel('Replicas').fill(String(count));
+    await she.settings.getByRole('button', { name: 'Start over' }).click();
+    await expect.poll(() => she.replicas()).toHaveLength(count);
+  }
+  await she.settings.getByRole('button', { name: 'Close' }).click();
+  await she.opens({ title: 'Other', replicas: 3 });
+  await expect.poll(() => titleInHistory(she)).toBe('Other');
+
+  for (const count of [7, pasted.length]) {
+    await she.page.goBack();
+    await expect.poll(() => she.replicas()).toHaveLength(count);
+    await she.standsStill();
+  }
+});
 
 test('a run that is too long for the address survives a reload, and so do branches', async ({ visit }) => {
   const she = await visit();

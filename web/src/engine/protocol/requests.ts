@@ -66,6 +66,8 @@ export type Request =
       branches?: SavedBranches;
       /** Whether the user has just given us this text, and no saved run depends on it. */
       isNew?: boolean;
+      /** Whether this is the scenario on the stage, with a setting that the user has changed. */
+      isAdjusted?: boolean;
     }
   /** Applies to every run that is opened until the next `hold`, or else to the open run alone. */
   | { type: 'hold'; hold: Hold | null; isForOpenRun?: true }

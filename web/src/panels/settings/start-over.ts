@@ -64,7 +64,7 @@ async function openRewritten(text: string): Promise<BadInput | null> {
   const hides = hidesRules.peek();
   const opens = (scenario: string) => {
     if (hides) keepSecret(scenario);
-    return open(scenario);
+    return open(scenario, { isAdjusted: true });
   };
 
   let why = await opens(text);

@@ -6,6 +6,7 @@
  * entry too, and Back returns to that run.
  */
 import { effect } from '@preact/signals';
+import type { Request } from '../../engine/protocol/requests';
 import { fragmentOf, isLink, MAX_LINK_LENGTH, readLink } from '../../share/link';
 import { embedded, isOpenedAnew, writeStorage, readStorageOnReload } from '../../state/browser/storage';
 import { activityOnStage, leaveActivity } from '../../state/learner/learning';
@@ -21,12 +22,14 @@ import { openText } from '../open-text';
 import { restoreRun, type SavedRun } from '../saved-run';
 import {
   currentEntry,
-  hasActions,
   isOwnRun,
+  needsEntry,
+  originOf,
   replacedRuns,
   runOfEntry,
   runToKeep,
   type HistoryEntry,
+  type Origin,
 } from './own-runs';
 import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';
 import { openShared } from './opening';
@@ -57,13 +60,21 @@ let runId = Math.random();
 /** The latest copy of the run on the stage, if it is the reader's own. */
 let ownRun: SavedRun | null = null;
 
+/** Where the run on the stage came from. */
+let origin: Origin = 'page';
+
 /** Runs that were replaced, and still need an entry for Back to return to. */
 const awaitingEntry: { fragment: string; state: HistoryEntry }[] = [];
 
 /** Whether the browser has made or chosen the current entry, so that the replaced run's entry exists already. */
 let isNavigating = false;
 
-const stateOf = (fragment: string): HistoryEntry => ({ place: `${visit}${fragment}`, runId, run: ownRun });
+const stateOf = (fragment: string): HistoryEntry => ({
+  place: `${visit}${fragment}`,
+  runId,
+  run: ownRun,
+  origin,
+});
 
 const isOwnEntry = (): boolean => currentEntry()?.place === stateOf(location.hash).place;
 
@@ -139,7 +150,7 @@ async function restoreAfterReload(): Promise<boolean> {
   const entry = embedded ? null : currentEntry();
   if (entry === null) return false;
 
-  runId = entry.runId;
+  ({ runId, origin } = entry);
   const hasLink = isLink(location.hash) || Boolean(readStorageOnReload(COVERED_RUN));
   if (entry.run === null || (hasLink && entry.run.branches.all.length === 1)) return false;
 
@@ -155,22 +166,19 @@ async function restoreOwnRun(run: SavedRun): Promise<boolean> {
   return isRestored;
 }
 
-/** Whether the run on the stage came from a file. */
-let cameFromFile = false;
-
-/** A scenario without actions counts only if a file is involved, or else each new setting would add an entry. */
-async function keepReplacedRun(isFromFile: boolean): Promise<() => void> {
+async function keepReplacedRun(request?: Request): Promise<() => void> {
   const run = await runToKeep();
+  const next = originOf(request);
 
   return () => {
     ownRun = null;
-    const isOwn = run !== null && (isFromFile || cameFromFile ? isOwnRun(run) : hasActions(run));
-    cameFromFile = isFromFile;
+    const isOwn = run !== null && needsEntry(run, origin, next);
 
     if (run && (isOwn || isNavigating)) replacedRuns.set(runId, run);
     if (isOwn && !isNavigating)
       awaitingEntry.push({ fragment: runFragment, state: { ...stateOf(runFragment), run } });
     if (isOwn || isNavigating) runId = Math.random();
+    origin = next;
   };
 }
 
@@ -198,7 +206,7 @@ async function returnToEntry(entry: HistoryEntry, run: SavedRun): Promise<void> 
     openDialog.value = null;
     if (workbench.peek()?.address) workbench.value = null;
     await leaveActivity();
-    if (await restoreOwnRun(run)) runId = entry.runId;
+    if (await restoreOwnRun(run)) ({ runId, origin } = entry);
   } finally {
     following -= 1;
     viewOfEntry = openView.peek()?.name;

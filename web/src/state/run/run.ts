@@ -98,7 +98,7 @@ export const wallClock = (at: number): string | undefined => playback.value?.wal
 /** Puts a playback on the stage and plays it. */
 export async function playBack(player: Player): Promise<void> {
   await turn;
-  const onReplaced = await beforeReplacing?.(true);
+  const onReplaced = await beforeReplacing?.();
   const opened = await player.request({ type: 'restart' });
   if (opened.type !== 'opened') return;
 
@@ -106,8 +106,11 @@ export async function playBack(player: Player): Promise<void> {
   begin(opened, null, player);
 }
 
-/** Looks at the run on the stage before another replaces it. What it returns is called if that succeeds. */
-type ReplacementWatcher = (isFromFile: boolean) => Promise<(() => void) | undefined>;
+/**
+ * Looks at the run on the stage before another replaces it. What it returns is called if that succeeds. A playback has
+ * no request.
+ */
+type ReplacementWatcher = (request?: Request) => Promise<(() => void) | undefined>;
 
 let beforeReplacing: ReplacementWatcher | undefined;
 
@@ -223,6 +226,8 @@ export interface At {
   branches?: SavedBranches;
   /** Whether the user has just given us this text, and no saved run depends on it. */
   isNew?: boolean;
+  /** Whether this is the scenario on the stage, with a setting that the user has changed. */
+  isAdjusted?: boolean;
   /** The name of the file, for the message if it is refused. */
   from?: string;
 }
@@ -271,7 +276,7 @@ let turn: Promise<unknown> | null = null;
  */
 async function inTurn(body: Request): Promise<Reply | null> {
   const does = async (what = body) => {
-    const onReplaced = discardsRun(what) ? await beforeReplacing?.('from' in what) : undefined;
+    const onReplaced = discardsRun(what) ? await beforeReplacing?.(what) : undefined;
     const answer = await answerTo(what);
     if (answer?.type === 'opened') onReplaced?.();
 
