@@ -169,6 +169,7 @@ export const etcd: Dialect = {
     ' cast msgprevote for ': raft('name', /^/),
     ' received msgprevoteresp from ': raft('name', /^/),
     ' is starting a new election': raft('name', /^/),
+    ' initialized peer connection; ': raft('name', /^/),
     ' voted for ': raft('grants', PEER_AND_TERM),
     ' rejected msgvote from ': refuses(),
     ' rejected vote from ': refuses(),

@@ -119,3 +119,15 @@ test('a pre-vote names its writer', async () => {
   const { report } = await answer(zap(`09:00:01 ${vote}`, probe('09:00:02', 'c0ffee00', REFUSED)));
   expect(report.excerpt?.lacks).not.toContain('writers');
 });
+
+test('in one file with the lines of several members, nobody gets another member’s name', async () => {
+  const lines = [
+    '2027-01-05 03:55:12.286787 I | etcdserver: published {Name:birch ClientURLs:[http://192.0.2.2:2379]} to cluster c1',
+    '2027-01-05 03:55:12.321580 I | etcdserver: b2 initialized peer connection; fast-forwarding 8 ticks',
+    'raft2027/01/05 03:55:21 WARN: a1 stepped down to follower since quorum is not active',
+    'raft2027/01/05 03:55:21 INFO: a1 became follower at term 2',
+  ];
+  const { text } = await answerOn([lines.join('\n')]);
+  expect(text).toContain('a1 stepped down');
+  expect(text).not.toContain('birch stepped down');
+});
