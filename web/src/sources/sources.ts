@@ -15,7 +15,7 @@ import {
 } from './histories/history';
 import { readJepsen } from './histories/jepsen';
 import { MAX_HISTORY_BYTES } from './histories/limits';
-import { DOUBTS, judgeReadings } from './histories/readings';
+import { DOUBTS, judgeReadings, LENIENT } from './histories/readings';
 import { textOf, Unreadable, type Input } from './input';
 import { clusterOf } from './logs/cluster/cluster';
 import { playbackOfLogs } from './logs/playback';
@@ -74,13 +74,18 @@ const SOURCES: readonly Source[] = [
     recognises: (start) => /[\s,;]:invoke\b| jepsen\.(?:core|cli)\b/.test(start),
     largest: MAX_HISTORY_BYTES,
     async read(name, text, check) {
-      const history = timedJepsen(name, text);
+      let history = timedJepsen(name, text);
       if (history.questions.length === 0) return { history };
 
-      const { dependsOn } = await judgeReadings(
+      const { report, dependsOn } = await judgeReadings(
         (reading) => readJepsen(name, text, reading),
         (operations) => check({ operations }),
       );
+
+      // An ignored read looks as if it had no answer. That is only needed to keep it from being blamed.
+      if (history.questions.includes('nil') && report.verdict !== 'not linearizable')
+        history = timedJepsen(name, text, { ...LENIENT, nil: 'empty' });
+
       if (dependsOn.length > 0) history.doubt = dependsOn.map((question) => DOUBTS[question]).join(' ');
       return { history };
     },

@@ -26,10 +26,12 @@ const comparesValues = ({ op, version, call }: Asked): boolean =>
 
 /** "put x=1", "get x", "put x=v3; if version 2", "Start v1". */
 export function requestText(request: Asked, shorten: Shorten = brief): string {
-  if (comparesValues(request)) return casText(request, shorten);
+  const { op, value, version, call } = request;
+  if (call !== undefined) return `${call} ${shorten(value ?? request.key)}`;
 
-  const { op, key, value, version, call } = request;
-  if (call !== undefined) return `${call} ${shorten(value ?? key)}`;
+  // A history of one register has no keys.
+  const key = request.key || 'register';
+  if (comparesValues(request)) return casText({ ...request, key }, shorten);
 
   const name = labelOf(key, shorten);
   const subject = value === undefined ? name : `${name}=${labelOf(value, shorten)}`;

@@ -50,11 +50,11 @@ export function bandsOfAnnotations(list: unknown): Band[] {
 const STEP = 1000;
 
 /** The order of the file decides, as for `lin`: a time that contradicts it is moved. */
-export function timedJepsen(file: string, text: string): Annotated & ReadHistory {
+export function timedJepsen(file: string, text: string, reading = LENIENT): Annotated & ReadHistory {
   const times: number[] = [];
   const nemesis: Entry[] = [];
   let [now, isTimed] = [-1, false];
-  const { operations, questions } = readJepsen(file, text, LENIENT, (entry) => {
+  const { operations, questions } = readJepsen(file, text, reading, (entry) => {
     const time = Math.round(entry.time ?? NaN);
     isTimed ||= Number.isSafeInteger(time);
     now = Number.isSafeInteger(time) ? Math.max(now + 1, time) : now < 0 ? 0 : now + STEP;

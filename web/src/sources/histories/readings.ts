@@ -78,7 +78,7 @@ const contradict = (one: Checked, other: Checked): boolean =>
 
 /** Why there is no verdict, with the options of `lin` that decide. */
 export const DOUBTS: Record<Question, string> = {
-  nil: 'The verdict depends on the reads that returned nil. If nil means that the key had no value, use lin with --nil empty. If such a read says nothing, as in Knossos, use --nil ignored.',
+  nil: 'The verdict depends on the reads that returned nil. If nil means that the key had no value, run raft-playground lin with --nil empty. If such a read says nothing, as in Knossos, use --nil ignored.',
   numbers:
-    'The verdict depends on whether a number such as 4 equals the string "4". If they differ, as in Jepsen, use lin with --numbers distinct. If they are equal, use --numbers as-text.',
+    'The verdict depends on whether a number such as 4 equals the string "4". If they differ, as in Jepsen, run raft-playground lin with --numbers distinct. If they are equal, use --numbers as-text.',
 };

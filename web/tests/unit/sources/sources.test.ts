@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { requestText } from '../../../src/engine/playback/words';
 import { check_linearizable } from '../../../src/engine/pkg/raft_playground.js';
 import { linesOf } from '../../../src/engine/playback/format';
 import { Tape } from '../../../src/engine/playback/tape';
@@ -87,6 +88,9 @@ test('a Jepsen history gets no verdict on the page if a read of nil decides it',
   const write = '0 :invoke :write 1\n0 :ok :write 1\n';
   const read = '1 :invoke :read nil\n1 :ok :read nil\n';
 
-  expect((await tapeOf(write + read)).header.doubt).toContain('--nil empty');
+  const lostWrite = await tapeOf(write + read);
+  expect(lostWrite.header.doubt).toContain('--nil empty');
+  expect(operationsOf(lostWrite).at(-1)).toMatchObject({ op: 'get', outcome: 'ok', result: null });
+  expect(requestText({ op: 'get', key: '' })).toBe('get register');
   expect((await tapeOf(read + write)).header.doubt).toBeUndefined();
 });
