@@ -30,26 +30,60 @@ function rowOf(request: EventOf<'request'>, answer?: EventOf<'answer'>): Request
   };
 }
 
-/** The write that a get should have seen. It was acknowledged before the get began, and after all writes of the value read. */
-function missedBy(get: Operation, read: string, onKey: Operation[]): Missed | undefined {
-  const writes = onKey.filter(({ request }) => request.op !== 'get');
-  const finished = writes.filter(({ done }) => done < get.at);
-  let missed: Operation | undefined;
-  if (writes.every(({ request }) => request.op === 'append'))
-    missed = finished.findLast(({ request }) => !read.includes(request.value ?? ''));
-  else if (writes.every(({ request }) => request.op !== 'append' && request.value)) {
-    const sources = writes.filter(({ request }) => request.value === read);
-    // A value that nobody has put is wrong in another way, unless it is the empty one of the start.
-    if (read !== '' && sources.length === 0) return undefined;
-    missed = finished.findLast(({ at }) => sources.every(({ done }) => done < at));
+/** The writes of one key. They are indexed, because a long history may have thousands on a single register. */
+class Writes {
+  /** In the order of their requests. */
+  readonly #all: Operation[] = [];
+  /** For each value, how many of its writes are not acknowledged, and when the last one was. */
+  readonly #byValue = new Map<string, { unacknowledged: number; done: number }>();
+  #areAllAppends = true;
+  #areAllValues = true;
+
+  add(write: Operation): void {
+    const { op } = write.request;
+    const value = write.request.value ?? '';
+    this.#all.push(write);
+    this.#areAllAppends &&= op === 'append';
+    this.#areAllValues &&= op !== 'append' && value !== '';
+
+    if (!this.#byValue.has(value)) this.#byValue.set(value, { unacknowledged: 0, done: -Infinity });
+    this.#byValue.get(value)!.unacknowledged++;
   }
-  return missed && { key: onStage(get.request.key), value: onStage(missed.request.value ?? '') };
+
+  acknowledge({ request, done }: Operation): void {
+    const sources = this.#byValue.get(request.value ?? '')!;
+    sources.unacknowledged--;
+    sources.done = done;
+  }
+
+  /** The write that a get should have seen. It was acknowledged before the get began, and after all writes of the value read. */
+  missedBy(get: Operation, read: string): Missed | undefined {
+    let missed: Operation | undefined;
+    if (this.#areAllAppends)
+      missed = this.#all.findLast(
+        ({ done, request }) => done < get.at && !read.includes(request.value ?? ''),
+      );
+    else if (this.#areAllValues) missed = this.#lastOverwriting(read, get.at);
+
+    return missed && { key: onStage(get.request.key), value: onStage(missed.request.value ?? '') };
+  }
+
+  #lastOverwriting(value: string, before: number): Operation | undefined {
+    const sources = this.#byValue.get(value);
+    // A value that nobody has put is wrong in another way, unless it is the empty one of the start.
+    if (sources === undefined && value !== '') return undefined;
+    if (sources !== undefined && sources.unacknowledged > 0) return undefined;
+
+    const writtenAt = sources?.done ?? -Infinity;
+    const last = this.#all.findLast(({ at, done }) => done < before || at <= writtenAt);
+    return last && last.at > writtenAt ? last : undefined;
+  }
 }
 
 export class Clients {
   readonly #tape: Tape;
   readonly #open = new Map<number, Operation>();
-  readonly #byKey = new Map<string, Operation[]>();
+  readonly #writesByKey = new Map<string, Writes>();
   /** For each client, in the order of time. */
   readonly #clients: { asked: Operation[]; heard: Heard[] }[];
 
@@ -65,8 +99,8 @@ export class Clients {
   asks(request: EventOf<'request'>): void {
     const operation = { at: request.at, request, ended: Infinity, done: Infinity };
     this.#open.set(request.id, operation);
-    if (!this.#byKey.has(request.key)) this.#byKey.set(request.key, []);
-    this.#byKey.get(request.key)!.push(operation);
+    if (!this.#writesByKey.has(request.key)) this.#writesByKey.set(request.key, new Writes());
+    if (request.op !== 'get') this.#writesByKey.get(request.key)!.add(operation);
     this.#of(request)?.asked.push(operation);
   }
 
@@ -78,8 +112,12 @@ export class Clients {
     const { request } = operation;
     operation.ended = at;
     if (outcome === 'ok') operation.done = at;
+
+    const writes = this.#writesByKey.get(request.key)!;
+    if (outcome === 'ok' && request.op !== 'get') writes.acknowledge(operation);
+
     const isRead = outcome === 'ok' && request.op === 'get' && value !== undefined;
-    const stale = isRead ? missedBy(operation, value ?? '', this.#byKey.get(request.key)!) : undefined;
+    const stale = isRead ? writes.missedBy(operation, value ?? '') : undefined;
     const from = this.#tape.addressOf(answer.from);
     this.#of(request)?.heard.push({
       at,

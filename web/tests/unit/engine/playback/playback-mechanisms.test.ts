@@ -245,6 +245,23 @@ test('a read is not stale if the puts overlap', () => {
   ]);
 });
 
+test('a read of a value that was put twice is stale only if both puts were overwritten', () => {
+  const missed = (...writes: PlaybackEvent[][]) => {
+    const get: PlaybackEvent[] = [
+      { at: 200, type: 'request', id: 9, client: 'k', op: 'get', key: 'x' },
+      { at: 210, type: 'answer', id: 9, outcome: 'ok', value: 'one' },
+    ];
+    const tape = tapeOf(put(0, 1, 'one'), put(30, 2, 'two'), ...writes, get);
+    return drawn(tape, 210).clients?.[0]?.current.stale;
+  };
+  const again = put(60, 3, 'one');
+  const unanswered = again.slice(0, 1);
+
+  expect(missed(again)).toBeUndefined();
+  expect(missed(unanswered, put(90, 4, 'three'))).toBeUndefined();
+  expect(missed(again, put(90, 4, 'three'), put(190, 5, 'late'))).toEqual({ key: 'x', value: 'three' });
+});
+
 test.each([
   [{ Err: 'OK', Value: 'v1;', Version: 1 }, KIND.CLIENT_ANSWER, 1, 'x is v1, version 1'],
   [{ Err: '', Value: '' }, KIND.CLIENT_ANSWER, 1, 'x is not set'],
