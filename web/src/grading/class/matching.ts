@@ -66,6 +66,14 @@ function uncontested(claimants: readonly Claimant[]): Claimant[] {
   return claimants.filter((one) => one.proven && !contested.has(one));
 }
 
+/** The claimants who answer a task that other work in their row answers too. */
+function repeating(claimants: readonly Claimant[]): Set<Claimant> {
+  const byAnswer = indexBy(claimants, ({ proven, submitter }) => [
+    ...new Set(submitter.files.map(({ exercise }) => `${proven?.entries[0]!.row} ${exercise}`)),
+  ]);
+  return new Set([...byAnswer.values()].filter(({ length }) => length > 1).flat());
+}
+
 /** A match for each submitter, by key. `chosen` has the teacher's own matches. */
 export function matchesOf(
   submitters: readonly Submitter[],
@@ -79,13 +87,22 @@ export function matchesOf(
   const matched = new Map(chosen);
   const taken = new Set([...chosen.values()].flat());
 
-  // "Wei Zhang" may be from Wei Lin Zhang, until she has work of her own.
-  const freeRivalsOf = ({ by, proven }: Claimant): RosterEntry[] => {
+  let open = uncontested(claimants.filter((one) => !isOverruled(one)));
+  const repeated = repeating(open);
+
+  // "Wei Zhang" may be from Wei Lin Zhang, until she has work of her own. A second "Sam Cohen" may be from Samantha.
+  const freeRivalsOf = (claimant: Claimant): RosterEntry[] => {
+    const { by, proven, submitter } = claimant;
     if (by !== 'name' || !proven || proven.team !== undefined) return [];
-    return claims.index.withLongerName(proven.entries[0]!).filter((entry) => !taken.has(entry));
+
+    const entry = proven.entries[0]!;
+    const shortened =
+      repeated.has(claimant) && !submitter.uploader ? claims.index.withLongerWords(entry) : [];
+    return [...new Set([...claims.index.withLongerName(entry), ...shortened])].filter(
+      (one) => !taken.has(one),
+    );
   };
 
-  let open = uncontested(claimants.filter((one) => !isOverruled(one)));
   for (let before = -1; open.length !== before;) {
     before = open.length;
     const clear = open.filter((one) => freeRivalsOf(one).length === 0);
@@ -96,10 +113,19 @@ export function matchesOf(
     open = open.filter(({ submitter }) => !matched.has(submitter.key));
   }
 
+  // The row that has the whole name stays a candidate, because its student may have submitted twice.
+  const withRivals = new Set(open);
+  function candidatesOf(claimant: Claimant): Recipient[] {
+    if (!withRivals.has(claimant)) return candidatesFor(claimant, claims, taken);
+
+    const rivals = freeRivalsOf(claimant).map((entry): Recipient => ({ entries: [entry] }));
+    return [claimant.proven!, ...rivals].slice(0, MAX_CANDIDATES);
+  }
+
   return new Map(
     claimants.map((claimant) => {
       const entries = matched.get(claimant.submitter.key);
-      const candidates = entries ? [] : candidatesFor(claimant, claims, taken);
+      const candidates = entries ? [] : candidatesOf(claimant);
       return [claimant.submitter.key, { entries: entries ?? [], candidates }];
     }),
   );

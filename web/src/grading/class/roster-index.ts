@@ -108,6 +108,14 @@ export class RosterIndex extends RowIndex<RosterEntry> {
     return [...new Set(longer)].filter((other) => other !== entry);
   }
 
+  /** The other rows whose students may type this row's whole name, if they shorten a word, as in "Sam" for "Samantha". */
+  withLongerWords(entry: RosterEntry): RosterEntry[] {
+    const longer = entry.names.flatMap((name) =>
+      this.resembling(name).filter(({ names }) => names.some((other) => isShortFor(name, other))),
+    );
+    return [...new Set(longer)].filter((other) => other !== entry);
+  }
+
   /** The rows that share a word or its beginning with this name, the likeliest first. */
   resembling(name: string): RosterEntry[] {
     const words = plainWordsOf(name).filter((word) => word.length > 1);

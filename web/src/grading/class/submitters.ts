@@ -4,7 +4,7 @@ import { digest } from '../../share/digest';
 import type { Placed } from '../results';
 import { segmentsOf } from './gradescope-metadata';
 import { indexBy } from './index-by';
-import { fitsName, keyOfName, lettersOf, tidy, wordsOf } from './names';
+import { fitsName, idsIn, keyOfName, lettersOf, tidy, wordsOf } from './names';
 import { PLATFORMS } from './platforms';
 import type { RosterIndex } from './roster-index';
 import type { Uploader } from './uploaders';
@@ -20,7 +20,10 @@ export interface Submitter<File extends Placed = Placed> {
   path: string;
   /** Outside an export: the name of a folder or file that names rows of the roster. */
   folder?: string | undefined;
-  /** Outside an export: set if the work has a folder to itself, as on a platform that we don't know. */
+  /**
+   * Outside an export: set if the work has a folder to itself, as on a platform that we don't know, or a zip that
+   * seems to be from another student than the other zips with this name.
+   */
   ownFolder?: string | undefined;
   /** Names this work in a match by hand. The first is for a new match, and the others may be in stored ones. */
   matchKeys: string[];
@@ -121,7 +124,9 @@ function piecesOf<File extends Placed>(
   index: RosterIndex | null | undefined,
 ): Submitter<File>[] {
   const folderOf = ({ file, tag }: File) => index?.folderIn(segmentsOf(file).slice(layout.depth), tag);
-  const byOwnFolder = indexBy(files, (file) => [layout.ownFolderOf(file)]);
+  const isOfSeveral = areFromSeveral(files);
+  const ownFolderOf = (file: File) => layout.ownFolderOf(file) ?? (isOfSeveral ? zipOf(file) : undefined);
+  const byOwnFolder = indexBy(files, (file) => [ownFolderOf(file)]);
 
   let pieces = [files];
   if (index) {
@@ -135,14 +140,38 @@ function piecesOf<File extends Placed>(
   return pieces.map((own) => ({
     ...submitterOf(pieces.length === 1 ? key : `${key} at ${own[0]!.file}`, own),
     folder: folderOf(own[0]!),
-    ownFolder: layout.ownFolderOf(own[0]!),
+    ownFolder: ownFolderOf(own[0]!),
   }));
 }
 
-/** Two single files for one task may be from two namesakes. */
+/** The zip that directly holds a file. */
+function zipOf({ file }: Placed): string | undefined {
+  const folder = foldersOf(file).join('/');
+  return isZipName(folder) ? folder : undefined;
+}
+
+/**
+ * A student's zip has all of her answers to an assignment, so her last one has every task of her earlier ones. If no
+ * zip has them all, namesakes may have made them.
+ */
+function areFromSeveral(files: readonly Placed[]): boolean {
+  if (idsIn(files[0]!.tag).length > 0) return false;
+
+  const countTasks = (some: readonly Placed[]): number => new Set(some.map(({ exercise }) => exercise)).size;
+  const zipped = files.filter((file) => zipOf(file) !== undefined);
+  const byAssignment = indexBy(zipped, ({ made_for }) => (made_for ? [made_for.identity] : []));
+
+  return [...byAssignment.values()].some((all) => {
+    const most = countTasks(all);
+    return [...indexBy(all, (file) => [zipOf(file)]).values()].every((own) => countTasks(own) < most);
+  });
+}
+
+/** Two single files for one task may be from two namesakes. A student's zip may also have her earlier answer. */
 function withRepeatedTasksApart<File extends Placed>(files: File[]): File[][] {
-  const tasks = new Set(files.map(({ exercise }) => exercise));
-  return tasks.size < files.length ? files.map((file) => [file]) : [files];
+  const latest = files.filter(({ file }) => !file.endsWith('.earlier.json'));
+  const tasks = new Set(latest.map(({ exercise }) => exercise));
+  return tasks.size < latest.length ? files.map((file) => [file]) : [files];
 }
 
 /**

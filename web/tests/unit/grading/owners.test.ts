@@ -103,6 +103,54 @@ test('once the teacher has confirmed what waits, every total is in its row', () 
   }
 });
 
+describe('two zips with one typed name', () => {
+  const COHENS = 'Name,ID\nSam Cohen,1001\nSamantha Cohen,1002';
+  const zip = (points: number, typed: string): Upload => ({ path: `${points}.zip/a.json`, typed, points });
+
+  test('wait while a student who may shorten her name to it has no work', () => {
+    const { totals, work } = graded(COHENS, [zip(5, 'Sam Cohen 1001'), zip(7, 'Sam Cohen')]);
+    expect(totals).toEqual([5, null]);
+    expect(work.filter(({ waits }) => waits).map(({ candidates }) => candidates.length)).toEqual([2]);
+
+    expect(graded(COHENS, [zip(5, 'Sam Cohen'), zip(7, 'Sam Cohen')]).totals).toEqual([null, null]);
+  });
+
+  test('are one student’s if nobody else is left, and a single zip needs no confirmation', () => {
+    const all = [zip(5, 'Sam Cohen'), zip(7, 'Sam Cohen'), zip(9, 'Samantha Cohen')];
+    expect(graded(COHENS, all).totals).toEqual([7, 9]);
+    expect(graded(COHENS, [zip(5, 'Sam Cohen')]).totals).toEqual([5, null]);
+
+    const earlier = { ...zip(3, 'Sam Cohen'), path: '5.zip/a.earlier.json' };
+    expect(graded(COHENS, [zip(5, 'Sam Cohen'), earlier]).totals).toEqual([5, null]);
+  });
+
+  /** Each zip has the tasks in its name, and each task earns 1 point. */
+  function totalsOf(zips: string[], typed: string, list?: string) {
+    const made_for = { identity: 'week-3', title: 'Week 3', tasks: ['a', 'b'] };
+    const results = zips.flatMap((name) =>
+      name.split('').map((exercise) => {
+        const result = resultOf({ path: `class/${name}.zip/${exercise}.json`, typed, points: 100 });
+        return { ...result, exercise, made_for };
+      }),
+    );
+    const rows = rowsOf(results);
+    const roster = list ? withClues(readRoster(list) as Roster, cluesOf(rows, 'Week 3')) : null;
+
+    const { students } = sheetOf(rows, { set: ['a', 'b'], titles: new Map(), roster });
+    return students.filter(({ entry }) => entry || !list).map(({ total }) => total);
+  }
+
+  test('are not added up if each lacks a task of the other, unless they have an ID', () => {
+    const LIST = 'Name,ID\nBo Ng,1001\nCy Wu,1002';
+    expect(totalsOf(['a', 'b'], 'Bo Ng')).toEqual([1, 1]);
+    expect(totalsOf(['a', 'b'], 'Bo Ng', LIST)).toEqual([null, null]);
+
+    expect(totalsOf(['a', 'b'], 'Bo Ng 1001', LIST)).toEqual([2, null]);
+    expect(totalsOf(['a', 'ab'], 'Bo Ng', LIST)).toEqual([2, null]);
+    expect(totalsOf(['a', 'ab'], 'Bo Ng')).toEqual([2]);
+  });
+});
+
 describe('a match by hand', () => {
   const listOf = (...ids: string[]) =>
     ['No.,Name,ID', ...ids.map((id, nth) => `${nth + 1},Bo Ng,${id}`)].join('\n');
