@@ -1,4 +1,5 @@
 import type { InitialValues } from '../../src/engine/pkg/raft_playground.js';
+import { isObject } from '../../src/files/json-object';
 import { MAX_HISTORY_BYTES } from '../../src/sources/histories/limits';
 import { readText } from '../files';
 import { Failure } from '../status';
@@ -29,12 +30,7 @@ async function readValues(file: string): Promise<Record<string, string | null>> 
     // Reported below.
   }
   const isValue = (value: unknown) => value === null || typeof value === 'string';
-  if (
-    typeof values === 'object' &&
-    values !== null &&
-    !Array.isArray(values) &&
-    Object.values(values).every(isValue)
-  )
+  if (isObject(values) && Object.values(values).every(isValue))
     return values as Record<string, string | null>;
   throw new Failure(`${file}: expected a JSON object of keys and values, such as {"x": "1"}`);
 }

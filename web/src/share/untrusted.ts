@@ -1,6 +1,6 @@
 /**
- * Validates untrusted JSON. Each function returns the expected value, or reports what is wrong and where. A first visit
- * loads this file, and `valibot` would add a kilobyte to it.
+ * Validates untrusted JSON. Each function returns the expected value, or reports what is wrong and where. `valibot`
+ * would take a list for an object, and drop some unknown fields.
  */
 import { isObject } from '../files/json-object';
 import type { BadInput } from '../engine/protocol/protocol';

@@ -33,6 +33,7 @@ test('the folder is synced once the file has its new name', async ({ skip }) => 
   expect(synced).toEqual(['grades.csv']);
 });
 
+// `write-file-atomic` fails this test, because it replaces the link.
 test('links and permissions stay, even if the link leads to no file yet', async ({ skip }) => {
   skipWithout('symbolic links', skip);
   fs.mkdirSync('links');

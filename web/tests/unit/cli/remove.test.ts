@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { removeSync } from '../../../cli/remove';
 
+// On Windows, `rmSync` fails this test in some versions of Node: https://github.com/nodejs/node/issues/61067
 test('a folder is removed with all that it holds, but not what its links point to', () => {
   const top = mkdtempSync(join(tmpdir(), '测试员1-'));
   for (const folder of ['go', 'work/深']) {

@@ -1,4 +1,5 @@
 import { gzipSync } from 'node:zlib';
+import { decompressSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { timeOfWall, wallClock } from '../../../../src/engine/playback/events';
 import { linesOf, readPlayback } from '../../../../src/engine/playback/format';
@@ -106,10 +107,23 @@ test('a flood of warnings is thinned out, and the answer stays', async () => {
 
 test.each([
   ['2024-01-01 10:00:00 GET /index.html', /info level/],
-  ['PK\x03\x04', /zip archive/],
   ['r\0a\0f\0t\0', /UTF-16 without a byte order mark/],
 ])('%j is refused with the reason', async (text, reason) => {
   await expect(open([text])).rejects.toThrow(reason);
+});
+
+test.each([
+  ['zip', 'PK\x03\x04'],
+  ['tar', `${'m1.log'.padEnd(257, '\0')}ustar`],
+  ['xz', '\xfd7zXZ'],
+  ['zstd', '\x28\xb5\x2f\xfd'],
+  ['bzip2', 'BZh91AY&SY'],
+  ['journal', 'LPKSHHRH'],
+])('a refusal names the format %s, which fflate cannot', async (format, start) => {
+  const file = Buffer.from(start.padEnd(512, '\0'), 'latin1');
+
+  expect(() => decompressSync(file)).toThrow(/^(invalid|unexpected) /);
+  await expect(open([file])).rejects.toThrow(format);
 });
 
 test.each(seeds(120))('cut and damaged logs give a valid playback or a refusal, seed %d', async (seed) => {
