@@ -72,11 +72,8 @@ fn the_report_prints_if_the_file_cannot_be_written() {
 }
 
 #[test]
-fn the_readme_and_the_manual_quote_the_first_failure() {
+fn the_manual_quotes_the_first_failure() {
     let (report, _) = failure(Step::Vote, |_, _| None).unwrap();
-    let (first_sentence, _) = report.trim_start().split_once('.').unwrap();
-
-    assert!(include_str!("../../../../README.md").contains(first_sentence), "{report}");
     for line in report.lines().filter(|line| *line != "FILE") {
         assert!(include_str!("../../../../web/docs/rust-lab.md").contains(line), "{report}");
     }

@@ -1,6 +1,5 @@
 //! Serializes the store for snapshots (§7). The serialized bytes are called its *image*.
 
-use std::io::Write;
 use std::rc::Rc;
 
 use super::cache::Position;
@@ -36,8 +35,12 @@ impl Store {
 
         // A large store is written in place, because turning a vector into an `Rc` would copy it.
         let mut image: Rc<[u8]> = std::iter::repeat_n(0, count.len() + pairs + end.len()).collect();
-        let mut room = Rc::get_mut(&mut image).expect("nobody shares it yet");
-        let mut write = |bytes: &[u8]| room.write_all(bytes).expect("the room was counted");
+        let room = Rc::get_mut(&mut image).expect("nobody shares it yet");
+        let mut written = 0;
+        let mut write = |bytes: &[u8]| {
+            room[written..written + bytes.len()].copy_from_slice(bytes);
+            written += bytes.len();
+        };
 
         write(&count);
         for text in self.iter().flat_map(<[&Text; 2]>::from) {

@@ -73,7 +73,7 @@ test('a search without a defence writes a small scenario that breaks, and names 
   const found = search('--defence', 'RefuseEmptyDisk', '--out', 'found.json');
   expect(found).toMatchObject({ status: 1, stdout: expect.stringContaining('wiped') as string });
   expect((await call(['run', join(folder, 'found.json')])).status).toBe(1);
-  expect(search('--faults', 'wipe')).toMatchObject({
+  expect(search('--built-in', '--faults', 'wipe')).toMatchObject({
     status: 2,
     stderr: expect.stringContaining('wipes, corruption') as string,
   });

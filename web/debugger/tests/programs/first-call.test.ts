@@ -42,7 +42,7 @@ test('a bare search finds the bug in the current folder, and not in a copy of et
 test('one Go folder in a class costs only its own row, with a pattern and options after it', () => {
   write('class/ada', 'main.go', 'package main\n');
   write('class/bob', 'replica.js', CORRECT);
-  const rows = cli('search class/* --seeds 1 --faults loss --json').stdout.trim().split('\n');
+  const rows = cli('search class/* --seeds 1 --faults loss --json --unsandboxed').stdout.trim().split('\n');
   expect(rows.map((row): unknown => JSON.parse(row))).toMatchObject([
     { folder: 'class/ada', result: 'not tried' },
     {

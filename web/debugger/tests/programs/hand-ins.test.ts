@@ -71,7 +71,7 @@ test('the Gradescope bundle judges Python with nothing but its own files', () =>
   );
   node('source/cli.mjs', 'gradescope', 'source', '--grade', 'submission', '--out', 'results.json');
   expect(JSON.parse(readFileSync(join(folder, 'results.json'), 'utf8'))).toMatchObject({
-    tests: [{ score: 10 }],
+    tests: [{ score: 10 }, { name: 'Your upload', score: 0 }],
   });
 });
 

@@ -109,7 +109,9 @@ test('deleting a failing Go test earns no points', () => {
     /leeann,1,0,1,3,.*ngcy,unjudged,unjudged,,3,.*does not compile.*wubo,1,2,3,3,/s,
   );
   expect(cli(replayIn('out/leeann-1.feedback.txt'), 'handout').stdout).toContain('2 of 4');
-  expect(cli('test ann handout --count 1').stdout).toContain('ann and handout have different tests');
+  expect(cli('test ann handout --count 1 --unsandboxed').stdout).toContain(
+    'ann and handout have different tests',
+  );
 });
 
 test('an untouched Go starter gets no zero while the work lies in another folder', () => {

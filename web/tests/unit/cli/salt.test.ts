@@ -33,6 +33,6 @@ test('an empty one is refused: it would count as none', async () => {
 
 test('an invalid salt is refused with the cause', async () => {
   await expect(inFile('between us\nautumn')).rejects.toThrow('has several lines');
-  await expect(inFile(Buffer.from('zwischen uns f\xfcnf', 'latin1'))).rejects.toThrow('“fünf”');
+  await expect(inFile(Buffer.from('zwischen uns f\xfcnf', 'latin1'))).rejects.toThrow('not in UTF-8');
   await expect(inFile('x'.repeat(20_000))).rejects.toThrow('larger than the 10 kB limit');
 });
