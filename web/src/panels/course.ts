@@ -39,7 +39,7 @@ effect(() => {
 });
 
 course.subscribe((joined) => {
-  if (joined && !embedded) writeStorage(COURSE_KEY, identityOf(joined), 'sessionStorage');
+  if (joined) writeStorage(COURSE_KEY, identityOf(joined), 'sessionStorage');
 
   for (const step of joined?.steps ?? []) {
     if (!('text' in step)) continue;

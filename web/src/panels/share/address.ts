@@ -346,7 +346,7 @@ function showAddress(): void {
   if (following > 0 || hasUnopenedLink()) return;
   const shown = embedded ? null : openView.peek();
   const cover = shown?.address ?? activityOnStage.peek() ?? workbench.peek()?.address ?? null;
-  if (!embedded) writeStorage(COVERED_RUN, cover && runFragment, 'sessionStorage');
+  writeStorage(COVERED_RUN, cover && runFragment, 'sessionStorage');
   const fragment = cover ?? runFragment;
   const next = addressWith(fragment);
 

@@ -2,9 +2,11 @@
 import type { CaptionMoment } from '../../engine/protocol/find-protocol';
 import type { BranchView } from '../../engine/protocol/protocol';
 import { ms } from '../../ui/format';
+import { onDemand } from '../../ui/on-demand';
 import { frame, wallClock } from '../../state/run/run';
-import { Preview } from './preview';
 import { nearest } from './scale';
+
+const Preview = onDemand(async () => (await import('./preview')).Preview);
 
 /** The max distance from the pointer to a mark, in pixels. */
 const NEAR = 5;

@@ -21,10 +21,10 @@ export function isStoredByNewerVersion(): boolean {
   }
 }
 
-/** Stores a text under a name; null removes it. */
+/** Stores a text under a name; null removes it. An embed stores nothing. */
 export function writeStorage(name: string, text: string | null, where: Storage = 'localStorage'): void {
   const outlasts = where === 'localStorage';
-  if (outlasts && isStoredByNewerVersion()) return;
+  if (embedded || (outlasts && isStoredByNewerVersion())) return;
   try {
     if (text === null) globalThis[where].removeItem(name);
     else globalThis[where].setItem(name, text);

@@ -6,7 +6,7 @@ export type Theme = 'light' | 'dark' | 'system';
 export const theme = signal<Theme>(remembered());
 
 theme.subscribe((value) => {
-  if (!embedded) writeStorage(THEME_KEY, value === 'system' ? null : value);
+  writeStorage(THEME_KEY, value === 'system' ? null : value);
 });
 
 export function applyTheme(): void {

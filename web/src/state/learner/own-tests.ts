@@ -84,7 +84,7 @@ function set(tests: readonly OwnTest[]): void {
     room -= written[first]!.length + 1;
   }
   ownTests.value = tests.slice(first);
-  if (!embedded) writeStorage(STORAGE_KEY, `[${written.slice(first).join()}]`);
+  writeStorage(STORAGE_KEY, `[${written.slice(first).join()}]`);
   // Storage may have refused it.
   seen = look();
 }
