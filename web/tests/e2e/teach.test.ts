@@ -1,6 +1,6 @@
 /** The exercise editors, which need a real text cursor and a layout. */
 import { expect } from 'vitest';
-import { addsQuestion, asksWhoCanWin, press } from '../parts/ask';
+import { addsQuestion, asksWhoCanWin, editorOf, press } from '../parts/ask';
 import { dialogOf, writesExercise } from '../parts/teach';
 import { Person } from '../person';
 import { violations } from './axe';
@@ -83,4 +83,28 @@ test('a teacher’s questions pass axe, and take a student’s typing on a phone
   await expect.poll(() => she.replica('S1').isVisible()).toBe(false);
   await expect.poll(() => page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
   await expect.poll(() => violations(page)).toEqual([]);
+});
+
+test('a task that may not be stored yet survives a reload, and stays out of the storage', async ({
+  visit,
+}) => {
+  const she = await visit({
+    before: (tab) => Promise.resolve(tab.on('dialog', (dialog) => void dialog.accept())),
+  });
+  const { page } = she;
+  await page.evaluate(() => localStorage.removeItem('raft-playground.may-store-secrets'));
+  await she.loadsAgain();
+  const storage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+
+  await (await asksWhoCanWin(she)).getByText('Draft only in this tab').waitFor();
+  await page.reload();
+  await expect.poll(() => editorOf(she).getByLabel('S2 is right').isChecked()).toBe(true);
+  await expect.poll(storage).not.toContain('Who can win the next');
+
+  await press(editorOf(she), 'Add to the assignment');
+  await press(editorOf(she), 'Share the assignment');
+  const dialog = await dialogOf(page);
+  await page.reload();
+  await dialog.getByRole('button', { name: 'Edit The straggler' }).waitFor();
+  await expect.poll(storage).not.toContain('Who can win the next');
 });

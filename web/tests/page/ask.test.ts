@@ -362,3 +362,24 @@ test('drawn logs, a table, a reason and a new order reach the student', async ({
   await teacher.play();
   await teacher.seesLeader(0);
 });
+
+test('the teacher’s list has her own task where students get it, after the bundled ones', async ({
+  visit,
+}) => {
+  const teacher = await visit();
+  const editor = await asksWhoCanWin(teacher);
+  await press(editor, /^Add to/);
+  await press(editor, 'Share the assignment');
+
+  const teach = await dialogOf(teacher.page);
+  await teach.getByLabel('Title').fill('Homework 3');
+  await press(teach, 'Add a task');
+  await teach.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
+  await press(teach, 'Done');
+
+  const inOrder = /Two leaders at once.*The straggler/s;
+  await expect.poll(() => teach.locator('.task-group').innerText()).toMatch(inOrder);
+
+  const ada = await visit({ at: await copiedFragment(teacher, teach, 'Copy link') });
+  await expect.poll(() => ada.page.getByRole('region', { name: 'Assignment' }).innerText()).toMatch(inOrder);
+});

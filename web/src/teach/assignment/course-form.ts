@@ -12,7 +12,8 @@ import {
 } from '../../share/course';
 import type { UnknownFields } from '../../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
-import { isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
+import { awaitsPermission, isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
+import { keepThroughReload } from '../salts/through-reload';
 
 const STORAGE_KEY = 'raft-playground.set-up';
 
@@ -162,6 +163,20 @@ function load(text: string | null): void {
 
 computed(storableForm).subscribe(store);
 computed(() => readWork(STORAGE_KEY)).subscribe(load);
+
+/** Brings back the tasks that were held back before a reload, unless another tab has changed the form since. */
+function restoreHeldTasks(): void {
+  const before = keepThroughReload('form', () =>
+    awaitsPermission.peek() && mustHoldBack(formNow())
+      ? JSON.stringify({ ...formNow(), stored: readWork(STORAGE_KEY) })
+      : undefined,
+  );
+
+  const held = objectIn(before);
+  if (held['stored'] === readWork(STORAGE_KEY)) fillIn(parseForm(held));
+}
+
+restoreHeldTasks();
 
 if (typeof addEventListener === 'function') {
   addEventListener('beforeunload', (event) => {

@@ -4,7 +4,8 @@
  */
 import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
-import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import { keepThroughReload } from './through-reload';
 
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';
@@ -21,7 +22,20 @@ interface Held {
   isAtRisk: boolean;
 }
 
-const inMemory = signal<ReadonlyMap<string, Held>>(new Map());
+const inMemory = signal<ReadonlyMap<string, Held>>(draftsFromBeforeReload());
+
+/** A salt is left out, because the private file has it. */
+function draftsFromBeforeReload(): Map<string, Held> {
+  const before = keepThroughReload('drafts', () => {
+    const drafts = [...inMemory.peek()].filter(
+      ([key, { isAtRisk }]) => isAtRisk && !key.startsWith(SALT_PREFIX),
+    );
+    return awaitsPermission.peek() && drafts.length > 0
+      ? JSON.stringify(Object.fromEntries(drafts))
+      : undefined;
+  });
+  return new Map(Object.entries(objectIn(before) as Record<string, Held>));
+}
 
 const isAtRoot = (): boolean =>
   typeof location === 'undefined' || new URL('.', location.href).pathname === '/';
