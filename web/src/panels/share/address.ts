@@ -331,8 +331,8 @@ let copyInEntry: SavedRun | null = null;
 /** Puts them right before the new run, so that one step back is enough. Returns whether there were any. */
 function addEntriesOfReplacedRuns(): boolean {
   const waiting = awaitingEntry.splice(0);
-  // From a lesson or an exercise, Back leads to the list that it was chosen from, and then to the run.
-  if (activityOnStage.peek() !== null) return false;
+  // From a lesson, an exercise or a student's run, Back leads to the list that it was chosen from, and then to the run.
+  if (activityOnStage.peek() !== null || viewOfEntry === 'teach') return false;
 
   for (const [nth, { fragment, state }] of waiting.entries()) {
     if (nth === 0 && viewOfEntry === undefined) history.replaceState(state, '', addressWith(fragment));
