@@ -31,7 +31,7 @@ export function decoded(bytes: Uint8Array, { label = 'UTF-8', isCut = false }: D
     throw new UnknownEncoding(`this is not in ${label}. ${SAVE_AGAIN}`);
   }
 
-  if (hasZerosBetweenLetters(text)) throw new NoText(NOT_TEXT);
+  if (isUnmarkedUtf16(text)) throw new NoText(NOT_TEXT);
   return text;
 }
 
@@ -39,8 +39,12 @@ const SAVE_AGAIN = 'Save it again as UTF-8';
 
 export const NOT_TEXT = `this is not a text file, or it is UTF-16 without a byte order mark. ${SAVE_AGAIN}`;
 
-/** English in UTF-16 is also valid UTF-8, so the decoder does not refuse it. */
-export const hasZerosBetweenLetters = (text: string): boolean => /([^\0]\0){3}/.test(text);
+/**
+ * English, Russian, Arabic or Thai in UTF-16 is also valid UTF-8, so the decoder does not refuse it. Every second
+ * character is then the same control character.
+ */
+// oxlint-disable-next-line no-control-regex -- They are the high bytes of those scripts.
+export const isUnmarkedUtf16 = (text: string): boolean => /[^\0]([\0\x04\x06\x0e])([^\0]\1){2}/.test(text);
 
 /** For a file that begins with these bytes, and may have wrong ones. They become U+FFFD. */
 export const tolerantDecoder = (start: Uint8Array) => new TextDecoder(getBOMEncoding(start) ?? 'UTF-8');

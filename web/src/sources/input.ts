@@ -1,6 +1,6 @@
 /** Files as people have them, read piece by piece: a log may be larger than the memory of a tab. */
 import { Gunzip } from 'fflate';
-import { hasZerosBetweenLetters, NOT_TEXT, tolerantDecoder } from '../files/decoded';
+import { isUnmarkedUtf16, NOT_TEXT, tolerantDecoder } from '../files/decoded';
 
 /** What is wrong with a file, in words for the person who has it. */
 export class Unreadable extends Error {}
@@ -40,7 +40,7 @@ export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGen
       if (archive) throw new Unreadable(`this is ${archive[0]}`);
 
       const firstLetters = tolerantDecoder(piece).decode(piece.subarray(0, 16));
-      if (hasZerosBetweenLetters(firstLetters)) throw new Unreadable(NOT_TEXT);
+      if (isUnmarkedUtf16(firstLetters)) throw new Unreadable(NOT_TEXT);
       decoder = tolerantDecoder(piece);
     }
     yield decoder.decode(piece, { stream: true });

@@ -22,11 +22,14 @@ describe('a file', () => {
     ['UTF-16 the other way round', utf16(true)],
   ])('is read in %s', (_, bytes) => expect(decoded(bytes)).toBe(TEXT));
 
-  test.each([TEXT, 'Name\nAnn', '名前,ID\n'])('in UTF-16 without a mark is refused: %j', (text) => {
-    const bytes = Buffer.from(text, 'utf16le');
-    expect(() => decoded(bytes)).toThrow('UTF-16 without a byte order mark');
-    expect(() => decoded(bytes.swap16())).toThrow('UTF-16 without a byte order mark');
-  });
+  test.each([TEXT, 'Name\nAnn', '名前,ID\n', 'Иван Петров\r\n', 'سارة\n'])(
+    'in UTF-16 without a mark is refused: %j',
+    (text) => {
+      const bytes = Buffer.from(text, 'utf16le');
+      expect(() => decoded(bytes)).toThrow('UTF-16 without a byte order mark');
+      expect(() => decoded(bytes.swap16())).toThrow('UTF-16 without a byte order mark');
+    },
+  );
 
   test('is read in a chosen encoding, unless it has a mark', () => {
     expect(decoded(old(TEXT), { label: 'Windows-1252' })).toBe(TEXT);
