@@ -22,17 +22,12 @@ interface Held {
   isAtRisk: boolean;
 }
 
-const inMemory = signal<ReadonlyMap<string, Held>>(draftsFromBeforeReload());
+const inMemory = signal<ReadonlyMap<string, Held>>(secretsFromBeforeReload());
 
-/** A salt is left out, because the private file has it. */
-function draftsFromBeforeReload(): Map<string, Held> {
-  const before = keepThroughReload('drafts', () => {
-    const drafts = [...inMemory.peek()].filter(
-      ([key, { isAtRisk }]) => isAtRisk && !key.startsWith(SALT_PREFIX),
-    );
-    return awaitsPermission.peek() && drafts.length > 0
-      ? JSON.stringify(Object.fromEntries(drafts))
-      : undefined;
+function secretsFromBeforeReload(): Map<string, Held> {
+  const before = keepThroughReload('secrets', () => {
+    const isKept = awaitsPermission.peek() && inMemory.peek().size > 0;
+    return isKept ? JSON.stringify(Object.fromEntries(inMemory.peek())) : undefined;
   });
   return new Map(Object.entries(objectIn(before) as Record<string, Held>));
 }

@@ -1,7 +1,7 @@
 /**
- * Carries answer keys through a reload, until the teacher says whether they may be stored. They wait in the state of
- * the tab's history entry, which other pages on the host cannot read, unlike `sessionStorage`. A browser can reopen a
- * closed tab with that state, so this is not for a teacher who keeps her secrets in files only.
+ * Carries salts and answer keys through a reload, until the teacher says whether they may be stored. They wait in the
+ * state of the tab's history entry, which other pages on the host cannot read, unlike `sessionStorage`. A browser can
+ * reopen a closed tab with that state, so this is not for a teacher who keeps her secrets in files only.
  */
 import { stateAtLoad } from '../../state/browser/storage';
 
