@@ -12,6 +12,8 @@
 //! share a session with a new one. Real clients therefore start their numbers at a random place above 2³². Their
 //! commands are then never taken for each other's, and the client with the lower numbers learns that its session has expired.
 
+use std::collections::BTreeMap;
+
 use crate::raft::LogIndex;
 
 use super::command::{Mark, Sequence};
@@ -34,8 +36,8 @@ pub struct Session {
     pub last: Sequence,
     /// The client has the answers to all commands before this one.
     unanswered: Sequence,
-    /// The answers to the other executed commands, ordered by number.
-    answers: Vec<(Sequence, Answer)>,
+    /// The answers to the other executed commands. A client may have thousands open, which arrive in any order.
+    answers: BTreeMap<Sequence, Answer>,
 }
 
 /// The open sessions, in the order they were opened.
@@ -55,13 +57,6 @@ pub enum Lookup {
     Expired,
 }
 
-impl Session {
-    /// Where the answer to this command is (`Ok`) or would be (`Err`).
-    fn find_answer(&self, sequence: Sequence) -> Result<usize, usize> {
-        self.answers.binary_search_by_key(&sequence, |&(sequence, _)| sequence)
-    }
-}
-
 impl Sessions {
     /// Opens a session for the entry at `index`.
     pub(super) fn open(&mut self, index: LogIndex, client: u8, max_sessions: usize) {
@@ -71,7 +66,7 @@ impl Sessions {
             used: index,
             last: Sequence(0),
             unanswered: Sequence(0),
-            answers: Vec::new(),
+            answers: BTreeMap::new(),
         });
 
         // Expire the least recently used session. Age is measured in log indexes and not by a clock, so that all
@@ -89,14 +84,17 @@ impl Sessions {
 
         // Each command says which answers the client has received. We no longer need those.
         session.unanswered = session.unanswered.max(mark.unanswered);
-        let received = session.answers.partition_point(|&(sequence, _)| sequence < session.unanswered);
-        session.answers.drain(..received);
+        while let Some(oldest) = session.answers.first_entry()
+            && *oldest.key() < session.unanswered
+        {
+            oldest.remove();
+        }
 
-        match session.find_answer(mark.sequence) {
-            Ok(position) => Lookup::Duplicate(session.answers[position].1.clone()),
-            Err(_) if mark.sequence >= session.unanswered => Lookup::New,
-            Err(_) if session.unanswered >= LEAST_RANDOM_SEQUENCE => Lookup::Expired,
-            Err(_) => Lookup::Forgotten,
+        match session.answers.get(&mark.sequence) {
+            Some(answer) => Lookup::Duplicate(answer.clone()),
+            None if mark.sequence >= session.unanswered => Lookup::New,
+            None if session.unanswered >= LEAST_RANDOM_SEQUENCE => Lookup::Expired,
+            None => Lookup::Forgotten,
         }
     }
 
@@ -104,9 +102,7 @@ impl Sessions {
     pub(super) fn save_answer(&mut self, mark: Mark, answer: Answer) {
         let Some(session) = self.find(mark.session) else { return };
         session.last = session.last.max(mark.sequence);
-
-        let (Ok(position) | Err(position)) = session.find_answer(mark.sequence);
-        session.answers.insert(position, (mark.sequence, answer));
+        session.answers.insert(mark.sequence, answer);
     }
 
     fn find(&mut self, id: LogIndex) -> Option<&mut Session> {
@@ -160,7 +156,7 @@ impl Sessions {
                 used: LogIndex(reader.number()?),
                 last: Sequence(reader.number()?),
                 unanswered: Sequence(reader.number()?),
-                answers: Vec::new(),
+                answers: BTreeMap::new(),
             };
 
             for _ in 0..reader.number()? {
@@ -171,7 +167,7 @@ impl Sessions {
                     FAIL => Answer::Fail,
                     _ => return Err(BadCommand),
                 };
-                session.answers.push((sequence, answer));
+                session.answers.insert(sequence, answer);
             }
 
             sessions.push(session);
