@@ -105,7 +105,7 @@ test.skipIf(HAS_BEGUN)('one command grades each student’s own source with our 
       '--bin',
       'grade',
     ];
-    await run('cargo', [...command, '--', name, 'grades.csv', '--time-limit', seconds], {
+    await run('cargo', [...command, '--', name, 'grades.csv', '--unsandboxed', '--time-limit', seconds], {
       CARGO_TARGET_DIR: TARGET,
     });
     return readFileSync(join(folder, 'grades.csv'), 'utf8').trim().split('\r\n').slice(1);

@@ -25,7 +25,7 @@ function add(files: Record<string, string>): void {
 }
 
 const search = (args: string[], env: NodeJS.ProcessEnv = {}) =>
-  runCli(['search', '--first', ...args], cwd, { ...process.env, ...env });
+  runCli(['search', '--first', '--unsandboxed', ...args], cwd, { ...process.env, ...env });
 
 /** The rows of the table, as "result part". */
 const resultsOf = (...folders: string[]): string[] =>

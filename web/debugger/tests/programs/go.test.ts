@@ -11,7 +11,7 @@ const cwd = mkdtempSync(join(tmpdir(), 'raft-go-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const search = (call: string, env: NodeJS.ProcessEnv = {}) =>
-  runCli(['search', '--first', ...call.split(' ')], cwd, { ...process.env, ...env });
+  runCli(['search', '--first', '--unsandboxed', ...call.split(' ')], cwd, { ...process.env, ...env });
 const write = (name: string, year: Year, ...edits: Edit[]): string =>
   writeLab(join(cwd, name), year, ...edits);
 const lineOf = (raft: string, text: string): number => raft.slice(0, raft.indexOf(text)).split('\n').length;

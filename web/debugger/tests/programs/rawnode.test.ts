@@ -16,7 +16,7 @@ const cwd = mkdtempSync(join(tmpdir(), 'raft-rawnode-'));
 afterAll(() => rmSync(cwd, { recursive: true }));
 
 const search = (call: string) =>
-  runCli(['search', '--first', ...call.split(' ')], cwd, { ...process.env, GOPROXY: 'off' });
+  runCli(['search', '--first', '--unsandboxed', ...call.split(' ')], cwd, { ...process.env, GOPROXY: 'off' });
 const write = (name: string, library: Library, ...edits: Edit[]): string =>
   writeRawNode(join(cwd, name), library, ...edits);
 
