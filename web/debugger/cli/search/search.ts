@@ -1,13 +1,15 @@
 import { stat } from 'node:fs/promises';
 import { tolerantDecoder } from '../../../src/files/decoded';
+import { OFFERED_FAULTS } from '../../grading/found-schedule';
+import { HOST_FAULTS } from '../../../src/grading/search-ours';
 import { isSource } from '../../../src/share/program-files';
 import { command, type Call } from '../../../cli/command';
 import { beginningOf } from '../../../cli/files';
 import { filesIn } from '../programs/read-program';
-import { raftHere } from '../protocols';
+import { protocolAt, raftHere } from '../protocols';
 import { Failure } from '../../../cli/status';
 import { inBuiltIn } from './built-in';
-import { builtInOption, programOption, SEARCH_OPTIONS } from './options';
+import { builtInOption, programOption, SEARCH_OPTIONS, type SearchValues } from './options';
 import { inPrograms } from './programs';
 import { Stage } from './stage';
 
@@ -59,7 +61,7 @@ async function programsIn({ values, positionals, rest }: SearchCall): Promise<st
     return areScenarios.includes(false) ? withoutInterpreter(positionals) : undefined;
   if (builtInOption(values) !== undefined) return undefined;
   const here = await raftHere();
-  if (here !== undefined) return [here];
+  if (here !== undefined) return (await asksForHostFaults(values, here)) ? undefined : [here];
 
   throw new Failure(
     'This folder has no Raft that the search recognizes. Add its folder or file to your command. For a CS 3700 program in another language, use check. To search the built-in Raft, add --built-in.',
@@ -82,6 +84,16 @@ async function isScenario(path: string): Promise<boolean> {
   if (!file?.isFile()) return file !== null;
   const start = await beginningOf(path, 1000).catch(() => new Uint8Array());
   return tolerantDecoder(start).decode(start).trimStart().startsWith('{');
+}
+
+/** Whether `--faults` names faults that only the built-in Raft has, and so asks for that one. */
+async function asksForHostFaults({ faults }: SearchValues, here: string): Promise<boolean> {
+  if (faults === undefined) return false;
+
+  const named = faults.split(',').map((word) => word.trim());
+  const areAmong = (known: readonly string[]): boolean => named.every((word) => known.includes(word));
+  const takesFaults = (await protocolAt(here)).search.options.includes('faults');
+  return areAmong(HOST_FAULTS) && !(takesFaults && areAmong(OFFERED_FAULTS));
 }
 
 function whyMisplaced(option: string, isProgram: boolean): string {

@@ -105,7 +105,7 @@ test('a result on the built-in Raft says so, also in a folder with a lab', async
     '--built-in',
     '--rule MajorityOfVoters',
     '--defence RefuseEmptyDisk',
-    '--built-in --faults wipes',
+    '--faults wipes',
   ])
     expect((await cli(`search --seeds 1 ${more}`)).stdout, more).toContain(whose);
   expect((await cli('grade test.json')).stdout).toContain(whose);
