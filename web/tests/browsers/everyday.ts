@@ -116,6 +116,8 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
 
     await she.clicks('button', 'Tools');
     await she.activates('[role="menuitem"]', 'Write questions for students');
+    // The site is not at its host's root. Without this answer, the browser would ask before she leaves.
+    await she.activates('aside button', 'Store them');
     await she.fills('aside input', 'Title', 'After the crash');
     await she.activates('aside button', '+ Choice');
     await she.fills('aside :is(input, textarea)', 'Question', 'Who leads?');

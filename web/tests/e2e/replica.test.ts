@@ -215,8 +215,10 @@ test('a long log scrolls on a phone, and the page does not', async ({ open }) =>
   const before = await changes();
   await expect.poll(scrolled).toBe(0);
   await scroller.hover();
-  await page.mouse.wheel(PHONE.width, 0);
-  await expect.poll(scrolled).toBeGreaterThan(0);
+
+  // The browser aims the wheel by its last frame, which may be from before the log grew.
+  const turnWheel = () => page.mouse.wheel(PHONE.width, 0).then(scrolled);
+  await expect.poll(turnWheel).toBeGreaterThan(0);
   await last.click();
   await expect.poll(changes).not.toBe(before);
 });
