@@ -1,6 +1,6 @@
 //! How the page and "Why?" word requests, outcomes and values. Traces keep the text of [`Op`].
 
-use crate::explain::trouble::waiting::is_lost_for_good;
+use crate::explain::lost_requests::is_lost_for_good;
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, NodeId, Payload};
 use crate::sim::{Cluster, Exchange, Reply};

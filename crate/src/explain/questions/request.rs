@@ -3,8 +3,8 @@
 use crate::explain::answer::{Answer, Reason};
 use crate::explain::client_faults;
 use crate::explain::evidence::case::{Case, event_of};
+use crate::explain::lost_requests::is_lost_for_good;
 use crate::explain::trouble::diagnosis::Diagnosis;
-use crate::explain::trouble::waiting::is_lost_for_good;
 use crate::explain::words::{op_of, outcome_text, request_text};
 use crate::kv::{Command, Op};
 use crate::raft::{Entry, Event, Log, LogIndex, Message, Micros, Node, NodeId, Payload, Role, Rule};

@@ -8,4 +8,4 @@ pub(crate) mod lasting;
 pub(crate) mod part;
 pub(crate) mod repair;
 mod unserved;
-pub(crate) mod waiting;
+mod waiting;

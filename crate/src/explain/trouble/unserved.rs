@@ -5,6 +5,7 @@
 use crate::explain::evidence::case::{group_names, names};
 use crate::explain::evidence::faults::{CutShape, Faults};
 use crate::explain::evidence::timing::{Timing, ms, round_up};
+use crate::explain::lost_requests::is_lost;
 use crate::explain::words::Tense;
 use crate::kv::Op;
 use crate::raft::{Micros, Node, NodeId, NodeSet, Role};
@@ -16,7 +17,7 @@ use super::cause::{Cause, CauseRank, Wait, WaitKind};
 use super::diagnosis::Diagnosis;
 use super::part::{self, Part};
 use super::repair::{self, Repair};
-use super::waiting::{is_delayed_now, is_lost};
+use super::waiting::is_delayed_now;
 
 impl<'a> Diagnosis<'a> {
     /// Why a request waits, unless it is simply on its way.

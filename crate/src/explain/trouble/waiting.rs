@@ -1,8 +1,9 @@
 //! What the waiting requests need besides a majority. A client that retries finds any leader that it can reach. One that
 //! does not retry depends on the replica that has its request.
 
+use crate::explain::lost_requests::{in_flight, is_lost};
 use crate::raft::{Log, LogIndex, Micros, NodeId, NodeSet};
-use crate::sim::{Body, ClientId, Cluster, Envelope, Exchange, Inbox, RequestId, Wait};
+use crate::sim::{Body, ClientId, Cluster, Exchange, Inbox, Wait};
 
 use super::diagnosis::Diagnosis;
 
@@ -127,23 +128,9 @@ fn receivers(leaders: &[Option<NodeId>], up: NodeSet) -> NodeSet {
     receivers
 }
 
-/// Whether a request that was sent is neither at its replica nor on its way, and no answer is.
-pub(crate) fn is_lost(cluster: &Cluster, exchange: &Exchange) -> bool {
-    let Some((request, to)) = exchange.last_request() else { return false };
-    let is_held = cluster.replica(to).is_some_and(|replica| replica.waits_for(request).is_some());
-
-    !is_held && !exchange.is_held_back() && in_flight(cluster, request).is_none()
-}
-
 /// Whether a request is on its way, and slow because of a fault.
 pub(super) fn is_delayed_now(cluster: &Cluster, exchange: &Exchange) -> bool {
     exchange.is_delayed() && !exchange.has_timed_out() && !is_lost(cluster, exchange)
-}
-
-/// Whether a request for one replica is lost. Its client never sends it again.
-pub(crate) fn is_lost_for_good(cluster: &Cluster, exchange: &Exchange) -> bool {
-    let is_retried = |(request, _)| cluster.clients().asks_again_at(request).is_some();
-    !exchange.asks_again() && !exchange.last_request().is_some_and(is_retried) && is_lost(cluster, exchange)
 }
 
 /// Whether no waiting request of any client can be answered.
@@ -156,11 +143,4 @@ fn are_all_lost(cluster: &Cluster) -> bool {
     let inboxes = (0..clients.count() as u8).filter_map(|client| clients.inbox(ClientId(client)));
     let mut open = inboxes.flat_map(Inbox::open).filter_map(|&index| clients.history().get(index));
     open.all(|exchange| !is_retried(exchange) && is_lost(cluster, exchange))
-}
-
-/// The message that carries a request or its answer.
-fn in_flight(cluster: &Cluster, request: RequestId) -> Option<&Envelope> {
-    cluster.post().in_flight().find(|envelope| {
-        matches!(envelope.body, Body::Request { id, .. } | Body::Answer { id, .. } if id == request)
-    })
 }

@@ -14,7 +14,7 @@ test.for(['index.html', 'raft.html', 'glossary-zh.html', 'lecture.html', 'manual
     expect(html).toMatch(/"og:title" content="[^"]{3,}"/);
     expect(html).toMatch(/"og:description" content="[^"]{10,}"/);
     expect(html).toMatch(/"og:image" content="[^"]*manual\/screenshot\.png"/);
-    expect(html).toMatch(/href="(manual\/)?about\.html"/);
+    expect(html).toMatch(/href="(manual\/)?versions\.html#about-and-license"/);
   },
 );
 
