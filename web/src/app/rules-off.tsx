@@ -1,54 +1,14 @@
 /** A lasting label above the stage for each rule that is off, with its switch. */
-import { adopt } from '../adopt';
-import { original, switchedOff, switchRule } from '../panels/settings/switch-rule';
-import { DEFENCE_NAMES, DEFENCES } from '../state/controls/defences';
-import { embedded } from '../state/browser/storage';
-import { forbids } from '../state/controls/offers';
-import { ruleSentence } from '../engine/words/rule-sentences';
-import { can, hidesRules } from '../state/run/run';
+import { original, switchedOff } from '../panels/settings/switch-rule';
+import { can } from '../state/run/run';
 import { onDemand } from '../ui/on-demand';
-import css from './rules-off.css?inline';
 
-adopt(css);
-
-const WhatIfLink = onDemand(() => import('../panels/settings/what-if-link').then((m) => m.WhatIfLink));
+const RuleSwitches = onDemand(() => import('./rule-switches').then((m) => m.RuleSwitches));
 
 export function RulesOff() {
   // A rule that the reader has switched on stays, so that they can switch it off again.
   const names = [...new Set([...original.value.off, ...switchedOff.value])];
   if (names.length === 0 || !can('tune')) return null;
 
-  // The link would name the rule that an exercise hides, or lead away from the exercise or the embedded run.
-  const hasLink = names.length === 1 && !hidesRules.value && forbids.value === null && !embedded;
-  return (
-    <div class="rules-off" role="group" aria-label="Rules of this run">
-      {hidesRules.value ? (
-        <p>A rule is off. Find out which.</p>
-      ) : (
-        names.map((name) => <RuleSwitch key={name} name={name} />)
-      )}
-      {hasLink && <WhatIfLink rule={names[0]!} isShort />}
-    </div>
-  );
-}
-
-function RuleSwitch({ name }: { name: string }) {
-  const isOn = !switchedOff.value.includes(name);
-  const defense = DEFENCE_NAMES.find((one) => one === name);
-  const isFixed = forbids.value !== null;
-  return (
-    <button
-      role="switch"
-      aria-checked={isOn}
-      disabled={isFixed}
-      title={isFixed ? 'The exercise sets the rules.' : 'Switching starts the run over, with the same seed.'}
-      onClick={() => void switchRule(name, !isOn)}
-    >
-      <i aria-hidden="true" />
-      <span>
-        <b>{`${defense ? 'Defense' : 'Rule'} ${isOn ? 'on' : 'off'}:`}</b>{' '}
-        {defense ? DEFENCES[defense][isOn ? 'sentence' : 'whenOff'] : ruleSentence({ rule: name })}
-      </span>
-    </button>
-  );
+  return <RuleSwitches names={names} />;
 }

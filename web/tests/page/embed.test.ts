@@ -33,7 +33,7 @@ test("an embed shows a scenario's captions and the button for the next one", asy
 test('an embed shows the scenario that its address names, and keeps its logs', async ({ open }) => {
   // With these options, the tab's storage starts empty.
   const at = '?embed=stage,logs,transport#scenario.figure-7';
-  const embed = await open({ at, panels: null, isGuided: true });
+  const embed = await open({ at, panels: null, isGuided: true, asksToStore: true });
   const link = embed.getByRole('link', { name: 'Open in Raft Playground' });
   await expect.poll(() => link.getAttribute('title')).toContain('Figure 7');
   await embed.getByRole('region', { name: 'Tour' }).waitFor();

@@ -14,9 +14,9 @@ import { slowFrame } from '../../state/run/paced-frame';
 import { Marks, nameOf, useWidth } from './parts';
 import css from './branches.css?inline';
 import { Comparison } from './comparison';
-import { clamped, HoverCard, timeUnder } from './hover-card';
+import { HoverCard } from './hover-card';
 import { usePointed } from './pointed';
-import { lineDuration } from './scale';
+import { clamped, lineDuration, timeUnder } from './scale';
 import { isInputMethodKey } from '../../ui/input-method';
 
 adopt(css);

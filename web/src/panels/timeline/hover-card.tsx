@@ -2,11 +2,9 @@
 import type { CaptionMoment } from '../../engine/protocol/find-protocol';
 import type { BranchView } from '../../engine/protocol/protocol';
 import { ms } from '../../ui/format';
-import { onDemand } from '../../ui/on-demand';
 import { frame, wallClock } from '../../state/run/run';
+import { Preview } from './preview';
 import { nearest } from './scale';
-
-const Preview = onDemand(async () => (await import('./preview')).Preview);
 
 /** The max distance from the pointer to a mark, in pixels. */
 const NEAR = 5;
@@ -52,11 +50,3 @@ export function HoverCard({ branch, captions, at, all, width, close, spoken = fa
     </div>
   );
 }
-
-/** The time under the pointer, at most `end`. */
-export function timeUnder(event: MouseEvent, line: HTMLElement, all: number, end: number): number {
-  const { left, width } = line.getBoundingClientRect();
-  return clamped(((event.clientX - left) / Math.max(width, 1)) * all, end);
-}
-
-export const clamped = (at: number, end: number): number => Math.round(Math.min(Math.max(at, 0), end));

@@ -8,18 +8,20 @@ import { actions, frame, settings } from '../../state/run/run';
 import { startMark, syncTimeline, timeline } from '../../state/inquiries/timeline';
 import { captions } from '../../state/controls/tour';
 import { adopt } from '../../adopt';
+import { onDemand } from '../../ui/on-demand';
 import { Select } from '../../ui/select';
 import { ms } from '../../ui/format';
 import { slowFrame } from '../../state/run/paced-frame';
 import { splitBottomPanel, toggleBottomPanel, bottomPanels, room, isSeen } from '../view';
 import { Glyph, Marks, useWidth } from './parts';
-import { clamped, HoverCard, timeUnder } from './hover-card';
 import { usePointed } from './pointed';
-import { lineDuration, legendMarks } from './scale';
+import { clamped, lineDuration, legendMarks, timeUnder } from './scale';
 import { Terms } from './terms';
 import css from './timeline.css?inline';
 
 adopt(css);
+
+const HoverCard = onDemand(async () => (await import('./hover-card')).HoverCard);
 
 export function TimeLine() {
   useEffect(syncTimeline, []);

@@ -230,3 +230,11 @@ export function firstDifference(
   }
   return null;
 }
+
+/** The time under the pointer, at most `end`. */
+export function timeUnder(event: MouseEvent, line: HTMLElement, all: number, end: number): number {
+  const { left, width } = line.getBoundingClientRect();
+  return clamped(((event.clientX - left) / Math.max(width, 1)) * all, end);
+}
+
+export const clamped = (at: number, end: number): number => Math.round(Math.min(Math.max(at, 0), end));
