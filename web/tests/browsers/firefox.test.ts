@@ -26,6 +26,10 @@ test('a span of the run exports as a playable film', async ({ she, browser }) =>
 });
 
 test('progress moves from Firefox to Chromium, with its code', async ({ she, browser }) => {
+  // The tests share one profile. With their work in it, the page would ask whose work that is.
+  await she.opens();
+  await she.runs(() => localStorage.clear());
+
   await she.opens('#learn');
   await she.sees('.learn');
   await she.drops(
