@@ -1,7 +1,4 @@
-//! Reads a number as people type it, for a teacher's questions and for predictions.
-//!
-//! The page's fields need an answer at once, so `web/src/share/typed-number.ts` reads numbers too.
-//! `web/tests/unit/share/typed-number.test.ts` checks that both agree.
+//! Reads a number as people type it: in students' answers, in a teacher's fields, and in the cells of her tables.
 
 /// The zero of each script's digits: Arabic, Persian, N'Ko, the scripts of India and Sri Lanka, Thai, Lao, Tibetan,
 /// Myanmar, Shan, Khmer and Mongolian. Unicode puts the other nine digits right after it.
@@ -15,7 +12,8 @@ const DIRECTION_MARKS: [char; 3] = ['\u{61c}', '\u{200e}', '\u{200f}'];
 
 /// A comma groups thousands if it can, as on the page's clock: "1,165" is 1165, but "0,125" and "1,5" have a decimal
 /// comma. The text may end in the unit.
-pub(super) fn number_in(text: &str, unit: &str) -> Option<f64> {
+#[must_use]
+pub fn number_in(text: &str, unit: &str) -> Option<f64> {
     let text = ascii_text(text);
     let text = text.trim();
     let text = text.strip_suffix(ascii_text(unit).trim()).unwrap_or(text).trim_end();
@@ -24,8 +22,7 @@ pub(super) fn number_in(text: &str, unit: &str) -> Option<f64> {
     let whole_part = text.trim_start_matches(['-', '+']).split('.').next()?;
     let mut groups = whole_part.split(separators);
     let first = groups.next()?;
-    let is_grouped = (1..=3).contains(&first.len())
-        && !first.starts_with('0')
+    let is_grouped = is_first_group(first)
         && whole_part.chars().all(|letter| letter.is_ascii_digit() || separators.contains(&letter))
         && groups.all(|group| group.len() == 3);
 
@@ -35,6 +32,31 @@ pub(super) fn number_in(text: &str, unit: &str) -> Option<f64> {
         text.replace(',', ".")
     };
     plain.parse().ok().filter(|number: &f64| number.is_finite())
+}
+
+/// Countries disagree about "1.165" and "1,165". Says how [`number_in`] reads such a number, or `None` for any other.
+#[must_use]
+pub fn reading_of(text: &str) -> Option<String> {
+    let text = ascii_text(text);
+    let number = text.trim().trim_end_matches(|letter: char| !letter.is_ascii_digit());
+    let (before, after) = number.split_once(['.', ','])?;
+
+    let whole_part = before.strip_prefix(['-', '+']).unwrap_or(before);
+    let has_only_digits = whole_part.chars().chain(after.chars()).all(|letter| letter.is_ascii_digit());
+    if !has_only_digits || !is_first_group(whole_part) || after.len() != 3 {
+        return None;
+    }
+
+    Some(if number.contains(',') {
+        format!("This counts as {before}{after}. For decimals, use a point.")
+    } else {
+        format!("The point starts the decimals. If you mean {before}{after}, leave it out.")
+    })
+}
+
+/// Whether these digits can stand before the first thousands separator.
+fn is_first_group(digits: &str) -> bool {
+    (1..=3).contains(&digits.len()) && !digits.starts_with('0')
 }
 
 fn ascii_text(text: &str) -> String {

@@ -1,15 +1,17 @@
 /** What `verify --points` reads before it runs anything. `programs/projects.test.ts` runs projects. */
-import { expect, test } from 'vitest';
+import { beforeAll, expect, test } from 'vitest';
 import { aboutUntested, withTeachersTests } from '../../cli/project/go-files';
 import { readPoints } from '../../cli/project/points';
 import { filesOf, submissionsIn } from '../../cli/project/submissions';
 import { isValidPoints } from '../../../src/share/course';
 import { randomBelow, seeds } from '../../../tests/unit/random';
+import { realCore } from '../../../tests/unit/real-core';
 import { TYPED_NUMBERS } from '../../../tests/typed-numbers';
 import { zipOf } from '../../../tests/zips';
 import { inEmptyFolders, write } from '../../../tests/cli/scratch';
 
 inEmptyFolders();
+beforeAll(async () => void (await realCore()));
 
 const TESTS = ['simple-1', 'crash-3'];
 

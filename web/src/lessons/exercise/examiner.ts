@@ -1,5 +1,6 @@
 /** Asks the core about exercises. Permission checks block the stage, so they get their own worker. */
 import type { ExerciseAnswers, ExerciseQuestion } from '../../engine/protocol/exercise-protocol';
+import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { CoreWorker, type ExerciseReply } from '../../engine/jobs/core-client';
 import { notify } from '../../state/browser/notices';
 
@@ -12,7 +13,10 @@ export async function inquire<A extends ExerciseQuestion['ask']>(
   const which = question.ask === 'permit' ? 'permits' : 'others';
   const asked = (workers[which] ??= new CoreWorker());
   try {
-    return await asked.ask<A>(question);
+    // An open exercise reads its number fields while the student types, so it needs the core on this thread too.
+    const coreOnPage = question.ask === 'open' ? loadPlaygroundCoreOnPage() : undefined;
+    const [reply] = await Promise.all([asked.ask<A>(question), coreOnPage]);
+    return reply;
   } catch (failure) {
     // All pending questions fail together, so report only once. The next question starts a new worker.
     if (workers[which] === asked) {

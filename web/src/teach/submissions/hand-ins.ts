@@ -175,7 +175,7 @@ if (typeof addEventListener === 'function') {
   });
 }
 
-/** The core reads the names of uploads, which the table needs at once. Returns whether it has loaded. */
+/** The table needs the core at once, to read names of uploads and numbers. Returns whether it has loaded. */
 async function loadReader(): Promise<boolean> {
   preparing.value = 'Reading the files…';
   try {

@@ -1,4 +1,4 @@
-/** One table of numbers as people type them, for every reader: the core, the page's fields, and the tables. */
+/** One table of numbers as people type them, in every place that takes one: answers, the page's fields, and the tables. */
 import { beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { numberInCell } from '../../../src/grading/class/roster-cells';
@@ -38,6 +38,8 @@ test.each(TYPED_NUMBERS)('$text is $value', ({ text, value, isAmbiguous = false 
 
 test('an ambiguous number says how it was read', () => {
   expect(readingOf('2,250')).toBe('This counts as 2250. For decimals, use a point.');
+  expect(readingOf('−٢.٢٥٠ ms')).toBe('The point starts the decimals. If you mean -2250, leave it out.');
+  expect(['0,250', '2,25', '2,2500', '1,000,250', 'x2,250', '2,2a5', ''].filter(readingOf)).toEqual([]);
 });
 
 test.each([
@@ -68,7 +70,7 @@ test.each([
   expectCoreToRead(text, -1234567.809);
 });
 
-test.each(seeds(2))('the page and the core read random texts alike (seed %i)', (seed) => {
+test.each(seeds(2))('an answer is graded as the number that its field shows (seed %i)', (seed) => {
   const below = randomBelow(seed);
   const pieces = ['1', '0', '25', '250', '000', ',', ',', '.', ' ', "'", '-', '+', 'e', '٣', '５', '\u200f'];
 
