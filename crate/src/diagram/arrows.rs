@@ -2,7 +2,9 @@
 
 use std::collections::BTreeMap;
 
-use crate::raft::{Chunks, Micros};
+use playground_sim::chunks::Chunks;
+
+use crate::raft::Micros;
 use crate::sim::{Address, Envelope, Kind, MessageId, Outcome};
 
 /// One message, from where it was sent to where it ended.

@@ -190,9 +190,7 @@ impl Persist {
             log.install(Rc::clone(snapshot));
         }
 
-        for entry in self.append.as_slice() {
-            log.push(entry.clone());
-        }
+        log.append(&self.append);
     }
 }
 

@@ -160,10 +160,8 @@ impl Node {
 
         // 4. Append the entries that are not in the log yet.
         let first = self.log.last_index().next();
-        for entry in new_entries.as_slice() {
-            self.log.push(entry.clone());
-            configuration_changed |= entry.payload.is_configuration();
-        }
+        self.log.append(new_entries);
+        configuration_changed |= new_entries.as_slice().iter().any(|entry| entry.payload.is_configuration());
         if !new_entries.is_empty() {
             effects.tell(Event::Appended { first, last: self.log.last_index(), term: self.log.last_term() });
         }

@@ -4,7 +4,7 @@
 use std::fmt;
 use std::rc::Rc;
 
-use super::chunks::Chunks;
+use super::batches::Batches;
 use super::configuration::Configuration;
 use super::extensions::snapshot::Snapshot;
 use super::types::{LogIndex, Term};
@@ -106,6 +106,12 @@ impl From<Vec<Entry>> for Entries {
     }
 }
 
+impl FromIterator<Entry> for Entries {
+    fn from_iter<I: IntoIterator<Item = Entry>>(entries: I) -> Self {
+        Self { shared: Some(entries.into_iter().collect()), skip: 0 }
+    }
+}
+
 impl From<Entry> for Entries {
     fn from(entry: Entry) -> Self {
         Self { shared: Some(Rc::new([entry])), skip: 0 }
@@ -135,10 +141,8 @@ pub struct Log {
     base: (LogIndex, Term),
     /// Index and term of the last entry, which are needed most often. The same as `base` if no entry is left.
     last: (LogIndex, Term),
-    /// The entries after `base`, preceded by `hidden` compacted ones.
-    entries: Chunks<Entry>,
-    /// How many compacted entries are still in `entries`, which can only drop whole chunks.
-    hidden: usize,
+    /// The entries after `base`, preceded by any compacted ones that are in the same batch.
+    entries: Batches,
 }
 
 impl Log {
@@ -176,8 +180,7 @@ impl Log {
     #[must_use]
     #[inline]
     pub fn entry(&self, index: LogIndex) -> Option<&Entry> {
-        let offset = index.0.checked_sub(self.base().0 + 1)?;
-        self.entries.get(usize::try_from(offset).ok()? + self.hidden)
+        if index > self.base() { self.entries.get(index) } else { None }
     }
 
     /// The term of the entry at `index`. Also known for the last entry that was compacted away, and zero
@@ -197,14 +200,9 @@ impl Log {
         self.entry(index).map(|entry| entry.term)
     }
 
-    /// Converts a log index to a position in `entries`. A compacted index gives the first entry after `base`.
-    const fn position(&self, index: LogIndex) -> usize {
-        self.hidden + index.0.saturating_sub(self.base().0 + 1) as usize
-    }
-
     /// The entries from `first` on, in order. If `first` was compacted away, all that are left.
     pub fn from(&self, first: LogIndex) -> impl Iterator<Item = &Entry> {
-        self.entries.iter_from(self.position(first))
+        self.entries.iter_from(first.max(self.base().next()))
     }
 
     /// The entries from `first` on that fit into one message: at most `max_entries`, with at most `max_bytes` of
@@ -251,21 +249,25 @@ impl Log {
         self.entries.push(entry);
     }
 
+    /// Appends several entries.
+    #[inline]
+    pub fn append(&mut self, entries: &Entries) {
+        if let Some(last) = entries.as_slice().last() {
+            self.last = (LogIndex(self.last_index().0 + entries.len() as u64), last.term);
+            self.entries.append(entries);
+        }
+    }
+
     /// Removes the entry at `from` and everything after it.
     pub fn truncate(&mut self, from: LogIndex) {
         let last = from.previous().clamp(self.base(), self.last_index());
         self.last = (last, self.term_at(last).unwrap_or_default());
-        self.entries.truncate(self.position(from));
+        self.entries.truncate(last.next());
     }
 
-    /// Shares the memory of another log wherever both hold the same. Does nothing if their first chunks start
-    /// at different entries.
+    /// Shares the memory of another log wherever both hold the same.
     pub fn share(&mut self, other: &Self) {
-        let first_stored = |log: &Self| log.base().0 - log.hidden as u64;
-
-        if first_stored(self) == first_stored(other) {
-            self.entries.share(&other.entries);
-        }
+        self.entries.share(&other.entries);
     }
 
     /// Replaces the entries that the snapshot covers. Later entries stay if the log has the snapshot's last
@@ -275,8 +277,7 @@ impl Log {
         let term = snapshot.last_term;
 
         if self.term_at(index) != Some(term) {
-            self.entries = Chunks::default();
-            self.hidden = 0;
+            self.entries = Batches::after(index);
             self.base = (index, term);
             self.last = self.base;
         }
@@ -288,8 +289,7 @@ impl Log {
     /// may need the others.
     pub fn compact(&mut self, snapshot: Rc<Snapshot>, last: LogIndex) {
         if let Some(term) = self.term_at(last) {
-            let position = self.position(last.next());
-            self.hidden = position - self.entries.forget_before(position);
+            self.entries.forget_before(last.next());
             self.base = (last, term);
         }
 
@@ -341,27 +341,32 @@ mod tests {
         assert_eq!(format!("{run:?}"), format!("{:?}", [entry(2)]));
     }
 
+    /// Whether both logs have this entry at the same place in memory.
+    fn is_shared(one: &Log, other: &Log, index: u64) -> bool {
+        let entries = one.entry(LogIndex(index)).zip(other.entry(LogIndex(index)));
+        entries.is_some_and(|(mine, theirs)| std::ptr::eq(mine, theirs))
+    }
+
     #[test]
-    fn a_log_with_few_compacted_entries_shares_memory_with_a_whole_one() {
-        let whole = log(&[1; 600]);
-        let mut compacted = log(&[1; 600]);
-        compacted.compact(snapshot(5, 1), LogIndex(5));
-        let is_shared = |log: &Log| {
-            let at = LogIndex(100);
-            log.entry(at).zip(whole.entry(at)).is_some_and(|(mine, theirs)| std::ptr::eq(mine, theirs))
-        };
-        assert!(!is_shared(&compacted));
-        compacted.share(&whole);
-        assert!(is_shared(&compacted) && compacted.entry(LogIndex(5)).is_none());
-        // Chunks that start at different entries have nothing in common.
-        let mut late = log(&[1; 600]);
-        late.compact(snapshot(300, 1), LogIndex(300));
-        late.share(&whole);
-        assert!(
-            late.entry(LogIndex(301))
-                .zip(whole.entry(LogIndex(301)))
-                .is_some_and(|(a, b)| !std::ptr::eq(a, b))
-        );
+    fn logs_share_the_memory_of_equal_entries_even_after_a_compaction() {
+        let mut terms = [1; 800];
+        let whole = log(&terms);
+        terms[700..].fill(2);
+        let mut other = compacted(&terms, 300);
+        assert!(!is_shared(&other, &whole, 301));
+
+        other.share(&whole);
+        assert_eq!([300, 301, 600].map(|index| is_shared(&other, &whole, index)), [false, true, false]);
+        assert_eq!(other.term_at(LogIndex(701)), Some(Term(2)));
+    }
+
+    #[test]
+    fn a_log_does_not_copy_a_full_batch() {
+        let batch = log(&[1; 64]).batch(LogIndex(1), 64, usize::MAX);
+        let (mut memory, mut disk) = (log(&[1]), log(&[1]));
+        memory.append(&batch);
+        disk.append(&batch);
+        assert!((2..=65).all(|index| is_shared(&memory, &disk, index)));
     }
 
     #[test]
@@ -453,7 +458,9 @@ mod tests {
             assert_eq!(log.last_index(), LogIndex(round * 100 + 100));
             assert_eq!(log.from(LogIndex(1)).count(), 63);
             assert!(log.from(LogIndex(1)).all(|entry| entry.term == Term(round)));
-            assert!(log.entries.len() < 400, "{} entries are kept", log.entries.len());
+
+            let kept = log.entries.iter_from(LogIndex(1)).count();
+            assert!(kept < 400, "{kept} entries are kept");
         }
     }
 

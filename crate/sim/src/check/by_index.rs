@@ -1,6 +1,7 @@
 //! A list indexed by log index.
 
-use crate::raft::{Chunks, LogIndex};
+use crate::chunks::Chunks;
+use crate::raft::LogIndex;
 
 /// One item per log index. Old items can be dropped from the front, in whole chunks only, so that lookup stays O(1).
 #[derive(Clone, Debug)]

@@ -3,8 +3,9 @@
 //! Every replica applies each command, and applies it again after a restart. So the check is that a command always
 //! takes effect at the same log index.
 
+use crate::chunks::Chunks;
 use crate::kv::{Effect, Sequence};
-use crate::raft::{Chunks, LogIndex};
+use crate::raft::LogIndex;
 use crate::sim::What;
 
 use super::ledgers::Ledgers;

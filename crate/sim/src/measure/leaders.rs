@@ -1,6 +1,7 @@
 //! Follows who leads, and times the failovers.
 
-use crate::raft::{Chunks, Event, Micros, NodeId, NodeSet, Role, Term};
+use crate::chunks::Chunks;
+use crate::raft::{Event, Micros, NodeId, NodeSet, Role, Term};
 use crate::sim::{Address, Cluster, Record, Replica, What};
 
 /// A time in which a replica was the newest leader.

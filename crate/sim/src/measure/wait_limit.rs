@@ -2,7 +2,8 @@
 //!
 //! The limit follows the settings, because a second is normal between continents and an outage in a data center.
 
-use crate::raft::{Chunks, Micros};
+use crate::chunks::Chunks;
+use crate::raft::Micros;
 use crate::sim::{Address, ClientId, Cluster, Record};
 
 /// Each limit of a run, with the time from which it applies.

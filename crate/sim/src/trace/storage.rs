@@ -5,7 +5,8 @@
 use std::num::NonZeroU32;
 use std::ops::Range;
 
-use crate::raft::{Chunks, Event, Lateness, LogIndex, Micros, NodeId, Term};
+use crate::chunks::Chunks;
+use crate::raft::{Event, Lateness, LogIndex, Micros, NodeId, Term};
 use crate::scenario::{Address, ClientId, MessageId};
 use crate::sim::network::envelope::RequestId;
 

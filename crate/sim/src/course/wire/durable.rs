@@ -98,9 +98,7 @@ impl Durable {
 
         if let Some(item) = object.get("entries") {
             let entries = entry::read_all(item.items_of_any_number()?, (self.log.last_term(), term), book)?;
-            for entry in entries.as_slice() {
-                self.log.push(entry.clone());
-            }
+            self.log.append(&entries);
         }
         Ok(())
     }

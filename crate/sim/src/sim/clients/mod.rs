@@ -13,9 +13,10 @@ use std::rc::Rc;
 
 use oorandom::Rand32;
 
+use crate::chunks::Chunks;
 use crate::grader::Beliefs;
 use crate::kv::{Mark, Op};
-use crate::raft::{Chunks, LogIndex, Micros, NodeId, NodeSet, ReadWay};
+use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay};
 use crate::scenario::{Address, Behavior, ClientId, GraderVersion, MessageId, Target};
 use crate::sim::clients::client_session::{ClientSession, CommandId};
 use crate::sim::clients::inbox::Inbox;

@@ -4,7 +4,8 @@
 //! keeps a summary of each message that changed a role or term, asked for a vote, truncated a log, redirected a client, or
 //! was never read.
 
-use crate::raft::{Chunks, Event, LogIndex, Message, Micros, NodeId, Term};
+use crate::chunks::Chunks;
+use crate::raft::{Event, LogIndex, Message, Micros, NodeId, Term};
 use crate::scenario::{Address, MessageId};
 use crate::trace::record::{Answered, Record, What};
 

@@ -81,9 +81,7 @@ impl Disk {
     /// Like `make_durable`, for a write that only appends entries.
     #[inline]
     pub fn append(&mut self, id: PersistId, entries: &Entries) {
-        for entry in entries.as_slice() {
-            self.log.push(entry.clone());
-        }
+        self.log.append(entries);
         self.durable = id;
     }
 

@@ -5,8 +5,8 @@ use std::rc::Rc;
 /// How many items a chunk holds. Writing to a shared chunk copies this many items, not the whole list.
 const CHUNK_LEN: usize = 256;
 
-/// A list that grows at its end and is cheap to clone. Clones share all full chunks, so a checkpoint of a run
-/// with a long log costs one reference count per 256 entries, and a copy of the last few.
+/// A list that grows at its end and is cheap to clone. Clones share all full chunks, so a checkpoint of a
+/// long run costs one reference count per 256 items, and a copy of the last few.
 #[derive(Clone, Debug)]
 pub struct Chunks<T> {
     /// Full chunks only.
@@ -73,40 +73,12 @@ impl<T: Clone> Chunks<T> {
         self.rest.push(item);
     }
 
-    /// Removes the item at index `len` and everything after it.
-    pub fn truncate(&mut self, len: usize) {
-        if let Some(last_chunk) = self.chunks.get(len / CHUNK_LEN) {
-            self.rest = last_chunk[..len % CHUNK_LEN].to_vec();
-            self.chunks.truncate(len / CHUNK_LEN);
-        } else {
-            self.rest.truncate(len - self.chunks.len() * CHUNK_LEN);
-        }
-    }
-
     /// Drops the full chunks before the item at `index`. Returns how many items that removes; the indexes of
     /// all others shrink by as many.
     pub fn forget_before(&mut self, index: usize) -> usize {
         let chunks = (index / CHUNK_LEN).min(self.chunks.len());
         self.chunks.drain(..chunks);
         chunks * CHUNK_LEN
-    }
-
-    /// Shares the memory of another list for every full chunk that is the same in both. Starts at the end and
-    /// stops at the first chunk that is shared already, so repeated calls are cheap.
-    pub fn share(&mut self, other: &Self)
-    where
-        T: PartialEq,
-    {
-        let full = self.chunks.len().min(other.chunks.len());
-
-        for (mine, theirs) in self.chunks[..full].iter_mut().zip(&other.chunks[..full]).rev() {
-            if Rc::ptr_eq(mine, theirs) {
-                break;
-            }
-            if mine == theirs {
-                *mine = Rc::clone(theirs);
-            }
-        }
     }
 
     /// The items from `start` on, in order.
@@ -125,7 +97,6 @@ mod tests {
     #[derive(Clone, Debug)]
     enum Change {
         Push(usize),
-        Truncate(usize),
         Forget(usize),
         Copy,
     }
@@ -133,7 +104,6 @@ mod tests {
     fn changes() -> impl Strategy<Value = Vec<Change>> {
         let change = prop_oneof![
             (1..600_usize).prop_map(Change::Push),
-            (0..1_500_usize).prop_map(Change::Truncate),
             (0..900_usize).prop_map(Change::Forget),
             Just(Change::Copy),
         ];
@@ -152,10 +122,6 @@ mod tests {
                         chunks.push(plain.len());
                         plain.push(plain.len());
                     },
-                    Change::Truncate(len) => {
-                        chunks.truncate(len);
-                        plain.truncate(len);
-                    }
                     Change::Forget(index) => {
                         let forgotten = chunks.forget_before(index);
                         prop_assert!(forgotten <= index && index.min(plain.len()) < forgotten + CHUNK_LEN);
@@ -174,35 +140,6 @@ mod tests {
                 prop_assert_eq!(chunks.get(plain.len()), None);
             }
         }
-    }
-
-    #[test]
-    fn lists_share_equal_chunks_and_still_change_independently() {
-        let list = |items: std::ops::Range<usize>| {
-            let mut list = Chunks::default();
-            items.for_each(|item| list.push(item));
-            list
-        };
-        let one = list(0..3 * CHUNK_LEN + 9);
-        let mut two = list(0..3 * CHUNK_LEN + 5);
-        *two.get_mut(CHUNK_LEN).expect("it is there") = 0;
-        two.share(&one);
-        let shared: Vec<bool> =
-            one.chunks.iter().zip(&two.chunks).map(|(one, two)| Rc::ptr_eq(one, two)).collect();
-        assert_eq!(shared, [true, false, true], "not where they differ");
-        two.truncate(CHUNK_LEN / 2);
-        assert!(one.iter_from(0).copied().eq(0..3 * CHUNK_LEN + 9));
-        assert!(two.iter_from(0).copied().eq(0..CHUNK_LEN / 2));
-    }
-
-    #[test]
-    fn truncating_at_the_end_of_a_chunk_keeps_that_chunk() {
-        let mut chunks = Chunks::default();
-        (0..2 * CHUNK_LEN).for_each(|item| chunks.push(item));
-        chunks.truncate(CHUNK_LEN);
-        assert!(chunks.iter_from(0).copied().eq(0..CHUNK_LEN));
-        chunks.push(CHUNK_LEN);
-        assert_eq!(chunks.get(CHUNK_LEN), Some(&CHUNK_LEN));
     }
 
     #[test]

@@ -1,0 +1,235 @@
+//! How a log keeps its entries in memory. Nothing here is about Raft, so skip this file on a first reading.
+
+use std::ops::RangeInclusive;
+
+use super::log::{Entries, Entry};
+use super::types::LogIndex;
+
+/// Entries that arrive in smaller numbers are collected, up to an index that is a multiple of this. All replicas then
+/// cut their logs at the same places, and can share the pieces.
+const COLLECTED_LEN: u64 = 256;
+
+/// A batch of this size is kept as it is. A smaller one costs less to copy than to search for, and a larger one would
+/// keep too many compacted entries in memory.
+const KEPT_LENS: RangeInclusive<usize> = 32..=1_024;
+
+/// Consecutive entries. Most of them stay in the batch in which they arrived, so the log shares them with that
+/// message, with its write to the disk, and with its own clones.
+#[derive(Clone, Debug, Default)]
+pub(super) struct Batches {
+    /// Each batch, with the index before its first entry.
+    batches: Vec<(LogIndex, Entries)>,
+    /// The index before the first entry of `rest`.
+    before_rest: LogIndex,
+    /// The last entries, which are in no batch yet.
+    rest: Vec<Entry>,
+}
+
+impl Batches {
+    /// An empty list whose first entry will follow `index`.
+    pub fn after(index: LogIndex) -> Self {
+        Self { before_rest: index, ..Self::default() }
+    }
+
+    #[inline]
+    pub fn get(&self, index: LogIndex) -> Option<&Entry> {
+        if index > self.before_rest {
+            return self.rest.get(offset(self.before_rest, index));
+        }
+
+        let (before, batch) = &self.batches[self.position_of(index)?];
+        batch.as_slice().get(offset(*before, index))
+    }
+
+    /// The position of the last batch that starts at or before `index`.
+    #[inline]
+    fn position_of(&self, index: LogIndex) -> Option<usize> {
+        // Most readers want a recent entry.
+        if self.batches.last()?.0 < index {
+            return Some(self.batches.len() - 1);
+        }
+        self.batches.partition_point(|(before, _)| *before < index).checked_sub(1)
+    }
+
+    /// The entries from `first` on, in order.
+    pub fn iter_from(&self, first: LogIndex) -> impl Iterator<Item = &Entry> {
+        let skipped =
+            if first > self.before_rest { Some(self.batches.len()) } else { self.position_of(first) };
+        let batches = self.batches[skipped.unwrap_or(0)..].iter();
+
+        let parts = batches.map(|(before, batch)| (*before, batch.as_slice()));
+        let parts = parts.chain([(self.before_rest, self.rest.as_slice())]);
+        parts.flat_map(move |(before, entries)| entries.get(offset(before, first)..).unwrap_or_default())
+    }
+
+    #[inline]
+    pub fn push(&mut self, entry: Entry) {
+        self.rest.push(entry);
+
+        let index = self.before_rest.0 + self.rest.len() as u64;
+        if index.is_multiple_of(COLLECTED_LEN) {
+            self.close_rest();
+        }
+    }
+
+    #[inline]
+    pub fn append(&mut self, entries: &Entries) {
+        if KEPT_LENS.contains(&entries.len()) {
+            self.close_rest();
+            self.push_batch(entries.clone());
+            return;
+        }
+
+        for entry in entries.as_slice() {
+            self.push(entry.clone());
+        }
+    }
+
+    /// Turns `rest` into a batch.
+    #[inline(never)]
+    fn close_rest(&mut self) {
+        if !self.rest.is_empty() {
+            let batch = self.rest.drain(..).collect();
+            self.push_batch(batch);
+        }
+    }
+
+    fn push_batch(&mut self, batch: Entries) {
+        let before = self.before_rest;
+        self.before_rest = LogIndex(before.0 + batch.len() as u64);
+        self.batches.push((before, batch));
+    }
+
+    /// Removes the entry at `from` and everything after it.
+    pub fn truncate(&mut self, from: LogIndex) {
+        while from <= self.before_rest
+            && let Some((before, batch)) = self.batches.pop()
+        {
+            self.before_rest = before;
+            self.rest = batch.as_slice().to_vec();
+        }
+        self.rest.truncate(offset(self.before_rest, from));
+    }
+
+    /// Drops the batches that end before `index`.
+    pub fn forget_before(&mut self, index: LogIndex) {
+        let is_before = |(before, batch): &(LogIndex, Entries)| offset(*before, index) >= batch.len();
+        self.batches.drain(..self.batches.partition_point(is_before));
+    }
+
+    /// Shares the memory of another list for every batch that is the same in both. Starts at the end and stops at the
+    /// first batch that is shared already or that the other list lacks, so repeated calls are cheap.
+    pub fn share(&mut self, other: &Self) {
+        for (before, mine) in self.batches.iter_mut().rev() {
+            let Ok(position) = other.batches.binary_search_by_key(before, |(before, _)| *before) else {
+                break;
+            };
+            let theirs = &other.batches[position].1;
+
+            if std::ptr::eq(mine.as_slice(), theirs.as_slice()) {
+                break;
+            }
+            if mine == theirs {
+                *mine = theirs.clone();
+            }
+        }
+    }
+}
+
+/// How many entries lie between `before` and `index`.
+#[inline]
+fn offset(before: LogIndex, index: LogIndex) -> usize {
+    usize::try_from(index.0.saturating_sub(before.0 + 1)).unwrap_or(usize::MAX)
+}
+
+#[cfg(test)]
+mod tests {
+    use proptest::prelude::*;
+
+    use super::super::log::Payload;
+    use super::super::types::Term;
+    use super::*;
+
+    #[derive(Clone, Debug)]
+    enum Change {
+        Append(usize),
+        /// Removes this many entries from the end.
+        Truncate(usize),
+        /// Forgets this many more entries at the front.
+        Forget(usize),
+        Clone,
+        ShareWithLastClone,
+    }
+
+    fn changes() -> impl Strategy<Value = Vec<Change>> {
+        let change = prop_oneof![
+            4 => (0..70_usize).prop_map(Change::Append),
+            1 => (1_000..1_050_usize).prop_map(Change::Append),
+            1 => (0..300_usize).prop_map(Change::Truncate),
+            1 => (0..300_usize).prop_map(Change::Forget),
+            1 => Just(Change::Clone),
+            1 => Just(Change::ShareWithLastClone),
+        ];
+        proptest::collection::vec(change, 0..16)
+    }
+
+    /// A plain list of the entries after `base`.
+    #[derive(Clone)]
+    struct Model {
+        base: u64,
+        entries: Vec<Entry>,
+    }
+
+    impl Model {
+        fn index_at(&self, position: usize) -> LogIndex {
+            LogIndex(self.base + 1 + position as u64)
+        }
+    }
+
+    proptest! {
+        #[test]
+        fn batches_hold_the_same_as_a_plain_list_and_clones_keep_their_contents(base in 0..600_u64, changes in changes()) {
+            let mut batches = Batches::after(LogIndex(base));
+            let mut model = Model { base, entries: Vec::new() };
+            let mut clones: Vec<(Batches, Model)> = Vec::new();
+            let mut unique_entries = (1..).map(|term| Entry { term: Term(term), payload: Payload::NO_OP });
+
+            for change in changes {
+                match change {
+                    Change::Append(count) => {
+                        let entries: Entries = unique_entries.by_ref().take(count + 1).collect();
+                        let entries = entries.without_first(1);
+                        batches.append(&entries);
+                        model.entries.extend_from_slice(entries.as_slice());
+                    }
+                    Change::Truncate(count) => {
+                        model.entries.truncate(model.entries.len().saturating_sub(count));
+                        batches.truncate(model.index_at(model.entries.len()));
+                    }
+                    Change::Forget(count) => {
+                        model.base += model.entries.drain(..count.min(model.entries.len())).count() as u64;
+                        batches.forget_before(model.index_at(0));
+                    }
+                    Change::Clone => clones.push((batches.clone(), model.clone())),
+                    Change::ShareWithLastClone => if let Some((clone, _)) = clones.last() {
+                        batches.share(clone);
+                    },
+                }
+            }
+
+            clones.push((batches, model));
+            for (batches, model) in clones {
+                let len = model.entries.len();
+                for position in 0..len + 2 {
+                    prop_assert_eq!(batches.get(model.index_at(position)), model.entries.get(position));
+                }
+                for position in [0, len / 2, len, len + 1] {
+                    prop_assert!(batches.iter_from(model.index_at(position)).eq(model.entries.iter().skip(position)));
+                }
+
+                let forgotten = batches.iter_from(LogIndex(1)).count() - len;
+                prop_assert!(forgotten < KEPT_LENS.end() + COLLECTED_LEN as usize);
+            }
+        }
+    }
+}
