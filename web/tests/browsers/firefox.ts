@@ -28,6 +28,8 @@ export async function firefox(): Promise<Firefox> {
       'layout.frame_rate': 15,
       'browser.download.folderList': 2,
       'browser.download.dir': downloads,
+      // After a download, this panel would take the focus, and Enter would no longer press the page's buttons.
+      'browser.download.alwaysOpenPanel': false,
     },
   });
   // The initial tab cannot take the focus.
