@@ -11,7 +11,7 @@ const COLLECTED_LEN: u64 = 256;
 
 /// A batch of this size is kept as it is. A smaller one costs less to copy than to search for, and a larger one would
 /// keep too many compacted entries in memory.
-const KEPT_LENS: RangeInclusive<usize> = 32..=1_024;
+const KEPT_LENS: RangeInclusive<usize> = 32..=256;
 
 /// Consecutive entries. Most of them stay in the batch in which they arrived, so the log shares them with that
 /// message, with its write to the disk, and with its own clones.
@@ -106,7 +106,7 @@ impl Batches {
             && let Some((before, batch)) = self.batches.pop()
         {
             self.before_rest = before;
-            self.rest = batch.as_slice().to_vec();
+            self.rest = batch.as_slice().iter().take(offset(before, from)).cloned().collect();
         }
         self.rest.truncate(offset(self.before_rest, from));
     }
@@ -164,7 +164,7 @@ mod tests {
     fn changes() -> impl Strategy<Value = Vec<Change>> {
         let change = prop_oneof![
             4 => (0..70_usize).prop_map(Change::Append),
-            1 => (1_000..1_050_usize).prop_map(Change::Append),
+            1 => (240..600_usize).prop_map(Change::Append),
             1 => (0..300_usize).prop_map(Change::Truncate),
             1 => (0..300_usize).prop_map(Change::Forget),
             1 => Just(Change::Clone),

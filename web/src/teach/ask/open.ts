@@ -1,7 +1,6 @@
 /** The ways into the editor: from the stage, from drawn logs, from Teach, and back from a preview or a reload. */
 import { batch, computed } from '@preact/signals';
 import { h } from 'preact';
-import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { beginExercise } from '../../lessons/exercise/open';
 import { runOnScreen, whyNotShareable } from '../../panels/share/on-screen';
 import { openShared } from '../../panels/share/opening';
@@ -13,7 +12,6 @@ import type { DrawnLogs } from '../../state/places/puzzles';
 import { notifyAboutRun, runsSeen } from '../../state/run/run';
 import { teachPart } from '../../state/places/teach-part';
 import { openDialog } from '../../ui/dialogs';
-import { onDemand } from '../../ui/on-demand';
 import { parseExercise } from '../assignment/course-files';
 import { keysOf } from '../assignment/keys';
 import { editInForm } from '../write/draft';
@@ -26,12 +24,9 @@ import { taskIn } from '../own-task/task-file';
 
 const hasNoRun = computed(() => task.value.noRun);
 
-// The core reads the editor's number fields.
-const EditorWithCore = onDemand(() => loadPlaygroundCoreOnPage().then(() => Editor));
-
 const BENCH = {
   name: 'Write questions for students',
-  Panel: () => h(EditorWithCore, { tryIt }),
+  Panel: () => h(Editor, { tryIt }),
   hidesStage: () => hasNoRun.value,
 };
 
