@@ -1,5 +1,5 @@
 /** What `verify --points` reads before it runs anything. `programs/projects.test.ts` runs projects. */
-import { beforeAll, expect, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { aboutUntested, withTeachersTests } from '../../cli/project/go-files';
 import { readPoints } from '../../cli/project/points';
 import { filesOf, submissionsIn } from '../../cli/project/submissions';
@@ -11,7 +11,7 @@ import { zipOf } from '../../../tests/zips';
 import { inEmptyFolders, write } from '../../../tests/cli/scratch';
 
 inEmptyFolders();
-beforeAll(async () => void (await realCore()));
+await realCore();
 
 const TESTS = ['simple-1', 'crash-3'];
 

@@ -2,9 +2,11 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
+import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber, type Limits } from '../../ui/format';
 import { Icon } from '../../ui/icons';
+import { onDemand } from '../../ui/on-demand';
 import { useId } from '../../ui/use-id';
 
 /** The errors of number fields. The task still has their previous values, so it must not be shared meanwhile. */
@@ -17,12 +19,15 @@ interface NumberProps extends Limits {
   set(value: number): void;
 }
 
-export function NumberInput({ label, value, hint, set, ...limits }: NumberProps) {
+/** The field waits for the core, which reads what is typed. */
+export const NumberInput = onDemand(() => loadPlaygroundCoreOnPage().then(() => NumberField));
+
+function NumberField({ label, value, hint, set, ...limits }: NumberProps) {
   // What was typed counts only until the value changes from elsewhere.
   const [typed, setTyped] = useState<{ text: string; value: number | null; error?: string } | null>(null);
   const current = typed?.value === value ? typed : null;
   const text = current?.text ?? String(value ?? '');
-  const reading = current && readingOf(text);
+  const reading = current && numberIn(text) !== null ? readingOf(text) : null;
   const id = useId();
 
   useLayoutEffect(() => {

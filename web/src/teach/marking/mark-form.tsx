@@ -21,8 +21,13 @@ interface MarkFormProps {
 /** Null for an empty field, or the message for a wrong one. */
 export function shareIn(text: string, max: number): number | null | string {
   if (text.trim() === '') return null;
-  const points = readNumber(String(numberIn(text) ?? ''), { min: 0, max });
-  return typeof points === 'string' ? `${points} ${readingOf(text) ?? ''}`.trim() : points / max;
+
+  const typed = numberIn(text);
+  const points = readNumber(String(typed ?? ''), { min: 0, max });
+  if (typeof points === 'number') return points / max;
+
+  const reading = typed === null ? null : readingOf(text);
+  return reading === null ? points : `${points} ${reading}`;
 }
 
 export function MarkForm({ answer, heading, notes, close }: MarkFormProps) {

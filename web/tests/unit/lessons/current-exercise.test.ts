@@ -2,6 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
 import type { Settings } from '../../../src/engine/protocol/protocol';
 import type { CurrentExercise } from '../../../src/lessons/state/current';
+import { realCore } from '../real-core';
 
 /** Resolves the page's latest request for a verdict. */
 const judging = vi.hoisted((): { ends: (verdict: unknown) => void } => ({ ends: () => undefined }));
@@ -48,6 +49,7 @@ test('saving a hand-in reports the unmet parts, from the file or else from the p
 });
 
 test('a numeric question needs a number as its answer', async () => {
+  await realCore();
   const exercise = await import('../exercise-modules');
   const term = { id: 'term', kind: 'a number' };
   const open = (said: string): boolean => {
