@@ -6,6 +6,8 @@ import type * as drafting from '../../../../src/teach/write/draft';
 import { realCore } from '../../real-core';
 import { stubStorage } from '../../stored';
 
+vi.mock('../../../../src/engine/core/on-page', () => ({ loadPlaygroundCoreOnPage: () => Promise.resolve() }));
+
 vi.mock('../../../../src/engine/jobs/core-client', () => ({
   CoreWorker: class {
     isOpen = true;
