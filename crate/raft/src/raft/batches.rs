@@ -5,8 +5,7 @@ use std::ops::RangeInclusive;
 use super::log::{Entries, Entry};
 use super::types::LogIndex;
 
-/// Entries that arrive in smaller numbers are collected, up to an index that is a multiple of this. All replicas then
-/// cut their logs at the same places, and can share the pieces.
+/// Entries that arrive in smaller numbers are collected, up to an index that is a multiple of this.
 const COLLECTED_LEN: u64 = 256;
 
 /// A batch of this size is kept as it is. A smaller one costs less to copy than to search for, and a larger one would
@@ -23,6 +22,8 @@ pub(super) struct Batches {
     before_rest: LogIndex,
     /// The last entries, which are in no batch yet.
     rest: Vec<Entry>,
+    /// The last entry that [`Batches::share`] has taken over.
+    last_shared: LogIndex,
 }
 
 impl Batches {
@@ -109,6 +110,7 @@ impl Batches {
             self.rest = batch.as_slice().iter().take(offset(before, from)).cloned().collect();
         }
         self.rest.truncate(offset(self.before_rest, from));
+        self.last_shared = self.last_shared.min(self.before_rest);
     }
 
     /// Drops the batches that end before `index`.
@@ -117,21 +119,33 @@ impl Batches {
         self.batches.drain(..self.batches.partition_point(is_before));
     }
 
-    /// Shares the memory of another list for every batch that is the same in both. Starts at the end and stops at the
-    /// first batch that is shared already or that the other list lacks, so repeated calls are cheap.
+    /// Takes over the batches of another list, as far as they hold the same entries. Each call goes on where the last
+    /// one stopped, so repeated calls are cheap.
     pub fn share(&mut self, other: &Self) {
-        for (before, mine) in self.batches.iter_mut().rev() {
-            let Ok(position) = other.batches.binary_search_by_key(before, |(before, _)| *before) else {
-                break;
-            };
-            let theirs = &other.batches[position].1;
+        let before_first = self.batches.first().map_or(self.before_rest, |&(before, _)| before);
+        let start = self.last_shared.max(before_first);
+        let theirs = &other.batches[other.batches.partition_point(|&(before, _)| before < start)..];
 
-            if std::ptr::eq(mine.as_slice(), theirs.as_slice()) {
-                break;
-            }
-            if mine == theirs {
-                *mine = theirs.clone();
-            }
+        // The two lists may have cut the same entries at different places.
+        let is_equal = |(before, batch): &&(LogIndex, Entries)| {
+            self.iter_from(before.next()).take(batch.len()).eq(batch.as_slice())
+        };
+        let equal = &theirs[..theirs.iter().take_while(is_equal).count()];
+        let [(before, _), ..] = equal else { return };
+
+        let count: usize = equal.iter().map(|(_, batch)| batch.len()).sum();
+        let last_equal = LogIndex(before.0 + count as u64);
+        let later_entries: Vec<Entry> = self.iter_from(last_equal.next()).cloned().collect();
+
+        self.truncate(before.next());
+        self.close_rest();
+        for (_, batch) in equal {
+            self.push_batch(batch.clone());
+        }
+        self.last_shared = last_equal;
+
+        for entry in later_entries {
+            self.push(entry);
         }
     }
 }
@@ -159,6 +173,8 @@ mod tests {
         Forget(usize),
         Clone,
         ShareWithLastClone,
+        /// Shares with a list that has the same entries in batches of this size.
+        ShareWithOtherCuts(usize),
     }
 
     fn changes() -> impl Strategy<Value = Vec<Change>> {
@@ -169,6 +185,7 @@ mod tests {
             1 => (0..300_usize).prop_map(Change::Forget),
             1 => Just(Change::Clone),
             1 => Just(Change::ShareWithLastClone),
+            1 => KEPT_LENS.prop_map(Change::ShareWithOtherCuts),
         ];
         proptest::collection::vec(change, 0..16)
     }
@@ -214,6 +231,13 @@ mod tests {
                     Change::ShareWithLastClone => if let Some((clone, _)) = clones.last() {
                         batches.share(clone);
                     },
+                    Change::ShareWithOtherCuts(len) => {
+                        let mut other = Batches::after(LogIndex(model.base));
+                        for batch in model.entries.chunks(len) {
+                            other.append(&batch.to_vec().into());
+                        }
+                        batches.share(&other);
+                    }
                 }
             }
 
