@@ -12,6 +12,9 @@ const COLLECTED_LEN: u64 = 256;
 /// keep too many compacted entries in memory.
 const KEPT_LENS: RangeInclusive<usize> = 32..=256;
 
+/// How many batches at the end are tried one by one, before a binary search.
+const RECENT_BATCHES: usize = 4;
+
 /// Consecutive entries. Most of them stay in the batch in which they arrived, so the log shares them with that
 /// message, with its write to the disk, and with its own clones.
 #[derive(Clone, Debug, Default)]
@@ -45,11 +48,14 @@ impl Batches {
     /// The position of the last batch that starts at or before `index`.
     #[inline]
     fn position_of(&self, index: LogIndex) -> Option<usize> {
-        // Most readers want a recent entry.
-        if self.batches.last()?.0 < index {
-            return Some(self.batches.len() - 1);
+        let starts_in_time = |(before, _): &(LogIndex, Entries)| *before < index;
+
+        // Most readers want an entry of the last few batches, which are committed while the next ones arrive.
+        let older = self.batches.len().saturating_sub(RECENT_BATCHES);
+        match self.batches[older..].iter().rposition(starts_in_time) {
+            Some(position) => Some(older + position),
+            None => self.batches[..older].partition_point(starts_in_time).checked_sub(1),
         }
-        self.batches.partition_point(|(before, _)| *before < index).checked_sub(1)
     }
 
     /// The entries from `first` on, in order.
