@@ -5,12 +5,12 @@ use std::ops::RangeInclusive;
 use super::log::{Entries, Entry};
 use super::types::LogIndex;
 
-/// Entries that arrive in smaller numbers are collected, up to an index that is a multiple of this.
-const COLLECTED_LEN: u64 = 256;
-
 /// A batch of this size is kept as it is. A smaller one costs less to copy than to search for, and a larger one would
 /// keep too many compacted entries in memory.
 const KEPT_LENS: RangeInclusive<usize> = 32..=256;
+
+/// Other entries are copied into a new batch, which ends at an index that is a multiple of this.
+const COLLECTED_LEN: u64 = 256;
 
 /// How many batches at the end are tried one by one, before a binary search.
 const RECENT_BATCHES: usize = 4;
@@ -48,13 +48,13 @@ impl Batches {
     /// The position of the last batch that starts at or before `index`.
     #[inline]
     fn position_of(&self, index: LogIndex) -> Option<usize> {
-        let starts_in_time = |(before, _): &(LogIndex, Entries)| *before < index;
+        let starts_at_or_before = |(before, _): &(LogIndex, Entries)| *before < index;
 
         // Most readers want an entry of the last few batches, which are committed while the next ones arrive.
         let older = self.batches.len().saturating_sub(RECENT_BATCHES);
-        match self.batches[older..].iter().rposition(starts_in_time) {
+        match self.batches[older..].iter().rposition(starts_at_or_before) {
             Some(position) => Some(older + position),
-            None => self.batches[..older].partition_point(starts_in_time).checked_sub(1),
+            None => self.batches[..older].partition_point(starts_at_or_before).checked_sub(1),
         }
     }
 
