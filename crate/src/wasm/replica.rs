@@ -47,7 +47,7 @@ export interface ReplicaOptions {
 export interface Invitation {
     term: number;
     index: number;
-    /** The cluster's `sessions_kept`. It is missing if that is 64, and in the invitations of release 1.9 and earlier. */
+    /** The cluster's `sessions_kept`. Only an invitation from an earlier release can lack it. */
     sessions_kept?: number;
 }
 
