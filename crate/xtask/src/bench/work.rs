@@ -35,11 +35,6 @@ const CONTESTANTS: [(&str, &str); 13] = [
     ("peer-fifo", "raft-rs, first in first out in JavaScript"),
 ];
 
-/// What raft-rs did in WebAssembly on the machine where the goals for a message were set, in puts a second (queue
-/// in Rust, one at a time). The bench also prints what a message would take there, but only compares the time here
-/// with the goals.
-const PEER_PUTS: f64 = 144_000.0;
-
 pub fn run(options: &Options) -> Outcome {
     let folder = project::target().join("bench/wasm");
     let natives = Natives::build()?;
@@ -219,10 +214,6 @@ fn print_goals(samples: &Samples) {
             let median = samples.median(host, "0", contestant);
             let micros = median.map_or(f64::NAN, |median| median.seconds / median.messages * 1e6);
             at_most(&format!("{host}: a message, {what}"), micros, "µs", limit);
-            let messages = median.map_or(f64::NAN, |median| median.messages);
-            let peer = PUTS.parse().unwrap_or(f64::NAN) / PEER_PUTS;
-            let there = peer / times(host, "0", contestant, "peer") / messages * 1e6;
-            println!("    where raft-rs does {PEER_PUTS} puts/s it would take {there:.2} µs");
         }
     }
 }
