@@ -3,6 +3,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import { numberInCell } from '../../../src/grading/class/roster-cells';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
+import { shareIn } from '../../../src/teach/marking/mark-form';
 import { TYPED_NUMBERS } from '../../typed-numbers';
 import { SALT, sealed, submission } from '../../straggler';
 import { randomBelow, seeds } from '../random';
@@ -40,6 +41,11 @@ test('an ambiguous number says how it was read', () => {
   expect(readingOf('2,250')).toBe('This counts as 2250. For decimals, use a point.');
   expect(readingOf('−٢.٢٥٠ ms')).toBe('The point starts the decimals. If you mean -2250, leave it out.');
   expect(['0,250', '2,25', '2,2500', '1,000,250', 'x2,250', '2,2a5', ''].filter(readingOf)).toEqual([]);
+});
+
+test('a wrong mark says how it was read only if it is a number', () => {
+  expect(shareIn('1,165', 10)).toContain('This counts as 1165.');
+  expect(shareIn('1,165e', 10)).toBe(shareIn('many', 10));
 });
 
 test.each([
