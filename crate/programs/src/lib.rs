@@ -18,7 +18,7 @@
 mod boundary_tests;
 pub mod engine;
 #[cfg(test)]
-#[path = "../../sim/src/scenario/manual_tables.rs"]
+#[path = "../../sim/src/scenario/reference/manual_tables.rs"]
 mod manual_tables;
 pub mod observe;
 pub mod protocols;
@@ -34,4 +34,4 @@ pub mod service;
 pub mod show;
 
 use playground_raft::{kv, raft};
-use playground_sim::{check, course, grader, scenario, sim, standalone};
+use playground_sim::{check, course, grader, json, scenario, sim, standalone};

@@ -2,7 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::logs::{self, Log};
 use super::words;

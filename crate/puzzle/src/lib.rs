@@ -35,10 +35,10 @@ mod votes;
 mod words;
 
 use playground_raft::{kv, raft};
-use playground_sim::{check, scenario, sim};
+use playground_sim::{check, json, sim};
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 pub use drawing::Puzzle;
 pub use generate::{

@@ -5,7 +5,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::drawing::{MAX_ENTRIES, Puzzle, PuzzleLeader, PuzzleNote};
 use super::logs::{Log, grants, last_term, shared};

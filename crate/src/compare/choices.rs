@@ -2,9 +2,9 @@
 
 use serde::Serialize;
 
+use crate::json::{BadInput, Json};
 use crate::raft::{Micros, Rule};
 use crate::scenario::settings::{Kind, ROWS, WORDS};
-use crate::scenario::{BadInput, Json};
 
 use super::json_path::{get, items, number, pairs, texts};
 use super::source::{Source, Step};

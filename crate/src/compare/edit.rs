@@ -1,7 +1,7 @@
 //! Gives the varied key one of its values.
 
+use crate::json::{BadInput, Item, Json, Unit};
 use crate::raft::Micros;
-use crate::scenario::{BadInput, Item, Json, Unit};
 
 use super::json_path::{get, items, list_of, pairs, remove, replica_named, replicas_in, set, text, texts};
 use super::rafts::RaftChoice;

@@ -1,7 +1,7 @@
 //! Reads and changes nested keys of a scenario's JSON.
 
+use crate::json::Json;
 use crate::raft::NodeId;
-use crate::scenario::Json;
 
 pub fn get<'a>(json: &'a Json, path: &[&str]) -> Option<&'a Json> {
     path.iter().try_fold(json, |inner, key| inner.get(key))

@@ -1,7 +1,8 @@
 //! Changes the number of replicas or clients.
 
+use crate::json::{BadInput, Item, Json};
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::{BadInput, Item, Json, MAX_REPLICAS, clients};
+use crate::scenario::{MAX_REPLICAS, clients};
 
 use super::json_path::{get, items, list_of, pairs, remove, renamed, replica_named, replicas_in, set, texts};
 use super::source::Source;

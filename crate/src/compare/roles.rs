@@ -5,8 +5,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::json::Json;
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::Json;
 
 use super::json_path::{items, list_of, renamed, replicas_in, set};
 use super::source::{Source, Step};
@@ -161,7 +161,7 @@ mod tests {
 
     #[test]
     fn every_host_fault_has_an_aspect() {
-        for name in HostFault::NAMES {
+        for name in HostFault::names() {
             let action = Json::parse(&format!(r#"{{"do": "{name}"}}"#)).expect("it is JSON");
             let step = Step {
                 index: 0,

@@ -2,7 +2,7 @@
 
 use serde_json::Number;
 
-use crate::scenario::{BadInput, Json, plain, written};
+use crate::json::{BadInput, Json, plain, written};
 
 /// More curves than this cannot be told apart.
 const MAX_VALUES: usize = 8;

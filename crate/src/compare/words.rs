@@ -3,8 +3,8 @@
 pub use playground_sim::words::list as listed;
 use std::collections::{BTreeMap, BTreeSet};
 
+use crate::json::Json;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::Json;
 use crate::scenario::settings::{ROWS, WORDS};
 
 use super::json_path::{items, pairs, replica_named, replicas_in, text, texts};

@@ -2,7 +2,7 @@
 
 use serde::Deserialize;
 
-use crate::scenario::{BadInput, Item, Json, written};
+use crate::json::{BadInput, Item, Json, written};
 
 use super::authoring::{ToProve, ToSeal, ToUnseal};
 use super::page::{AttemptCache, Draft, ROOT, Salted, hand_in, judged, list, open, progress, refuse};

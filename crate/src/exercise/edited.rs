@@ -6,7 +6,7 @@
 //! A task with a teacher's questions reports each of them, so that an edit of one leaves the others counting. Its
 //! assignment also keeps its earlier versions, which grade whatever the new one cannot.
 
-use crate::scenario::Json;
+use crate::json::Json;
 
 use super::assignment::{Course, Judged, Stop};
 use super::hand_in::Envelope;

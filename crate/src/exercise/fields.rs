@@ -1,6 +1,6 @@
 //! Reads the kinds of value that recur in an exercise's file.
 
-use crate::scenario::{BadInput, Item, Object, prose};
+use crate::json::{BadInput, Item, Object, prose};
 
 pub(super) fn id(item: Item<'_>) -> Result<String, BadInput> {
     let id = item.word().unwrap_or_default();

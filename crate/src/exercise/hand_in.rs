@@ -2,11 +2,10 @@
 
 use serde::Deserialize;
 
+use crate::json::derived::prose;
+use crate::json::{BadInput, Item, Json, Object, Unit, written};
 use crate::raft::{Micros, Rule};
-use crate::scenario::derived::prose;
-use crate::scenario::{
-    BadInput, Cast, Item, Json, Object, Unit, election_timeout, heartbeat, read_timed, rule, written,
-};
+use crate::scenario::{Cast, election_timeout, heartbeat, read_timed, rule};
 use crate::sim::Timed;
 
 use super::engine::engine;

@@ -25,7 +25,7 @@ pub(super) fn share_earned(
 #[cfg(test)]
 mod tests {
     use crate::exercise::{BUNDLED, Exercise, HandInVerdict, Salt, Student, judge, work_of, write_hand_in};
-    use crate::scenario::Json;
+    use crate::json::Json;
 
     use super::Work;
 

@@ -2,8 +2,8 @@
 
 use serde::Serialize;
 
+use crate::json::{BadInput, Item, Json};
 use crate::raft::NodeId;
-use crate::scenario::{BadInput, Item, Json};
 use crate::sim::{Action, Timed};
 
 use super::Exercise;

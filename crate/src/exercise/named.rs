@@ -2,7 +2,7 @@
 
 use include_dir::{Dir, include_dir};
 
-use crate::scenario::{BadInput, Json, written};
+use crate::json::{BadInput, Json, written};
 
 static SCENARIOS: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/scenarios");
 

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::Serialize;
 
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::actions::{ACTIONS, By, Declared};
+use crate::scenario::action::{ACTIONS, Declared};
 use crate::sim::{Action, Target, Timed};
 
 use super::Budget;
@@ -13,7 +13,7 @@ use super::count::{Parts, first_too_many, least};
 
 /// The actions that a permit can name.
 pub(super) fn permissible() -> impl Iterator<Item = &'static Declared> {
-    ACTIONS.iter().filter(|action| action.by == By::Anyone)
+    ACTIONS.iter().filter(|action| action.can_be_allowed)
 }
 
 /// The allowed actions. Anything not listed is forbidden.
@@ -212,7 +212,8 @@ pub(super) fn millis(time: Micros) -> String {
 mod tests {
     use proptest::prelude::*;
 
-    use crate::scenario::{Cast, Item, Json, read_timed};
+    use crate::json::{Item, Json};
+    use crate::scenario::{Cast, read_timed};
 
     use super::*;
 

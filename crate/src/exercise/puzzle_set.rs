@@ -6,8 +6,8 @@
 
 use serde::de::DeserializeOwned;
 
+use crate::json::{BadInput, Item, Json, written};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleDifficulty, PuzzleQuestion, PuzzleSpec};
-use crate::scenario::{BadInput, Item, Json, written};
 
 use super::assignment::Stop;
 use super::engine::engine;

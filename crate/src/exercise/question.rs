@@ -7,8 +7,8 @@ use std::collections::BTreeMap;
 
 use serde::de::DeserializeOwned;
 
+use crate::json::{BadInput, Item, Json, written};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleQuestion};
-use crate::scenario::{BadInput, Item, Json, written};
 use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
 use super::assignment::Stop;

@@ -3,7 +3,7 @@
 //! `replica-v1-all-12` is twelve cases about all ideas, from version 1 of the generator. Assignments store such ids,
 //! so neither an id's meaning nor the way to derive its seed may ever change.
 
-use crate::scenario::{BadInput, Json, written};
+use crate::json::{BadInput, Json, written};
 use crate::what_if::{Case, ReplicaAnswer, ReplicaTopic, assigned_cases};
 
 use super::assignment::Stop;

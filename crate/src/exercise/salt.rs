@@ -11,7 +11,7 @@
 use hmac::{Hmac, KeyInit, Mac};
 use sha2::Sha256;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 type Code = [u8; 32];
 

@@ -6,7 +6,7 @@
 
 use std::cmp::Ordering;
 
-use crate::scenario::{Json, written};
+use crate::json::{Json, written};
 
 use super::salt::version_of;
 

@@ -4,7 +4,7 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::compare::{self, CompareOptions, ComparedRun, Comparison, Metric};
-use crate::scenario::written;
+use crate::json::written;
 
 use super::convert::{bad, json, json_text, refusal, variant, whole};
 

@@ -5,7 +5,7 @@ use serde::de::DeserializeOwned;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
-use crate::scenario::{BadInput, Item, Json, plain};
+use crate::json::{BadInput, Item, Json, plain};
 
 /// Converts a value to a JavaScript object.
 pub(super) fn shown<T: Tsify + Serialize>(view: &T) -> Result<Ts<T>, JsValue> {

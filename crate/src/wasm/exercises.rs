@@ -11,9 +11,9 @@ use crate::exercise::page::{
     self, AttemptProgress, Attempted, Draft, ExerciseSummary, ForWhom, OpenExercise, Salted, ToJudge,
 };
 use crate::exercise::{AttemptCache, Refusal};
+use crate::json::BadInput;
 use crate::predicate::SuggestionsView;
 use crate::puzzle::GeneratedPuzzle;
-use crate::scenario::BadInput;
 
 use super::convert::{json, object, refusal, shown};
 

@@ -4,8 +4,9 @@ use serde::Serialize;
 use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
+use crate::json::Item;
 use crate::raft::{Rule, Rules};
-use crate::scenario::{self, Item};
+use crate::scenario::{self};
 use crate::search::explore::{self, Bounds, ExploreReport};
 
 use super::convert::{json, object, refusal, shown};

@@ -4,8 +4,9 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::explain::evidence::timing::has_slow_disk;
+use crate::json::millis;
 use crate::raft::Micros;
-use crate::scenario::{Rate, millis};
+use crate::scenario::Rate;
 use crate::sim::{Cluster, Damage, Happened, Incident, Replica};
 
 use super::packed::time;

@@ -4,6 +4,7 @@ use serde::Serialize;
 use tsify::Tsify;
 
 use crate::raft::Micros;
+use crate::scenario::Action;
 use crate::scenario::Layout;
 use crate::sim::RunningFault;
 
@@ -78,7 +79,8 @@ impl LayoutView {
 impl RunningFaultView {
     #[inline(never)]
     pub(super) fn of(fault: &RunningFault) -> Self {
-        Self { id: fault.id as f64, name: fault.action.name(), text: fault.action.text() }
+        let name = Action::Cluster((*fault.action).clone()).name();
+        Self { id: fault.id as f64, name, text: fault.action.text() }
     }
 }
 

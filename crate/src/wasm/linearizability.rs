@@ -7,8 +7,8 @@ use tsify::{Ts, Tsify};
 use wasm_bindgen::prelude::*;
 
 use crate::check::linearizability::{self, Call, Case, Findings, Lack, Outcome, Point};
+use crate::json::BadInput;
 use crate::kv::Text;
-use crate::scenario::BadInput;
 
 use super::convert::{refusal, shown};
 

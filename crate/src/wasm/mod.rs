@@ -72,7 +72,7 @@ pub fn check_new_values(
     #[wasm_bindgen(unchecked_param_type = "unknown")] input: &JsValue,
     place: &str,
 ) -> Result<(), JsValue> {
-    let Ok(json) = crate::scenario::Json::parse(&convert::json_text(input)) else { return Ok(()) };
+    let Ok(json) = crate::json::Json::parse(&convert::json_text(input)) else { return Ok(()) };
     crate::scenario::check_new_values(&json, place).map_err(convert::refusal)
 }
 

@@ -3,11 +3,11 @@
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
+use crate::json::Item;
 use crate::puzzle::{
     self, GeneratedPuzzle, Puzzle, PuzzleAnswer, PuzzleAnswers, PuzzleGame, PuzzleGrade, PuzzleLimits,
     PuzzleMove, PuzzleQuestion, PuzzleRun, PuzzleSpec,
 };
-use crate::scenario::Item;
 
 use super::convert::{json, object, refusal, shown, variant};
 

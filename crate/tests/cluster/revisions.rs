@@ -1,7 +1,8 @@
 //! What each revision of the simulation corrects, and that the earlier ones stay as they were.
 
+use raft_playground::json::Json;
 use raft_playground::raft::{Event, Micros, NodeId};
-use raft_playground::scenario::{GraderVersion, Json, Revision};
+use raft_playground::scenario::{GraderVersion, Revision};
 use raft_playground::sim::{Run, Scenario, What};
 use serde_json::{Value, json};
 

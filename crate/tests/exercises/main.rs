@@ -10,7 +10,7 @@ use raft_playground::exercise::{
     BUNDLED, Exercise, HandInVerdict, Judgement, Salt, Student, Work, bundled, judge, seed_of, work_of,
     write_hand_in,
 };
-use raft_playground::scenario::Json;
+use raft_playground::json::Json;
 
 fn folder() -> PathBuf {
     PathBuf::from("exercises")

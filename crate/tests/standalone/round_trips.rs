@@ -5,12 +5,12 @@ use proptest::option;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use raft_playground::course::wire::{self, Incoming};
+use raft_playground::json::Json;
 use raft_playground::kv::{Command, Mark, Op, Sequence, Text};
 use raft_playground::raft::{
     Appended, Configuration, Entries, Entry, LogIndex, Message, NodeId, NodeSet, Payload, Received, Round,
     Term,
 };
-use raft_playground::scenario::Json;
 
 use super::words::book;
 

@@ -1,7 +1,7 @@
 //! Helpers for these tests.
 
 use raft_playground::course::wire::AddressBook;
-use raft_playground::scenario::{Item, Json};
+use raft_playground::json::{Item, Json};
 use raft_playground::standalone::StandaloneReplica;
 use serde_json::{Value, json};
 

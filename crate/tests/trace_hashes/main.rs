@@ -11,9 +11,9 @@ mod headless;
 use std::collections::BTreeSet;
 use std::fs;
 
+use raft_playground::json::Json;
 use raft_playground::raft::{Event, Micros};
 use raft_playground::scenario::HostFault;
-use raft_playground::scenario::Json;
 use raft_playground::sim::{Cluster, Handled, Outcome, Record, Run, Scenario, Watcher, What};
 
 const FOLDERS: [&str; 6] = [
@@ -136,7 +136,7 @@ fn the_recorded_runs_cover_every_kind_of_action() {
     ];
     let all: String =
         files().iter().filter(|file| file.starts_with("tests/")).map(|file| text(file)).collect();
-    for kind in KINDS.iter().chain(HostFault::NAMES) {
+    for kind in KINDS.into_iter().chain(HostFault::names()) {
         assert!(all.contains(&format!("\"do\": \"{kind}\"")), "nothing does {kind}");
     }
 }

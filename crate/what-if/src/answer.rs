@@ -4,7 +4,7 @@ use playground_sim::check::Invariant;
 use playground_sim::search::explore::BREAKS_WITHOUT_LOSS;
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::assumptions::depends_on;
 use super::card::ASSUMPTIONS;

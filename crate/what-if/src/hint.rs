@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::model::moves::{MAX_MOVES, WhatIfFate, WhatIfGame, WhatIfMove};
 use super::model::state::Cluster;

@@ -44,7 +44,7 @@ mod tests;
 mod waits;
 mod warnings;
 
-use playground_sim::scenario;
+use playground_sim::json;
 
 pub use answer::{Search, WhatIfProgress};
 pub use card::{WhatIfCard, card};

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::model::moves::{WhatIfFate as Fate, WhatIfGame, WhatIfMove as Move};
 use super::model::state::{Cluster, Replica, Rpc, SLOTS, WhatIfRpcName as RpcName};

@@ -4,7 +4,7 @@
 
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::model::moves::WhatIfGame;
 use super::model::state::{Cluster, LONGEST_LOG};

@@ -1,6 +1,6 @@
 //! Reads the fields of a message, whose names each program chooses itself.
 
-use crate::scenario::Json;
+use crate::json::Json;
 
 /// A name in lower case, without anything but letters.
 pub fn letters(name: &str) -> String {

@@ -2,8 +2,8 @@
 
 use std::rc::Rc;
 
+use crate::json::Json;
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::Json;
 use crate::sim::Address;
 
 use super::process::SourceLocation;

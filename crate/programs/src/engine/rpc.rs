@@ -3,7 +3,7 @@
 
 use serde::Serialize;
 
-use crate::scenario::Json;
+use crate::json::Json;
 
 use super::fields::{AppendFields, Numbers, entry_count};
 

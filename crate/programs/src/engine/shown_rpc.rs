@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::scenario::Json;
+use crate::json::Json;
 use crate::sim::Address;
 
 use super::fields::integer;

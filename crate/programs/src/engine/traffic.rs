@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
+use crate::json::written;
 use crate::raft::Micros;
-use crate::scenario::written;
 
 /// This many messages in a schedule are a storm.
 pub const STORM: u64 = 50_000;

@@ -3,9 +3,9 @@
 use crate::engine::message::Request;
 use crate::engine::process::Cause;
 use crate::engine::traffic::{Busiest, STORM};
+use crate::json::BadInput;
 use crate::observe::state::LogEnd;
 use crate::raft::{Micros, NodeId};
-use crate::scenario::BadInput;
 use crate::sim::ClientId;
 
 use super::conformance::Breach;

@@ -12,8 +12,8 @@ use crate::engine::message::{Answer, Message};
 use crate::engine::network::Flight;
 use crate::engine::playback::DropReason;
 use crate::engine::process::{Output, SourceLocation};
+use crate::json::{Json, written};
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{Json, written};
 use crate::sim::{self, Address};
 
 use super::observer::Observer;

@@ -1,10 +1,10 @@
 //! Gives the bugs of a run that has kept a journal their evidence.
 
 use crate::engine::message::Message;
+use crate::json::{Json, written};
 use crate::report::evidence::{Evidence, Numbered, Past, Reader};
 use crate::report::findings::{BugReport, FindingReport};
 use crate::rules::finding::Finding;
-use crate::scenario::{Json, written};
 
 use super::adapter::Adapter;
 use super::observer::Observer;

@@ -4,9 +4,9 @@ use std::rc::Rc;
 
 use crate::engine::action::Action;
 use crate::engine::message::Message;
+use crate::json::BadInput;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::rules::finding::Finding;
-use crate::scenario::BadInput;
 use crate::sim::Address;
 
 #[derive(Debug, Default)]

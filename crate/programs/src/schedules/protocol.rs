@@ -2,12 +2,12 @@
 
 use std::collections::BTreeMap;
 
+use crate::json::BadInput;
 use crate::observe::sight::Sight;
 use crate::observe::variables::Meaning;
 use crate::report::actions::{ActionLine, Wording};
 use crate::report::findings::BugReport;
 use crate::run::{Run, RunSetup};
-use crate::scenario::BadInput;
 
 use super::cases::{Case, FaultKind};
 use super::in_tests::InTests;

@@ -7,6 +7,7 @@ use serde::{Deserialize, Serialize};
 use crate::engine::action::{Stamped, Timed, read_script, write_script};
 use crate::engine::process::{Cause, ProcessCall};
 use crate::engine::work::{Excess, Work};
+use crate::json::BadInput;
 use crate::observe::journal::Journal;
 use crate::observe::sight::Need;
 use crate::raft::Micros;
@@ -17,7 +18,6 @@ use crate::rules::links::{Links, ValueHistory};
 use crate::run::adapter::{Baseline, Launch};
 use crate::run::evidence::add_evidence;
 use crate::run::{Run, RunSetup};
-use crate::scenario::BadInput;
 
 use super::cases::Case;
 use super::like::Measured;

@@ -3,10 +3,10 @@
 use serde::{Deserialize, Serialize};
 
 use crate::engine::action::{Action, Stamped, read_script, write_script};
+use crate::json::BadInput;
 use crate::protocols::{AnyProtocol, TrialJob};
 use crate::raft::{Micros, NodeId};
 use crate::report::actions::{Requests, Wording};
-use crate::scenario::BadInput;
 use crate::schedules::cases::Case;
 use crate::schedules::schedule::{START_MS, Schedule};
 use crate::schedules::trial::{Purpose, TrialOutcome};

@@ -1,6 +1,6 @@
 //! Reads the arguments and replies of RPCs whose design we do not know.
 
-use crate::scenario::{Json, written};
+use crate::json::{Json, written};
 
 /// The first field, at any depth, that passes a test of its name and value.
 pub fn find_field<'a>(json: &'a Json, fits: &dyn Fn(&str, &Json) -> bool) -> Option<&'a Json> {

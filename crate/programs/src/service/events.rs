@@ -4,7 +4,7 @@
 use serde::Deserialize;
 
 use crate::engine::process::SourceLocation;
-use crate::scenario::Json;
+use crate::json::Json;
 
 #[derive(Deserialize)]
 #[serde(rename_all = "camelCase", rename_all_fields = "camelCase")]

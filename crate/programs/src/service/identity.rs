@@ -4,8 +4,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::engine::client_action::Verb;
+use crate::json::Json;
 use crate::rules::key_value::ClerkOp;
-use crate::scenario::Json;
 
 use super::answer::Access;
 use super::bodies::{go_text, has_text, leaves};

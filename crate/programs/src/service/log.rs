@@ -5,11 +5,11 @@ use std::rc::Rc;
 
 use crate::engine::client_action::Verb;
 use crate::engine::process::SourceLocation;
+use crate::json::Json;
 use crate::raft::Micros;
 use crate::report::evidence::EventKind;
 use crate::report::key_value::{call, cut};
 use crate::rules::key_value::ClerkOp;
-use crate::scenario::Json;
 
 use super::bodies::{go_text, has_text};
 use super::diagnosis::StoryLine;

@@ -6,7 +6,7 @@
 //! Two modules have the guesses that cannot wait for the core, or run without it. `web/debugger/runtimes/go/names/names.go`
 //! chooses what is recorded, and `web/src/engine/playback/service-names.ts` labels the replies in a playback.
 
-use crate::scenario::Json;
+use crate::json::Json;
 
 use super::bodies::{find_field, text_of};
 

@@ -4,7 +4,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use crate::engine::client_action::Verb;
-use crate::scenario::Json;
+use crate::json::Json;
 
 use super::bodies::{has_text, leaves};
 use super::log::{Outcome, Reply, ServiceLog};

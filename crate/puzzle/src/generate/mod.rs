@@ -11,7 +11,7 @@ mod v2;
 
 use serde::{Deserialize, Serialize};
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::drawing::{MAX_ENTRIES, Puzzle, PuzzleNote};
 use super::rules::PuzzleReason;

@@ -2,9 +2,9 @@
 
 use crate::drawing::{Puzzle, PuzzleNote};
 use crate::history::History;
+use crate::json::BadInput;
 use crate::occurrence::{self, PuzzleOccurrence};
 use crate::rules::PuzzleReason;
-use crate::scenario::BadInput;
 use crate::{past, safety, votes};
 
 use super::solution::{self, CHOICES, plain};

@@ -1,7 +1,7 @@
 //! Refuses rows that each pass for a log, but that together suggest another reading. Brackets settle it.
 
 use crate::drawing::MIN_REPLICAS;
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::lines::refusal;
 use super::row::Row;

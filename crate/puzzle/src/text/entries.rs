@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::lines::{Text, refusal};
 use super::tokens::{Token, has_status, tokens};

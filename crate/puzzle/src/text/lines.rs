@@ -1,6 +1,6 @@
 //! Splits a text into lines, without comments, borders and other decoration.
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::tokens::{Token, has_status, is_blank, quote, tokens};
 use super::vocabulary::is_usual_name;

@@ -13,7 +13,7 @@ mod table;
 mod tokens;
 mod vocabulary;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::drawing::{MAX_REPLICAS, MAX_TERMS, MIN_REPLICAS, Puzzle};
 

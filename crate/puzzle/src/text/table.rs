@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use crate::drawing::MIN_REPLICAS;
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::lines::{Line, Text, refusal};
 use super::row::Row;

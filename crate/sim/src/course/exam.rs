@@ -11,8 +11,9 @@
 use serde::Serialize;
 
 use crate::grader::{CountedError, FaultTarget, GraderCounters, Participants, Said, Taken, WireAddress, mid};
+use crate::json::{BadInput, written};
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{BadInput, Revision, read_action, written};
+use crate::scenario::{Revision, read_action};
 use crate::sim::{
     Action, Address, Body, ClientContext, ClientId, Clients, CourseEvent, Exchange, Generator, Network, Post,
     Record, Reply, RequestId, Scenario, Script, Slot, Target,

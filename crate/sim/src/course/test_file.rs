@@ -3,10 +3,10 @@
 //! One key is ours: `"grader": 1` runs the test with version 1 of the grader ([`GraderVersion`]). The page adds it when
 //! it opens a link or file that was made with that version, so that the run replays as it did.
 
+use crate::json::{BadInput, Item, Json, Object, Unit, plain};
 use crate::raft::Micros;
 use crate::scenario::{
-    self, BadInput, GraderVersion, Item, Json, MAX_PACKETS, NetworkSettings, Object, Scenario, Timed, Unit,
-    Workload, course_event, in_order, plain,
+    self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, Timed, Workload, course_event, in_order,
 };
 use crate::sim::Action;
 

@@ -1,8 +1,8 @@
 //! The course's verdict: whether a run is correct, and the tier that each figure earns.
 
 use crate::grader::{CountedError, GraderCounters, Heard};
+use crate::json::plain;
 use crate::raft::Micros;
-use crate::scenario::plain;
 
 use super::test_file::{Bounds, Tiers};
 

@@ -4,8 +4,9 @@
 //! and may send anything to other replicas. All else counts as incorrect. The grader accepts any four hex digits as an
 //! address, but compares them character by character with the addresses that it has given out.
 
+use crate::json::{BadInput, Item, Json};
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::{Address, BadInput, ClientId, Item, Json};
+use crate::scenario::{Address, ClientId};
 use crate::sim::network::envelope::{Reply, RequestId};
 
 use super::loads::{Loaded, loads};

@@ -3,7 +3,7 @@
 //! The grader looks at a few fields of a datagram. All others are up to the replicas and only have to be JSON, so they
 //! are checked and skipped.
 
-use crate::scenario::{BadInput, Json};
+use crate::json::{BadInput, Json};
 
 /// The fields that the grader looks at.
 const FIELDS: [&str; 6] = ["src", "dst", "leader", "type", "MID", "value"];

@@ -2,8 +2,9 @@
 
 use std::fmt;
 
+use crate::json::{BadInput, Item};
 use crate::raft::NodeId;
-use crate::scenario::{Address, BadInput, ClientId, Item};
+use crate::scenario::{Address, ClientId};
 
 /// An address on the wire: four upper-case hex digits.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]

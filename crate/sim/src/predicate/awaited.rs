@@ -1,8 +1,9 @@
 //! What a test's `wait_for` waits for. The `Cluster`s of Rust and JavaScript share it, so they accept the same
 //! expressions and fail with the same words.
 
+use crate::json::BadInput;
 use crate::raft::Micros;
-use crate::scenario::{BadInput, Cast};
+use crate::scenario::Cast;
 use crate::sim::{Cluster, Replica};
 
 use super::{Expression, Predicate, Sight};

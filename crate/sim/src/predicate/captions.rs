@@ -1,7 +1,8 @@
 //! Decides when a scenario's captions appear. This is the part of captions that needs the run.
 
+use crate::json::BadInput;
 use crate::raft::Micros;
-use crate::scenario::{BadInput, Cast};
+use crate::scenario::Cast;
 use crate::sim::{Caption, Cue, Scenario};
 
 use super::{Predicate, Sight};

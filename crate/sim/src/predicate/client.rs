@@ -2,8 +2,8 @@
 //!
 //! A client is not a value: it cannot be compared or bound to a name, and appears only before a field.
 
+use crate::json::BadInput;
 use crate::kv::Text;
-use crate::scenario::BadInput;
 use crate::sim::{ClientId, Exchange, Reply};
 
 use super::evaluate::Sight;

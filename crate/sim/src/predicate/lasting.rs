@@ -3,8 +3,8 @@
 //! This file parses them and keeps their state. Each needs only a bit or two about the past, updated at every
 //! moment, innermost first. An operator within `some A: …` has these bits for each replica.
 
+use crate::json::BadInput;
 use crate::raft::NodeId;
-use crate::scenario::BadInput;
 
 use super::evaluate::{Named, Sight};
 use super::expression::{Expr, Lasting, MemoryOffset};

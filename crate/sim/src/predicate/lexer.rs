@@ -1,6 +1,6 @@
 //! Splits an expression into tokens.
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 /// The longest expression, in characters.
 const LONGEST: usize = 500;

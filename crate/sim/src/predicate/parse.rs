@@ -1,9 +1,10 @@
 //! Parses an expression, checks its kinds, and notes possible completions at its end.
 
 use crate::check::Invariant;
+use crate::json::BadInput;
 use crate::kv::Text;
 use crate::raft::{NodeId, Role, Rule};
-use crate::scenario::{BadInput, Cast};
+use crate::scenario::Cast;
 use crate::sim::Address;
 
 use super::expression::{Expr, Lasting, Order, Quantifier};

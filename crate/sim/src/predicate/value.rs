@@ -3,9 +3,9 @@
 use std::fmt;
 
 use crate::check::Invariant;
+use crate::json::plain;
 use crate::kv::Text;
 use crate::raft::{NodeId, Role, Rule};
-use crate::scenario::plain;
 
 /// The kind of a value, which decides what it can be compared with.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

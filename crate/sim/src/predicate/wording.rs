@@ -193,8 +193,8 @@ fn earlier(what: &What, sentence: String) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::json::Json;
     use crate::raft::Micros;
-    use crate::scenario::Json;
     use crate::sim::{Run, Scenario, Watcher};
 
     #[test]

@@ -2,9 +2,8 @@
 
 use crate::raft::Micros;
 
-use super::bad_input::BadInput;
-use super::read_limits as limits;
-use super::read_object::{Item, Object};
+use super::limits;
+use crate::json::{self, BadInput, Item, Object};
 
 /// The maximum number of captions.
 const MAX_CAPTIONS: usize = 50;
@@ -45,7 +44,7 @@ pub(super) fn captions(list: Item<'_>) -> Result<Vec<Caption>, BadInput> {
     for item in items {
         let mut object = item.object()?;
         let cue = cue(&mut object, item, &mut latest)?;
-        let text = limits::prose(object.need("text")?, LONGEST_CAPTION)?;
+        let text = json::prose(object.need("text")?, LONGEST_CAPTION)?;
         object.finish()?;
         captions.push(Caption { cue, text });
     }

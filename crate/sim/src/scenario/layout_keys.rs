@@ -2,10 +2,9 @@
 
 use crate::raft::Micros;
 
-use super::read_limits::{self as limits, Cast};
-use super::read_object::shown;
-use super::write::{Record, list, millis};
-use super::{Address, BadInput, Item, Layout, LinkSettings, Object, Region, Site, plain, written};
+use super::limits::{self, Cast};
+use super::{Address, Layout, LinkSettings, Region, Site};
+use crate::json::{BadInput, Item, Object, Record, list, millis, plain, shown, written};
 
 const MAX_REGIONS: usize = 8;
 const MAX_NAME_LENGTH: usize = 24;

@@ -2,8 +2,9 @@
 
 use serde::Serialize;
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json};
 use crate::raft::{Invitation, InvitationRequest, LogIndex, Term};
-use crate::scenario::{self, BadInput, GREATEST_INTEGER, Item, Json};
+use crate::scenario::{self};
 
 use super::{Output, StandaloneReplica, moment};
 

@@ -12,9 +12,10 @@ mod options;
 use serde::Serialize;
 
 use crate::course::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
+use crate::json::{BadInput, Item, Json, plain, written};
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
-use crate::scenario::{BadInput, GraderVersion, Item, Json, NetworkSettings, Revision, plain, written};
+use crate::scenario::{GraderVersion, NetworkSettings, Revision};
 use crate::sim::{
     Blueprint, Body, ClientId, Disk, Network, Post, Record, Replica, ReplicaContext, RequestId, Slot, Written,
 };

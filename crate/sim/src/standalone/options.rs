@@ -1,8 +1,9 @@
 //! Reads the options with which a replica starts.
 
 use crate::course::wire::{AddressBook, Durable};
+use crate::json::{BadInput, Item, Object};
 use crate::raft::{self, Invitation, Micros, Roster, Rules};
-use crate::scenario::{self, Asking, BadInput, Item, Object, Scenario};
+use crate::scenario::{self, Asking, Scenario};
 use crate::sim::Blueprint;
 
 use super::joining::read_join;

@@ -1,7 +1,8 @@
 //! Describes a host fault as a step of a schedule.
 
+use crate::json::{millis, plain};
 use crate::raft::Micros;
-use crate::scenario::{HostFault, millis, plain};
+use crate::scenario::HostFault;
 
 impl HostFault {
     /// What happens to the replica called `name`.

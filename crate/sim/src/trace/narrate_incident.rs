@@ -1,7 +1,8 @@
 //! Describes what happened to the host of a replica.
 
+use crate::json::{millis, plain};
 use crate::raft::Micros;
-use crate::scenario::{Defence, Defences, Rate, millis, plain};
+use crate::scenario::{Defence, Defences, Rate};
 use crate::sim::cluster::incident::{Happened, Incident};
 use crate::sim::replica::fault_state::Damage;
 

@@ -2,9 +2,9 @@
 
 use std::rc::Rc;
 
+use crate::json::{millis, plain};
 use crate::raft::{Micros, ReadWay};
 use crate::scenario::settings::{Kind, ROWS, Value, WORDS, Words, in_page_order};
-use crate::scenario::{millis, plain};
 use crate::sim::cluster::setup::Setup;
 
 /// "Heartbeat interval: 50 → 100 ms; PreVote: off → on".

@@ -3,7 +3,7 @@
 use std::collections::BTreeSet;
 
 use crate::exercise::salt::version_of;
-use crate::scenario::{BadInput, Item, Json, prose, written};
+use crate::json::{BadInput, Item, Json, prose, written};
 
 use super::{Ask, AskKind, Sheet};
 

@@ -8,7 +8,7 @@ use crate::exercise::assignment::{Course, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
 use crate::exercise::verdict::{HandInVerdict, PartJudged};
-use crate::scenario::{Item, Json, written};
+use crate::json::{Item, Json, written};
 
 use super::keys::{AnswerKey, AnswerKeys};
 use super::{Ask, AskKind, GOAL_ID, Sheet, answers};

@@ -10,7 +10,7 @@ use chacha20poly1305::{KeyInit, XChaCha20Poly1305};
 use serde::{Deserialize, Serialize};
 
 use crate::exercise::salt::Salt;
-use crate::scenario::{Item, Json, written};
+use crate::json::{Item, Json, written};
 
 use super::{Ask, AskKind, Sheet};
 

@@ -11,7 +11,7 @@ use std::collections::BTreeSet;
 
 use serde::{Serialize, Serializer};
 
-use crate::scenario::{BadInput, Item, Object, prose};
+use crate::json::{BadInput, Item, Object, prose};
 
 use super::fields::{id, list, words};
 

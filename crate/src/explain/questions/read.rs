@@ -3,9 +3,10 @@
 use serde::{Deserialize, Deserializer};
 
 use crate::explain::answer::Question;
+use crate::json::derived::checked;
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json};
 use crate::raft::LogIndex;
-use crate::scenario::derived::checked;
-use crate::scenario::{BadInput, Cast, GREATEST_INTEGER, Item, Json};
+use crate::scenario::Cast;
 use crate::sim::MessageId;
 
 /// A [`Question`] as the page writes it, with names for replicas and clients.

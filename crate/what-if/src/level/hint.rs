@@ -5,10 +5,10 @@
 use std::collections::BTreeSet;
 
 use crate::hint::{WhatIfHint, count_moves, instruction};
+use crate::json::BadInput;
 use crate::model::moves::{MAX_MOVES, WhatIfMove as Move};
 use crate::model::state::WhatIfRole as Role;
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 use super::{Level, Position, WhatIfAttempt};
 

@@ -14,6 +14,7 @@ use playground_raft::raft::Rule;
 use serde::Deserialize;
 
 use crate::gallery::{WhatIfChallenge, WhatIfControl, WhatIfGoal, gallery};
+use crate::json::BadInput;
 use crate::model::handler::Trace;
 use crate::model::moves::{MAX_MOVES, WhatIfMove as Move};
 use crate::model::state::Cluster;
@@ -23,7 +24,6 @@ use crate::replay::quorums::WhatIfQuorums;
 use crate::replay::views::{WhatIfLoss, WhatIfState};
 use crate::replay::{WhatIfRun, WhatIfStep};
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 pub use goal::two_leaders;
 pub use hint::level_hint;

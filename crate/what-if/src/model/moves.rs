@@ -2,8 +2,8 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::BadInput;
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 use super::state::{SIZES, SLOTS};
 

@@ -11,7 +11,7 @@ pub mod words;
 
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use super::model::handler::Trace;
 use super::model::moves::{MAX_MOVES, WhatIfGame, WhatIfMove};

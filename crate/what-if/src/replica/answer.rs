@@ -4,11 +4,11 @@ use std::ops::RangeInclusive;
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::BadInput;
 use crate::model::handler::Trace;
 use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
 use crate::model::state::{Cluster, LONGEST_LOG, Log, MAX_REPLICAS, Replica, Reply, WhatIfRole, id};
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 use super::case::{Case, Kind};
 

@@ -2,6 +2,7 @@
 
 use serde::Serialize;
 
+use crate::json::BadInput;
 use crate::level::two_leaders;
 use crate::model::handler::Trace;
 use crate::model::moves::{WhatIfFate as Fate, WhatIfMove as Move};
@@ -13,7 +14,6 @@ use crate::replay::words::name;
 use crate::replay::{WhatIfRun, WhatIfStep, replay};
 use crate::rules::Rules;
 use crate::rules::lines::Line;
-use crate::scenario::BadInput;
 use crate::search::losses::LossSearch;
 
 use super::answer::{Outcome, ReplicaAnswer};

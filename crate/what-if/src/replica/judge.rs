@@ -2,11 +2,11 @@
 
 use serde::Serialize;
 
+use crate::json::BadInput;
 use crate::model::handler::Trace;
 use crate::model::state::WhatIfRole as Role;
 use crate::rules::Rules;
 use crate::rules::lines::Line;
-use crate::scenario::BadInput;
 
 use super::answer::{Outcome, ReplicaAnswer};
 use super::case::{Case, Kind, Origin};

@@ -28,8 +28,8 @@ mod walk;
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::BadInput;
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 pub use answer::ReplicaAnswer;
 pub use case::{Case, ReplicaCase};

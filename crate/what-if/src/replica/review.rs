@@ -2,10 +2,10 @@
 
 use serde::Serialize;
 
+use crate::json::BadInput;
 use crate::model::state::WhatIfRole as Role;
 use crate::replay::words::{commands, list, name};
 use crate::rules::Rules;
-use crate::scenario::BadInput;
 
 use super::answer::{Outcome, ReplicaAnswer};
 use super::case::{Case, Kind, ReplicaCase};

@@ -10,7 +10,7 @@ use std::ops::Range;
 
 use serde::Serialize;
 
-use crate::scenario::BadInput;
+use crate::json::BadInput;
 
 use coverage::Coverage;
 use expression::Expression;

@@ -25,7 +25,6 @@ import type { Mechanisms } from './mechanisms';
 
 export type { Action, AnswerView, Explanation, MessageView, Question, ReadWay, ReplicaView, Tuning };
 export type {
-  ClusterAction,
   ConfigurationView,
   EntryKind,
   ProgressView,

@@ -1,4 +1,4 @@
-// Generated from crate/sim/src/scenario/action.rs by `RECORD=1 cargo test --lib reference`.
+// Generated from crate/sim/src/scenario/action by `RECORD=1 cargo test --lib reference`.
 import type { ActionName } from '../../engine/pkg/raft_playground';
 
 export type { ActionName };

@@ -9,6 +9,7 @@ use crate::engine::playback::ShownState;
 use crate::engine::process::{Output, SourceLocation};
 use crate::engine::rpc::{Rpc, RpcKind};
 use crate::grader::{Participants, WireAddress};
+use crate::json::{BadInput, Json, written};
 use crate::observe::naming::deciding_line;
 use crate::observe::observation::{Claim, Observation};
 use crate::observe::sight::Need;
@@ -20,7 +21,7 @@ use crate::run::adapter::{Adapter, Baseline, Launch, Stepped};
 use crate::run::observer::Observer;
 use crate::run::recovery::Probe;
 use crate::run::routed::{Complaint, Routed};
-use crate::scenario::{BadInput, Json, write_action, written};
+use crate::scenario::write_action;
 use crate::sim::{Action, Address, ClientId, Workload};
 
 use super::baseline::BaselineRun;

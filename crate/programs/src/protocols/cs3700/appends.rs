@@ -6,10 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::message::Message;
 use crate::engine::rpc::RpcKind;
+use crate::json::{Json, written};
 use crate::observe::naming::{deciding_line, integer};
 use crate::observe::observation::{Acceptance, Receipt, ReplyField};
 use crate::raft::NodeId;
-use crate::scenario::{Json, written};
 use crate::sim::Address;
 
 use super::entry::{Parts, Values};

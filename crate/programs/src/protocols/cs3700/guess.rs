@@ -3,9 +3,9 @@
 use crate::engine::fields::Numbers;
 use crate::engine::message::Message;
 use crate::engine::rpc::{Command, Rpc, RpcKind};
+use crate::json::Json;
 use crate::observe::activity::names_term;
 use crate::observe::naming::{integer, letters, names_outcome};
-use crate::scenario::Json;
 
 use super::entry::Values;
 use super::layout::Votes;

@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::engine::message::Names;
 use crate::engine::process::{Cause, Output, ProcessCall, Step};
+use crate::json::BadInput;
 use crate::rules::conformance::Check;
 use crate::rules::finding::{Finding, Kind};
 use crate::run::RunSetup;
-use crate::scenario::BadInput;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::{Purpose, Trial, TrialPlan};

@@ -2,9 +2,9 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::BadInput;
 use crate::raft::Micros;
 use crate::run::{Run, RunSetup};
-use crate::scenario::BadInput;
 
 use super::adapter::{CourseAdapter, LOOPBACK};
 use super::causes::lookup::Paths;

@@ -5,9 +5,10 @@ use serde_json::{Value, json};
 use crate::engine::message::Names;
 use crate::engine::process::{Failure, Key, Output, Step, VariableChange};
 use crate::engine::processes::Native;
+use crate::json::{Json, written};
 use crate::raft::{Micros, NodeId};
 use crate::rules::conformance::Check;
-use crate::scenario::{Json, Revision, written};
+use crate::scenario::Revision;
 use crate::standalone::StandaloneReplica;
 
 use super::Course;

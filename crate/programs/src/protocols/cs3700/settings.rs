@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::BadInput;
 use crate::observe::variables::Meaning;
 use crate::raft::{Micros, NodeSet};
 use crate::report::actions::{Requests, Wording};
@@ -11,7 +12,6 @@ use crate::rules::stalls::requests::RequestWatch;
 use crate::run::adapter::Baseline;
 use crate::run::observer::Observer;
 use crate::run::{Run, RunSetup};
-use crate::scenario::BadInput;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::in_tests::{Difference, InTests};
 use crate::schedules::protocol::{Protocol, Scope, Style};

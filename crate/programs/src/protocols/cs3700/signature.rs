@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::engine::message::Message;
-use crate::scenario::Json;
+use crate::json::Json;
 
 /// The type of a message with its boolean fields, which tell a grant from a refusal and a vote from a pre-vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

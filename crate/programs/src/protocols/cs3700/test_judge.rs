@@ -6,8 +6,8 @@
 use serde::Serialize;
 
 use crate::engine::process::{Cause, Step};
+use crate::json::BadInput;
 use crate::rules::finding::{Finding, Kind};
-use crate::scenario::BadInput;
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::{Trial, TrialPlan};
 

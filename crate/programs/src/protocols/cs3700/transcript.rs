@@ -7,11 +7,11 @@ use std::rc::{Rc, Weak};
 use crate::engine::message::{Answer, Content, Message};
 use crate::engine::process::{Failure, Output};
 use crate::engine::rpc::RpcKind;
+use crate::json::Json;
 use crate::observe::history::History;
 use crate::observe::naming::letters;
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::run::adapter::Stepped;
-use crate::scenario::Json;
 use crate::sim::Address;
 
 /// A longer run gets no explanation, so that memory stays bounded.

@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::{BadInput, Json};
 use crate::observe::sight::{Need, Sight};
 use crate::protocols::lab::Part;
 use crate::raft::Micros;
@@ -12,7 +13,6 @@ use crate::run::adapter::Baseline;
 use crate::run::observer::Observer;
 use crate::run::recovery::Recovery;
 use crate::run::{Run, RunSetup};
-use crate::scenario::{BadInput, Json};
 use crate::schedules::by_recovery::ByRecovery;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::in_tests::{Difference, InTests};

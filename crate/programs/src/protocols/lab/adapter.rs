@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use crate::engine::message::{Answer, Content, Message, Names, Request};
 use crate::engine::rpc::{Command, Rpc};
+use crate::json::{Json, written};
 use crate::kv::Op;
 use crate::observe::journal::Happening;
 use crate::raft::{Micros, NodeId, NodeSet};
@@ -14,7 +15,6 @@ use crate::run::adapter::{Adapter, Baseline, Launch, SlowService};
 use crate::run::observer::Observer;
 use crate::run::recovery::Probe;
 use crate::run::routed::{Notice, Routed};
-use crate::scenario::{Json, written};
 use crate::sim::{Action, Address, ClientId, Target};
 
 use super::gob;

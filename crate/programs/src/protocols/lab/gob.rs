@@ -7,7 +7,7 @@ use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 use serde_json::Number;
 
-use crate::scenario::Json;
+use crate::json::Json;
 
 const MAX_DEPTH: u8 = 12;
 /// A few bytes can stand for many zero values.
@@ -211,7 +211,7 @@ fn type_of(definition: &Json) -> Option<Type> {
 mod tests {
     use super::*;
     use crate::engine::random::Random;
-    use crate::scenario::written;
+    use crate::json::written;
 
     /// Written by Go 1.26.
     const SAMPLE: &str = "fX8DAQEEQXJncwH/gAABCwEEVGVybQEEAAEEUHJldgEEAAEGQ29tbWl0AQYAAQJPawECAAEHRW50cmllcwH/hAABBERhdGEBCgABBFNlbnQB/4YAAQRBY2tzAf+IAAEFU2hhcmUBCAABBFBhaXIB/4oAAQROb25lAf+EAAAAG/+DAgEBDFtdbWFpbi5FbnRyeQH/hAAB/4IAACj/gQMBAQVFbnRyeQH/ggABAgEEVGVybQEEAAEHQ29tbWFuZAEQAAAAEP+FBQEBBFRpbWUB/4YAAAAc/4cEAQEMbWFwW2ludF1ib29sAf+IAAEEAQIAABb/iQEBAQZbMl1pbnQB/4oAAQQBBAAAQv+AAf4CWAEBAwMBBAEGc3RyaW5nDAQAAnY3AAABBgEJbWFpbi5Ob29w/4sDAQEETm9vcAH/jAABAQECQnkBBAAAACr/jAMBAgAAAQMBAgMBDwEAAAAOd5H3BQAAAAD//wEBAgEB/uA/AQIIAAA=";

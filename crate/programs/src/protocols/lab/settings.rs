@@ -2,6 +2,7 @@
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::{BadInput, Json};
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
 use crate::report::findings::BugReport;
@@ -10,7 +11,6 @@ use crate::run::adapter::{Baseline, SlowService};
 use crate::run::observer::Observer;
 use crate::run::recovery::Recovery;
 use crate::run::{Run, RunSetup};
-use crate::scenario::{BadInput, Json};
 use crate::schedules::by_recovery::{ByRecovery, observed_outcome};
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::in_tests::{Difference, InTests};

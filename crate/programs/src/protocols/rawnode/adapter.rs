@@ -6,6 +6,7 @@ use std::rc::Rc;
 use crate::engine::message::{Answer, Content, Message, Names, Request};
 use crate::engine::process::{Cause, Failure};
 use crate::engine::rpc::Rpc;
+use crate::json::{Json, written};
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet};
 use crate::rules::finding::{Finding, Kind};
@@ -13,7 +14,6 @@ use crate::run::adapter::{Adapter, Application, Baseline, Launch};
 use crate::run::observer::Observer;
 use crate::run::recovery::Probe;
 use crate::run::routed::{Notice, Routed};
-use crate::scenario::{Json, written};
 use crate::sim::{Action, Address, ClientId, Target};
 
 use super::inspector::Inspector;

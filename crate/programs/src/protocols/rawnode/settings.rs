@@ -1,5 +1,6 @@
 //! What the search does with the settings of a run.
 
+use crate::json::{BadInput, Json, written};
 use crate::observe::sight::{Need, Sight};
 use crate::raft::Micros;
 use crate::report::actions::{ActionLine, Requests, Wording};
@@ -7,7 +8,6 @@ use crate::run::adapter::Baseline;
 use crate::run::observer::Observer;
 use crate::run::recovery::Recovery;
 use crate::run::{Run, RunSetup};
-use crate::scenario::{BadInput, Json, written};
 use crate::schedules::by_recovery::ByRecovery;
 use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::protocol::{Protocol, Scope, Style};

@@ -2,9 +2,9 @@
 
 use crate::engine::action::{Action, write_script};
 use crate::engine::random::Random;
+use crate::json::Json;
 use crate::raft::{Micros, NodeId};
 use crate::run::{Run, RunSetup};
-use crate::scenario::Json;
 use crate::schedules::protocol::Protocol;
 use crate::schedules::schedule::empty_test;
 use crate::schedules::trial::Purpose;

@@ -4,9 +4,9 @@ use serde::Deserialize;
 
 use crate::engine::fields::omitted_items;
 use crate::engine::process::SourceLocation;
+use crate::json::Json;
 use crate::protocols::lab::{PlaceId, Report};
 use crate::raft::Micros;
-use crate::scenario::Json;
 use crate::service::events::{ServiceEvent, ServiceRequest};
 
 const VERSION: u32 = 1;

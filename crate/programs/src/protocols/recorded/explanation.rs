@@ -6,6 +6,7 @@ use serde::Serialize;
 
 use crate::engine::message::Names;
 use crate::engine::playback::ProgramEvent;
+use crate::json::written;
 use crate::observe::sight::Need;
 use crate::observe::variables::Meaning;
 use crate::raft::Micros;
@@ -17,7 +18,6 @@ use crate::report::words::{list, seconds};
 use crate::rules::finding::Kind;
 use crate::rules::key_value::Layer;
 use crate::rules::list::RULES;
-use crate::scenario::written;
 use crate::service::diagnosis::{Diagnosis, Story};
 use crate::service::log::ServiceLog;
 use crate::service::write_path::WritePath;

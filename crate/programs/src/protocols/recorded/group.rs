@@ -7,6 +7,7 @@ use crate::engine::message::{Message, Names};
 use crate::engine::playback::{DropReason, ProgramEvent};
 use crate::engine::process::SourceLocation;
 use crate::engine::shown_rpc::ShownRpc;
+use crate::json::{Json, written};
 use crate::observe::journal::{Happening, Journal};
 use crate::observe::observation::Observation;
 use crate::observe::sight::Sight;
@@ -17,7 +18,6 @@ use crate::report::evidence::{Evidence, Numbered, Past, Reader};
 use crate::rules::finding::{Explanation, Finding, Goroutine, Kind};
 use crate::run::adapter::Adapter;
 use crate::run::observer::Observer;
-use crate::scenario::{Json, written};
 use crate::service::events::ServiceRequest;
 use crate::sim::{Address, ClientId};
 

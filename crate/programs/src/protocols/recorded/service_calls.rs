@@ -5,8 +5,8 @@ use std::collections::VecDeque;
 use serde::Serialize;
 
 use crate::engine::process::SourceLocation;
+use crate::json::{Json, written};
 use crate::raft::Micros;
-use crate::scenario::{Json, written};
 use crate::service::bodies::find_field;
 use crate::service::events::ServiceRequest;
 use crate::service::names;

@@ -6,7 +6,7 @@ use serde_json::{Value, json};
 
 use crate::engine::process::SourceLocation;
 use crate::engine::random::Random;
-use crate::scenario::{Json, written};
+use crate::json::{Json, written};
 
 use super::entries::restore_lengths;
 use super::failure::{FailureKind, Symptom, Topic};

@@ -3,11 +3,11 @@
 use std::rc::Rc;
 
 use crate::engine::message::{Message, Names};
+use crate::json::Json;
 use crate::observe::journal::{Happening, Record};
 use crate::observe::sight::Sight;
 use crate::observe::state::{CommitVariable, State};
 use crate::raft::NodeId;
-use crate::scenario::Json;
 use crate::sim::Address;
 
 use super::Numbered;

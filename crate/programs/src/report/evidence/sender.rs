@@ -4,10 +4,10 @@ use std::rc::Rc;
 
 use crate::engine::process::SourceLocation;
 use crate::engine::rpc::RpcKind;
+use crate::json::Json;
 use crate::observe::journal::Happening;
 use crate::observe::naming::deciding_line;
 use crate::rules::finding::{Earlier, Explanation, Finding, Kind};
-use crate::scenario::Json;
 
 use super::doubts;
 use super::past::Past;

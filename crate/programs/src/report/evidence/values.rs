@@ -1,8 +1,8 @@
 //! How a report writes messages, entries and logs. A program may put anything into them, so all are cut.
 
 use crate::engine::message::Message;
+use crate::json::{Json, written};
 use crate::observe::state::{Entry, State};
-use crate::scenario::{Json, written};
 
 use super::past::Past;
 

@@ -1,8 +1,8 @@
 //! Answers to clients (§8).
 
 use crate::engine::message::{Answer, Content, Message, Names, Request};
+use crate::json::Json;
 use crate::raft::NodeSet;
-use crate::scenario::Json;
 
 use super::{Breach, Check, Conformance, Role};
 

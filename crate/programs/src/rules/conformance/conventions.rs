@@ -5,7 +5,7 @@
 use std::rc::Rc;
 
 use crate::engine::message::{Answer, Content, Message, Names};
-use crate::scenario::Json;
+use crate::json::Json;
 
 use super::{Breach, Check, Conformance, Earlier, Role, number};
 

@@ -21,8 +21,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+use crate::json::Json;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::Json;
 use crate::sim::Address;
 
 use crate::engine::message::{Content, Message, Names};

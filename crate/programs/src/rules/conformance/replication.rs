@@ -3,9 +3,9 @@
 use std::rc::Rc;
 
 use crate::engine::message::Message;
+use crate::json::{Json, written};
 use crate::observe::naming::integer;
 use crate::raft::NodeId;
-use crate::scenario::{Json, written};
 use crate::sim::Address;
 
 use super::{Breach, Check, Conformance, Entry, Position, Role, flag, number};

@@ -2,8 +2,8 @@
 
 use std::collections::BTreeMap;
 
+use crate::json::BadInput;
 use crate::kv::Text;
-use crate::scenario::BadInput;
 
 use super::history::History;
 use super::initial::Initial;

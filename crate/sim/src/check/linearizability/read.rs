@@ -1,8 +1,8 @@
 //! Reads histories from JSON.
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
 use crate::kv::Text;
 use crate::raft::Micros;
-use crate::scenario::{BadInput, GREATEST_INTEGER, Item, Json, Object};
 
 use super::BUDGET;
 use super::history::{Call, History, Operation, Outcome};

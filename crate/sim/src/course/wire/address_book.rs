@@ -1,8 +1,8 @@
 //! Maps wire addresses to replicas.
 
 use crate::grader::WireAddress;
+use crate::json::{BadInput, Item};
 use crate::raft::{NodeId, NodeSet};
-use crate::scenario::{BadInput, Item};
 
 /// One replica's view of the cluster. Replicas are numbered in address order, so they all agree on the
 /// numbers.

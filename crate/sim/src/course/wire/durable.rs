@@ -7,9 +7,10 @@
 
 use std::rc::Rc;
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
 use crate::kv::Store;
 use crate::raft::{Entry, HardState, Log, LogIndex, Persist, PersistId, Snapshot, Term};
-use crate::scenario::{self, BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::scenario::{self};
 use crate::sim::Written;
 
 use super::address_book::AddressBook;

@@ -4,9 +4,10 @@
 //! `no_op`, or `configuration`. A command in a session also has `session`, `sequence` and `unanswered`. An entry with a
 //! `key` and no `op` is a put.
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
 use crate::kv::{Command, Mark, Op, Sequence};
 use crate::raft::{Configuration, Entries, Entry, LogIndex, Payload, Term};
-use crate::scenario::{self, BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::scenario::{self};
 
 use super::address_book::AddressBook;
 use super::fields::{Fields, read_bytes};

@@ -3,8 +3,8 @@
 use base64::Engine;
 use base64::engine::general_purpose::STANDARD;
 
+use crate::json::{BadInput, Item, Json};
 use crate::raft::NodeId;
-use crate::scenario::{BadInput, Item, Json};
 
 use super::{AddressBook, WireAddress};
 

@@ -17,9 +17,9 @@ mod raft_message;
 mod request;
 mod unanswered;
 
+use crate::json::{BadInput, Item, Json};
 use crate::kv::Op;
 use crate::raft::{Message, NodeId};
-use crate::scenario::{BadInput, Item, Json};
 use crate::sim::Reply;
 
 pub use crate::grader::WireAddress;

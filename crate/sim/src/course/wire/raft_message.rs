@@ -3,8 +3,8 @@
 //! A PreVote's `term` is the term that it asks for. The response has both that term (`askedTerm`) and the
 //! voter's own.
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Object};
 use crate::raft::{Appended, LogIndex, Message, Received, Round, Term};
-use crate::scenario::{BadInput, GREATEST_INTEGER, Item, Object};
 
 use super::address_book::AddressBook;
 use super::entry;

@@ -1,9 +1,10 @@
 //! Client messages: the course's `get` and `put` with their answers, and our store's other operations.
 //! Unknown keys are ignored, since other clients may send extra fields.
 
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
 use crate::kv::{Mark, Op};
 use crate::raft::{NodeId, ReadWay};
-use crate::scenario::{self, BadInput, GREATEST_INTEGER, Item, Json, Object};
+use crate::scenario::{self};
 use crate::sim::Reply;
 
 use super::WireAddress;

@@ -7,8 +7,8 @@
 
 use std::collections::VecDeque;
 
+use crate::json::{GREATEST_INTEGER, Item, Json};
 use crate::raft::{Message, Micros, NodeId};
-use crate::scenario::{GREATEST_INTEGER, Item, Json};
 
 use super::AddressBook;
 

@@ -17,12 +17,14 @@
 mod declare;
 mod storage;
 mod value;
+mod write;
 
 use crate::raft::{Micros, NodeId, ReadWay};
 
 pub use storage::{Places, Values};
 pub(crate) use storage::{SettingStructs, rate_and_gets};
 pub use value::{Kind, Place, Row, SettingType, Value, Words, Written};
+pub(crate) use write::{section, tuning_sections};
 
 /// Milliseconds in µs.
 const fn ms(time: u32) -> u32 {
@@ -169,6 +171,11 @@ declare! {
         /// the share of the requests that are gets, 0 to 1. The others are puts
         gets Always Share at (gets) => gets: f64, "Share of gets", WORKLOAD;
     }
+}
+
+/// The row indexes of the settings in one section of a scenario.
+pub(crate) fn of_section(section: &str) -> impl Iterator<Item = usize> {
+    (0..COUNT).filter(move |&nth| ROWS[nth].section == section)
 }
 
 /// Whether a setting can change during a run, by its index in [`ROWS`].

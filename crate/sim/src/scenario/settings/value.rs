@@ -4,8 +4,9 @@ use std::fmt;
 
 use serde::{Serialize, Serializer};
 
+use crate::json::{BadInput, Item, Unit, millis, plain};
 use crate::raft::{Micros, ReadWay};
-use crate::scenario::{BadInput, Item, Unit, millis, plain, reads};
+use crate::scenario::reads;
 
 /// What files and the page need to know about a setting.
 #[derive(Clone, Copy, Debug)]

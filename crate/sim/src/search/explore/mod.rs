@@ -27,8 +27,8 @@ pub(super) mod words;
 use serde::Serialize;
 
 use crate::check::Invariant;
+use crate::json::BadInput;
 use crate::raft::{Rule, Rules};
-use crate::scenario::BadInput;
 use crate::words::list;
 
 pub use bounds::Bounds;

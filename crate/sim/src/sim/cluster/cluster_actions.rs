@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::raft::NodeSet;
-use crate::scenario::{ClusterAction, RoleFault, Site};
+use crate::scenario::{Action, ClusterAction, RoleFault, Site, write_action};
 
 use super::Cluster;
 use super::notice::Noticed;
@@ -11,7 +11,7 @@ use super::notice::Noticed;
 impl Cluster {
     #[inline(never)]
     pub(super) fn perform_on_cluster(&mut self, action: &ClusterAction) {
-        self.post.hash.mix_bytes(action.write().as_bytes());
+        self.post.hash.mix_bytes(write_action(&Action::Cluster(action.clone())).as_bytes());
 
         // A user may have replaced the layout that a scenario's action refers to.
         let is_gone = |name: &&str| self.layout().region_names().all(|known| known != *name);

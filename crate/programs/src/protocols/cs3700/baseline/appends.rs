@@ -1,11 +1,11 @@
 //! Finds the AppendEntries by the puts that it carries, and the response that accepts it.
 
 use crate::engine::message::{Content, Message};
+use crate::json::Json;
 use crate::observe::naming::{integer, letters};
 use crate::observe::variables::Meaning;
 use crate::protocols::cs3700::appends::{Appends, only_response};
 use crate::protocols::cs3700::signature::Signature;
-use crate::scenario::Json;
 
 use super::{Finder, usual_value};
 

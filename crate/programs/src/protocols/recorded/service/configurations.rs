@@ -2,11 +2,11 @@
 
 use std::collections::BTreeMap;
 
+use crate::json::Json;
 use crate::protocols::recorded::failure::TestFailure;
 use crate::report::evidence::EventKind;
 use crate::report::key_value::cut;
 use crate::rules::key_value::Layer;
-use crate::scenario::Json;
 use crate::service::bodies::{Configuration, configuration_in, go_text};
 use crate::service::diagnosis::{Diagnosis, Story, StoryLine};
 use crate::service::log::{Rpc, ServiceLog, When};

@@ -5,10 +5,10 @@ use std::rc::Rc;
 
 use crate::engine::client_action::Verb;
 use crate::engine::process::SourceLocation;
+use crate::json::Json;
 use crate::protocols::lab::Report;
 use crate::protocols::recorded::entries::{Entry, group_name};
 use crate::rules::key_value::ClerkOp;
-use crate::scenario::Json;
 use crate::service::bodies::{number_of, text_of};
 use crate::service::events::{Invoked, ServiceEvent, Table};
 use crate::service::linearizable::Returned;

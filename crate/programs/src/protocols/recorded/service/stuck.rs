@@ -4,12 +4,12 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use crate::protocols::recorded::failure::{FailureKind, Symptom, TestFailure};
 
+use crate::json::Json;
 use crate::raft::Micros;
 use crate::report::evidence::EventKind;
 use crate::report::key_value::{cut, fate_of_index};
 use crate::report::words::{list, seconds};
 use crate::rules::key_value::Fate;
-use crate::scenario::Json;
 use crate::service::bodies::{Configuration, configuration_in, go_text};
 use crate::service::diagnosis::Diagnosis;
 use crate::service::events::Wait;

@@ -1,10 +1,10 @@
 //! Actions on the cluster as a whole: on its regions, links and clients, and faults that choose their replicas later.
 //!
-//! `scenario/cluster_action_keys.rs` reads and writes them, and `trace/narrate_notice.rs` has their sentences.
+//! `trace/narrate_notice.rs` has their sentences.
 
 use crate::raft::Micros;
 
-use super::{
+use crate::scenario::{
     Address, ClientId, Flap, GiveUpReason, Layout, LinkSettings, ProgramEvent, RandomFaults, RoleFault,
     RollingRestart, Site,
 };

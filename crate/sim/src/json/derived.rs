@@ -9,10 +9,7 @@ use serde::de::value::StrDeserializer;
 use serde::de::{self, DeserializeOwned, DeserializeSeed, Deserializer, Expected, Unexpected, Visitor};
 use serde::{Deserialize, forward_to_deserialize_any};
 
-use super::bad_input::BadInput;
-use super::json::Json;
-use super::read_limits::{self, GREATEST_INTEGER};
-use super::read_object::{Item, shown};
+use super::{BadInput, GREATEST_INTEGER, Item, Json, shown};
 
 impl Item<'_> {
     /// Reads the value as a `T`.
@@ -41,7 +38,7 @@ pub fn checked<'de, D: Deserializer<'de>, T, U: From<T>>(
 pub fn prose<'de, D: Deserializer<'de>, T: From<String>, const MAX_CHARACTERS: usize>(
     text: D,
 ) -> Result<T, D::Error> {
-    checked(text, |item| read_limits::prose(item, MAX_CHARACTERS))
+    checked(text, |item| super::prose(item, MAX_CHARACTERS))
 }
 
 /// An error on its way out of a derived reader. The innermost value that it passes becomes its place.

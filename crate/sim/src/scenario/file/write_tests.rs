@@ -7,8 +7,8 @@ use proptest::prelude::*;
 use crate::kv::{Op, Text};
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 
-use super::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
-use super::{
+use crate::scenario::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
+use crate::scenario::{
     Action, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
     Target, Timed, Tuning, Workload, read_action, write_action,
 };

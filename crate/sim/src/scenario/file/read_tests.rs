@@ -3,8 +3,8 @@
 use crate::kv::Op;
 use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
 
-use super::settings::{ROWS, can_change};
-use super::{
+use crate::scenario::settings::{ROWS, can_change};
+use crate::scenario::{
     Action, Asking, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, MessageId, Order, Scenario,
     Target, Tuning, Workload, read_action,
 };

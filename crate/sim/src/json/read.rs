@@ -3,12 +3,12 @@
 //! Files are written by people. So each value knows its place, each getter says what it allows, and an object remembers
 //! which of its keys were read. Any other key must be a typing error.
 
-use serde::Serialize;
-
 use crate::raft::Micros;
 
-use super::bad_input::BadInput;
-use super::json::Json;
+use super::{BadInput, Json, plain, shown};
+
+/// The greatest integer that JavaScript and JSON hold exactly.
+pub const GREATEST_INTEGER: u64 = (1 << 53) - 1;
 
 /// The maximum length of a list.
 const LONGEST_LIST: usize = 100_000;
@@ -19,9 +19,6 @@ const DECIMALS: f64 = 1e9;
 
 /// The maximum number of warnings. Further ones would say nothing new.
 const MAX_WARNINGS: usize = 20;
-
-/// How many characters of a refused value an error message shows.
-const SHOWN: usize = 40;
 
 /// A unit of time in files.
 #[derive(Clone, Copy)]
@@ -345,29 +342,18 @@ impl<'a> Object<'a> {
     }
 }
 
-/// A value as written, shortened.
-pub(super) fn shown(value: &impl Serialize) -> String {
-    let mut json = written(value);
-    if let Some((end, _)) = json.char_indices().nth(SHOWN) {
-        json.truncate(end);
-        json.push('…');
+/// Human-readable text. Its length is counted in characters.
+///
+/// # Errors
+/// If it is not a string, or is too long.
+pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
+    let text = item.text(usize::MAX)?;
+    // A string has at least as many bytes as characters, and its byte length is free.
+    if text.len() > max {
+        let length = text.chars().count();
+        if length > max {
+            return Err(item.complaint(format!("{length} characters are not allowed: at most {max}")));
+        }
     }
-    json
-}
-
-/// A number as a person writes it: `1`, not `1.0`.
-#[must_use]
-pub fn plain(number: f64) -> String {
-    let mut text = written(&number);
-    if text.ends_with(".0") {
-        text.truncate(text.len() - 2);
-    }
-    text
-}
-
-/// A value as JSON on one line.
-#[must_use]
-pub fn written(value: &(impl Serialize + ?Sized)) -> String {
-    // This cannot fail, because all keys are strings.
-    serde_json::to_string(value).unwrap_or_default()
+    Ok(text.into())
 }

@@ -1,17 +1,14 @@
 //! A scenario from JSON.
 
+use crate::json::{BadInput, Item, Json, Object, Unit, millis, prose};
 use crate::raft::{self, Micros, ReadWay, Rules};
-
-use super::bad_input::BadInput;
-use super::captions::{captions, predicate};
-use super::json::Json;
-use super::read_action::action;
-use super::read_limits::{self as limits, Cast, LATEST, MAX_PACKETS};
-use super::read_object::{Item, Object, Unit};
-use super::settings::{COUNT, Kind, ROWS, Row};
-use super::write::millis;
-use super::{
+use crate::scenario::action::read::action;
+use crate::scenario::captions::{captions, predicate};
+use crate::scenario::limits::{self, Cast, LATEST, MAX_PACKETS};
+use crate::scenario::settings::{Kind, ROWS, Row, of_section};
+use crate::scenario::{
     ClusterAction, Defence, Defences, GraderVersion, Revision, Scenario, Site, Timed, Workload, layout_keys,
+    read_action,
 };
 
 const UNEQUAL_LEASES: &str = "scenario.election_timeout_ms_of can make lease reads stale: a lease is only safe \
@@ -110,7 +107,7 @@ impl Scenario {
 
             for name in action.regions() {
                 if let Err(message) = layout_keys::check_region(name, &known) {
-                    let message = format!("{} at {} ms: {message}", action.name(), millis(timed.at));
+                    let message = format!("{} at {} ms: {message}", timed.action.name(), millis(timed.at));
                     return Err(BadInput::new(place.into(), message));
                 }
             }
@@ -141,9 +138,9 @@ fn defences(off: Item<'_>) -> Result<Defences, BadInput> {
 
 /// Reads the texts, the members and the settings.
 fn read_own_keys(object: &mut Object<'_>, mut scenario: Scenario) -> Result<Scenario, BadInput> {
-    object.set(&mut scenario.title, "title", |item| limits::prose(item, 200))?;
-    object.set(&mut scenario.about, "about", |item| limits::prose(item, 2_000))?;
-    object.set(&mut scenario.section, "section", |item| limits::prose(item, 60))?;
+    object.set(&mut scenario.title, "title", |item| prose(item, 200))?;
+    object.set(&mut scenario.about, "about", |item| prose(item, 2_000))?;
+    object.set(&mut scenario.section, "section", |item| prose(item, 60))?;
     scenario.shows = object.read("shows", predicate)?;
     object.set(&mut scenario.captions, "captions", captions)?;
     object.read("view", check_view)?;
@@ -220,11 +217,6 @@ fn read_disks(object: &mut Object<'_>, scenario: &mut Scenario) -> Result<(), Ba
     Ok(())
 }
 
-/// The row indexes of the settings in one section of a scenario.
-pub(super) fn of_section(section: &str) -> impl Iterator<Item = usize> {
-    (0..COUNT).filter(move |&nth| ROWS[nth].section == section)
-}
-
 /// Reads timing and batching from a scenario's "raft" key.
 ///
 /// # Errors
@@ -276,7 +268,7 @@ impl Timed {
     /// # Errors
     /// What is wrong with it, and where.
     pub fn read(text: &str, at: Micros, cast: Cast) -> Result<Self, BadInput> {
-        Ok(Self { at, action: super::read_action(text, cast.replicas, cast.clients)? })
+        Ok(Self { at, action: read_action(text, cast.replicas, cast.clients)? })
     }
 }
 

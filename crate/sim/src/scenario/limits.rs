@@ -3,10 +3,9 @@
 use crate::kv::Text;
 use crate::raft::{Micros, NodeId, NodeSet, ReadWay, Rule};
 
-use super::bad_input::BadInput;
-use super::read_object::{Item, Object, Unit, shown};
 use super::settings::{ROWS, SettingType};
 use super::{Address, ClientId};
+use crate::json::{BadInput, GREATEST_INTEGER, Item, Object, Unit, shown};
 
 /// The latest moment of any run: more than eleven days.
 pub(super) const LATEST: Micros = Micros(1_000_000_000_000);
@@ -14,14 +13,14 @@ pub(super) const LATEST: Micros = Micros(1_000_000_000_000);
 /// The upper limit of `max_packets` in a course workload.
 pub const MAX_PACKETS: u64 = 900_000;
 
-/// The greatest integer that JavaScript and JSON hold exactly.
-pub const GREATEST_INTEGER: u64 = (1 << 53) - 1;
-
 /// Max replicas in a cluster.
 pub const MAX_REPLICAS: u8 = 21;
 
 /// Max clients: one per letter of the alphabet.
 pub const MAX_CLIENTS: u8 = 26;
+
+/// The most bytes of a key or a value.
+pub const MAX_TEXT_BYTES: usize = 10_000;
 
 /// How many replicas a cluster has.
 ///
@@ -148,25 +147,9 @@ pub fn sessions_kept(item: Item<'_>) -> Result<usize, BadInput> {
     setting(item, "sessions_kept")
 }
 
-/// Human-readable text. Its length is counted in characters.
-///
-/// # Errors
-/// If it is not a string, or is too long.
-pub fn prose(item: Item<'_>, max: usize) -> Result<String, BadInput> {
-    let text = item.text(usize::MAX)?;
-    // A string has at least as many bytes as characters, and its byte length is free.
-    if text.len() > max {
-        let length = text.chars().count();
-        if length > max {
-            return Err(item.complaint(format!("{length} characters are not allowed: at most {max}")));
-        }
-    }
-    Ok(text.into())
-}
-
 /// A key, or a value of the store.
 pub(super) fn stored(item: Item<'_>) -> Result<Text, BadInput> {
-    item.text(10_000).map(Text::from)
+    item.text(MAX_TEXT_BYTES).map(Text::from)
 }
 
 /// A rule by its name.

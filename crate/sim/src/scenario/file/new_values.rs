@@ -3,8 +3,9 @@
 //! A saved run or a link may break these limits, and must still open. So the readers accept such values, and each place
 //! that takes new input calls [`check_new_values`] first.
 
+use crate::json::{BadInput, Json, plain};
+
 use super::read::is_from_our_writer;
-use super::{BadInput, Json, plain};
 
 /// With a pause below 1 ms, a run has hundreds of times as many events. For both settings, 0 means no pause of its own.
 const PAUSES: [(&str, &str); 2] = [("raft", "resend_ms"), ("asking", "retry_ms")];

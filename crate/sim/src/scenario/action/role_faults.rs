@@ -77,3 +77,8 @@ pub struct RandomFaults {
     /// The mean time until a fault is repaired.
     pub lasts: Micros,
 }
+
+impl RandomFaults {
+    /// What the action has by default.
+    pub const USUAL: Self = Self { every: Micros::from_millis(2_000), lasts: Micros::from_millis(1_000) };
+}

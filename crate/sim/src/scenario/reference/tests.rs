@@ -1,17 +1,16 @@
 //! Checks that `web/docs/scenarios.md` and `web/docs/scenario.schema.json` match the declared settings and
 //! cover everything that the reader knows.
 
+use crate::json::{Json, plain, written};
 use crate::kv::Op;
+use crate::scenario::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
+use crate::scenario::{Defence, Scenario};
 
-use super::actions::{ACTIONS, Argument, By, CHOICES, Choice, Declared, HELP as ABOUT_ACTIONS, Key};
-use super::cluster_reference::{self, CLUSTER_ACTIONS, DEFINITIONS, Described};
-use super::host_fault::{self, DECLARED};
+use super::actions::{DEFINITIONS, schema_of_actions, table_of_actions};
 use super::manual_tables::{hold, table, with_table};
-use super::settings::{HELP, Kind, ROWS, Value as Setting, can_change};
-use super::{Defence, Json, Scenario, plain, read_action, write_action, written};
-use serde_json::{Value, json};
+use super::{known_keys, unmarked};
 
-const REFERENCE: &str = include_str!("../../../../web/docs/scenarios.md");
+const REFERENCE: &str = include_str!("../../../../../web/docs/scenarios.md");
 
 /// Scenario keys other than settings, each with its default, description and schema.
 const BEFORE_SETTINGS: [[&str; 4]; 15] = [
@@ -217,22 +216,6 @@ fn table_of_settings() -> String {
     table(&rows)
 }
 
-/// Strips links and markup from a text of the reference.
-fn unmarked(text: &str) -> String {
-    let mut parts = text.split('[');
-    let mut plain = parts.next().unwrap_or_default().to_owned();
-    for part in parts {
-        match part.split_once("](") {
-            Some((words, address)) => {
-                plain += words;
-                plain += address.split_once(')').map_or("", |(_, rest)| rest);
-            }
-            None => plain = format!("{plain}[{part}"),
-        }
-    }
-    plain.replace('`', "")
-}
-
 /// A key with its schema and description.
 fn described(key: &str, schema: &str, what: &str) -> String {
     let said = written(&unmarked(what.trim_start()));
@@ -292,106 +275,6 @@ fn schema_of_tuning(section: &str) -> String {
     )
 }
 
-fn schema_of_cluster_action(action: &Described) -> String {
-    let required: Vec<_> =
-        ["at_ms", "do"].into_iter().chain(action.required.iter().map(|(key, _)| *key)).collect();
-    let keys: Vec<_> = action.keys().map(|(key, holds)| format!(r#""{key}": {}"#, holds.schema)).collect();
-    format!(
-        r##"{{ "description": {}, "type": "object", "additionalProperties": false, "required": {},
-            "properties": {{ "at_ms": {{ "$ref": "#/$defs/moment" }}, "do": {{ "const": "{}" }}, {} }} }}"##,
-        written(&unmarked(action.help)),
-        written(&required),
-        action.name,
-        keys.join(", ")
-    )
-}
-
-fn row_of_cluster_action(action: &Described) -> [String; 3] {
-    let names =
-        |keys: &[cluster_reference::Key]| keys.iter().map(|(key, _)| format!("`{key}`")).collect::<Vec<_>>();
-
-    let mut keys = names(action.required);
-    if !action.optional.is_empty() {
-        keys.push(format!("({})", names(action.optional).join(", ")));
-    }
-    [format!("`{}`", action.name), keys.join(", "), action.help.into()]
-}
-
-fn schema_of_argument(Key { name, holds, .. }: &Key) -> String {
-    let schema = match holds {
-        Argument::Replica => r##""$ref": "#/$defs/replica""##,
-        Argument::Replicas => r##""$ref": "#/$defs/replicas""##,
-        Argument::Groups => r##""type": "array", "minItems": 2, "items": { "$ref": "#/$defs/replicas" }"##,
-        Argument::Links => {
-            r##""type": "array", "items": { "$ref": "#/$defs/replicas", "minItems": 2, "maxItems": 2 }"##
-        }
-        Argument::Client => r#""type": "string", "pattern": "^C[0-9]{1,2}$""#,
-        Argument::Target => r##""anyOf": [{ "$ref": "#/$defs/replica" }, { "const": "leader" }]"##,
-        Argument::Op => &format!(r#""enum": {:?}"#, Op::NAMES),
-        Argument::Text => r#""type": "string", "maxLength": 10000"#,
-        Argument::Way => r#""enum": ["log", "read_index", "lease"]"#,
-        Argument::Message => r#""type": "integer", "minimum": 0"#,
-        Argument::Delay => r#""type": "number", "minimum": -1000000000, "maximum": 1000000000"#,
-        Argument::Flag => r#""type": "boolean""#,
-        Argument::Member => r#""enum": ["voter", "learner"]"#,
-        Argument::Settings => return format!(r##""{name}": {{ "$ref": "#/$defs/tuning/{name}" }}"##),
-    };
-    format!(r#""{name}": {{ {schema} }}"#)
-}
-
-fn schema_of_action(Declared { name, keys, .. }: &Declared, help: &str) -> String {
-    let needed = keys.iter().filter(|key| key.needed).map(|key| key.name);
-    let needed: Vec<_> = ["at_ms", "do"].into_iter().chain(needed).collect();
-    let time_and_name =
-        [r##""at_ms": { "$ref": "#/$defs/moment" }"##.into(), format!(r#""do": {{ "const": "{name}" }}"#)];
-    let properties: Vec<_> = time_and_name.into_iter().chain(keys.iter().map(schema_of_argument)).collect();
-    format!(
-        r#"{{ "description": {}, "type": "object", "additionalProperties": false, "required": {}, "properties": {{ {} }} }}"#,
-        written(&unmarked(help.trim_start())),
-        written(&needed),
-        properties.join(", ")
-    )
-}
-
-fn schema_of_host_fault(host_fault::Declared { name, help, keys }: &host_fault::Declared) -> String {
-    let more = keys.iter().map(|(key, least, most)| {
-        format!(
-            r#", "{key}": {{ "type": "number", "minimum": {}, "maximum": {} }}"#,
-            plain(*least),
-            plain(*most)
-        )
-    });
-    format!(
-        r##"{{ "description": {}, "type": "object", "additionalProperties": false, "required": ["at_ms", "do", "replica"],
-            "properties": {{ "at_ms": {{ "$ref": "#/$defs/moment" }}, "do": {{ "const": "{name}" }},
-            "replica": {{ "$ref": "#/$defs/replica" }}{} }} }}"##,
-        written(&unmarked(help.trim_start())),
-        more.collect::<Vec<_>>().concat()
-    )
-}
-
-fn table_of_actions() -> String {
-    let names = |needed: bool, keys: &[Key]| {
-        let names = keys.iter().filter(|key| key.needed == needed).map(|key| format!("`{}`", key.name));
-        names.collect::<Vec<_>>().join(", ")
-    };
-    let rows = ACTIONS.iter().zip(ABOUT_ACTIONS).map(|(action, help)| {
-        let more = names(false, action.keys);
-        let more = if more.is_empty() { more } else { format!("({more})") };
-        let keys: Vec<_> =
-            [names(true, action.keys), more].into_iter().filter(|names| !names.is_empty()).collect();
-        [format!("`{}`", action.name), keys.join(", "), help.trim_start().into()]
-    });
-    let rows = rows.chain(CLUSTER_ACTIONS.iter().map(row_of_cluster_action));
-    let rows = rows.chain(DECLARED.iter().map(|fault| {
-        let more: Vec<_> = fault.keys.iter().map(|(key, ..)| format!("`{key}`")).collect();
-        let more = if more.is_empty() { String::new() } else { format!(", ({})", more.join(", ")) };
-        [format!("`{}`", fault.name), format!("`replica`{more}"), fault.help.trim_start().into()]
-    }));
-    let head = ["`do`", "other keys", "what happens"].map(String::from);
-    table(&[head].into_iter().chain(rows).collect::<Vec<_>>())
-}
-
 fn schema() -> String {
     let plain = BEFORE_SETTINGS.iter().chain([&RULES_OFF]).chain(&FURTHER).filter(|row| !row[3].is_empty());
     let mut keys: Vec<_> = plain.map(|[key, _, what, schema]| described(key, schema, what)).collect();
@@ -411,9 +294,6 @@ fn schema() -> String {
         keys.push(schema_of_section(section, &[]));
     }
     keys.push(schema_of_section("workload", &[course]));
-    let actions = ACTIONS.iter().zip(ABOUT_ACTIONS).map(|(action, help)| schema_of_action(action, help));
-    let actions = actions.chain(CLUSTER_ACTIONS.iter().map(schema_of_cluster_action));
-    let actions: Vec<_> = actions.chain(DECLARED.iter().map(schema_of_host_fault)).collect();
     let text = format!(
         r##"{{
             "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -426,12 +306,14 @@ fn schema() -> String {
                 "replica": {{ "type": "string", "pattern": "^S[0-9]{{1,2}}$" }},
                 "replicas": {{ "type": "array", "items": {{ "$ref": "#/$defs/replica" }}, "uniqueItems": true }},
                 {DEFINITIONS},
+                "op": {{ "enum": {:?} }},
                 "action": {{ "oneOf": [{}] }},
                 "tuning": {{ {} }}
             }}
         }}"##,
         keys.join(", "),
-        actions.join(", "),
+        Op::NAMES,
+        schema_of_actions(),
         ["raft", "network", "disk", "asking", "workload"].map(schema_of_tuning).join(", ")
     );
     let json = Json::parse(&text).unwrap_or_else(|bad| panic!("{bad}\n{text}"));
@@ -454,70 +336,11 @@ fn the_scenario_schema_matches_the_declared_settings_and_actions() {
     hold("web/docs/scenario.schema.json", &schema());
 }
 
-#[test]
-fn the_schema_of_exercises_names_the_actions_that_they_can_allow() {
-    const EXERCISES: &str = include_str!("../../../../web/docs/exercise.schema.json");
-    let (before, rest) =
-        EXERCISES.split_once("\"do\": {\n            \"enum\": [\n").expect("it has a list of them");
-    let (_, after) = rest.split_once("\n            ]").expect("the list has an end");
-    let names = ACTIONS.iter().filter(|action| action.by == By::Anyone);
-    let names: Vec<_> = names.map(|action| format!("              \"{}\"", action.name)).collect();
-    let list = names.join(",\n");
-    let begins = &EXERCISES[before.len()..EXERCISES.len() - rest.len()];
-    hold("web/docs/exercise.schema.json", &format!("{before}{begins}{list}\n            ]{after}"));
-}
-
-#[test]
-fn the_page_lists_the_actions_as_they_are_declared() {
-    let offered = ACTIONS.iter().zip(CHOICES).filter_map(|(action, choice)| Some((action.name, (*choice)?)));
-    let mut offered: Vec<_> = offered.collect();
-    offered.sort_by_key(|(_, choice)| choice.place);
-    let rows = offered.iter().map(|(name, Choice { label, per_replica, .. })| {
-        format!("  {name}: {{ label: {}, perReplica: {per_replica} }},\n", written(label))
-    });
-    let text = format!(
-        "// Generated from crate/sim/src/scenario/action.rs by `RECORD=1 cargo test --lib reference`.
-import type {{ ActionName }} from '../../engine/pkg/raft_playground';
-
-export type {{ ActionName }};
-
-/** The actions that exercises can allow, in the order of the editor. */
-// oxfmt-ignore
-export const ACTIONS = {{\n{}}};
-
-export const ACTION_NAMES = Object.keys(ACTIONS) as ActionName[];
-",
-        rows.collect::<String>()
-    );
-    hold("web/src/lessons/exercise/actions.ts", &text);
-}
-
-/// The reader takes a key's type from the variant, and the schema from its `Argument`. This holds the two together.
-#[test]
-fn every_action_is_read_and_written_with_the_arguments_that_it_declares() {
-    for Declared { name, keys, .. } in ACTIONS {
-        let mut action = json!({ "do": name });
-        for (nth, key) in keys.iter().enumerate() {
-            if let Some(value) = example(key.holds, nth) {
-                action[key.name] = value;
-            }
-        }
-        let read = read_action(&action.to_string(), 9, 1).unwrap_or_else(|bad| panic!("{action}: {bad}"));
-        assert_eq!(serde_json::from_str::<Value>(&write_action(&read)).expect("it is JSON"), action);
-    }
-}
-
 /// The row of the reference that begins with this name.
 fn row(name: &str) -> String {
     let (reference, beginning) = (reference(), format!("| `{name}` "));
     let row = reference.lines().find(|line| line.starts_with(&beginning));
     row.unwrap_or_else(|| panic!("scenarios.md has no row for `{name}`")).into()
-}
-
-/// The keys that the reader names when it finds one that it does not know.
-fn known_keys(complaint: &str) -> Vec<&str> {
-    let (_, keys) = complaint.split_once("; valid keys: ").expect(complaint);
-    keys.split(", ").collect()
 }
 
 #[test]
@@ -545,96 +368,6 @@ fn the_reference_lists_every_setting() {
     }
 }
 
-/// A value for the `nth` key of an action; none if it depends on more than the argument.
-fn example(holds: Argument, nth: usize) -> Option<Value> {
-    let replica = format!("S{}", nth + 1);
-    Some(match holds {
-        Argument::Replica => json!(replica),
-        Argument::Replicas => json!([replica]),
-        Argument::Groups => json!([["S1"], ["S2"]]),
-        Argument::Links => json!([["S1", "S2"]]),
-        Argument::Client => json!("C1"),
-        Argument::Target => json!("leader"),
-        Argument::Op => json!("compare_and_set"),
-        Argument::Text => json!("x"),
-        Argument::Message => json!(1),
-        Argument::Delay => json!(-1.5),
-        Argument::Flag => json!(true),
-        Argument::Member => json!("learner"),
-        Argument::Way | Argument::Settings => return None,
-    })
-}
-
-/// The reader's error for an action with all required keys and one unknown key.
-fn complaint_about(mut action: Value) -> String {
-    action["?"] = json!(0);
-    loop {
-        let said = read_action(&action.to_string(), 3, 1).expect_err("it has an unknown key").to_string();
-        let Some((_, missing)) = said.split_once("the key \"") else { return said };
-        let (key, _) = missing.split_once('"').expect("the key is quoted");
-        let keys = ACTIONS.iter().find(|known| action["do"] == known.name).expect("it is declared").keys;
-        let nth = keys.iter().position(|known| known.name == key).expect("the key is declared");
-        action[key] = example(keys[nth].holds, nth).expect("a needed key has an example");
-    }
-}
-
-#[test]
-fn the_reference_lists_every_action_with_its_keys() {
-    let said = read_action(r#"{"do": "?"}"#, 3, 1).expect_err("there is no such action").to_string();
-    let (_, names) = said.split_once("is not allowed: expected ").expect("it names those that there are");
-
-    // The faults of hosts and the actions on the cluster have tests of their own.
-    let is_declared_here = |name: &&str| ACTIONS.iter().any(|known| known.name == *name);
-    for name in names.split(", ").flat_map(|names| names.split(" or ")).filter(is_declared_here) {
-        let actions = match name {
-            "request" => Op::NAMES.iter().map(|op| json!({"do": name, "op": op})).collect(),
-            _ => vec![json!({"do": name})],
-        };
-        for action in actions {
-            for key in known_keys(&complaint_about(action)).iter().filter(|&&key| key != "do") {
-                assert!(
-                    row(name).contains(&format!("`{key}`")),
-                    "the row for `{name}` does not name `{key}`"
-                );
-            }
-        }
-    }
-}
-
-#[test]
-fn the_reader_knows_every_key_of_every_declared_action() {
-    for Declared { name, keys, .. } in ACTIONS {
-        let ops = if *name == "request" { Op::NAMES.to_vec() } else { vec![""] };
-        let known: Vec<String> = ops
-            .into_iter()
-            .flat_map(|op| {
-                let action = if op.is_empty() { json!({"do": name}) } else { json!({"do": name, "op": op}) };
-                known_keys(&complaint_about(action)).into_iter().map(String::from).collect::<Vec<_>>()
-            })
-            .collect();
-        for key in *keys {
-            assert!(known.iter().any(|known| known == key.name), "{name} does not know {}", key.name);
-        }
-    }
-}
-
-#[test]
-fn every_fault_of_a_host_is_read_and_written_within_the_limits_that_it_declares() {
-    for host_fault::Declared { name, keys, .. } in DECLARED {
-        let file = |key: &str, value: f64| {
-            let action = json!({ "at_ms": 0, "do": name, "replica": "S2", key: value });
-            Scenario::read(&json!({ "actions": [action] }).to_string())
-        };
-        for &(key, least, most) in *keys {
-            for value in [least, most] {
-                let read = file(key, value).unwrap_or_else(|bad| panic!("{name}: {bad}"));
-                assert_eq!(Scenario::read(&read.write()), Ok(read));
-            }
-            assert!(file(key, least - 1.0).is_err() && file(key, most * 2.0).is_err(), "{name}: {key}");
-        }
-    }
-}
-
 #[test]
 fn the_reference_names_every_defence() {
     for defence in Defence::ALL {
@@ -647,7 +380,7 @@ fn the_reference_names_every_operation() {
     for name in Op::NAMES {
         assert!(
             row("request").contains(&format!("{name:?}")),
-            "describe {name} at `request` in scenario/action.rs"
+            "describe {name} at `request` in scenario/action/declarations.rs"
         );
     }
 }
