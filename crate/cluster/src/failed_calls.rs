@@ -5,6 +5,8 @@ use std::panic::Location;
 
 use playground_raft::raft::{Micros, NodeSet};
 
+use crate::panics::{Panic, place_of};
+
 /// What a test waited for in vain.
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Call {
@@ -25,6 +27,17 @@ pub(crate) struct FailedCall {
     pub(crate) at: Micros,
     /// The test's line that made the call.
     pub(crate) caller: &'static Location<'static>,
+}
+
+impl FailedCall {
+    /// Whether the test panicked because this call failed. Otherwise it expected the failure, and went on.
+    pub(crate) fn has_caused(&self, panic: &Panic) -> bool {
+        if panic.place == Some(place_of(self.caller)) {
+            return true;
+        }
+
+        matches!(self.call, Call::Request(_)) && panic.prints_a_requests_error()
+    }
 }
 
 #[derive(Default)]

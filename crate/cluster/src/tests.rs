@@ -1,5 +1,6 @@
 //! How a test fails, and the hard cases of `act` and `configure`. `wasm-tests/tests/store` covers ordinary use.
 
+mod effects;
 mod faults;
 mod scripts;
 mod tasks;
@@ -57,7 +58,7 @@ fn invalid_input_is_named_at_the_callers_line() {
     assert_fails("expected an object", |_| Cluster::builder().scenario("[]"));
     assert_fails("scenario.network.loss", |_| with(r#"{ "network": { "loss": 2 } }"#).test(|_| ()));
     assert_fails("scenario.replicas", |_| Cluster::builder().replicas(261).test(|_| ()));
-    assert_fails("scenario.seed", |_| Cluster::builder().seeds([u64::MAX]).test(|_| ()));
+    assert_fails("seeds: ", |_| Cluster::builder().seeds([u64::MAX]).test(|_| ()));
     assert_fails("seeds: ", |_| Cluster::builder().seeds([]));
     assert_fails("seeds: ", |_| Cluster::builder().seeds(1..));
 }
@@ -149,22 +150,13 @@ fn a_fault_that_finds_nobody_is_refused_unless_it_can_hit_later() {
             let refusal = cluster.act(&fault(r#", "for_ms": 100"#)).unwrap_err();
             assert!(refusal.to_string().ends_with("there is no leader to hit"), "{refusal}");
             assert_eq!(cluster.act(&fault(r#", "for_ms": 100, "every_ms": 5000"#)), Ok(()));
-            assert_eq!(cluster.act(&fault(r#", "for_ms": 100, "within_ms": 1"#)), Ok(()));
+            assert_eq!(cluster.act(&fault(r#", "for_ms": 100, "within_ms": 4000"#)), Ok(()));
 
             cluster.leader();
             assert_eq!(cluster.act(&fault(r#", "for_ms": 100"#)), Ok(()));
+            cluster.sleep_ms(6000);
         });
     }
-}
-
-#[test]
-fn the_documented_actions_without_an_effect_are_not_refused() {
-    Cluster::test(|cluster| {
-        assert_eq!(cluster.act(r#"{ "do": "kill_leader" }"#), Ok(()));
-        for action in ["restart", "crash", "crash", "time_out", "compact"] {
-            assert_eq!(cluster.act(&format!(r#"{{ "do": "{action}", "replica": "S1" }}"#)), Ok(()));
-        }
-    });
 }
 
 #[test]

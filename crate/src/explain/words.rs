@@ -5,11 +5,11 @@ use crate::kv::{Command, Op};
 use crate::raft::{Entry, NodeId, Payload};
 use crate::sim::{Cluster, Exchange, Reply};
 
+use playground_sim::words::NOT_SET;
+pub(crate) use playground_sim::words::{label, request_text};
+
 /// A longer key is left out of a failure's reason, which may be cut at its end.
 const MAX_KEY_LETTERS: usize = 12;
-
-/// The store treats a missing key and an empty value alike.
-const NOT_SET: &str = "not set";
 
 /// Whether a sentence is about the present, or about a wait that is over.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -32,28 +32,6 @@ impl Tense {
 pub(super) fn sentence(clause: &str) -> String {
     let (first, rest) = clause.split_at_checked(1).unwrap_or_default();
     format!("{}{rest}.", first.to_ascii_uppercase())
-}
-
-/// A key or a value, in quotes if it would otherwise read as another one.
-pub(crate) fn label(text: &str) -> String {
-    let has_outer_space = text.starts_with(char::is_whitespace) || text.ends_with(char::is_whitespace);
-    if has_outer_space || text == NOT_SET { format!("\"{text}\"") } else { text.into() }
-}
-
-/// "put x=1", "cas lock=me if not set", "cas x=2 if it is 1".
-pub(crate) fn request_text(op: &Op) -> String {
-    match op {
-        Op::Get { key } => format!("get {}", label(key)),
-        Op::Put { key, value } => format!("put {}={}", label(key), label(value)),
-        Op::Delete { key } => format!("delete {}", label(key)),
-        Op::CompareAndSet { key, expect, value } => {
-            let value = if value.is_empty() { "\"\"".into() } else { label(value) };
-            let condition =
-                if expect.is_empty() { NOT_SET.into() } else { format!("it is {}", label(expect)) };
-            format!("cas {}={value} if {condition}", label(key))
-        }
-        Op::OpenSession { .. } => op.to_string(),
-    }
 }
 
 /// "ok", the value of a get, "failed: lock was already set", "not the leader, ask S3".

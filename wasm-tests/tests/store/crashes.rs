@@ -15,7 +15,7 @@ fn a_put_survives_the_leader() {
 #[test]
 fn a_put_survives_a_restart_of_all_replicas() {
     // These disks are slower than the network, so a replica that answered before its write would lose the put.
-    Cluster::builder().scenario(r#"{ "disk": { "sync_ms": 40 } }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().sync_ms(40).seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "1");
 
@@ -43,7 +43,7 @@ fn a_restarted_replica_catches_up() {
 
 #[test]
 fn a_replica_that_is_far_behind_catches_up_from_a_snapshot() {
-    Cluster::builder().scenario(r#"{ "raft": { "snapshot_threshold": 5 } }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().snapshot_threshold(5).seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         cluster.crash("S1");
         for number in 1..=20 {

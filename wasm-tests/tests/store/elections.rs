@@ -36,7 +36,7 @@ fn a_restarted_replica_does_not_vote_twice_in_a_term() {
         cluster.crash("S2");
         cluster.restart("S2");
 
-        cluster.act(r#"{ "do": "time_out", "replica": "S3" }"#).unwrap();
+        cluster.time_out("S3");
         cluster.sleep_ms(100);
         assert_eq!(cluster.evaluate("S3.role"), "candidate");
     });

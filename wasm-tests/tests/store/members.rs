@@ -4,7 +4,7 @@ use playground_cluster::{Cluster, test};
 
 #[test]
 fn the_data_moves_to_three_new_replicas() {
-    Cluster::builder().replicas(6).scenario(r#"{ "voters": 3 }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().replicas(6).voters(3).seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "1");
 
@@ -18,7 +18,7 @@ fn the_data_moves_to_three_new_replicas() {
 
 #[test]
 fn replacing_a_crashed_voter_lets_the_cluster_survive_another_crash() {
-    Cluster::builder().replicas(4).scenario(r#"{ "voters": 3 }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().replicas(4).voters(3).seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "1");
         cluster.crash("S1");

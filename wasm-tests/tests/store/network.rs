@@ -4,7 +4,7 @@ use playground_cluster::{Cluster, Unavailable, test};
 
 #[test]
 fn the_majority_keeps_serving_in_a_partition() {
-    Cluster::builder().scenario(r#"{ "first_leader": "S1" }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().first_leader("S1").seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "old");
 
@@ -32,10 +32,9 @@ fn a_leader_that_is_cut_off_commits_nothing_and_loses_its_entry() {
 
 #[test]
 fn messages_may_be_lost_duplicated_and_reordered() {
-    let network =
-        r#"{ "network": { "loss": 0.2, "duplication": 0.2, "latency_ms": [1, 60], "ordered": false } }"#;
+    let builder = Cluster::builder().loss(0.2).duplication(0.2).latency_ms(1..=60).ordered(false);
 
-    Cluster::builder().clients(2).scenario(network).seeds(1..=20).test(|cluster| {
+    builder.clients(2).seeds(1..=20).test(|cluster| {
         let [ann, bob] = cluster.clients();
         for round in 1..=10 {
             let anns_put = ann.start_put("x", &format!("ann {round}"));

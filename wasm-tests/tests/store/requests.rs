@@ -18,7 +18,7 @@ fn a_get_returns_the_last_write_of_any_client() {
 
 #[test]
 fn a_follower_redirects_a_put_and_does_not_store_it() {
-    Cluster::builder().scenario(r#"{ "first_leader": "S1" }"#).test(|cluster| {
+    Cluster::builder().first_leader("S1").test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "1");
 
@@ -72,7 +72,7 @@ fn a_put_that_timed_out_can_still_take_effect() {
 #[test]
 fn a_retried_write_takes_effect_once() {
     // This client retries before any answer can arrive, so the log gets its command several times.
-    Cluster::builder().scenario(r#"{ "asking": { "retry_ms": 10 } }"#).seeds(1..=20).test(|cluster| {
+    Cluster::builder().retry_ms(10).seeds(1..=20).test(|cluster| {
         let [client] = cluster.clients();
         client.put("x", "old");
         assert!(client.compare_and_set("x", Some("old"), Some("new")));

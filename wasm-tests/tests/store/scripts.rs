@@ -4,8 +4,7 @@ use playground_cluster::{Builder, Cluster, Rule, test};
 
 /// Elections start only when the test says so, and a new leader appends no entry of its own.
 fn settings() -> Builder {
-    let raft = r#"{ "raft": { "election_timeout_ms": [60000, 90000], "no_op": false } }"#;
-    Cluster::builder().scenario(raft).seeds(1..=200)
+    Cluster::builder().election_timeout_ms(60_000..=90_000).no_op(false).seeds(1..=200)
 }
 
 fn figure_8(cluster: &Cluster) {

@@ -1,9 +1,9 @@
 //! Our solutions to the exercises in `web/docs/rust-exercises.md`. Try them yourself before you read on.
 
-use playground_cluster::{Builder, Cluster, Rule, test};
+use playground_cluster::{Builder, Cluster, ReadWay, Rule, test};
 
 fn settings() -> Builder {
-    Cluster::builder().scenario(r#"{ "raft": { "reads": "read_index" } }"#).seeds(1..=20)
+    Cluster::builder().reads(ReadWay::ReadIndex).seeds(1..=20)
 }
 
 fn steps(cluster: &Cluster) {
@@ -30,7 +30,7 @@ fn a_replica_that_missed_a_put_starts_an_election(cluster: &Cluster) {
 
     cluster.sleep_ms(1000);
     cluster.heal();
-    cluster.act(r#"{ "do": "time_out", "replica": "S1" }"#).unwrap();
+    cluster.time_out("S1");
     assert_eq!(client.get("x").unwrap(), "1");
 }
 

@@ -89,13 +89,17 @@ export class Cluster {
     this.act({ do: 'crash', replica });
   }
 
+  /** Starts a replica again from its disk. If it is running or paused, it crashes first. */
   restart(replica: string): void;
   restart(replica: string, ...rest: unknown[]): void {
     checkOneReplica(replica, rest, 'restart');
+
+    const isUp = this.replicas.includes(replica) && this.evaluate(`${replica}.up`) === 'true';
+    if (isUp) this.act({ do: 'crash', replica });
     this.act({ do: 'restart', replica });
   }
 
-  /** Stops a replica's process. It keeps its memory, and messages to it wait. */
+  /** Stops a replica's process. It keeps its memory, and messages to it wait. Throws a `Refused` if it is down. */
   pause(replica: string): void;
   pause(replica: string, ...rest: unknown[]): void {
     checkOneReplica(replica, rest, 'pause');
@@ -166,8 +170,8 @@ export class Cluster {
   }
 
   /**
-   * Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid, but stays silent if
-   * Raft refuses it. To change the members, use `configure`.
+   * Runs any action of a scenario now, so without `at_ms`. Throws a `Refused` if it is invalid, if Raft refuses
+   * it at once, or if it has no effect. To change the members, use `configure`.
    */
   act(action: Action): void;
   act(action: Action, ...rest: unknown[]): void {

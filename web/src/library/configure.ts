@@ -40,7 +40,7 @@ export async function configure(
     const leader = leaderToAsk();
     if (leader !== undefined) {
       askedIn = Number(driver.read((run) => run.evaluate(`${leader}.term`)));
-      driver.act({ do: 'configure', voters, ask: leader });
+      driver.tryAct({ do: 'configure', voters, ask: leader });
     }
     await driver.waitUpTo(Math.min(deadline, driver.after(ASK_AGAIN_MS)), { isReached: isDone });
   }

@@ -24,6 +24,13 @@ interface Goal {
   isReached?: () => boolean;
 }
 
+interface Acted {
+  /** The action's number, if it is a request. */
+  request: number;
+  /** Why it had no effect, if it had none. */
+  refusal?: string | undefined;
+}
+
 interface Waiter extends Goal {
   /** In µs. */
   deadline: number;
@@ -89,11 +96,18 @@ export class Driver {
     }
   }
 
-  /** Runs an action now, as the page does. If it is a request, returns its number. */
+  /** Runs an action now, as the page does. If it is a request, returns its number. Throws if it has no effect. */
   act(action: Action): number {
+    const { request, refusal } = this.tryAct(action);
+    if (refusal !== undefined) throw new Refused({ place: 'action', message: refusal });
+    return request;
+  }
+
+  /** Like `act`, for a caller that tries again. It returns why the action had no effect. */
+  tryAct(action: Action): Acted {
     this.#refuseInCondition();
     // An error would end the program from a loop in the background, which `stop` is meant to end quietly.
-    if (this.#isStopped) return -1;
+    if (this.#isStopped) return { request: -1 };
 
     const ended = this.#endError();
     if (ended) throw ended;
@@ -111,14 +125,14 @@ export class Driver {
       this.actions.push({ at, action });
 
       // The scenario's own requests may be due too. Ours is the last action.
-      let number = 0;
+      let last: Acted = { request: 0 };
       while (queue.nextTime() <= at) {
-        const { acted } = queue;
+        const { acted, events } = queue;
         const { requests } = run.counters();
         this.#step();
-        if (queue.acted > acted) number = requests;
+        if (queue.acted > acted) last = { request: requests, refusal: run.why_no_effect(events) };
       }
-      return number;
+      return last;
     });
   }
 

@@ -21,7 +21,7 @@ export async function elect(driver: Driver, replica: string): Promise<void> {
 
     if (step.kind === 'give_up') throw driver.giveUp(step.reason, 'fail');
     if (step.kind === 'wait') await driver.waitUpTo(step.until, { isReached: hasWon });
-    else driver.act({ do: step.kind, replica });
+    else driver.tryAct({ do: step.kind, replica });
   }
   driver.lastCall.endWait();
 }

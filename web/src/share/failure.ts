@@ -1,6 +1,6 @@
 /**
  * What went wrong in the program that made a link. It is the link's field `failure`, which changes nothing in the run,
- * so pages that do not know it open the link too. `crate/cluster/src/link.rs` writes the same JSON.
+ * so pages that do not know it open the link too. `crate/cluster/src/report/link.rs` writes the same JSON.
  */
 import { RUN_LIMITS, type SharedRun } from './shared-run';
 import { integerAt, objectAt, textAt, ValidationError } from './untrusted';

@@ -66,7 +66,7 @@ test.for([
   ['MAX_SCENARIO', RUN_LIMITS.scenario],
   ['MAX_FRAGMENT', constant('web/src/share/fragment.ts', 'MAX_FRAGMENT_LENGTH')],
 ] as const)('%s in Rust’s links is the page’s limit', ([name, limit]) => {
-  expect(constant('crate/cluster/src/link.rs', name)).toBe(limit);
+  expect(constant('crate/cluster/src/report/link.rs', name)).toBe(limit);
 });
 
 test.for(['store.md', 'rust.md', 'own-program.md'])(

@@ -2,13 +2,14 @@
 
 use std::cell::Cell;
 use std::panic::{AssertUnwindSafe, catch_unwind};
+use std::rc::Rc;
 
-use playground_sim::scenario::GiveUpReason;
+use playground_sim::scenario::{GiveUpReason, Scenario};
 
 use super::{assert_fails, failure_of};
 use crate::driver::Driver;
 use crate::faults::Choice;
-use crate::{AsyncClient, Builder, Cluster, Task, failure, panics};
+use crate::{AsyncClient, Builder, Cluster, Task, panics, report};
 
 /// The report of a test that fails: its sentence, and the rest before the link.
 fn report_of(builder: Builder, body: impl Fn(&Cluster)) -> (String, String) {
@@ -17,7 +18,7 @@ fn report_of(builder: Builder, body: impl Fn(&Cluster)) -> (String, String) {
         builder.faults().test(|cluster| {
             let Err(payload) = catch_unwind(AssertUnwindSafe(|| body(cluster))) else { return };
 
-            let report = failure::report(&cluster.driver, panics::last().as_ref());
+            let report = report::report(&cluster.driver, panics::last().as_ref());
             let words = report.split("http").next().unwrap().to_owned();
             last = Some((cluster.driver.fault_sentence().unwrap(), words));
             std::panic::resume_unwind(payload);
@@ -39,7 +40,7 @@ fn the_sentence_names_the_one_fault_with_its_line() {
         assert!(ann.get("result").is_some());
     });
 
-    let request = format!("C1's `put result done` ({}:{line})", file!());
+    let request = format!("C1's `put result=done` ({}:{line})", file!());
     let fault = format!("{request} is lost, and gives Err(Unknown) after 50 ms");
     assert_eq!(sentence, format!("The test fails with seed 1 and one fault: {fault}."));
     assert!(report.contains("let the test accept both outcomes"), "{report}");
@@ -75,7 +76,7 @@ fn a_failure_that_needs_two_faults_names_both() {
     });
 
     assert!(sentence.contains(" and 2 faults: ") && sentence.contains("; then "), "{sentence}");
-    assert!(sentence.find("`put x 1`") < sentence.find("`put y 1`"), "{sentence}");
+    assert!(sentence.find("`put x=1`") < sentence.find("`put y=1`"), "{sentence}");
 }
 
 #[test]
@@ -165,7 +166,9 @@ fn every_run_replays_from_its_actions_and_says_the_truth_about_its_requests() {
     let mut reasons = Vec::new();
 
     for seed in 1..=150 {
-        let cluster = Cluster::builder().clients(2).cluster(Some((seed, Choice::random(seed))));
+        let scenario = Scenario { seed, ..Cluster::builder().clients(2).read_scenario() };
+        let cluster = Cluster::new(Rc::new(Driver::new(scenario)));
+        cluster.driver.faults.start(Choice::random(seed));
         write_new_keys(&cluster);
 
         let (driver, moment) = (&cluster.driver, cluster.driver.moment());
@@ -239,7 +242,7 @@ fn the_report_of_a_stuck_task_leads_with_the_line_of_its_spawn() {
         let task = cluster.clients::<1>()[0].spawn(async |_| std::future::pending::<()>().await);
         failure_of(|| _ = [task].map(Task::wait));
 
-        let report = failure::report(&cluster.driver, panics::last().as_ref());
+        let report = report::report(&cluster.driver, panics::last().as_ref());
         let first_line = report.lines().next().unwrap();
         assert!(first_line.contains(&format!("in C1's task ({}:{line})", file!())), "{first_line}");
     });

@@ -1,8 +1,12 @@
 //! The hard cases of `elect` and `wait_for`, and the shorter run of a failure.
 
+use playground_raft::kv::Op;
+use playground_sim::scenario::Action;
+
 use super::{failure_of, with};
-use crate::harm::Harm;
-use crate::{Builder, Cluster, Rule, failure, shrink};
+use crate::report::harm::Harm;
+use crate::report::{self, shrink};
+use crate::{Builder, Cluster, Rule};
 
 const QUIET: &str = r#"{ "raft": { "election_timeout_ms": [60000, 90000] } }"#;
 
@@ -231,7 +235,7 @@ fn a_broken_invariant_gets_a_shorter_run_with_the_same_violation() {
         assert_eq!(shorter.violated.get(), cluster.driver.violated.get());
         assert!(count <= 5 && shorter.failed_calls.last().is_none(), "{count} actions");
 
-        let report = failure::shorter_run(&cluster.driver).unwrap();
+        let report = report::shorter_run(&cluster.driver).unwrap();
         assert!(report.contains(&format!("with {count} actions instead of 24:\nhttp")), "{report}");
     });
 }
@@ -273,7 +277,11 @@ fn the_shorter_run_of_a_lost_put_keeps_a_put() {
 
         let shorter = shrink::shortest(&cluster.driver).unwrap();
         let actions = shorter.actions.borrow();
-        assert!(actions.iter().any(|(_, json)| json.contains(r#""op":"put""#)), "seed {}", cluster.seed());
+        assert!(
+            actions.iter().any(|timed| matches!(timed.action, Action::Request { op: Op::Put { .. }, .. })),
+            "seed {}",
+            cluster.seed()
+        );
     });
 }
 
@@ -287,7 +295,7 @@ fn a_test_of_a_few_actions_gets_no_shorter_run() {
         client.put("x", "new");
 
         assert!(failure_of(|| drop(client.to(old_leader).get("x"))).contains("ReadFresh"));
-        assert_eq!(failure::shorter_run(&cluster.driver), None);
+        assert_eq!(report::shorter_run(&cluster.driver), None);
     });
 }
 
@@ -295,11 +303,11 @@ fn a_test_of_a_few_actions_gets_no_shorter_run() {
 fn there_is_no_shorter_run_after_an_assertion_or_without_a_needless_action() {
     Cluster::test(|cluster| {
         cluster.clients::<1>()[0].put("x", "1");
-        assert_eq!(failure::shorter_run(&cluster.driver), None);
+        assert_eq!(report::shorter_run(&cluster.driver), None);
     });
 
     with(include_str!("../../../scenarios/rules/read-after-own-commit.json")).test(|cluster| {
         assert!(failure_of(|| cluster.sleep_ms(1000)).contains("ReadFresh"));
-        assert_eq!(failure::shorter_run(&cluster.driver), None);
+        assert_eq!(report::shorter_run(&cluster.driver), None);
     });
 }

@@ -9,7 +9,7 @@ use std::task::Poll;
 use std::thread;
 
 use super::failure_of;
-use crate::{AsyncClient, Cluster, Task, Unavailable, failure, panics};
+use crate::{AsyncClient, Cluster, Task, Unavailable, panics, report};
 
 /// What the tasks and the test have done, in order.
 #[derive(Clone, Default)]
@@ -197,7 +197,7 @@ fn a_panic_in_a_task_fails_the_test_at_once_and_its_destructors_change_nothing()
         assert_eq!(panics::last().unwrap().place, Some(format!("{}:{}", file!(), spawned_at + 3)));
         assert_eq!(cluster.evaluate("requests"), "0");
 
-        let report = failure::report(&cluster.driver, None);
+        let report = report::report(&cluster.driver, None);
         let start = format!(
             "The test failed with seed 1, at 70.000 ms, in {}. Open its run:\nhttp",
             task_at(spawned_at)

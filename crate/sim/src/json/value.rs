@@ -92,6 +92,13 @@ impl Json {
     }
 }
 
+/// JSON has no NaN and no infinity, so these become `null`.
+impl From<f64> for Json {
+    fn from(number: f64) -> Self {
+        Number::from_f64(number).map_or(Self::Null, Self::Number)
+    }
+}
+
 /// Some editors start a file with a byte order mark.
 fn without_byte_order_mark(text: &str) -> &str {
     text.strip_prefix('\u{feff}').unwrap_or(text)
@@ -151,7 +158,7 @@ impl<'de> Visitor<'de> for Reader {
     }
 
     fn visit_f64<E>(self, number: f64) -> Result<Json, E> {
-        Ok(Number::from_f64(number).map_or(Json::Null, Json::Number))
+        Ok(number.into())
     }
 
     fn visit_str<E>(self, text: &str) -> Result<Json, E> {

@@ -10,8 +10,8 @@ import { frameOf } from '../replies';
 const load = await realCore();
 
 const TYPES = readFileSync(new URL('../../../src/engine/pkg/raft_playground.d.ts', import.meta.url), 'utf8');
-const DECLARATION = /export type HostFault =.*?\};$/ms.exec(TYPES)![0];
-const NAMES = [...DECLARATION.matchAll(/do: '(\w+)'/g)].map((match) => match[1]!);
+const DECLARATION = /export type HostFaultName =.*?;/s.exec(TYPES)![0];
+const NAMES = [...DECLARATION.matchAll(/'(\w+)'/g)].map((match) => match[1]!);
 
 /** Some faults apply only after another action, or with a further key. */
 const BEFORE: Record<string, string> = { resume: 'pause', rejoin: 'remove' };

@@ -60,7 +60,7 @@ impl Cluster {
         self.refresh_injector_deadline();
     }
 
-    fn replicas_in(&self, region: &str) -> NodeSet {
+    pub(super) fn replicas_in(&self, region: &str) -> NodeSet {
         self.layout().replicas_at(&Site::Region(region.into()), self.blueprint.roster.replicas)
     }
 }

@@ -9,6 +9,7 @@ mod host_faults;
 pub(crate) mod incident;
 pub(crate) mod injector;
 mod lost_entries;
+mod no_effect;
 pub(crate) mod notice;
 mod orders;
 pub(crate) mod perform;

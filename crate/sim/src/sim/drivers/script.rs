@@ -106,10 +106,16 @@ impl Script {
         Some(&next.action)
     }
 
+    /// The last action that is done.
+    #[must_use]
+    pub fn last_done(&self) -> Option<&Timed> {
+        Some(&self.actions[self.done.checked_sub(1)?].action)
+    }
+
     /// The time of the last action that is done, or zero.
     #[must_use]
     pub fn done_until(&self) -> Micros {
-        self.done.checked_sub(1).map_or(Micros::ZERO, |last| self.actions[last].action.at)
+        self.last_done().map_or(Micros::ZERO, |last| last.at)
     }
 
     /// All actions, done or not, in the order of time.

@@ -18,7 +18,8 @@ pub(in crate::sim) struct Injector {
     pub(super) plan: Vec<Planned>,
     /// The fault whose step is being taken. The steps that it plans belong to it too.
     pub(super) current: Option<RunningFault>,
-    pub(super) faults_started: u64,
+    /// For each fault that has started, in order: whether it has hit a replica or a link.
+    pub(super) have_hit: Vec<bool>,
     pub(super) steps_taken: usize,
     /// Whether the corrections in `lasting` apply.
     pub keeps_lasting_faults: bool,
@@ -72,7 +73,7 @@ impl Injector {
             random,
             plan: Vec::new(),
             current: None,
-            faults_started: 0,
+            have_hit: Vec::new(),
             steps_taken: 0,
             keeps_lasting_faults,
         }
@@ -86,6 +87,13 @@ impl Injector {
     pub(super) fn add(&mut self, at: Micros, step: Step) {
         let position = self.plan.partition_point(|planned| planned.at <= at);
         self.plan.insert(position, Planned { at, fault: self.current.clone(), step });
+    }
+
+    /// Notes that the fault whose step is being taken has hit something.
+    pub(super) fn note_hit(&mut self) {
+        if let Some(fault) = &self.current {
+            self.have_hit[fault.id as usize - 1] = true;
+        }
     }
 
     /// A random time from one microsecond to `longest`.

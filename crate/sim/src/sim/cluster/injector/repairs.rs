@@ -36,6 +36,7 @@ impl Cluster {
 
     pub(super) fn crash_for(&mut self, id: NodeId, lasts: Option<Micros>) {
         self.injector.cancel_repair(|repair| *repair == Repair::Restart(id));
+        self.injector.note_hit();
         self.with_replica(id, Replica::crash);
         self.plan_repair(lasts, Repair::Restart(id));
     }
@@ -43,6 +44,9 @@ impl Cluster {
     /// Cuts the links between a replica and its peers, in both directions.
     pub(super) fn cut_for(&mut self, id: NodeId, peers: NodeSet, lasts: Option<Micros>) {
         let mut links: Vec<Link> = peers.iter().flat_map(|peer| [(id, peer), (peer, id)]).collect();
+        if !links.is_empty() {
+            self.injector.note_hit();
+        }
         if lasts.is_none() {
             self.injector.keep_cut(&links);
         }
@@ -55,6 +59,7 @@ impl Cluster {
 
     fn pause_for(&mut self, id: NodeId, lasts: Option<Micros>) {
         let was_paused = self.replicas[id.index()].is_paused();
+        self.injector.note_hit();
         self.apply_host_fault(id, HostFault::Pause);
 
         if was_paused {
@@ -71,6 +76,7 @@ impl Cluster {
             self.injector.cancel_repair(|repair| matches!(repair, Repair::ResetDisk(of, _) if *of == id));
         let own = self.blueprint.sync_of.iter().find(|&&(of, _)| of == id).map(|&(_, own)| own);
 
+        self.injector.note_hit();
         self.set_disk(id, Some(sync));
         self.plan_repair(lasts, earlier.unwrap_or(Repair::ResetDisk(id, own)));
     }

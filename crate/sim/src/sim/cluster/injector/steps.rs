@@ -25,6 +25,18 @@ impl Cluster {
         running
     }
 
+    /// How many faults have started. That is also the last one's number.
+    #[must_use]
+    pub const fn faults_started(&self) -> u64 {
+        self.injector.have_hit.len() as u64
+    }
+
+    /// Whether the fault with this number has hit a replica or a link.
+    #[must_use]
+    pub fn has_fault_hit(&self, id: u64) -> bool {
+        self.injector.have_hit[id as usize - 1]
+    }
+
     /// How many steps the injector has taken on its own. Like an action, each may change cuts and settings.
     pub const fn injector_steps(&self) -> usize {
         self.injector.steps_taken
@@ -54,9 +66,8 @@ impl Cluster {
 
     /// Takes a new fault's first step, now or after a delay.
     fn start(&mut self, action: &Rc<ClusterAction>, delay: Option<Micros>, first: Step) {
-        self.injector.faults_started += 1;
-        self.injector.current =
-            Some(RunningFault { id: self.injector.faults_started, action: Rc::clone(action) });
+        self.injector.have_hit.push(false);
+        self.injector.current = Some(RunningFault { id: self.faults_started(), action: Rc::clone(action) });
 
         match delay {
             Some(delay) => self.plan_step(delay, first),

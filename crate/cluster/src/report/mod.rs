@@ -2,15 +2,20 @@
 //!
 //! A panic hook must not print them, because it cannot always be set: see `panics.rs`.
 
+mod advice;
+pub(crate) mod harm;
+pub(crate) mod link;
+pub(crate) mod shrink;
+
 use crate::driver::Driver;
-use crate::panics::{self, Panic, place_of};
-use crate::{faults, link, shrink};
+use crate::panics::{self, Caught, Panic, catch, place_of};
 
 /// Runs a test's body. If it fails, prints the report, and lets the panic go on.
 #[track_caller]
 pub(crate) fn reporting(driver: &Driver, body: impl FnMut()) {
     if let Err(caught) = catch_to_the_end(driver, body) {
         print(&report(driver, caught.panic.as_ref()));
+        driver.executor.close_silently();
         caught.resume();
     }
 
@@ -25,21 +30,20 @@ pub(crate) fn reporting(driver: &Driver, body: impl FnMut()) {
 pub(crate) fn try_silently(driver: &Driver, body: impl FnMut()) -> Result<(), Panic> {
     match panics::silently(|| catch_to_the_end(driver, body)) {
         Ok(()) => unhandled_task(driver).map_or(Ok(()), Err),
-        Err(caught) => Err(caught.panic.unwrap_or_default()),
+        Err(caught) => {
+            driver.executor.close_silently();
+            Err(caught.panic.unwrap_or_default())
+        }
     }
 }
 
 /// A destructor of a task that is left over can fail the test too.
 fn catch_to_the_end(driver: &Driver, mut body: impl FnMut()) -> Result<(), Caught> {
+    panics::watch();
     catch(|| {
         body();
         driver.executor.close();
     })
-}
-
-pub(crate) fn drop_silently<T>(value: T) {
-    let mut value = Some(value);
-    let _ = panics::silently(|| catch(|| drop(value.take())));
 }
 
 /// A test that has returned still fails if it never looked at a task's result.
@@ -47,53 +51,6 @@ fn unhandled_task(driver: &Driver) -> Option<Panic> {
     let task = driver.executor.first_unhandled()?;
     let message = format!("the test never waited for {task}: call its wait or crash");
     Some(Panic { message, place: Some(place_of(task.spawned_at)) })
-}
-
-struct Caught {
-    /// `None` if our hook did not see it.
-    panic: Option<Panic>,
-    #[cfg(not(target_arch = "wasm32"))]
-    payload: Box<dyn std::any::Any + Send>,
-    #[cfg(target_arch = "wasm32")]
-    payload: wasm_bindgen::JsValue,
-}
-
-impl Caught {
-    fn resume(self) -> ! {
-        #[cfg(not(target_arch = "wasm32"))]
-        std::panic::resume_unwind(self.payload);
-        #[cfg(target_arch = "wasm32")]
-        wasm_bindgen::throw_val(self.payload);
-    }
-}
-
-#[cfg(not(target_arch = "wasm32"))]
-fn catch(body: impl FnMut()) -> Result<(), Caught> {
-    use std::panic::{AssertUnwindSafe, catch_unwind};
-
-    panics::watch();
-    catch_unwind(AssertUnwindSafe(body)).map_err(|payload| {
-        // The test may have replaced our hook, or resumed a panic of another thread.
-        let message = panics::message_of(&*payload).unwrap_or_default();
-        let seen = panics::last().filter(|seen| seen.message == message);
-        Caught { panic: Some(seen.unwrap_or(Panic { message, place: None })), payload }
-    })
-}
-
-/// A panic aborts, which only JavaScript can catch. So JavaScript calls the body.
-#[cfg(target_arch = "wasm32")]
-fn catch(mut body: impl FnMut()) -> Result<(), Caught> {
-    use wasm_bindgen::prelude::*;
-
-    #[wasm_bindgen]
-    extern "C" {
-        #[wasm_bindgen(catch, js_namespace = Reflect)]
-        fn apply(body: &mut dyn FnMut(), this: JsValue, arguments: Vec<JsValue>) -> Result<(), JsValue>;
-    }
-
-    panics::watch();
-    apply(&mut body, JsValue::UNDEFINED, Vec::new())
-        .map_err(|payload| Caught { panic: panics::last(), payload })
 }
 
 pub(crate) fn print(text: &str) {
@@ -117,7 +74,7 @@ pub(crate) fn report(driver: &Driver, panic: Option<&Panic>) -> String {
         Err(refused) => format!("{failed} {refused}."),
     };
 
-    let mut paragraphs = faults::advice(driver, panic);
+    let mut paragraphs = advice::advice(driver, panic);
     paragraphs.push(&whole_run);
     paragraphs.join("\n") + &shorter_run(driver).unwrap_or_default()
 }

@@ -5,7 +5,8 @@ use playground_sim::search::renumber::Gone;
 use playground_sim::search::shrink::{Pass, Shrinkable, Shrinker};
 
 use crate::driver::Driver;
-use crate::harm::Harm;
+
+use super::harm::Harm;
 
 /// A reader can follow this many actions as they are, and a second link would only distract.
 const FEW_ACTIONS: usize = 8;
@@ -51,7 +52,7 @@ pub(crate) fn shortest(test: &Driver) -> Option<Driver> {
     }
     let harm = test.look(Harm::of);
 
-    let whole = Kept(all.iter().map(|(action, _)| action.at).enumerate().collect());
+    let whole = Kept(all.iter().map(|action| action.at).enumerate().collect());
     let mut shrinker = Shrinker::new(whole, test.now());
     let mut events_left = MAX_EVENTS;
     let mut shortest = None;
@@ -64,7 +65,7 @@ pub(crate) fn shortest(test: &Driver) -> Option<Driver> {
         let actions: Vec<_> = kept.iter().map(|&(position, _)| all[position].clone()).collect();
 
         // The page refuses a link with an action on a region that no earlier action has defined.
-        let mut script = scenario.script.iter().chain(actions.iter().map(|(action, _)| action));
+        let mut script = scenario.script.iter().chain(&actions);
         let is_valid = scenario.check_regions(&mut script, "action").is_ok();
 
         let run = Driver::replay(scenario, actions, test.now().after(SLACK), events_left);
@@ -80,6 +81,6 @@ pub(crate) fn shortest(test: &Driver) -> Option<Driver> {
 
     // The search may have stopped before it left out the actions after the violation.
     let shortest = shortest?;
-    shortest.actions.borrow_mut().retain(|(action, _)| action.at <= shortest.now());
+    shortest.actions.borrow_mut().retain(|action| action.at <= shortest.now());
     Some(shortest)
 }

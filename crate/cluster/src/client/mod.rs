@@ -1,19 +1,25 @@
-//! Clients and their requests.
+//! Clients and their requests. A [`Task`] is a client's own async program, which gets an [`AsyncClient`].
+
+mod async_client;
+mod task;
 
 use std::cell::Cell;
 use std::panic::Location;
 use std::rc::Rc;
-use std::{error, fmt};
 
-use playground_raft::raft::{Micros, NodeId};
-use playground_sim::json::written;
+use playground_raft::kv::{Op, Text};
+use playground_raft::raft::Micros;
+use playground_sim::scenario::{Action, ClientId, MAX_TEXT_BYTES, Target};
 use playground_sim::sim::Reply;
 
 use crate::driver::{Driver, TIMEOUT_MS};
+use crate::errors::Unavailable;
+use crate::executor::WaitKind;
 use crate::failed_calls::{Call, FailedCall};
-use crate::panics::{ensure, fail};
-use crate::refused::or_fail;
-use crate::tasks::WaitKind;
+use crate::panics::{ensure, fail, or_fail};
+
+pub use async_client::AsyncClient;
+pub use task::Task;
 
 /// A client of a cluster. Keys and values have 1 to 10,000 bytes, and a key that is not set is `None`.
 ///
@@ -22,22 +28,21 @@ use crate::tasks::WaitKind;
 /// whole programs, such as two that increment a counter, use [`spawn`](Self::spawn).
 #[derive(Clone, Copy, Debug)]
 pub struct Client<'a> {
-    pub(crate) driver: &'a Rc<Driver>,
-    pub(crate) number: usize,
-    /// Without one, the client looks for the leader.
-    pub(crate) to: Option<NodeId>,
+    driver: &'a Rc<Driver>,
+    id: ClientId,
+    to: Target,
 }
 
 impl<'a> Client<'a> {
-    pub(crate) fn new(driver: &'a Rc<Driver>, number: usize) -> Self {
-        Self { driver, number, to: None }
+    pub(crate) fn new(driver: &'a Rc<Driver>, id: ClientId) -> Self {
+        Self { driver, id, to: Target::Leader }
     }
 
     /// The same client, but it asks only this replica, once. By default, it looks for the leader and retries.
     #[must_use]
     #[track_caller]
     pub fn to(self, replica: &str) -> Self {
-        Self { to: Some(self.driver.replica_named(replica)), ..self }
+        Self { to: Target::Replica(self.driver.replica_named(replica)), ..self }
     }
 
     /// Reads a key.
@@ -67,7 +72,7 @@ impl<'a> Client<'a> {
     /// Sends a [`get`](Self::get).
     #[track_caller]
     pub fn start_get(self, key: &str) -> Pending<'a, Option<String>> {
-        self.start("get", key, &[], |reply| match reply {
+        self.start(Op::Get { key: key_text(key) }, |reply| match reply {
             Reply::Ok(Some(value)) if !value.is_empty() => Some(value.to_string()),
             _ => None,
         })
@@ -76,13 +81,13 @@ impl<'a> Client<'a> {
     /// Sends a [`put`](Self::put).
     #[track_caller]
     pub fn start_put(self, key: &str, value: &str) -> Pending<'a, ()> {
-        self.start("put", key, &[("value", Some(value))], |_| ())
+        self.start(Op::Put { key: key_text(key), value: value_text("value", Some(value)) }, |_| ())
     }
 
     /// Sends a [`delete`](Self::delete).
     #[track_caller]
     pub fn start_delete(self, key: &str) -> Pending<'a, ()> {
-        self.start("delete", key, &[], |_| ())
+        self.start(Op::Delete { key: key_text(key) }, |_| ())
     }
 
     /// Sends a [`compare_and_set`](Self::compare_and_set).
@@ -93,33 +98,38 @@ impl<'a> Client<'a> {
         expect: Option<&str>,
         value: Option<&str>,
     ) -> Pending<'a, bool> {
-        let values = [("expect", expect), ("value", value)];
-        self.start("compare_and_set", key, &values, |reply| *reply != Reply::Fail)
+        let (key, expect, value) = (key_text(key), value_text("expect", expect), value_text("value", value));
+        self.start(Op::CompareAndSet { key, expect, value }, |reply| *reply != Reply::Fail)
     }
 
     #[track_caller]
-    fn start<T>(
-        self,
-        op: &str,
-        key: &str,
-        values: &[(&str, Option<&str>)],
-        read: fn(&Reply) -> T,
-    ) -> Pending<'a, T> {
-        let Self { driver, number, to } = self;
-        ensure!(!key.is_empty(), "key: expected at least one character");
+    fn start<T>(self, op: Op, read: fn(&Reply) -> T) -> Pending<'a, T> {
+        let Self { driver, id, to } = self;
+        let description = format!("{id}'s {} of {:?}", op.name(), op.key().map_or("", Text::as_str));
 
-        let to = to.map_or_else(|| "leader".into(), |replica| replica.to_string());
-        let mut fields = format!(r#""client":"C{number}","to":"{to}","op":"{op}","key":{}"#, written(key));
-        for &(name, value) in values {
-            // To the store, an empty value means that the key is not set.
-            ensure!(value != Some(""), "{name}: it is empty: for a key that is not set, use None or delete");
-            fields += &format!(r#","{name}":{}"#, written(value.unwrap_or_default()));
-        }
-
-        let request = or_fail(driver.act(&format!(r#"{{"do":"request",{fields}}}"#)));
-        let description = format!("C{number}'s {op} of {key:?}");
+        let request = or_fail(driver.act(Action::Request { client: id, to, op, way: None }));
         Pending { driver, request, description, read, has_failed: Cell::new(false) }
     }
+}
+
+#[track_caller]
+fn key_text(key: &str) -> Text {
+    ensure!(!key.is_empty(), "key: expected at least one character");
+    limited_text("key", key)
+}
+
+/// To the store, an empty value means that the key is not set.
+#[track_caller]
+fn value_text(name: &str, value: Option<&str>) -> Text {
+    ensure!(value != Some(""), "{name}: it is empty: for a key that is not set, use None or delete");
+    limited_text(name, value.unwrap_or_default())
+}
+
+#[track_caller]
+fn limited_text(name: &str, text: &str) -> Text {
+    let bytes = text.len();
+    ensure!(bytes <= MAX_TEXT_BYTES, "{name}: {bytes} bytes are not allowed: at most {MAX_TEXT_BYTES}");
+    text.into()
 }
 
 /// A request that was sent. Dropping this does not cancel it: the client never gives up.
@@ -213,24 +223,3 @@ impl<T> Pending<'_, T> {
         }
     }
 }
-
-/// The cluster did not serve a request.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Unavailable {
-    /// The replica redirected the request, so it never takes effect.
-    Fail,
-    /// The request may have taken effect, or may still do so.
-    Unknown,
-}
-
-impl fmt::Display for Unavailable {
-    fn fmt(&self, out: &mut fmt::Formatter<'_>) -> fmt::Result {
-        out.write_str(match self {
-            Self::Fail => "the request failed: the replica redirected it to another",
-            Self::Unknown => "the outcome is unknown: the request may have taken effect, or may still do so",
-        })
-    }
-}
-
-impl error::Error for Unavailable {}

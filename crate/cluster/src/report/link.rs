@@ -5,11 +5,12 @@ use std::fmt::Display;
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use playground_sim::json::{Json, written};
+use playground_sim::scenario::write_action;
 
 use crate::driver::{Driver, Moment};
+use crate::errors::Refused;
 use crate::failed_calls::{Call, FailedCall};
 use crate::panics::{Panic, place_of};
-use crate::refused::Refused;
 
 // The page refuses more: see `RUN_LIMITS` and `MAX_FRAGMENT_LENGTH`.
 const MAX_ACTIONS: usize = 10_000;
@@ -41,8 +42,8 @@ fn fragment_of(driver: &Driver, panic: Option<&Panic>) -> Option<String> {
     }
 
     let mut actions = Vec::new();
-    for (action, json) in driver.actions.borrow().iter() {
-        let json = Json::parse_any_length(json).ok()?;
+    for action in driver.actions.borrow().iter() {
+        let json = Json::parse_any_length(&write_action(&action.action)).ok()?;
         actions.push(object([("at", number(action.at.0)), ("action", json)]));
     }
 
@@ -115,7 +116,7 @@ fn call_json(FailedCall { call, at, .. }: &FailedCall) -> Json {
 fn panic_json(driver: &Driver, panic: &Panic) -> Json {
     // An invariant can break during a wait on the line of an earlier one.
     let is_of_call = driver.violated.get().is_none()
-        && driver.failed_calls.last().is_some_and(|failed| panic.is_caused_by(&failed));
+        && driver.failed_calls.last().is_some_and(|failed| failed.has_caused(panic));
 
     // Another task's request can succeed between a failure and the panic that prints its error.
     let is_of_program = !is_of_call && !panic.is_of_crate() && !panic.prints_a_requests_error();
@@ -315,7 +316,7 @@ mod tests {
 
     #[test]
     fn a_link_opens_the_history_until_an_invariant_breaks() {
-        let scenario = include_str!("../../scenarios/rules/read-after-own-commit.json");
+        let scenario = include_str!("../../../scenarios/rules/read-after-own-commit.json");
         let driver = Driver::new(Scenario::read(scenario).unwrap());
         assert!(opens_history(&driver));
 

@@ -1,10 +1,13 @@
 //! Runs a test with many faults and seeds until it fails, and then again with fewer and shorter faults.
 
-use crate::failure::{print, try_silently};
-use crate::panics::{Panic, fail};
-use crate::{Builder, Cluster};
+use std::rc::Rc;
 
-use super::{Choice, Fault, Kind, Sent};
+use playground_sim::scenario::Scenario;
+
+use crate::driver::{Driver, Effects};
+use crate::faults::{Choice, Fault, Kind, Sent};
+use crate::panics::{Panic, fail};
+use crate::report::{print, reporting, try_silently};
 
 /// The most seeds that shrinking tries without a fault.
 const MAX_SEEDS_WITHOUT_FAULTS: usize = 200;
@@ -17,9 +20,10 @@ const NOTHING_TESTED: &str = "faults() has tested nothing, because no task sent 
     called stop_faults. Only the requests of tasks get faults, so run your program with `client.spawn(program)`";
 
 struct Search<'a> {
-    builder: &'a Builder,
+    scenario: &'a Scenario,
     seeds: &'a [u64],
-    body: &'a mut dyn FnMut(&Cluster),
+    body: &'a mut dyn FnMut(&Rc<Driver>),
+    effects: &'a mut Effects,
     has_seen_a_request: bool,
 }
 
@@ -31,8 +35,13 @@ struct Failure {
 }
 
 #[track_caller]
-pub(crate) fn search(builder: &Builder, seeds: &[u64], body: &mut dyn FnMut(&Cluster)) {
-    let mut search = Search { builder, seeds, body, has_seen_a_request: false };
+pub(crate) fn search(
+    scenario: &Scenario,
+    seeds: &[u64],
+    body: &mut dyn FnMut(&Rc<Driver>),
+    effects: &mut Effects,
+) {
+    let mut search = Search { scenario, seeds, body, effects, has_seen_a_request: false };
 
     let Some(first) = search.first_failure() else {
         if !search.has_seen_a_request {
@@ -44,7 +53,8 @@ pub(crate) fn search(builder: &Builder, seeds: &[u64], body: &mut dyn FnMut(&Clu
 
     // The sentence comes before the panic's own message.
     print(&sentence);
-    builder.run_once(Some((seed, Choice::Exactly(faults))), search.body);
+    let driver = search.driver(seed, Choice::Exactly(faults));
+    reporting(&driver, || (search.body)(&driver));
 
     let message = panic.message;
     fail!(
@@ -77,17 +87,26 @@ impl Search<'_> {
         unwrapped
     }
 
+    fn driver(&self, seed: u64, choice: Choice) -> Rc<Driver> {
+        let driver = Driver::new(Scenario { seed, ..self.scenario.clone() });
+        driver.faults.start(choice);
+        Rc::new(driver)
+    }
+
     /// Runs the test without a word. If it passes, returns its tasks' requests.
     #[track_caller]
     fn run(&mut self, seed: u64, choice: Choice) -> Result<Vec<Sent>, Failure> {
-        let cluster = self.builder.cluster(Some((seed, choice)));
-        let result = try_silently(&cluster.driver, || (self.body)(&cluster));
+        let driver = self.driver(seed, choice);
+        let result = try_silently(&driver, || (self.body)(&driver));
 
-        let driver = &cluster.driver;
         let sent = driver.faults.sent.take();
         self.has_seen_a_request |= !sent.is_empty();
 
-        let Err(panic) = result else { return Ok(sent) };
+        let Err(panic) = result else {
+            self.effects.add(&driver);
+            return Ok(sent);
+        };
+
         let faults = driver.faults.hits.borrow().iter().map(|hit| hit.fault).collect();
         Err(Failure { seed, faults, sentence: driver.fault_sentence().unwrap_or_default(), panic })
     }

@@ -1,0 +1,112 @@
+//! Says why an action had no effect. A test must not pass because its fault never happened, so `Cluster` asks this after
+//! each action, in Rust and in JavaScript.
+
+use crate::raft::{Event, NodeId, Role};
+use crate::scenario::{Action, ClusterAction, CourseEvent, FaultKind, HostFault, Order};
+use crate::trace::narrate::describe;
+use crate::trace::record::{Record, What};
+
+use super::Cluster;
+
+#[doc(hidden)]
+impl Cluster {
+    /// Why the action of the last event had no effect, if it had none. `records` are those of that event.
+    ///
+    /// An action that only makes sure of a state counts as done, such as the crash of a replica that is down. So does a
+    /// fault that can still hit later.
+    #[must_use]
+    pub fn why_no_effect(&self, action: &Action, records: &[Record]) -> Option<String> {
+        let must_hit = match *action {
+            Action::Host(_, HostFault::Resume) => return None,
+            Action::Host(id, HostFault::Pause) if self.replicas[id.index()].is_paused() => return None,
+            Action::Cluster(ClusterAction::Fault(fault))
+                if fault.every.is_none() && fault.within.is_none() =>
+            {
+                // A pause of a replica that is paused already has a record which reads like a refusal.
+                if fault.kind == FaultKind::Pause && self.has_fault_hit(self.faults_started()) {
+                    return None;
+                }
+                true
+            }
+            _ => false,
+        };
+
+        match records.iter().find(|record| self.is_refusal(record, must_hit)) {
+            Some(record) => Some(describe(record, self)),
+            None => {
+                self.unrecorded_reason(action, records).map(|reason| format!("Nothing changes: {reason}"))
+            }
+        }
+    }
+
+    fn unrecorded_reason(&self, action: &Action, records: &[Record]) -> Option<String> {
+        let has = |is_effect: fn(&What) -> bool| records.iter().any(|record| is_effect(&record.what));
+
+        match *action {
+            Action::Restart(id) if records.is_empty() => {
+                Some(format!("{id} is up, and the action `restart` only starts a crashed replica"))
+            }
+            Action::TimeOut(id) => self.why_no_election(id, records),
+            Action::Compact(id) if !has(|what| matches!(what, What::Node(Event::Compacted { .. }))) => {
+                let reason = self.why_not_running(id);
+                Some(reason.unwrap_or_else(|| format!("{id} has applied no entry that it could compact")))
+            }
+            Action::Transfer(id) | Action::Ask { order: Order::HandOver(id), .. } if self.is_down(id) => {
+                Some(format!("{id} is down, so it cannot take over"))
+            }
+            Action::AlignTimers | Action::SpreadTimers
+                if !self.replicas.iter().any(|replica| replica.awaits_election()) =>
+            {
+                Some("no election timer is running".into())
+            }
+            Action::Cut(ref links) if links.is_empty() => Some("it names no link".into()),
+            Action::Isolate(_) | Action::Course(CourseEvent::PartEasy | CourseEvent::PartHard)
+                if !has(|what| matches!(what, What::CutOff { .. })) =>
+            {
+                Some("the cluster has too few replicas to cut one off".into())
+            }
+            Action::Course(CourseEvent::KillLeader) if !has(|what| matches!(what, What::Crashed { .. })) => {
+                Some("the course's grader knows of no leader that is up".into())
+            }
+            Action::Course(CourseEvent::KillNonLeader)
+                if !has(|what| matches!(what, What::Crashed { .. })) =>
+            {
+                Some("no other replica is up".into())
+            }
+            Action::Cluster(ClusterAction::Link(ref link)) => self.why_loss_hits_nothing(link),
+            Action::Cluster(ClusterAction::CrashRegion(ref name)) if self.replicas_in(name).is_empty() => {
+                Some(format!("the region {name} has no replica"))
+            }
+            _ => None,
+        }
+    }
+
+    fn why_no_election(&self, id: NodeId, records: &[Record]) -> Option<String> {
+        let Some(node) = self.replicas[id.index()].node() else { return self.why_not_running(id) };
+
+        // Its own record comes first. A replica that is alone wins at once, which leaves more.
+        if node.role() == Role::Leader && records.len() == 1 {
+            return Some(format!("{id} leads, and a leader has no election timer"));
+        }
+        if !node.can_campaign() {
+            return Some(format!("{id} is not a voter, so it starts no election"));
+        }
+
+        let is_promised = |record: &&Record| matches!(record.what, What::Node(Event::VoteRefused { .. }));
+        records
+            .iter()
+            .find(is_promised)
+            .map(|_| format!("a leader's lease keeps {id} from starting an election"))
+    }
+
+    fn why_not_running(&self, id: NodeId) -> Option<String> {
+        if self.is_down(id) {
+            return Some(format!("{id} is down"));
+        }
+        self.replicas[id.index()].is_paused().then(|| format!("{id} is paused"))
+    }
+
+    fn is_down(&self, id: NodeId) -> bool {
+        self.replicas[id.index()].node().is_none()
+    }
+}
