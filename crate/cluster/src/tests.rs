@@ -31,6 +31,12 @@ fn failure_of(call: impl FnOnce()) -> String {
     panics::message_of(&*payload).unwrap()
 }
 
+/// What another test prints when it fails.
+fn printed_by(test: &str) -> String {
+    let output = Command::new(std::env::current_exe().unwrap()).args([test, "--nocapture"]).output().unwrap();
+    String::from_utf8_lossy(&output.stderr).into_owned()
+}
+
 fn with(scenario: &str) -> Builder {
     Cluster::builder().scenario(scenario)
 }
@@ -99,10 +105,7 @@ fn retries_without_sessions_are_not_linearizable() {
 
 #[test]
 fn a_failure_prints_its_seed_and_one_link() {
-    let mut tests = Command::new(std::env::current_exe().unwrap());
-    let output = tests.args(["retries_without_sessions", "--nocapture"]).output().unwrap();
-
-    let printed = String::from_utf8_lossy(&output.stderr);
+    let printed = printed_by("retries_without_sessions");
     assert!(printed.contains("The test failed with seed 7, at "), "{printed}");
     assert_eq!(printed.matches("Open its run:\nhttp").count(), 1, "{printed}");
 }

@@ -77,8 +77,8 @@ impl Program<'_> {
 
         let action =
             json!({ "do": self.pick(&["transfer", "add", "time_out", "compact"]), "replica": other });
-        let _ = cluster.act(&action.to_string());
-        self.note("act", &json!([action]), ());
+        let refusal = cluster.act(&action.to_string()).err().map(|refused| format!("action: {refused}"));
+        self.note("act", &json!([action]), refusal);
 
         let ms = self.pick(&[0, 30, 400]);
         cluster.sleep_ms(ms);

@@ -6,7 +6,9 @@ import { RUN_LIMITS } from '../../src/share/shared-run';
 import { BUILT } from '../built-files';
 import { failureOfLink, hashOfLink } from './cluster-link';
 
-const { Cluster, Unavailable } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
+const { Cluster, Refused, Unavailable } = (await import(
+  new URL('raft-playground.mjs', BUILT).href
+)) as typeof Library;
 
 const SITE = 'http://localhost:8080/';
 const ROOT = new URL('../../../', import.meta.url);
@@ -35,6 +37,7 @@ async function answerOf(cluster: Library.Cluster, name: string, args: unknown[])
   try {
     return await method.apply(receiver, args);
   } catch (error) {
+    if (name === 'act' && error instanceof Refused) return error.message;
     if (!(error instanceof Unavailable)) throw error;
     return { outcome: error.outcome };
   }
@@ -93,6 +96,24 @@ test('the guide’s programs are the ones that we test', () => {
 test('the manual’s Figure 8 is the one that we test', () => {
   const [script] = /^use playground_cluster::\{Builder.*?(?=#\[test\])/ms.exec(read('web/docs/rust.md'))!;
   expect(read('wasm-tests/tests/store/scripts.rs')).toContain(script);
+});
+
+test('`restart` crashes a replica that is up, and a call may make sure of a state', async () => {
+  const cluster = new Cluster();
+  await cluster.clients[0]!.put('x', '1');
+  await cluster.waitFor('all S: S.lastApplied = commitIndex');
+
+  cluster.pause('S2');
+  for (const replica of cluster.replicas) cluster.restart(replica);
+  expect(cluster.replicas.map((replica) => cluster.store(replica).size)).toEqual([0, 0, 0, 0, 0]);
+  expect(cluster.evaluate('count(S: S.up and not S.paused)')).toBe('5');
+
+  cluster.heal();
+  cluster.resume('S1');
+  cluster.crash('S1');
+  cluster.crash('S1');
+  expect(() => cluster.pause('S1')).toThrow(Refused);
+  expect(() => cluster.act({ do: 'fault', kind: 'crash', target: 'leader' })).toThrow('no leader');
 });
 
 test('`elect` and `waitFor` fail with the same words as in Rust, and a link quotes them', async () => {

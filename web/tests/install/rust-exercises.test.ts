@@ -36,3 +36,13 @@ test('each starter fails with a sentence, and both runners print the same link',
     expect(linkIn(wasm)).toBe(linkIn(native));
   }
 });
+
+test('wasm-pack fails if a test lacks the import of `test`, also in an inner module', async () => {
+  const plainTest = '#[test] fn plain() { playground_cluster::Cluster::test(|_| ()); }';
+  const wasmPack = ['test', '--mode', 'no-install', '--node', '--test', 'plain'];
+
+  for (const source of [plainTest, `use playground_cluster::test; mod inner { ${plainTest} }`]) {
+    writeFileSync(join(folder, 'tests/plain.rs'), source);
+    await expect(run('wasm-pack', wasmPack, ENV)).rejects.toThrow('skips the test at tests/plain.rs:1');
+  }
+});

@@ -6,10 +6,10 @@ use std::rc::Rc;
 
 use playground_sim::scenario::{GiveUpReason, Scenario};
 
-use super::{assert_fails, failure_of};
+use super::{assert_fails, failure_of, printed_by};
 use crate::driver::Driver;
-use crate::faults::Choice;
-use crate::{AsyncClient, Builder, Cluster, Task, panics, report};
+use crate::faults::{Choice, Kind};
+use crate::{AsyncClient, Builder, Cluster, Fault, Task, panics, report};
 
 /// The report of a test that fails: its sentence, and the rest before the link.
 fn report_of(builder: Builder, body: impl Fn(&Cluster)) -> (String, String) {
@@ -43,7 +43,10 @@ fn the_sentence_names_the_one_fault_with_its_line() {
     let request = format!("C1's `put result=done` ({}:{line})", file!());
     let fault = format!("{request} is lost, and gives Err(Unknown) after 50 ms");
     assert_eq!(sentence, format!("The test fails with seed 1 and one fault: {fault}."));
-    assert!(report.contains("let the test accept both outcomes"), "{report}");
+    assert!(
+        report.starts_with("A write that gives Err(Unknown)") && report.contains("The program must"),
+        "{report}"
+    );
 }
 
 #[test]
@@ -66,7 +69,7 @@ fn a_race_gets_no_fault_and_no_advice_even_if_the_first_seed_hides_it() {
 
 #[test]
 fn a_failure_that_needs_two_faults_names_both() {
-    let (sentence, _) = report_of(Cluster::builder(), |cluster| {
+    let (sentence, _) = report_of(Cluster::builder().faults_except([Fault::CutOff]), |cluster| {
         let task = cluster.clients::<1>()[0].spawn(async |client| {
             let first = client.put("x", "1").await;
             client.sleep_ms(20_000).await;
@@ -84,7 +87,7 @@ fn a_test_that_only_unwraps_an_error_gets_advice() {
     let (_, report) = report_of(Cluster::builder().seeds(1..=5), |cluster| {
         cluster.clients::<1>()[0].spawn(async |client| client.get("x").await).wait().unwrap();
     });
-    assert!(report.contains("Let the task try again") && report.contains("stop_faults"), "{report}");
+    assert!(report.contains("by trying again") && report.contains("stop_faults"), "{report}");
 }
 
 #[test]
@@ -168,7 +171,7 @@ fn every_run_replays_from_its_actions_and_says_the_truth_about_its_requests() {
     for seed in 1..=150 {
         let scenario = Scenario { seed, ..Cluster::builder().clients(2).read_scenario() };
         let cluster = Cluster::new(Rc::new(Driver::new(scenario)));
-        cluster.driver.faults.start(Choice::random(seed));
+        cluster.driver.faults.start(Choice::random(seed, &Kind::ALL));
         write_new_keys(&cluster);
 
         let (driver, moment) = (&cluster.driver, cluster.driver.moment());
@@ -272,4 +275,92 @@ fn a_call_that_a_fault_keeps_from_working_gets_advice() {
         cluster.clients::<1>()[0].spawn(async |client| put_until_ok(client, "x", "1").await).wait();
     });
     assert!(report.contains("`end_ms`, leave that setting out"), "{report}");
+}
+
+#[test]
+#[should_panic(expected = "money has vanished")]
+fn a_transfer_in_two_puts() {
+    Cluster::builder().seeds(1..=5).faults_except([Fault::LateWrite]).test(|cluster| {
+        let [ann] = cluster.clients();
+        let transfer = ann.spawn(async |client| {
+            client.put("taken", "5").await?;
+            client.put("given", "5").await
+        });
+
+        let _ = transfer.wait();
+        assert!(ann.get("taken") == ann.get("given"), "money has vanished");
+    });
+}
+
+#[test]
+fn each_other_kind_that_fails_the_test_alone_gets_one_line() {
+    let printed = printed_by("a_transfer_in_two_puts");
+    let lines: Vec<&str> = printed.lines().take_while(|line| line.contains(" fails with ")).collect();
+
+    assert!(lines[0].contains("`put given=5`") && lines[0].contains("is lost"), "{printed}");
+    for (kind, count) in
+        [("LostAnswer", 1), ("CutOff", 1), ("LostRequest", 0), ("LateWrite", 0), ("Pause", 0)]
+    {
+        let start = format!("It also fails with Fault::{kind} alone");
+        assert_eq!(lines.iter().filter(|line| line.starts_with(&start)).count(), count, "{kind}: {printed}");
+    }
+    for line in &lines[1..] {
+        assert!(line.contains("`put ") && line.ends_with("The message is: money has vanished"), "{line}");
+    }
+}
+
+#[test]
+fn a_race_that_only_a_late_seed_shows_gets_no_fault() {
+    let (sentence, _) = report_of(Cluster::builder().replicas(1).seeds(1..=300), |cluster| {
+        let result = cluster.clients::<1>()[0].spawn(async |client| client.get("x").await).wait();
+        assert!(result.is_ok() && cluster.seed() != 250);
+    });
+    assert_eq!(sentence, "The test fails with seed 250, even without a fault.");
+}
+
+#[test]
+fn a_long_fault_is_shortened_to_the_second() {
+    let (sentence, _) =
+        report_of(Cluster::builder().replicas(1).seeds([1]).faults_except([Fault::SlowRequest]), |cluster| {
+            let task = cluster.clients::<1>()[0].spawn(async |client| {
+                let _ = client.get("x").await;
+                client.now_ms()
+            });
+            assert!(task.wait() < 42_000.0, "the deadline has passed");
+        });
+    assert!(sentence.contains("C1 is paused for 42000 ms"), "{sentence}");
+}
+
+#[test]
+fn tasks_from_one_line_must_race_in_some_run() {
+    let builder = || Cluster::builder().replicas(1).clients(2).seeds([1]).faults_except([Fault::Pause]);
+    let program = async |client: AsyncClient<'_>| put_until_ok(client, "x", "1").await;
+
+    let message = failure_of(|| {
+        builder()
+            .test(|cluster| cluster.clients::<2>().iter().map(|one| one.spawn(program)).for_each(Task::wait));
+    });
+    assert!(message.starts_with("nothing has raced") && message.contains("on purpose"), "{message}");
+
+    builder().test(|cluster| {
+        let [ann, bob] = cluster.clients();
+        ann.spawn(program).wait();
+        bob.spawn(program).wait();
+    });
+}
+
+#[test]
+fn a_task_that_polls_forever_is_reported_with_its_request() {
+    let line = line!() + 4;
+    let message = failure_of(|| {
+        Cluster::builder().replicas(1).test(|cluster| {
+            let task = cluster.clients::<1>()[0].spawn(async |client| {
+                while client.get("go").await == Ok(None) {
+                    client.sleep_ms(500).await;
+                }
+            });
+            task.wait();
+        });
+    });
+    assert!(message.contains(&format!("Its last request is `get go` ({}:{line})", file!())), "{message}");
 }

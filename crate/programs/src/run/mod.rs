@@ -559,7 +559,10 @@ impl Run {
                 self.end_pause(id);
                 self.observer.tracer.record(|names| ProgramEvent::Resume { at, member: names.of(id).into() });
             }
-            other => return Err(format!("programs do not support the action {}", other.name())),
+            other => {
+                let name = sim::Action::Host(id, other).name();
+                return Err(format!("programs do not support the action {name}"));
+            }
         }
         Ok(())
     }
