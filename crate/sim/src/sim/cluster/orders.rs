@@ -122,6 +122,17 @@ impl Cluster {
         (leader.accepts_changes() && !is_working && !self.has_waiting_orders(leader)).then_some(leader)
     }
 
+    /// The last change that waits in a backlog, unless it is for a replica that will refuse it as a follower.
+    pub fn waiting_change(&self) -> Option<Change> {
+        let leader = self.newest_leader().map(Node::id);
+        let mut requests = self.replicas.iter().flat_map(|replica| &replica.backlog.orders).rev();
+
+        requests.find_map(|request| match request.order {
+            Order::Change(change) if !request.is_explicit || Some(request.to) == leader => Some(change),
+            _ => None,
+        })
+    }
+
     fn has_waiting_orders(&self, node: &Node) -> bool {
         !self.replicas[node.id().index()].backlog.orders.is_empty()
     }
