@@ -31,6 +31,7 @@ mod library;
 mod linearizability;
 mod look;
 mod measurement;
+mod members;
 mod numbers;
 mod observer;
 mod packed;

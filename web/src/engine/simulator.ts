@@ -3,10 +3,11 @@ import { mechanismsOf } from './run/counted-entry';
 import { BEGINNING, Branches, type Moment } from './run/branches';
 import { isBadInput, type Core, type Instance } from './core/core';
 import type { InquiryAnswer } from './protocol/find-protocol';
-import { highestOf } from './protocol/packed';
+import { highestOf, isMemberChange, membershipOf, rowsOf } from './protocol/packed';
 import {
   FLIGHT,
   MAX_WHOLE,
+  MEMBERSHIP,
   REPLICA,
   restoredText,
   type Frame,
@@ -157,6 +158,8 @@ export class Simulator {
         return { type: 'entry', entry: run.core.entry(request.replica, request.index) ?? null };
       case 'explain':
         return { type: 'explained', answer: run.core.explain(request.question, run.queue.now) };
+      case 'change-failure':
+        return { type: 'change-failure', text: run.core.change_failure(request.from) ?? null };
       case 'export':
         return { type: 'export', text: run.core.export() };
       case 'past':
@@ -326,11 +329,15 @@ export class Simulator {
     const at = queue.stamp();
     const stamped: Stamped = endsScript ? { at, action, endsScript } : { at, action };
     timeline.act(stamped);
+    const firstEvent = queue.events;
     this.#advance(run, at);
     timeline.branches.record(stamped);
     run.settings = core.settings();
-    const { actions } = timeline.branch;
-    return { type: 'acted', at, settings: run.settings, actions, frame: this.#wholeFrame(run) };
+
+    const frame = this.#wholeFrame(run);
+    if (frame.memberGoal && isMemberChange(action))
+      frame.memberGoal.refusal = core.change_failure(firstEvent);
+    return { type: 'acted', at, settings: run.settings, actions: timeline.branch.actions, frame };
   }
 
   /** The next frame, with the settings if an action or a running fault may have changed them. */
@@ -343,6 +350,7 @@ export class Simulator {
 
   #wholeFrame({ core, queue, timeline, settings }: Run): Frame {
     const flights = queue.flights();
+    const replicas = core.replicas();
     const watched = this.#watchedParts(core, queue, flights);
     this.#seen = this.#watch;
     this.#settled = queue.acted + core.injector_steps();
@@ -352,12 +360,13 @@ export class Simulator {
       branch: timeline.branch.number,
       hash: core.hash(),
       next: queue.quietUntil,
-      replicas: core.replicas(),
+      replicas,
       clients: settings.clients,
       flights,
       names: namesOf(core, flights),
       mechanisms: mechanismsOf(core),
       situation: core.situation(),
+      ...(mayChangeMembers(replicas, timeline) && { memberGoal: core.member_goal() }),
       dropped: queue.takeDropped(),
       cuts: core.cuts(),
       ...(settings.layout && { layout: settings.layout }),
@@ -441,6 +450,12 @@ function runToEvent(queue: Queue, to: number): number {
     queue.step();
   }
   return queue.now;
+}
+
+/** Most runs never do, and so a first visit need not load the core's code for it. A script's new voter begins as a learner. */
+function mayChangeMembers(replicas: Float64Array, { branch }: Timeline): boolean {
+  const isLearner = (row: number): boolean => membershipOf({ replicas }, row) === MEMBERSHIP.LEARNER;
+  return rowsOf({ replicas }).some(isLearner) || branch.actions.some(({ action }) => isMemberChange(action));
 }
 
 function traysOf(core: Core, first: number, count: number): NonNullable<Frame['trays']> {

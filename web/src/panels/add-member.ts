@@ -2,8 +2,8 @@
  * Adds a replica or a client in mid-run, by replaying the run as if it had been waiting all along. Until then, it takes
  * no room on the stage.
  */
-import { leaderRow, membershipOf, replicaName } from '../engine/protocol/packed';
-import type { Action } from '../engine/protocol/protocol';
+import { leaderRow, replicaName } from '../engine/protocol/packed';
+import { changeMembers, type MemberRequest } from '../state/controls/members';
 import { inquire } from '../state/inquiries/find';
 import { goTo } from '../state/run/moment';
 import { isCut, linkNames } from '../state/controls/offers';
@@ -11,22 +11,22 @@ import {
   act,
   changes,
   frame,
-  isReopening,
   open,
   pause,
   pauseFor,
   play,
   playing,
+  runsSeen,
   scenarioText,
   settings,
 } from '../state/run/run';
 import { restoreRun, saveRun } from './saved-run';
 import { withClient, withSpare } from './settings/rewrite-scenario';
 
-/** Adds a replica with this change of members. Returns why that failed, if it did. The run is then as it was. */
-export async function addReplica(change: Action): Promise<string | null> {
-  const row = settings.peek()!.replicas;
-  const notAdded = `${replicaName(row)} was not added`;
+/** Adds a replica as a voter, along with the other changes. Returns why that failed, if it did. The run is then as it was. */
+export async function addReplica(others: Omit<MemberRequest, 'action'>): Promise<string | null> {
+  const replica = replicaName(settings.peek()!.replicas);
+  const notAdded = `${replica} was not added`;
   if (leaderRow(frame.peek()!) < 0)
     return `${notAdded}, because only a leader can add it. Wait for an election.`;
 
@@ -35,17 +35,12 @@ export async function addReplica(change: Action): Promise<string | null> {
   const before = await saveRun();
   if (before === null || !(await addSpare())) return `${notAdded}, because the run changed meanwhile.`;
 
-  // A leader that accepts the change makes the new replica a learner at once.
-  const isAccepted = (await act(change)) === null && membershipOf(frame.peek()!, row) !== 0;
-  if (!isAccepted) {
-    isReopening.value = true;
-    await restoreRun(before).finally(() => (isReopening.value = false));
-  }
+  const run = runsSeen.peek();
+  const refusal = await changeMembers({ ...others, action: { do: 'add', replica } });
+  if (refusal !== null && runsSeen.peek() === run) await restoreRun(before, { isSameRun: true });
 
   if (wasPlaying) play();
-  return isAccepted
-    ? null
-    : `${notAdded}. Only a leader that is not busy with another change can add it. Let the run go on, and try again.`;
+  return refusal && `${notAdded}. ${refusal}`;
 }
 
 /**
@@ -94,16 +89,14 @@ export async function addClient(): Promise<'joined' | 'changes-history' | 'inter
 async function replayWith(text: string): Promise<boolean> {
   const { now, end } = frame.peek()!;
 
-  isReopening.value = true;
-  const refusal = await open(text, { keepsBranches: true, to: now });
-  isReopening.value = false;
-  if (refusal) return false;
+  if (await open(text, { keepsBranches: true, isSameRun: true, to: now })) return false;
+  const run = runsSeen.peek();
 
   await goTo(end);
-  if (frame.peek()?.now !== end) return false;
+  if (runsSeen.peek() !== run || frame.peek()?.now !== end) return false;
 
   await goTo(now);
-  return frame.peek()?.now === now;
+  return runsSeen.peek() === run && frame.peek()?.now === now;
 }
 
 /** In the replay, an isolation also cuts the links to the spare, but a later “Reconnect” names only the other links. */

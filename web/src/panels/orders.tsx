@@ -2,8 +2,9 @@
 import { useComputed } from '@preact/signals';
 import { isLeader, membershipOf, replicaNames, rowsOf } from '../engine/protocol/packed';
 import { changedFrame } from '../state/run/paced-frame';
+import { take } from '../state/controls/offers';
 import { memberOf } from '../state/controls/roles';
-import { act, shownName } from '../state/run/run';
+import { shownName } from '../state/run/run';
 import { openDialog } from '../ui/dialogs';
 import { Icon } from '../ui/icons';
 import { Menu } from '../ui/menu';
@@ -22,7 +23,7 @@ export function Orders() {
       (replica, row) =>
         fitting.includes(parts[row]!) && {
           text: `${text} ${shownName(replica)}`,
-          run: () => act({ do: what, replica }),
+          run: () => take({ text, does: { do: what, replica } }),
         },
     );
   return (

@@ -1,12 +1,24 @@
 /** A run with all its branches, kept so that the reader can return to it exactly as it was. */
 import type { Moment, SavedBranches } from '../engine/protocol/requests';
+import { isBundledText, noteBundledText } from '../state/run/bundled-texts';
 import { linkedRun, type LinkedRun } from '../state/run/linked-run';
 import { goTo } from '../state/run/moment';
-import { ask, askForSavedRun, changes, frame, playback, runsSeen, scenarioText } from '../state/run/run';
+import {
+  ask,
+  askForSavedRun,
+  changes,
+  frame,
+  playback,
+  runsSeen,
+  scenarioText,
+  type At,
+} from '../state/run/run';
 import { openText, title } from './open-text';
 
 export interface SavedRun {
   text: string;
+  /** Whether the text is one of the page's own scenarios. */
+  isBundled?: boolean;
   title: string;
   seed: number;
   moment: Moment;
@@ -14,40 +26,68 @@ export interface SavedRun {
   link: LinkedRun | null;
 }
 
+/** Where the recording on the stage will be once it has been replayed, and how far it will reach. */
+let destination: { recording: number; moment: Moment; end: Moment } | null = null;
+
+/** While `replay` runs, a saved copy has its destination, and not the moment that it happens to pass. */
+export async function replayTo<Result>(
+  moment: Moment,
+  end: Moment,
+  replay: () => Promise<Result>,
+): Promise<Result> {
+  const mine = (destination = { recording: changes.peek(), moment, end });
+  try {
+    return await replay();
+  } finally {
+    if (destination === mine) destination = null;
+  }
+}
+
 /** Null if the stage has a playback or nothing, or if its run is replaced during the call. */
 export async function saveRun(): Promise<SavedRun | null> {
-  const [text, run] = [scenarioText.peek(), runsSeen.peek()];
+  const [text, run, wanted] = [scenarioText.peek(), runsSeen.peek(), destination];
   if (text === null || playback.peek()) return null;
 
   const answer = await askForSavedRun();
   if (answer?.type !== 'saved' || runsSeen.peek() !== run) return null;
 
   const { seed, moment, branches } = answer;
-  return { text, title: title.peek(), seed, moment, branches, link: linkedRun.peek() };
+  const isBundled = isBundledText(text);
+  const saved = { text, isBundled, title: title.peek(), seed, moment, branches, link: linkedRun.peek() };
+
+  // The replay may have begun or ended while the engine answered.
+  const goal = destination ?? wanted;
+  if (goal?.recording !== changes.peek()) return saved;
+
+  const all = branches.all.map((one) => (one.number === branches.current ? { ...one, end: goal.end } : one));
+  return { ...saved, moment: goal.moment, branches: { ...branches, all } };
 }
 
-/** Returns whether the run opened. It is then paused at its moment. */
-export async function restoreRun({
-  text,
-  title: name,
-  seed,
-  moment,
-  branches,
-  link,
-}: SavedRun): Promise<boolean> {
-  if (await openText(text, name, { seed, branches, to: 0 })) return false;
-  linkedRun.value = link;
+/** Returns whether the run opened. It is then paused at its moment, unless the reader has stopped the replay. */
+export async function restoreRun(run: SavedRun, at: At = {}, onOpened?: () => void): Promise<boolean> {
+  const { text, seed, moment, branches } = run;
+  if (run.isBundled) noteBundledText(text);
+  if (await openText(text, run.title, { ...at, seed, branches, to: 0 })) return false;
+
+  linkedRun.value = run.link;
+  onOpened?.();
+
+  const { end } = branches.all.find(({ number }) => number === branches.current)!;
+  await replayTo(moment, end, () => replay(moment, end));
+  return true;
+}
+
+async function replay(moment: Moment, end: Moment): Promise<void> {
+  const recording = changes.peek();
+  const isAt = ({ now }: Moment): boolean => changes.peek() === recording && frame.peek()!.now >= now;
 
   // The timeline shows only as much as the run has reached.
-  const recording = changes.peek();
-  const { end } = branches.all.find(({ number }) => number === branches.current)!;
   await goTo(end.now);
-  if (changes.peek() !== recording) return true;
+  if (!isAt(end)) return;
 
   await goTo(moment.now);
-  const isPast = changes.peek() === recording && frame.peek()!.counters.processed > moment.processed;
-  if (isPast) await ask({ type: 'go', processed: moment.processed });
-  return true;
+  if (isAt(moment) && frame.peek()!.counters.processed > moment.processed)
+    await ask({ type: 'go', processed: moment.processed });
 }
 
 /** The same actions in another scenario. Its events differ, so only the times still hold. */
@@ -59,5 +99,5 @@ export function withScenario(run: SavedRun, text: string): SavedRun {
     marks: null,
   }));
   const moment = { now: run.moment.now, processed: Infinity };
-  return { ...run, text, moment, branches: { ...run.branches, all }, link: null };
+  return { ...run, text, isBundled: false, moment, branches: { ...run.branches, all }, link: null };
 }

@@ -413,3 +413,26 @@ test('the history keeps its rows below a long note, and an embed ignores a dropp
   });
   expect(isLeftToBrowser).toBe(false);
 });
+
+test('after a new replica, starting over still shows the author’s run', async ({ visit, open }) => {
+  const author = await visit();
+  await author.standsAt(300, ORDERLY);
+  await author.crashes('S3');
+  await expect
+    .poll(async () => JSON.stringify(await readLink((await author.address()).hash)))
+    .toContain('crash');
+
+  const she = new Person(
+    await open({ at: `?embed=stage,toolbar,transport${(await author.address()).hash}` }),
+  );
+  const crashed = () => she.replica('S3').getAttribute('aria-label');
+  await expect.poll(crashed).toContain('crashed');
+  await she.page.getByRole('button', { name: 'Network', exact: true }).click();
+  await she.page.locator('.menu button', { hasText: 'Change members' }).click();
+  await she.page.getByRole('button', { name: 'Add S6' }).click();
+  await she.page.locator('dialog').waitFor({ state: 'detached' });
+
+  await she.page.getByRole('button', { name: 'Start the run over' }).click();
+  await expect.poll(() => she.replicas()).toHaveLength(5);
+  await expect.poll(crashed).toContain('crashed');
+});

@@ -1,12 +1,12 @@
 /** No single action loses a run: not a dropped file, a reload, or a look at another run in Compare. */
 import { expect } from 'vitest';
+import type { SavedRun } from '../../src/panels/saved-run';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test } from './browser';
 
 const OTHER = JSON.stringify({ title: 'Other', replicas: 3 });
 
-/** Not by their role, because Compare hides the panels below the stage. */
 const branchRows = (she: Person) => she.page.locator('.branches-rows > li');
 
 const titleInHistory = (she: Person) =>
@@ -151,4 +151,106 @@ test('Back returns to a run from a playback, from a bundled scenario, and from a
     await she.page.goBack();
     await expectRun(she, hash, 2);
   }
+});
+
+test('three quick presses of Back keep four runs, and so does a file that is dropped then', async ({
+  visit,
+}) => {
+  const she = await visit();
+  const titles = ['One', 'Two', 'Three', 'Four'];
+  for (const title of titles) {
+    await she.standsAt(300, { ...ORDERLY, title });
+    await she.asks(`put run ${title}`);
+    await expect.poll(() => titleInHistory(she)).toBe(title);
+  }
+
+  await she.page.evaluate(async () => {
+    for (let presses = 0; presses < 3; presses++) {
+      history.back();
+      await new Promise((moved) => addEventListener('popstate', moved, { once: true }));
+    }
+  });
+  await she.seesRun('One');
+  await she.standsStill();
+  await she.loadsAgain();
+  await she.dropsAll([['other.json', OTHER]]);
+  await expect.poll(() => titleInHistory(she)).toBe('Other');
+
+  const seen = new Set<string>();
+  while (seen.size < titles.length) {
+    await she.page.goBack();
+    const title = (await titleInHistory(she))!;
+    await she.seesRun(title);
+    await she.seesAnswer(new RegExp(`put run=${title}`));
+    seen.add(title);
+  }
+});
+
+test('a reload keeps a deleted branch deleted, and a rewound branch at its length', async ({ visit }) => {
+  const she = await visit();
+  const branchesInHistory = () =>
+    she.page.evaluate(() => (history.state as { run: SavedRun }).run.branches.all.map(({ end }) => end.now));
+
+  await she.standsAt(300, ORDERLY);
+  for (let steps = 0; steps < 3; steps++) await she.page.keyboard.press(',');
+  await she.standsStill();
+  const hash = await she.hash();
+  await expect
+    .poll(() => she.page.evaluate(() => (history.state as { run?: SavedRun }).run?.moment.now))
+    .toBe(Math.round((await she.clock()) * 1000));
+
+  await she.loadsAgain();
+  await expectRun(she, hash, 1);
+  await she.standsStill();
+  expect(await branchesInHistory()).toEqual([300_000]);
+
+  for (const replica of ['S3', 'S4']) {
+    await she.page.keyboard.press(',');
+    await she.crashes(replica);
+  }
+  await expect.poll(branchesInHistory).toHaveLength(3);
+  await branchRows(she)
+    .nth(1)
+    .getByRole('button', { name: /Delete/ })
+    .click();
+  await expect.poll(branchesInHistory).toHaveLength(2);
+});
+
+test('Back to the original leads to her run after another Raft, a reload and a new replica', async ({
+  visit,
+}) => {
+  const she = await visit({ viewport: { width: 1280, height: 800 } });
+  const hash = await makesTwoBranches(she);
+
+  await she.picks('Tools', 'Compare');
+  const panel = she.page.getByRole('complementary', { name: 'Compare' });
+  const back = panel.getByRole('button', { name: 'Back to the original' });
+  await she.page.getByLabel('Seeds').selectOption('20');
+  await she.page.getByLabel('Which Raft').selectOption('etcd');
+  await back.waitFor();
+  await expect.poll(() => panel.innerText()).toContain('Finished');
+
+  await panel
+    .getByRole('button', { name: /Watch the worst run/ })
+    .first()
+    .click();
+  await panel.locator('[data-watching="true"]').waitFor();
+  await she.pause();
+  await she.standsStill();
+  await she.loadsAgain();
+  await panel.locator('[data-watching="true"]').waitFor();
+
+  await she.picks('View', 'Request history');
+  await she.page.locator('.logs-panel.history').waitFor();
+
+  await she.play();
+  await she.seesLeader();
+  await she.pause();
+  await she.page.keyboard.press('m');
+  await she.page.getByRole('button', { name: 'Add S6' }).click();
+  await she.standsStill();
+  await she.page.keyboard.press('Escape');
+
+  await back.click();
+  await expectRun(she, hash, 2);
 });

@@ -82,7 +82,7 @@ test('Add also makes the other changes, and the stores of the members agree', as
 
 test.for([
   ['without a leader', 5, /only a leader can add it/],
-  ['while the leader has committed nothing', 60, /not busy with another change/],
+  ['while the leader has committed nothing', 60, /not added\. S\d refuses .* is committed yet/],
 ] as const)('Add %s leaves nothing behind', async ([, ms, reason], { visit }) => {
   const she = await visit();
   await she.standsAt(ms, ORDERLY);
@@ -94,4 +94,42 @@ test.for([
   await presses(she, 'Cancel');
   await expect.poll(() => she.replicas()).toHaveLength(5);
   await expect.poll(() => she.hash()).toBe(hash);
+});
+
+test('the dialog and the details show a pending removal, and the next Add keeps it', async ({ visit }) => {
+  const she = await visit();
+  await ledCluster(she);
+  await opensDialog(she);
+  await choosesOutside(she, 'S3');
+  await presses(she, 'Add S6');
+  await dialog(she).waitFor({ state: 'detached' });
+  await she.pause();
+
+  await she.clicks('S3');
+  await she.page.getByText('voter, about to be removed').waitFor();
+  await opensDialog(she);
+  await dialog(she).getByText('Your last change is still pending for S3, S6.').waitFor();
+  await presses(she, 'Cancel');
+
+  await she.play();
+  await waits(she, 40);
+  await opensDialog(she);
+  await presses(she, 'Add S7');
+  await dialog(she).waitFor({ state: 'detached' });
+  await she.setSpeed('1');
+  await waits(she, 600);
+  expect(await stateTable(she)).toContain('Membership voter voter not a member voter voter voter voter');
+});
+
+test('the dialog stays open when a follower refuses, and says why', async ({ visit }) => {
+  const she = await visit();
+  await ledCluster(she);
+  await she.setSpeed('1');
+  const follower = (await she.seesLeader()).name === 'S2' ? 'S4' : 'S2';
+
+  await opensDialog(she);
+  await choosesOutside(she, 'S3');
+  await dialog(she).getByLabel('Ask').selectOption(follower);
+  await presses(she, 'Change');
+  await expect.poll(() => dialog(she).innerText()).toMatch(`${follower} refuses to change the configuration`);
 });

@@ -1,5 +1,15 @@
 /** Reads a frame's packed records by name. A replica's row is its place in them: S1 has row 0. */
-import { CLIENT_BASE, FLIGHT, KIND, NOTE, REPLICA, ROLE, type EventView, type Frame } from './protocol';
+import {
+  CLIENT_BASE,
+  FLIGHT,
+  KIND,
+  NOTE,
+  REPLICA,
+  ROLE,
+  type Action,
+  type EventView,
+  type Frame,
+} from './protocol';
 
 /** A frame, or any part of one that has its replicas. */
 export type Packed = Pick<Frame, 'replicas'>;
@@ -124,3 +134,6 @@ export function sentWith(
 
 export const inFlight = (frame: Frame | null, message: number): boolean =>
   frame !== null && flightOf(frame.flights, message) >= 0;
+
+export const isMemberChange = ({ do: what }: Action): boolean =>
+  what === 'add' || what === 'remove' || what === 'replace' || what === 'configure';

@@ -11,6 +11,7 @@ import type {
   HistoryOperation,
   LayoutView,
   LinearizabilityReport,
+  MemberGoalView,
   MessageView,
   Question,
   ReadWay,
@@ -175,6 +176,8 @@ export interface Frame {
   mechanisms?: Mechanisms;
   /** The facts for the sentence below the stage. A playback has none. */
   situation?: SituationView;
+  /** Once a change of members may be under way. The frame after such an action says if it was refused. */
+  memberGoal?: MemberGoalView & { refusal?: string | undefined };
   dropped: Float64Array;
   /** Bit `to` of `cuts[from]`: nothing passes from `from` to `to`. */
   cuts: Uint32Array;

@@ -49,6 +49,13 @@ export interface SavedBranches {
   current: number;
 }
 
+/** What a run is that Compare shows in the place of the reader's own. */
+export type StandIn =
+  /** Her run with another Raft or another value, which is compared from now on. */
+  | { is: 'variant' }
+  /** One of the runs that repeat the scenario `compared`. */
+  | { is: 'repeat'; of: 'original' | 'variant'; compared: string };
+
 export type Request =
   /**
    * Scenario text (ours, or a course test file). A seed replaces the file's. With `actions` and `to`, it restores
@@ -68,6 +75,12 @@ export type Request =
       isNew?: boolean;
       /** Whether this is the scenario on the stage, with a setting that the user has changed. */
       isAdjusted?: boolean;
+      /** For the page: to the reader, this is the run on the stage, with one member more or less. */
+      isSameRun?: true;
+      /** For the page: the run's ID, if the tab's history has it already. */
+      keptAs?: number;
+      /** For the page: set if the run on the stage is only lent, and must be given back. */
+      standIn?: StandIn;
     }
   /** Applies to every run that is opened until the next `hold`, or else to the open run alone. */
   | { type: 'hold'; hold: Hold | null; isForOpenRun?: true }
@@ -101,6 +114,8 @@ export type Request =
   | { type: 'watch'; watch: Watch }
   | { type: 'entry'; replica: string; index: number }
   | { type: 'explain'; question: Question }
+  /** Why the last change of members has failed, if the events from number `from` on tell. */
+  | { type: 'change-failure'; from: number }
   /** The run as a scenario file with all its actions. */
   | { type: 'export' }
   /** The client history and the faults so far. */
@@ -124,6 +139,7 @@ export type Reply =
   | { type: 'refused'; why: BadInput }
   | { type: 'entry'; entry: EntryView | null }
   | { type: 'explained'; answer: Explanation }
+  | { type: 'change-failure'; text: string | null }
   | { type: 'export'; text: string }
   | { type: 'past'; past: Past }
   | { type: 'timeline'; timeline: TimelineView }

@@ -10,7 +10,7 @@ import { openText } from '../open-text';
 import { closeAllPanels, hasTask, room, workbench } from '../view';
 import { fragmentNow } from './export';
 import { Panel } from './panel';
-import { isWatching, takeFromStage } from './stage';
+import { isWatching, standIn, takeFromStage } from './stage';
 import { measure, request, result, start, stop } from './state';
 
 /** A slider changes the run many times a second. In real ms. */
@@ -36,14 +36,16 @@ export async function compareStage(): Promise<void> {
   }
 
   show();
-  if (!isWatching.peek() || request.peek() === null) void takeFromStage();
+  const shown = standIn.peek();
+  if (shown?.is !== 'repeat') void takeFromStage();
+  else if (request.peek() === null) void start({ scenario: shown.compared, options: {} });
 }
 
 export async function openExperiment({ measure, ...options }: Experiment): Promise<void> {
-  await begin({ options, measure });
+  begin({ scenario: await exportRun(), options, measure });
 }
 
-export async function openCompareLink(fragment: string): Promise<void> {
+export async function openCompareLink(fragment: string, cancel: AbortSignal): Promise<void> {
   const shared = await readCompareLink(fragment);
   if ('place' in shared) {
     notifyError(shared);
@@ -51,17 +53,21 @@ export async function openCompareLink(fragment: string): Promise<void> {
   }
   await leaveActivity();
 
-  // After a reload, the stage already has this run, at the reader's moment.
-  const isOnStage = shared.scenario === (await exportRun());
-  if (isOnStage || (await openText(shared.scenario, null, { to: 0 })) === null) await begin(shared);
+  // After a reload, the stage already has this run or one of its repeats, at the reader's moment.
+  const shown = standIn.peek();
+  const compared = shown?.is === 'repeat' ? shown.compared : await exportRun();
+  if (cancel.aborted) return;
+
+  if (shared.scenario === compared) begin(shared);
+  else if ((await openText(shared.scenario, null, { to: 0 })) === null)
+    begin({ ...shared, scenario: await exportRun() });
 }
 
-async function begin(shared: Omit<SharedComparison, 'scenario'>): Promise<void> {
-  const scenario = await exportRun();
+function begin(shared: SharedComparison): void {
   result.value = null;
   measure.value = shared.measure;
 
-  void start({ scenario, options: shared.options });
+  void start({ scenario: shared.scenario, options: shared.options });
   show();
 }
 

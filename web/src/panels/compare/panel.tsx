@@ -8,6 +8,7 @@ import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
 import { Select } from '../../ui/select';
+import { runHistory } from '../share/address';
 import { workbench } from '../view';
 import benchCss from '../workbench.css?inline';
 import { Chart } from './chart';
@@ -22,7 +23,7 @@ import {
   isWatching,
   keepValue,
   obstacle,
-  showOriginal,
+  standIn,
   takeFromStage,
 } from './stage';
 import { changeOptions, measure, refusal, request, result, stop, workers, type Result } from './state';
@@ -233,7 +234,7 @@ function Footer() {
 
   return (
     <div class="compare-foot">
-      {isWatching.value && (
+      {standIn.value && (
         <p class="compare-offers">
           {hasActed.value ? 'You changed the run on the stage.' : 'The stage shows a repeated run.'}
           {hasActed.value && (
@@ -241,7 +242,7 @@ function Footer() {
               Compare this run
             </button>
           )}
-          <button class="go" onClick={() => void showOriginal()}>
+          <button class="go" onClick={() => void runHistory.giveBack()}>
             Back to the original
           </button>
         </p>

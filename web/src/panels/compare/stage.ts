@@ -3,6 +3,7 @@ import { computed, signal } from '@preact/signals';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { ComparePlan, Metric, RaftChoice } from '../../engine/pkg/raft_playground.js';
 import type { Stamped } from '../../engine/protocol/protocol';
+import type { StandIn } from '../../engine/protocol/requests';
 import { exportRun, isSecret } from '../../state/run/export-run';
 import { guard } from '../../state/run/limits';
 import { isTestFile } from '../../files/test-file';
@@ -10,10 +11,11 @@ import { goTo } from '../../state/run/moment';
 import { prefersStill } from '../../state/browser/motion';
 import { notify } from '../../state/browser/notices';
 import { revisionIn } from '../../engine/run/revision';
-import { changes, play, playback, scenarioText } from '../../state/run/run';
+import { actions, changes, play, playback, scenarioText, type At } from '../../state/run/run';
 import { reasonOf } from '../../workers/serve';
 import { openText } from '../open-text';
 import { restoreRun, saveRun, withScenario, type SavedRun } from '../saved-run';
+import { runHistory } from '../share/address';
 import { hasOwnSettings } from '../settings/start-over';
 import { WINDOWS } from '../settings/raft-choice';
 import { carryPastSetup, carryVariation } from './carry-variation';
@@ -31,17 +33,25 @@ export interface RunId {
 }
 
 /** The run that the panel has last opened, with the value of `changes` after that. */
-const opened = signal<(RunId & { of: Result['request']; text: string; changes: number }) | null>(null);
+const opened = signal<(RunId & { of: Result['request']; changes: number }) | null>(null);
 
-/** Whether the stage has one of the repeated runs instead of the original. */
-export const isWatching = computed(() => opened.value !== null && opened.value.text === scenarioText.value);
+/** What the stage has instead of the reader's own run, if anything. */
+export const standIn = computed(() => runHistory.loan.value?.standIn ?? null);
+
+const VARIANT: StandIn = { is: 'variant' };
+
+/** Whether the stage has one of the repeated runs instead of the compared one. */
+export const isWatching = computed(() => standIn.value?.is === 'repeat');
 
 /** Whether the reader has acted in that run. */
-export const hasActed = computed(() => isWatching.value && changes.value > opened.value!.changes);
+export const hasActed = computed(
+  () => isWatching.value && (actions.value.length > 0 || changes.value > (opened.value?.changes ?? Infinity)),
+);
 
 /** The current comparison's run on the stage. */
 export const onStage = computed((): RunId | null => {
-  const isCurrent = isWatching.value && !hasActed.value && opened.value!.of === request.value;
+  const isCurrent =
+    isWatching.value && opened.value?.of === request.value && opened.value.changes === changes.value;
   return isCurrent ? opened.value : null;
 });
 
@@ -58,7 +68,7 @@ let isSetupDefault = false;
 export async function takeFromStage(): Promise<void> {
   if (obstacle.peek() !== null) return;
   const isRepeatedRun = isWatching.peek();
-  opened.value = null;
+  if (isRepeatedRun) runHistory.endLoan();
 
   const scenario = await exportRun();
   const before = request.peek();
@@ -93,22 +103,21 @@ export function completeRun({ runs }: Pick<Result, 'runs'>, variant: number): Ru
   return runs.find((run) => run.variant === variant && !run.flags.some((flag) => skips.has(flag)));
 }
 
-/** Makes one of the runs the original, so that its value stays while something else varies. */
+/** Compares one of the runs from now on, so that its value stays while something else varies. */
 export function keepValue({ request: of, plan }: Result, { variant, seed }: RunId): Promise<void> {
-  return replaceOriginal(async (worker) => {
+  return replaceCompared(async (worker) => {
     const { text } = await worker.call('comparedScenario', [of, variant, seed, plan.metric]);
-    if (request.peek() !== of || (await openText(text, null, { to: 0 }))) return;
+    if (request.peek() !== of || (await openText(text, null, { to: 0, standIn: VARIANT }))) return;
 
-    opened.value = null;
     const { seeds, setup_first } = of.options;
     void start({ scenario: await exportRun(), options: { seeds, setup_first } });
     document.querySelector<HTMLElement>('.compare-vary select')?.focus();
   });
 }
 
-/** Other timers elect another leader. So the new original is a repeated run, whose faults hit the same roles. */
+/** Other timers elect another leader. So the new compared run is a repeated one, whose faults hit the same roles. */
 export function switchRaft(choice: RaftChoice): Promise<void> {
-  return replaceOriginal(async (worker) => {
+  return replaceCompared(async (worker) => {
     const of = request.peek()!;
     const switched = { ...of, options: { ...of.options, until_ms: undefined, vary: `raft=${choice}` } };
     const runs = await worker.call('compareRuns', [switched, 0, SEEDS_TO_TRY]);
@@ -119,9 +128,9 @@ export function switchRaft(choice: RaftChoice): Promise<void> {
     const hadEnd = (JSON.parse(of.scenario) as ScenarioFile).end_ms !== undefined;
     const file = { ...(JSON.parse(text) as ScenarioFile), ...(!hadEnd && { end_ms: undefined }) };
     setWindow(file, WINDOWS[choice]);
-    if (request.peek() !== of || (await openText(JSON.stringify(file), null, { to: 0 }))) return;
+    if (request.peek() !== of || (await openText(JSON.stringify(file), null, { to: 0, standIn: VARIANT })))
+      return;
 
-    opened.value = null;
     const scenario = await exportRun();
     const vary = await suggestAgain(worker, carryPastSetup(of.options.vary, of.scenario, scenario), scenario);
     void start({ scenario, options: { ...of.options, delay_ms: undefined, vary } });
@@ -144,7 +153,7 @@ async function suggestAgain(worker: CoreWorker, vary: string | undefined, scenar
   return after ? `${after.key}=${after.values}` : vary;
 }
 
-async function replaceOriginal(replace: (worker: CoreWorker) => Promise<void>): Promise<void> {
+async function replaceCompared(replace: (worker: CoreWorker) => Promise<void>): Promise<void> {
   if (replacement.peek() !== null) return;
   const worker = new CoreWorker();
 
@@ -159,10 +168,12 @@ async function replaceOriginal(replace: (worker: CoreWorker) => Promise<void>): 
 
 let replaying: CoreWorker | undefined;
 
-/** The compared run as the reader left it, while the stage has a repeated one. */
-let original: SavedRun | null = null;
-
-const isOpeningRepeat = (): boolean => opened.peek()?.changes === Infinity;
+/** Whether the comparison is of the reader's own run, or of a variant of it. */
+function comparedRun(): 'original' | 'variant' {
+  const shown = standIn.peek();
+  if (shown === null) return 'original';
+  return shown.is === 'repeat' ? shown.of : 'variant';
+}
 
 export async function watch(
   { request: of }: Result,
@@ -174,13 +185,11 @@ export async function watch(
 
   try {
     const { text, end, moment } = await worker.call('comparedScenario', [of, variant, seed, metric]);
-    if (!isWatching.peek() && !isOpeningRepeat()) original = await saveRun();
+    const repeat: StandIn = { is: 'repeat', of: comparedRun(), compared: of.scenario };
 
-    const run = { of, variant, seed, text };
-    opened.value = { ...run, changes: Infinity };
-    const why = await openText(text, null, { to: 0 });
-    opened.value = { ...run, changes: changes.peek() };
-    if (why) return;
+    opened.value = null;
+    if (await openText(text, null, { to: 0, standIn: repeat })) return;
+    opened.value = { of, variant, seed, changes: changes.peek() };
 
     // The timeline shows only as much as the run has reached.
     await goTo(end);
@@ -192,11 +201,6 @@ export async function watch(
   } finally {
     worker.close();
   }
-}
-
-export async function showOriginal(): Promise<void> {
-  await (original ? restoreRun(original) : openText(request.peek()!.scenario, null, { to: 0 }));
-  opened.value = null;
 }
 
 interface ScenarioFile {
@@ -215,20 +219,22 @@ interface Edit {
 }
 
 /** The compared run. A course's test has a format of its own, so its export stands in for it. */
-async function editableOriginal(): Promise<SavedRun | null> {
-  if (isWatching.peek() && original && !isTestFile(original.text)) return original;
+async function editableRun(at: At): Promise<SavedRun | null> {
+  const original = comparedRun() === 'original' ? runHistory.original()?.run : null;
+  if (original && !isTestFile(original.text)) return original;
 
   const needsExport = isWatching.peek() || isTestFile(scenarioText.peek() ?? '');
-  if (needsExport && (await openText(request.peek()!.scenario, null, { to: 0 }))) return null;
+  if (needsExport && (await openText(request.peek()!.scenario, null, { ...at, to: 0 }))) return null;
   return saveRun();
 }
 
-/** Changes the original run, and compares that. The reader's actions stay on their branches. */
-async function editOriginal(edit: (compared: ScenarioFile) => Edit): Promise<void> {
+/** Changes the compared run, and compares that. The reader's actions stay on their branches. */
+async function editCompared(edit: (compared: ScenarioFile) => Edit): Promise<void> {
   await replacement.peek();
 
   const { fields, added } = edit(JSON.parse(request.peek()!.scenario) as ScenarioFile);
-  const run = await editableOriginal();
+  const at = comparedRun() === 'variant' ? { standIn: VARIANT } : {};
+  const run = await editableRun(at);
   if (run === null) return;
 
   const file = {
@@ -240,20 +246,20 @@ async function editOriginal(edit: (compared: ScenarioFile) => Edit): Promise<voi
   const edited = withScenario(run, JSON.stringify(file));
   const branch = edited.branches.all.find(({ number }) => number === edited.branches.current)!;
   if (added) branch.actions = [...branch.actions, added];
-  if (!(await restoreRun(edited))) return;
+  if (!(await restoreRun(edited, at))) return;
 
   if (!prefersStill()) play();
   await takeFromStage();
 }
 
 export function addLoad(): Promise<void> {
-  return editOriginal(({ clients, workload }) => ({
+  return editCompared(({ clients, workload }) => ({
     fields: { clients: Math.max(clients, 1), workload: { ...workload, rate: 20 } },
   }));
 }
 
 export function addLeaderCrash({ election_ms }: ComparePlan): Promise<void> {
-  return editOriginal(({ actions = [], end_ms }) => {
+  return editCompared(({ actions = [], end_ms }) => {
     const at_ms = Math.ceil(Math.max(actions.at(-1)?.at_ms ?? 0, 2000) / 1000) * 1000 + election_ms;
     return {
       fields: { end_ms: end_ms && Math.max(end_ms, at_ms + 3 * election_ms) },

@@ -41,7 +41,7 @@ export function stop(): void {
   });
 }
 
-/** Set while another run becomes the original. The reader's next change waits for it, or else one of the two is lost. */
+/** Set while another run becomes the compared one. The reader's next change waits for it, or else one of the two is lost. */
 export const replacement = signal<Promise<void> | null>(null);
 
 export async function changeOptions(changed: CompareOptions): Promise<void> {

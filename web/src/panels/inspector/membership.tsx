@@ -1,12 +1,12 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
-import { isLeader, membershipOf, replicaNames } from '../../engine/protocol/packed';
-import { memberOf, type Member } from '../../state/controls/roles';
-import { act, frame } from '../../state/run/run';
+import { isLeader, replicaNames, rowOf } from '../../engine/protocol/packed';
+import { currentPartOf, wantedPartOf, type Part } from '../../state/controls/members';
+import type { Member } from '../../state/controls/roles';
 import { openDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';
-import { replicas } from '../../state/run/paced-frame';
-import type { Offer } from '../../state/controls/offers';
+import { changedFrame, replicas } from '../../state/run/paced-frame';
+import { take, type Offer } from '../../state/controls/offers';
 import { Offers } from './parts';
 
 const WORDS: Record<Member, string> = {
@@ -17,28 +17,34 @@ const WORDS: Record<Member, string> = {
   both: 'voter, old and new',
 };
 
+const PENDING: Record<Part, string> = {
+  voter: 'about to become a voter',
+  learner: 'about to become a learner',
+  none: 'about to be removed',
+};
+
 export function Membership({ name, is }: { name: string; is: Member }) {
-  const voter = is === 'voter' || is === 'both';
-  const outside = replicaNames(replicas.value).filter((_, i) => {
-    const now = frame.peek();
-    return now !== null && memberOf(membershipOf(now, i)) === 'outside';
-  });
-  const now = frame.peek();
-  const leaders = replicaNames(replicas.value).filter((_, i) => now !== null && isLeader(now, i));
+  const now = changedFrame.value!;
+  const wanted = wantedPartOf(now, rowOf(name));
+  const isPending = wanted !== currentPartOf(now, rowOf(name));
+  const voter = wanted === 'voter';
+  const outside = replicaNames(replicas.value).filter((_, i) => wantedPartOf(now, i) === 'none');
+  const leaders = replicaNames(replicas.value).filter((_, i) => isLeader(now, i));
   const asked = useSignal('');
   const ask = leaders.includes(asked.value) && leaders.length > 1 ? { ask: asked.value } : {};
   const promote: Offer = {
-    text: is === 'outside' ? 'Add as a voter' : 'Make it a voter',
+    text: wanted === 'none' ? 'Add as a voter' : 'Make it a voter',
     does: { do: 'add', replica: name, ...ask },
   };
   const other: Offer =
-    is === 'outside'
+    wanted === 'none'
       ? { text: 'Add as a learner', does: { do: 'add', replica: name, as: 'learner', ...ask } }
       : { text: 'Remove', does: { do: 'remove', replica: name, ...ask } };
   return (
     <section>
       <h3>
-        Membership <span class="quiet-text">{WORDS[is]}</span>
+        Membership{' '}
+        <span class="quiet-text">{isPending ? `${WORDS[is]}, ${PENDING[wanted]}` : WORDS[is]}</span>
       </h3>
       <div class="actions">
         <Offers of={voter ? [other] : [promote, other]} />
@@ -49,7 +55,7 @@ export function Membership({ name, is }: { name: string; is: Member }) {
             value=""
             options={[['', 'Replace with…'], ...outside.map((other): [string, string] => [other, other])]}
             set={(by) => {
-              if (by) void act({ do: 'replace', replica: name, by, ...ask });
+              if (by) take({ text: by, does: { do: 'replace', replica: name, by, ...ask } });
             }}
           />
         ) : (

@@ -7,12 +7,12 @@ import {
   beganAsStory,
   hidesRules,
   open,
-  openingActions,
   playback,
   restart,
   scenarioText,
   settings,
 } from '../../state/run/run';
+import { linkedRun } from '../../state/run/linked-run';
 import { embedded } from '../../state/browser/storage';
 import { hasTask } from '../view';
 import { scenarioWith, withoutScript, type Cluster } from './rewrite-scenario';
@@ -41,8 +41,12 @@ export async function startOver(cluster?: Cluster): Promise<BadInput | null> {
   if (run === null) return null;
 
   // The author's actions are what an embed is there to show.
-  if (embedded && openingActions.peek().length > 0)
-    return open(scenarioText.peek()!, { seed: run.seed, actions: [...openingActions.peek()] });
+  const link = linkedRun.peek();
+  if (embedded && link?.scenario) {
+    const why = await open(link.scenario, { seed: run.seed, actions: link.actions });
+    linkedRun.value = link;
+    return why;
+  }
 
   const wanted = cluster ?? currentCluster();
   const isSameSize = wanted.replicas === run.replicas && wanted.clients === run.clients;

@@ -13,6 +13,7 @@ import { GRADER, isTestFile } from '../../files/test-file';
 import { ask, changes, frame, runsSeen, scenarioText, settings } from '../../state/run/run';
 import { bundledScenarios } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
+import { count } from '../../ui/format';
 import { title } from '../open-text';
 import { bottomPanels, view } from '../view';
 import { chosenView } from '../../state/controls/view-choice';
@@ -52,10 +53,14 @@ export async function runOnScreen(inHaste = false): Promise<SharedRun | null> {
 /** Why the run cannot be shared, or null if it can. */
 export function whyNotShareable({ actions, moment }: SharedRun): string | null {
   if (isSecret.peek()) return SECRET_RUN_ERROR;
-  if (actions.length > RUN_LIMITS.actions) return `This run has more than ${RUN_LIMITS.actions} actions.`;
+  if (actions.length > RUN_LIMITS.actions)
+    return `This run has more than ${count(RUN_LIMITS.actions)} actions, which is too many to share. Undo some, or use Save run.`;
+
+  const advice = 'Go back to an earlier moment, or use Save run, which saves the scenario and your actions.';
   if (moment.processed > RUN_LIMITS.processed)
-    return `This run has more than ${RUN_LIMITS.processed} events.`;
-  if (moment.now > RUN_LIMITS.now) return 'This run is longer than a day of virtual time.';
+    return `This moment comes after more than ${count(RUN_LIMITS.processed)} events, which is too many to share. ${advice}`;
+  if (moment.now > RUN_LIMITS.now)
+    return `This moment comes after more than a day of virtual time. ${advice}`;
   return null;
 }
 

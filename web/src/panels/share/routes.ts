@@ -15,8 +15,8 @@ import { openText } from '../open-text';
 import { debuggerPart, programs } from '../programs';
 import { workbench } from '../view';
 
-/** `rest` is what follows the route's name and its dot. */
-type Open = (rest: string, fragment: string) => unknown;
+/** `rest` is what follows the route's name and its dot. A newer navigation aborts `cancel`. */
+type Open = (rest: string, fragment: string, cancel: AbortSignal) => unknown;
 
 /** A name that ends in a dot matches every fragment that starts with it. */
 const ROUTES: Record<string, Open> = {
@@ -27,17 +27,18 @@ const ROUTES: Record<string, Open> = {
   '#play': openFreePlay,
   '#play.': async (tool) => (await importOrNotify(() => import('./stage-tools')))?.openStageTool(tool),
   '#compare': openCompare,
-  '#compare.': async (_, link) => (await comparePanel())?.openCompareLink(link),
+  '#compare.': async (_, link, cancel) => (await comparePanel())?.openCompareLink(link, cancel),
   '#challenges': () => (openDialog.value = 'practice'),
   '#debug': openDebug,
   '#debug.': openDebug,
-  '#lesson.': async (target) => (await activities())?.openLesson(target),
-  '#exercise.': async (id) => (await activities())?.openExercise(id),
-  '#step.': async (id) => (await activities())?.openStep(id),
+  '#lesson.': async (target, _, cancel) => (await activitiesUnless(cancel))?.openLesson(target),
+  '#exercise.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openExercise(id),
+  '#step.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openStep(id),
   '#course.': async (_, link) => (await importOrNotify(() => import('../course')))?.openCourseLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
-  '#scenario.': async (id) => (await importOrNotify(() => import('./bundled-link')))?.openBundled(id),
+  '#scenario.': async (id, _, cancel) =>
+    (await importOrNotify(() => import('./bundled-link')))?.openBundled(id, cancel),
   '#course-tests': () => (openDialog.value = 'grader'),
   '#puzzles': (_, link) => openPuzzles(link, { show: 'drawing' }),
   '#puzzle.': (_, link) => openPuzzles(link, { show: 'link', fragment: link }),
@@ -81,14 +82,19 @@ export const openView = computed(() => {
 });
 
 /** A function that opens the fragment; null if no route matches it. */
-export function routeOf(fragment: string): (() => unknown) | null {
+export function routeOf(fragment: string): ((cancel: AbortSignal) => unknown) | null {
   const name = /^#[^.]*\.?/.exec(fragment)?.[0] ?? '';
   const open = ROUTES[name];
-  return open ? () => open(fragment.slice(name.length), fragment) : null;
+  return open ? (cancel) => open(fragment.slice(name.length), fragment, cancel) : null;
 }
 
 /** Whether the fragment opens a lesson or an exercise. */
 export const isActivityAddress = (fragment: string): boolean => /^#(lesson|exercise)\./.test(fragment);
+
+async function activitiesUnless(cancel: AbortSignal): ReturnType<typeof activities> {
+  const loaded = await activities();
+  return cancel.aborted ? null : loaded;
+}
 
 /** A task's run often has slow timers or a missing rule, so the usual cluster replaces it. */
 async function leaveTask(): Promise<void> {

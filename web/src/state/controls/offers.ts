@@ -2,7 +2,16 @@
  * The actions and questions that the page offers for a replica or a message: beside it, in its menu, in the details and
  * on the keyboard. Each list always has the same entries in the same order, so that buttons keep their place.
  */
-import { fieldOf, isLeader, isUp, replicaName, roleOf, rowOf, rowsOf } from '../../engine/protocol/packed';
+import {
+  fieldOf,
+  isLeader,
+  isMemberChange,
+  isUp,
+  replicaName,
+  roleOf,
+  rowOf,
+  rowsOf,
+} from '../../engine/protocol/packed';
 import {
   REPLICA,
   ROLE,
@@ -13,6 +22,7 @@ import {
 } from '../../engine/protocol/protocol';
 import { act, can, notifyAboutMoment } from '../run/run';
 import { question } from '../run/selection';
+import { changeMembers } from './members';
 import { signal } from '@preact/signals';
 
 export interface Offer {
@@ -40,8 +50,14 @@ export const whyNot = ({ does, not }: Offer): string | undefined =>
 /** A disabled offer gives its reason, since touch screens have no tooltips. `act` does so for an exercise's limits. */
 export function take({ does, not }: Offer): void {
   if (not) notifyAboutMoment(not);
-  else if ('do' in does) void act(does);
-  else question.value = does;
+  else if (!('do' in does)) question.value = does;
+  else if (isMemberChange(does)) void takeMemberChange(does);
+  else void act(does);
+}
+
+async function takeMemberChange(action: Action): Promise<void> {
+  const refusal = await changeMembers({ action, ask: 'ask' in action ? action.ask : undefined });
+  if (refusal !== null) notifyAboutMoment(refusal);
 }
 
 export const isCut = (now: Frame, from: number, to: number): boolean =>

@@ -32,13 +32,18 @@ export function syncTimeline(): () => void {
   });
 }
 
+/** How often a branch was renamed or deleted. That does not change the recording on screen. */
+export const branchEdits = signal(0);
+
 export async function nameBranch(branch: number, name: string): Promise<void> {
   await show(changes.value, { type: 'name', branch, name });
+  branchEdits.value += 1;
 }
 
 /** Deletes a branch, but not the first one nor the one on screen. */
 export async function deleteBranch(branch: number): Promise<void> {
   await show(changes.value, { type: 'delete', branch });
+  branchEdits.value += 1;
 }
 
 async function show(run: number, body: Request): Promise<boolean> {

@@ -15,6 +15,9 @@ import {
 /** The target of the current seek, in µs of virtual time; null if there is none. */
 export const goingTo = signal<number | null>(null);
 
+/** How many seeks have begun. Two of them may have the same target. */
+let seeks = 0;
+
 /**
  * Goes to a moment, back or ahead, and pauses there. The recording keeps what was done later: the run plays on as it
  * did, until a person does something else, which starts a branch.
@@ -25,13 +28,16 @@ export const goingTo = signal<number | null>(null);
 export async function goTo(at: number, branch?: number): Promise<void> {
   pause();
   goingTo.value = at;
-  const run = changes.value;
+  const [run, seek] = [changes.value, ++seeks];
   await ask({ type: 'go', to: at, ...(branch === undefined ? {} : { branch }) });
 
-  for (let before = -1; onTheWay(at, run) && now() > before;) {
+  for (let before = -1; seek === seeks && onTheWay(at, run) && now() > before;) {
     before = now();
     await ask({ type: 'advance', to: at, isSeeking: true });
   }
+
+  // A later seek is still on its way.
+  if (seek !== seeks) return;
 
   showUndrawnFrame();
   if (goingTo.value === at) goingTo.value = null;

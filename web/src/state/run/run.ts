@@ -1,7 +1,7 @@
 import { batch, computed, effect, signal } from '@preact/signals';
 import { EngineWorker } from '../../engine/engine-worker';
 import type { Action, BadInput, Frame, Settings, Stamped } from '../../engine/protocol/protocol';
-import type { Reply, Request, SavedBranches } from '../../engine/protocol/requests';
+import type { Reply, Request } from '../../engine/protocol/requests';
 import type { Player } from '../../engine/playback/player';
 import { isBundledText } from './bundled-texts';
 import { guard, secrets } from './limits';
@@ -31,9 +31,6 @@ export const settings = signal<Settings | null>(null);
 
 /** The actions on the branch that is on screen, including those after the current moment. */
 export const actions = signal<readonly Stamped[]>([]);
-
-/** The actions that the run on screen was opened with, such as those of a link. */
-export const openingActions = signal<readonly Stamped[]>([]);
 
 /** The text of the scenario on screen. */
 export const scenarioText = signal<string | null>(null);
@@ -66,7 +63,7 @@ export const changes = signal(0);
 /** How many runs have been on the stage. Restarting a scenario counts as another run. */
 export const runsSeen = signal(0);
 
-/** Whether the run that is opening is the same one to the reader, with one more member. */
+/** Whether the run on the stage is the same one to the reader as the one before it, with one more member. */
 export const isReopening = signal(false);
 
 const MOVES = ['act', 'step', 'back', 'jump', 'undo', 'redo'] as const;
@@ -215,22 +212,8 @@ export async function act(action: Action): Promise<BadInput | null> {
   return why;
 }
 
-/** Options for opening a run: another seed, recorded actions, or a later start time. */
-export interface At {
-  seed?: number;
-  actions?: Stamped[];
-  to?: number;
-  /** Takes over the branches of the run on screen, with their actions. */
-  keepsBranches?: boolean;
-  /** The branches of a run that was saved earlier. */
-  branches?: SavedBranches;
-  /** Whether the user has just given us this text, and no saved run depends on it. */
-  isNew?: boolean;
-  /** Whether this is the scenario on the stage, with a setting that the user has changed. */
-  isAdjusted?: boolean;
-  /** The name of the file, for the message if it is refused. */
-  from?: string;
-}
+/** Options for opening a run, such as another seed, recorded actions, or a later start time. */
+export type At = Omit<Extract<Request, { type: 'open' }>, 'type' | 'text'>;
 
 /** Opens a scenario and plays it, or pauses at a time. If the file is refused, the run on screen stays. */
 export async function open(text: string, at: At = {}): Promise<BadInput | null> {
@@ -264,11 +247,22 @@ const replacesRun = ({ type }: Request): boolean => type === 'open' || type === 
 /** Whether the branches of the run on the stage are gone afterwards. */
 function discardsRun(body: Request): boolean {
   if (body.type === 'restart') return body.seed !== undefined;
-  return body.type === 'open' && !isReopening.peek();
+  return body.type === 'open' && !body.isSameRun;
 }
 
 /** The tail of the request queue; null if nothing has to wait. */
 let turn: Promise<unknown> | null = null;
+
+/** Resolves once every run that was asked for has reached the stage, or was refused. */
+export async function replacementsDone(): Promise<void> {
+  await turn;
+}
+
+/** Whether a request makes sense only for the run that was on the stage when it was made. */
+function isForOneRun(body: Request): boolean {
+  if (body.type === 'open') return body.isSameRun === true;
+  return body.type === 'go' || (body.type === 'advance' && body.isSeeking === true);
+}
 
 /**
  * Runs a request in order. While a run is being opened or the guard is checking an action, every other request
@@ -287,9 +281,11 @@ async function inTurn(body: Request): Promise<Reply | null> {
   };
   const isWaitedFor = replacesRun(body) || (body.type === 'act' && guard.peek() !== null);
   if (turn === null && !isWaitedFor) return does();
-  const before = turn;
+  const [before, run] = [turn, runsSeen.peek()];
   const answer = (async () => {
     if (before !== null) await before;
+    if (isForOneRun(body) && runsSeen.peek() !== run) return null;
+
     const judge = guard.peek();
     if (body.type !== 'act' || judge === null) return does();
     // Time may have advanced since the last frame.
@@ -343,10 +339,8 @@ function show(answer: Reply, asked: Request): void {
       showFrame(answer.frame);
       break;
     case 'opened':
-      if (asked.type === 'open') {
-        openingActions.value = asked.actions ?? [];
-        begin(answer, asked.text, null);
-      } else begin(answer, scenarioText.peek(), playback.peek());
+      if (asked.type === 'open') begin(answer, asked.text, null, asked.isSameRun);
+      else begin(answer, scenarioText.peek(), playback.peek());
       break;
     case 'restored':
       pause();
@@ -359,6 +353,7 @@ function show(answer: Reply, asked: Request): void {
       notifyError(answer.why, asked.type === 'open' ? asked.from : undefined);
       break;
     case 'ask':
+    case 'change-failure':
     case 'entry':
     case 'explained':
     case 'export':
@@ -410,11 +405,17 @@ const LEAVES: readonly Request['type'][] = [
 ];
 
 /** Switches all of the run's signals in one batch. */
-function begin(opened: Extract<Reply, { type: 'opened' }>, text: string | null, player: Player | null): void {
+function begin(
+  opened: Extract<Reply, { type: 'opened' }>,
+  text: string | null,
+  player: Player | null,
+  isSameRun = false,
+): void {
   transport.begin();
   dismissBad();
-  ofRun.end();
+  if (!isSameRun) ofRun.end();
   batch(() => {
+    isReopening.value = isSameRun;
     changes.value += 1;
     runsSeen.value += 1;
     selected.value = null;

@@ -276,6 +276,9 @@ describe('seeking to a link’s moment is bounded', () => {
     await page.opening.openShared(await readLink(changed({})));
     expect(page.run.frame.value?.counters.processed).toBe(60);
     expect(page.noticeText()).toMatch(/^This run differs from the one that was shared/);
+
+    await page.run.restart(2);
+    expect(page.noticeText()).toBe('');
   });
 });
 

@@ -1,0 +1,176 @@
+/** Once the cluster is calm, its voters are what the user last asked for, or she was told why not. */
+import { expect, test } from 'vitest';
+import { leaderRow, replicaName, rowsOf } from '../../../../src/engine/protocol/packed';
+import type { Action } from '../../../../src/engine/protocol/protocol';
+import { newRun } from '../../../../src/engine/run/new-run';
+import type { Part } from '../../../../src/state/controls/members';
+import { randomBelow, sampleSize, seeds } from '../../random';
+import { realPage } from '../../real-page';
+
+const page = await realPage();
+const { run, moment, notices } = page;
+const { addReplica } = await import('../../../../src/panels/add-member');
+const { changeMembers, currentPartOf, hasReadyLeader, wantedPartOf } =
+  await import('../../../../src/state/controls/members');
+const { take } = await import('../../../../src/state/controls/offers');
+
+const frame = () => run.frame.value!;
+const parts = (of = currentPartOf): Part[] => rowsOf(frame()).map((row) => of(frame(), row));
+const leader = () => replicaName(leaderRow(frame()));
+
+async function wait(ms: number): Promise<void> {
+  await moment.goTo(frame().now + ms * 1000);
+  // A notice first asks for its reason.
+  await run.ask({ type: 'timeline' });
+}
+
+async function openCluster(seed = 1): Promise<void> {
+  const scenario = { ...newRun('Members'), replicas: 5, raft: { pre_vote: true } };
+  expect(await run.open(JSON.stringify(scenario), { seed, to: 1_000_000 })).toBeNull();
+}
+
+/** How often a notice has said that a change has failed. */
+let failures = 0;
+let lastFailure = 0;
+notices.notices.subscribe((shown) => {
+  const failure = shown.find(
+    ({ id, text }) => id > lastFailure && text.includes('did not change as you asked'),
+  );
+  if (failure) [failures, lastFailure] = [failures + 1, failure.id];
+});
+
+/** Presses a button in a replica's details or menu. Returns the notice that it shows. */
+async function press(does: Action): Promise<string | null> {
+  notices.notices.value = [];
+  take({ text: '', does });
+
+  for (let turns = 0; turns < 2; turns++) await run.ask({ type: 'timeline' });
+  return page.noticeText() || null;
+}
+
+/** Each of these seeds has failed once. */
+const FAILED = [
+  697872, 800819, 903766, 1315554, 1378906, 1719423, 2178725, 2582594, 2685541, 3105248, 3184438, 3224033,
+  3548712, 4008014, 4237665, 4245584, 4633615, 4681129,
+];
+
+test.each([...FAILED, ...seeds(sampleSize(100, 20))])('no click drops a change (seed %i)', async (seed) => {
+  const below = randomBelow(seed);
+  await openCluster(seed);
+
+  /** The model: each click that is not refused changes only what it names. */
+  let wanted = parts();
+  failures = 0;
+  const row = () => below(wanted.length);
+  const part = () => (['voter', 'voter', 'learner', 'none'] as const)[below(4)]!;
+  const whom = () => (below(5) === 0 ? replicaName(row()) : undefined);
+
+  /** After a notice, she starts from what the controls show. */
+  function readNotices(): void {
+    if (failures > 0) {
+      expect(parts(wantedPartOf), 'a notice without a cause').not.toEqual(wanted);
+      wanted = parts(wantedPartOf);
+    }
+    failures = 0;
+  }
+
+  async function click(edit: [number, Part][], send: () => Promise<string | null>): Promise<void> {
+    const refusal = await send();
+    const isRefused = refusal !== null && !refusal.includes('did not change as you asked');
+    if (!isRefused) for (const [at, value] of edit) wanted[at] = value;
+  }
+
+  const inDetails = (at: number, value: Part) => {
+    const replica = replicaName(at);
+    const as = value === 'learner' ? ({ as: 'learner' } as const) : {};
+    const action: Action = value === 'none' ? { do: 'remove', replica } : { do: 'add', replica, ...as };
+    return click([[at, value]], () => press(action));
+  };
+
+  async function replace(old: number, by: number): Promise<void> {
+    if (wanted[old] !== 'voter' || wanted[by] !== 'none') return;
+
+    const action: Action = { do: 'replace', replica: replicaName(old), by: replicaName(by) };
+    await click(
+      [
+        [old, 'none'],
+        [by, 'voter'],
+      ],
+      () => press(action),
+    );
+  }
+
+  function inDialog(adds: boolean): Promise<void> {
+    const chosen = Array.from({ length: below(3) }, (): [number, Part] => [row(), part()]);
+    const edit = Object.fromEntries(chosen.map(([at, value]) => [replicaName(at), value]));
+    const request = { ...(chosen.length > 0 && { edit }), ask: whom() };
+
+    if (!adds || wanted.length === 8) return click(chosen, () => changeMembers(request));
+    return click([...chosen, [wanted.length, 'voter']], () => addReplica(request));
+  }
+
+  const harm = (what: 'crash' | 'isolate' | 'pause') => {
+    const replica = below(2) === 0 && leaderRow(frame()) >= 0 ? leader() : replicaName(row());
+    return run.act({ do: what, replica });
+  };
+
+  const moves = [
+    ...[0, 1, 2].map(() => () => inDetails(row(), part())),
+    () => replace(row(), row()),
+    () => inDialog(false),
+    () => inDialog(true),
+    () => inDialog(true),
+    () => harm((['crash', 'isolate', 'pause'] as const)[below(3)]!),
+  ];
+
+  for (let step = 0; step < 8; step++) {
+    await moves[below(moves.length)]!();
+    await wait([0, 1, 10, 25, 40, 80, 400, 4000][below(8)]!);
+    readNotices();
+    if (hasReadyLeader(frame())) expect(parts(wantedPartOf), 'the controls show').toEqual(wanted);
+  }
+
+  await run.act({ do: 'heal' });
+  for (const replica of rowsOf(frame()).map(replicaName)) {
+    await run.act({ do: 'resume', replica });
+    await run.act({ do: 'restart', replica });
+  }
+  await wait(8000);
+  readNotices();
+  expect(parts()).toEqual(wanted);
+});
+
+test('a removal in the details keeps the voter that is catching up', async () => {
+  await openCluster();
+  const removed = leader() === 'S3' ? 'S4' : 'S3';
+  expect(await addReplica({})).toBeNull();
+
+  await run.act({ do: 'isolate', replica: 'S6' });
+  await wait(100);
+  expect(await press({ do: 'remove', replica: removed })).toBeNull();
+
+  await run.act({ do: 'heal' });
+  await wait(2000);
+  expect(parts().filter((part) => part === 'voter')).toHaveLength(5);
+  expect(parts()[5]).toBe('voter');
+  expect(page.noticeText()).toBe('');
+});
+
+test('a change that the leader gives up says why', async () => {
+  await openCluster();
+  expect(await addReplica({ edit: { S1: 'none' } })).toBeNull();
+  await run.act({ do: 'crash', replica: 'S6' });
+
+  await wait(5000);
+  expect(page.noticeText()).toMatch(/did not change as you asked\. S\d gives up .* S6 has not caught up\./);
+});
+
+test('a change without a leader leaves the pending one alone', async () => {
+  await openCluster();
+  await addReplica({});
+  await run.act({ do: 'crash', replica: leader() });
+  expect(await press({ do: 'remove', replica: 'S2' })).toMatch(/waiting for a leader/);
+
+  await wait(3000);
+  expect(parts()).toEqual(Array(6).fill('voter'));
+});
