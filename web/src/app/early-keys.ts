@@ -10,8 +10,16 @@ interface Pressed {
 /** One entry per key: a user who repeats a key because nothing happened means it once. */
 const pressed = new Map<string, Pressed>();
 
+/** `P` opens the request field, so it and all later keys are text. */
+const typed: KeyboardEvent[] = [];
+
 function buffer(event: KeyboardEvent): void {
   if (event.repeat) return;
+  if (typed.length > 0 || event.key.toLowerCase() === 'p') {
+    typed.push(event);
+    return;
+  }
+
   // Deleting first moves the key to the end.
   pressed.delete(event.key);
   pressed.set(event.key, { event, played: playing.peek() });
@@ -28,5 +36,5 @@ export function takeBufferedKeys(): KeyboardEvent[] {
   const buffered = [...pressed.values()].filter(
     ({ event, played }) => event.key !== ' ' || played === playing.peek(),
   );
-  return buffered.map(({ event }) => event);
+  return [...buffered.map(({ event }) => event), ...typed.splice(0)];
 }

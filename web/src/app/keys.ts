@@ -8,6 +8,7 @@ import { question, selected } from '../state/run/selection';
 import { neighbouringSpeed, singleKeys } from '../state/run/preferences';
 import { tool } from '../stage/input/tool';
 import {
+  asked,
   focusRequestField,
   closePanel,
   isSeen,
@@ -157,10 +158,10 @@ export const BINDINGS: Record<KeyName, Binding> = {
   leave: { on: ['Escape'], run: leave },
 };
 
-/** After a shortcut opens a field, typing does not trigger shortcuts for this long, in real ms. */
+/** After a shortcut opens Find, typing does not trigger shortcuts for this long, in real ms. */
 const OPENING = 2000;
 
-/** When a shortcut last opened a field that is still waiting for the focus. */
+/** When a shortcut last opened Find, if that is still waiting for the focus. */
 let opened = -Infinity;
 
 function find(): void {
@@ -170,8 +171,20 @@ function find(): void {
 
 function enterRequest(): void {
   // The forms for students' programs may have no text field.
-  if (!playback.peek()) opened = performance.now();
-  focusRequestField({});
+  focusRequestField(playback.peek() ? {} : { typed: '' });
+}
+
+/** Keeps a key for the request field while that is still loading. Returns whether it did. */
+function typeAhead({ key }: KeyboardEvent): boolean {
+  const { typed } = asked.peek() ?? {};
+  if (typed === undefined) return false;
+
+  if (key === 'Escape') asked.value = null;
+  else if (key === 'Backspace') asked.value = { typed: typed.slice(0, -1) };
+  else if (key === 'Enter') asked.value = { typed: `${typed}\n` };
+  else if (key.length === 1) asked.value = { typed: typed + key };
+  else return false;
+  return true;
 }
 
 /** When presenting, the next step may also be a scripted action. */
@@ -225,6 +238,10 @@ export function onKey(e: KeyboardEvent): void {
   if (target?.closest(FIELDS) && e.key !== 'F6') {
     if (leaves) leaveControl();
     if (!leaves || !target.closest('.sheet')) return;
+  }
+  if (typeAhead(e)) {
+    e.preventDefault();
+    return;
   }
   if ((e.key.length === 1 || e.key === 'Enter') && performance.now() - opened < OPENING) {
     // Space and Enter would press the button that has the focus.

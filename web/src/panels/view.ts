@@ -199,6 +199,8 @@ export const togglePanel = (panel: View): void =>
 export interface Asked {
   client?: string;
   to?: string;
+  /** What the user has typed while the field was not ready. Enter is a line break. */
+  typed?: string;
 }
 
 /** A call of `focusRequestField` that the request field or a program's form has yet to handle. Both load later. */

@@ -304,3 +304,25 @@ test('keyboard focus stays in place when the pressed button stops being availabl
 
 const isFocused = (element: Locator): Promise<boolean> =>
   element.evaluate((one) => one === document.activeElement);
+
+test.for([
+  ['the core', /\.wasm$/],
+  ['the Client panel', /\/client-[^/]*\.js$/],
+] as const)('a request that is typed before %s has loaded loses no letter', async ([, file], { open }) => {
+  let comes = (): void => undefined;
+  const typed = new Promise<void>((resolve) => (comes = resolve));
+  const page = await open({
+    panels: null,
+    before: (loading) => loading.route(file, (route) => typed.then(() => route.continue())),
+  });
+  const she = new Person(page);
+  await she.stage.waitFor();
+  if (!file.test('core.wasm')) await page.getByRole('region', { name: 'Introduction' }).waitFor();
+
+  await page.keyboard.type('pput color red\nget co');
+  comes();
+  await page.keyboard.type('lor');
+
+  await expect.poll(() => she.request.inputValue()).toBe('get color');
+  await she.seesAnswer(/put color=red/);
+});

@@ -76,11 +76,25 @@ export function CommandField({ isCompact = false, children }: Props) {
     open();
   };
 
-  useAsked(({ client, to }) => {
+  useAsked(({ client, to, typed }) => {
     const prefix = client ?? (to && `to ${to}`);
     if (prefix) edit(`${prefix}: ${splitPrefix(line.peek()).command}`);
     open();
+    if (typed) takeTyped(typed);
   });
+
+  const takeTyped = (typed: string): void => {
+    const lines = (line.peek() + typed).split('\n');
+    const unfinished = lines.pop()!;
+    isOpen.value = false;
+
+    for (const text of lines) {
+      edit(text);
+      void send();
+    }
+    // A line that is refused stays in the field.
+    if (unfinished !== '' || lines.length === 0) edit(unfinished);
+  };
 
   const sendInTurn = (text: string): ReturnType<typeof sendLine> => {
     const result = sending.current?.result.then(() => sendLine(text)) ?? sendLine(text);
