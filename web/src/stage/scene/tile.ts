@@ -172,7 +172,15 @@ function commandShapes(command: string, box: Box, [least, most]: [number, number
 
   // Each line of a cas has several words.
   const smallest = casHead ? LEAST_FONT : least;
-  return [command.slice(0, split).trim(), command.slice(split)].map((line, nth) =>
+  let lines = [command.slice(0, split).trim(), command.slice(split)];
+
+  // In a race, only the value tells two entries apart. So the condition goes first, and the word "cas" stands for it.
+  if (casHead && textWidth(lines[0]!, { size: smallest, bold: true }) > roomIn(box)) {
+    const equals = casHead.indexOf('=');
+    lines = [`cas ${casHead.slice(0, equals)}`, casHead.slice(equals + 1).trim()];
+  }
+
+  return lines.map((line, nth) =>
     textIn({ ...box, y: box.y + (nth - 0.55) * least }, line, [smallest, least], ink, true),
   );
 }

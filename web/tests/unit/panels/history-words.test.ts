@@ -78,6 +78,16 @@ describe('the verdict in words', () => {
     expect(verdictOf({ verdict: 'linearizable', keys: [] }, []).text).toContain('No client');
   });
 
+  test('says of only those operations that they took effect which did', () => {
+    const rejected = { ...read, op: 'put', outcome: 'fail' } as const;
+    const unanswered = { ...read, op: 'put', outcome: 'unknown', returned: null } as const;
+    const report = { verdict: 'linearizable' as const, keys: [keyOf('linearizable')] };
+
+    expect(verdictOf(report, [read, rejected, unanswered]).text).toBe(
+      '3 operations on 1 key: 1 appears to take effect at one instant between request and answer; 1 had no effect; 1 without an answer may or may not have taken effect.',
+    );
+  });
+
   test('not linearizable names the key, the longest prefix and the operations', () => {
     const report = keyOf('not linearizable', { prefix: [0], misplaced: [1] });
     const said = verdictOf({ verdict: 'not linearizable', keys: [report] }, [read, read, read]);
