@@ -49,6 +49,9 @@ function sendRequests(): void {
   play(300);
   act({ do: 'request', client: 'C1', to: 'leader', op: 'get', key: 'x' });
   play(300);
+  // A second key is compared with the first.
+  act({ do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'color', value: 'red' });
+  play(300);
   request({ type: 'step' });
   // The tooltip of an entry.
   for (const index of [1, 2, 3]) request({ type: 'entry', replica: 'S1', index });

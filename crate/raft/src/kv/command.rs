@@ -71,22 +71,27 @@ impl Command {
     /// [`BadCommand`] if the bytes are not what [`Command::encode`] gives.
     #[inline]
     pub fn decode(bytes: &Rc<[u8]>) -> Result<Self, BadCommand> {
-        if !Self::has_session(bytes) {
-            return Ok(Self { op: Op::decode(bytes)?, mark: None });
-        }
+        let (mark, op_start) = if Self::has_session(bytes) {
+            (Some(Self::decode_mark(bytes)?), SESSION_HEADER_LEN)
+        } else {
+            (None, 0)
+        };
 
+        match Op::decode_at(bytes, op_start)? {
+            // A session cannot be opened within another.
+            Op::OpenSession { .. } if mark.is_some() => Err(BadCommand),
+            op => Ok(Self { op, mark }),
+        }
+    }
+
+    #[inline(never)]
+    fn decode_mark(bytes: &Rc<[u8]>) -> Result<Mark, BadCommand> {
         let mut reader = Reader::new(bytes, 1);
-        let mark = Mark {
+        Ok(Mark {
             session: LogIndex(reader.number()?),
             sequence: Sequence(reader.number()?),
             unanswered: Sequence(reader.number()?),
-        };
-
-        match Op::decode_at(bytes, SESSION_HEADER_LEN)? {
-            // A session cannot be opened within another.
-            Op::OpenSession { .. } => Err(BadCommand),
-            op => Ok(Self { op, mark: Some(mark) }),
-        }
+        })
     }
 }
 
