@@ -53,8 +53,8 @@ cargo xtask <command>
                        FILTER is part of a file's name, or in Rust and Go part of a test's name
   lint                 check formatting, clippy, rustdoc, types and oxlint
   bench [NAME ...] [--rounds=N] [--whole] [--peer=FOLDER]
-                       run all benches, or those named: work length page program search mistakes check go-test explore grade
-                       linearizability quick puzzles what-if replica compare show slow-places cluster.
+                       run all benches, or those named: speed work length page program search mistakes check go-test explore
+                       grade linearizability quick puzzles what-if replica compare show slow-places cluster.
                        Prints medians of N runs (default 5). --whole watches the heap for 10 minutes
                        instead of 3. FOLDER is a checkout of RaftScope to compare the page with
   search --seeds A..B [--rule NAME] [--defence NAME] [--faults A,B] [--invariant NAME]

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { chromium } from 'playwright-core';
-import type { measure, Ours, Sample } from './measure';
+import type { measure, Sample, Work } from './measure';
 
 /** The benchmark module, which both hosts load from this folder. */
 type Bench = { measure: typeof measure };
@@ -18,10 +18,9 @@ for (const { inFlight, contestant, seconds, messages } of samples) {
 
 async function inNode(): Promise<Sample[]> {
   const load = (url: string) => import(url) as Promise<unknown>;
-  const ours = (await load(pathToFileURL(join(folder, 'work.js')).href)) as Ours;
+  const work = (await load(pathToFileURL(join(folder, 'work.js')).href)) as Work;
   const bench = (await load(new URL('measure.js', import.meta.url).href)) as Bench;
-  const [oursWasm, peerWasm] = await Promise.all([file('work_bg.wasm'), file('peer.wasm')]);
-  return bench.measure(ours, oursWasm, peerWasm, Number(rounds), Number(puts));
+  return bench.measure(work, await file('work_bg.wasm'), Number(rounds), Number(puts));
 }
 
 function file(name: string): Promise<Buffer<ArrayBuffer>> {
@@ -50,8 +49,8 @@ async function inChromium(): Promise<Sample[]> {
       async ([rounds, puts]) => {
         const load = (name: string) => import(/* @vite-ignore */ `http://bench/${name}`) as Promise<unknown>;
         const bytes = async (name: string) => (await fetch(`http://bench/${name}`)).arrayBuffer();
-        const [ours, bench] = (await Promise.all([load('work.js'), load('measure.js')])) as [Ours, Bench];
-        return bench.measure(ours, await bytes('work_bg.wasm'), await bytes('peer.wasm'), rounds, puts);
+        const [work, bench] = (await Promise.all([load('work.js'), load('measure.js')])) as [Work, Bench];
+        return bench.measure(work, await bytes('work_bg.wasm'), rounds, puts);
       },
       [Number(rounds), Number(puts)] as const,
     );

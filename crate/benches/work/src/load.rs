@@ -36,8 +36,7 @@ impl Load {
             network: NetworkSettings::with_latency(latency, latency),
             raft: Settings {
                 window: 1,
-                // One at a time, the next put waits until all know of the commit. raft-rs announces commits
-                // at once, too.
+                // One at a time, the next put waits until all know of the commit.
                 commit_at_once: one_at_a_time,
                 ..Settings::default()
             },
@@ -156,7 +155,7 @@ fn applied_by_all(cluster: &Cluster) -> u64 {
 }
 
 /// The nth put: 32 bytes, one of a hundred keys.
-pub fn command(nth: u64) -> Rc<[u8]> {
+fn command(nth: u64) -> Rc<[u8]> {
     let mut bytes = [b'0'; 32];
     bytes[0] = PUT;
     bytes[1..5].copy_from_slice(&8_u32.to_le_bytes());

@@ -1,10 +1,9 @@
-//! `work <in flight, 0 for one at a time> <puts> <bare|checked|proposals|shared|separate>`: prints the seconds and the
-//! messages of one run.
+//! `work <in flight, 0 for one at a time> <puts> <bare|checked|proposals>`: prints the seconds and the messages of one run.
 
 use std::time::Instant;
 
 use raft_playground::check::Checker;
-use work::{Load, Work, run_minimal_host};
+use work::{Load, Work};
 
 fn main() {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
@@ -18,7 +17,6 @@ fn main() {
     let puts = puts.parse().expect("a number");
     let messages = match watcher.as_str() {
         "checked" => Work::run(load, puts, Checker::default()).messages,
-        "shared" | "separate" => run_minimal_host(puts, watcher == "shared"),
         _ => Work::run(load, puts, ()).messages,
     };
     println!("{} {messages}", start.elapsed().as_secs_f64());

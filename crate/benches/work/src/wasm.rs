@@ -26,16 +26,10 @@ pub fn run_batches(in_flight: u32, puts: u32) -> f64 {
     Work::run(load, u64::from(puts), ()).messages as f64
 }
 
-/// Runs 64 puts at a time on replicas that share no memory. Returns the messages sent.
-#[wasm_bindgen]
-pub fn run_separate(puts: u32) -> f64 {
-    crate::run_minimal_host(u64::from(puts), false) as f64
-}
-
 /// A cluster under load, driven by the page's JavaScript queue.
 ///
 /// The queue sees the first puts as an action. In page mode all puts are actions, due at once whenever the
-/// load allows more. The bare cluster proposes them after handling a message, as the peer does.
+/// load allows more. The bare cluster proposes them after handling a message.
 #[wasm_bindgen]
 pub struct Loaded {
     core: Core,
@@ -49,7 +43,7 @@ pub struct Loaded {
 enum Core {
     /// The page's full simulation, with trace and checks.
     Page(Box<Simulation>),
-    /// The bare cluster, comparable to the peer.
+    /// The bare cluster.
     Alone(Box<Cluster>, Box<Handover>),
 }
 

@@ -18,6 +18,7 @@ mod samples;
 mod search;
 mod show;
 mod slow_places;
+mod speed;
 mod what_if;
 mod work;
 
@@ -37,7 +38,8 @@ struct Options {
 
 type Bench = (&'static str, fn(&Options) -> Outcome);
 
-const BENCHES: [Bench; 19] = [
+const BENCHES: [Bench; 20] = [
+    ("speed", speed::run),
     ("work", work::run),
     ("length", length::run),
     ("cluster", cluster::run),

@@ -27,7 +27,8 @@ fn main() -> ExitCode {
         ("debugger-full", [linked, folder]) => optimized_debugger(linked, folder),
         ("debugger-quick", [linked, folder]) => bindings::generate(linked, folder, Names::Drop),
         ("debugger-dev" | "bindings", [linked, folder]) => bindings::generate(linked, folder, Names::Keep),
-        ("bench", [ours, peer]) => for_bench("ours", ours).and_then(|()| for_bench("peer", peer)),
+        ("bench-speed", [wasm]) => for_bench(wasm, "node_modules/.bench/speed.js", &["profile"]),
+        ("bench-work", [wasm]) => for_bench(wasm, "node_modules/.bench/learn-work.js", &[]),
         _ => Err("only `cargo xtask` calls this program".to_owned()),
     };
     if let Err(reason) = outcome {
@@ -54,8 +55,8 @@ fn optimized_debugger(linked: &Path, folder: &Path) -> Outcome {
     optimise::without_split(&folder.join(DEBUGGER))
 }
 
-/// Optimizes one side of the bench `work` as the page's core is optimized.
-fn for_bench(side: &str, wasm: &Path) -> Outcome {
+/// Optimizes a bench's module as the page's core is optimized. The script runs it for the branch hints.
+fn for_bench(wasm: &Path, script: &str, arguments: &[&str]) -> Outcome {
     first_load::optimise_unsplit(wasm)?;
-    hints::add(wasm, |file| profile::run_script("node_modules/.bench/learn-work.js", &[side], file))
+    hints::add(wasm, |file| profile::run_script(script, arguments, file))
 }
