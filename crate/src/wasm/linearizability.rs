@@ -137,7 +137,7 @@ impl HistoryOperation {
 #[derive(Serialize, Tsify)]
 #[tsify(hashmap_as_object)]
 pub struct LinearizabilityReport {
-    /// "linearizable" if every key is; "unknown" if the budget ran out first.
+    /// "linearizable" if every key is; "unknown" if a key has no verdict, and its `lacks` says why.
     #[tsify(type = "'linearizable' | 'not linearizable' | 'unknown'")]
     verdict: &'static str,
     /// One report per key, in the order of the keys.
@@ -167,8 +167,8 @@ pub struct KeyReport {
     misplaced: Vec<usize>,
     /// How many steps the search took.
     steps: f64,
-    /// If unknown: what ran out. More steps do not help against a lack of memory.
-    #[tsify(optional, type = "'steps' | 'memory'")]
+    /// If unknown: what ran out, or "order" if the verdict depends on the order of operations with equal times.
+    #[tsify(optional, type = "'steps' | 'memory' | 'order'")]
     #[serde(skip_serializing_if = "Option::is_none")]
     lacks: Option<&'static str>,
 }
@@ -196,6 +196,7 @@ impl LinearizabilityReport {
             of.lacks = lacks.get(&key.key).map(|lack| match lack {
                 Lack::Steps => "steps",
                 Lack::Memory => "memory",
+                Lack::Order => "order",
             });
         }
         with

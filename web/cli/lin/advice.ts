@@ -37,6 +37,11 @@ function onUnknown({ verdict, keys }: LinearizabilityReport): string[] {
       'the order is easy to find, however long the history is.',
     ];
   }
+  if (keys.every(({ lacks }) => lacks !== 'steps'))
+    return [
+      'Record the history again, and give each request and each reply a later time than the one before.',
+    ];
+
   const steps = keys.reduce((sum, key) => sum + key.steps, 0);
   return [`Try more steps: --budget ${Math.min(10 * Math.max(steps, 1), Number.MAX_SAFE_INTEGER)}`];
 }

@@ -5,10 +5,11 @@ import { withoutAnnotations } from '../../src/sources/histories/history';
 import { MAX_HISTORY_BYTES } from '../../src/sources/histories/limits';
 import { readJepsen } from '../../src/sources/histories/jepsen';
 import {
-  DOUBTS,
+  doubtAboutAnswers,
   judgeReadings,
   LENIENT,
   STRICT,
+  withoutVerdict,
   type Judged,
   type Question,
   type Reading,
@@ -43,10 +44,7 @@ export const lin = command({
       'empty|ignored',
       "whether Jepsen's :read of nil means that the key had no value, or says nothing",
     ),
-    numbers: value(
-      'distinct|as-text',
-      'whether the number 4 differs from the string "4" in Jepsen\'s history',
-    ),
+    numbers: value('distinct|as-text', 'whether 4, 4.0 and "4", or :a and "a", differ in Jepsen\'s history'),
     budget: value('STEPS', 'give up after this many steps (default: 1000000, or ten per operation)'),
     all: flag('print the full order'),
     json: flag('print the report and its operations as JSON'),
@@ -73,9 +71,9 @@ export const lin = command({
     const judged = await checked(file, text, options, chosen);
     progress.clear();
 
-    const { report, operations, dependsOn } = judged;
+    const { report, operations, dependsOn, doubt } = judged;
     const inJson = () =>
-      `${JSON.stringify({ ...report, ...(dependsOn.length > 0 && { dependsOn }), operations })}\n`;
+      `${JSON.stringify({ ...report, ...(dependsOn.length > 0 && { dependsOn }), doubt, operations })}\n`;
     await print(values.json ? inJson() : textOf(judged, values.all));
     return { linearizable: OK, 'not linearizable': FOUND, unknown: WRONG }[report.verdict];
   },
@@ -104,7 +102,9 @@ async function checked(
   if (isOurs(file, text)) {
     // The core parses first, since its errors name the place.
     const report = reading(file, () => check_linearizable(withoutAnnotations(text), options));
-    return { report, operations: (JSON.parse(text) as History).operations, dependsOn: [] };
+    const { operations } = JSON.parse(text) as History;
+    const doubt = doubtAboutAnswers(operations);
+    return doubt === undefined ? { report, operations, dependsOn: [] } : withoutVerdict(operations, doubt);
   }
 
   return judgeReadings(
@@ -114,11 +114,9 @@ async function checked(
   );
 }
 
-function textOf({ report, operations, dependsOn }: Judged, all: boolean | undefined): string {
-  if (dependsOn.length === 0) return inWords(report, operations, all) + advice(report);
-
-  const doubts = dependsOn.map((question) => `${DOUBTS[question]}\n`);
-  return `unknown: ${plural(operations.length, 'operation')}\n${doubts.join('')}`;
+function textOf({ report, operations, doubt }: Judged, all: boolean | undefined): string {
+  if (doubt === undefined) return inWords(report, operations, all) + advice(report);
+  return `unknown: ${plural(operations.length, 'operation')}\n${doubt}\n`;
 }
 
 /** Our format is a JSON object. A JSON list of objects counts too: someone meant it as ours. */

@@ -41,6 +41,8 @@ export function unexplained(
   all = false,
 ): string[] {
   const lines = keys.flatMap((key) => {
+    if (key.lacks === 'order')
+      return [`${named(key)}: the verdict depends on the order of operations with equal times`];
     if (key.verdict === 'unknown') return [`${named(key)}: ran out of ${key.lacks ?? 'steps'}`];
     if (key.verdict === 'linearizable') return [];
     return Object.hasOwn(unwritten, key.key)

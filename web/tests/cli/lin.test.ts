@@ -249,3 +249,54 @@ test('--json names every option on which the verdict depends', async () => {
   const { stdout } = await lin(['-', '--json'], WRITE + readOf('nil') + readOf('"4"'));
   expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unknown', dependsOn: ['numbers', 'nil'] });
 });
+
+test.for([
+  [':a', '"a"'],
+  ['4', '4.0'],
+  ['a', ':a'],
+  ['true', '"true"'],
+  ['{:n 4}', '{"n" 4}'],
+  ['#{4 5}', '#{5.0 4}'],
+] as const)('whether a write of %s explains a read of %s is up to --numbers', async ([written, found]) => {
+  const history = WRITE.replaceAll('4', written) + readOf(found);
+
+  expect(await lin(['-'], history)).toMatchObject({
+    status: 2,
+    stdout: expect.stringContaining('--numbers') as string,
+  });
+  expect((await lin(['-', '--numbers', 'distinct'], history)).status).toBe(1);
+  expect((await lin(['-', '--numbers', 'as-text'], history)).status).toBe(0);
+  expect((await lin(['-'], WRITE.replaceAll('4', written) + readOf(written))).status).toBe(0);
+});
+
+test('keys that only look alike are up to --numbers too', async () => {
+  const history = `0 :invoke :write [:a 1]\n0 :ok :write [:a 1]\n1 :invoke :read ["a" nil]\n1 :ok :read ["a" 1]\n`;
+  expect((await lin(['-'], history)).status).toBe(2);
+  expect((await lin(['-', '--numbers', 'distinct'], history)).status).toBe(1);
+});
+
+test('a history in which nothing has succeeded gets no verdict', async () => {
+  const unanswered = { ...put, returned: null, outcome: 'unknown' };
+  for (const history of [
+    '0 :invoke :write 1\n0 :fail :write 1\n',
+    '0 :invoke :write 1\n0 :info :write 1\n',
+    JSON.stringify({ operations: [] }),
+    JSON.stringify({ operations: [unanswered, { ...put, outcome: 'fail' }] }),
+  ]) {
+    const { status, stdout } = await lin(['-'], history);
+    expect([status, stdout]).toEqual([
+      2,
+      expect.stringMatching(/^unknown: .*\n.*no operation has succeeded/),
+    ]);
+  }
+  expect((await lin(['-'], readOf('nil'))).status).toBe(0);
+});
+
+test("one client's operations keep their order at equal times, and other ties give no verdict", async () => {
+  const lost = (client: string) => JSON.stringify({ operations: [put, { ...read(null, 1), client }] });
+  expect((await lin(['-'], lost('C1'))).status).toBe(1);
+
+  const { status, stdout } = await lin(['-'], lost('C2'));
+  expect(status).toBe(2);
+  expect(stdout).toMatch(/depends on the order of operations with equal times\nRecord the history again/);
+});

@@ -19,8 +19,27 @@ const table = (characters: RegExp) =>
 const blank = table(BLANK);
 const endsToken = table(ENDS_TOKEN);
 
+/** A keyword, symbol, character or decimal number. Clojure tells it from the string or whole number that looks alike. */
+export class Atom {
+  /** Its name or number, such as "a" for `:a`. */
+  readonly value: string | number;
+  /** Equal only for atoms that are equal in Clojure. */
+  readonly spelling: string;
+
+  constructor(value: string | number, spelling: string) {
+    this.value = value;
+    this.spelling = spelling;
+  }
+
+  toJSON(): string | number {
+    return this.value;
+  }
+}
+
+export const untyped = (value: unknown): unknown => (value instanceof Atom ? value.value : value);
+
 /**
- * The values of a text. Lists and vectors are arrays, keywords and symbols their names, and a value behind a tag is the
+ * The values of a text. Lists and vectors are arrays, and a value behind a tag is the
  * value. Whole numbers that JavaScript cannot hold are bigints.
  */
 export class Edn {
@@ -66,8 +85,10 @@ export class Edn {
         return this.#map();
       case '"':
         return this.#string();
-      case '\\':
-        return this.#character();
+      case '\\': {
+        const character = this.#character();
+        return new Atom(character, `\\${character}`);
+      }
       case '#':
         return this.#tagged();
       case '^':
@@ -173,14 +194,18 @@ export class Edn {
 
   #atom(): unknown {
     const token = this.#token();
-    if (token.startsWith(':')) return token.slice(1);
+    if (token.startsWith(':')) return new Atom(token.slice(1), token);
     if (token === 'nil') return null;
     if (token === 'true' || token === 'false') return token === 'true';
     if (WHOLE.test(token)) {
       const digits = token.replace(/^\+|N$/g, '');
       return Number.isSafeInteger(Number(digits)) ? Number(digits) : BigInt(digits);
     }
-    return DECIMAL.test(token) ? parseFloat(token) : token;
+    if (!DECIMAL.test(token)) return new Atom(token, token);
+
+    const number = parseFloat(token);
+    const digits = Number.isInteger(number) ? number.toFixed(1) : String(number);
+    return new Atom(number, token.endsWith('M') ? `${digits}M` : digits);
   }
 }
 

@@ -4,6 +4,7 @@ import type { InitialValues } from '../../engine/pkg/raft_playground';
 import type { EventOf, Playback, PlaybackEvent } from '../../engine/playback/events';
 import { isObject } from '../../engine/playback/format';
 import { Unreadable } from '../input';
+import { untyped } from './edn';
 import { readJepsen, type Entry } from './jepsen';
 import { LENIENT, type ReadHistory } from './readings';
 
@@ -15,7 +16,7 @@ export interface Annotated extends History {
   /** False if the file only gives the order of its entries. */
   isTimed: boolean;
   /** Why it has no verdict, whatever the checker says about `operations`. */
-  doubt?: string;
+  doubt?: string | undefined;
 }
 
 /** The core refuses keys that it does not know. A text that is no JSON stays, so that the core can say where. */
@@ -107,7 +108,8 @@ function bandsOfNemesis(entries: readonly Entry[]): Band[] {
   return bands;
 }
 
-function inWords(value: unknown): string {
+function inWords(typed: unknown): string {
+  const value = untyped(typed);
   if (value instanceof Map) return [...value].map((pair) => pair.map(inWords).join(': ')).join(', ');
   if (value instanceof Set || Array.isArray(value))
     return Array.from(value as Iterable<unknown>, inWords).join(' ');

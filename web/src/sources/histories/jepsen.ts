@@ -1,6 +1,6 @@
 import type { HistoryOperation } from '../../engine/pkg/raft_playground.js';
 import { stampOf } from '../logs/dialects/lines';
-import { Edn } from './edn';
+import { Edn, untyped } from './edn';
 import { Unreadable } from '../input';
 import { LENIENT, type Question, type ReadHistory, type Reading } from './readings';
 import { shown, ValueTexts } from './value-texts';
@@ -74,14 +74,11 @@ function historyOf(pairs: Pair[], text: string, { nil, numbers }: Reading): Read
   let operations = convert(texts);
   const questions: Question[] = [];
 
-  if (texts.key.ambiguous.size + texts.value.ambiguous.size > 0) {
+  const [keys, values] = [texts.key.ambiguous(), texts.value.ambiguous()];
+  if (keys.size + values.size > 0) {
     questions.push('numbers');
-    if (numbers === 'distinct') {
-      operations = convert({
-        key: new ValueTexts(texts.key.ambiguous),
-        value: new ValueTexts(texts.value.ambiguous),
-      });
-    }
+    if (numbers === 'distinct')
+      operations = convert({ key: new ValueTexts(keys), value: new ValueTexts(values) });
   }
 
   const emptyReads = operations.filter(({ result }, nth) => isEmptyRead(pairs[nth]![0].f, result));
@@ -144,18 +141,21 @@ function* maps(text: string, begin: number): Generator<Entry> {
   const closing = edn.hasNext() && edn.pass('[') ? ']' : edn.pass('(') ? ')' : '';
   for (let at = 0; edn.hasNext(); at++) {
     const offset = edn.at;
-    const map = edn.next();
-    if (!(map instanceof Map)) {
+    const fields = edn.next();
+    if (!(fields instanceof Map)) {
       throw edn.wrong(offset, 'expected a map like {:process 0, :type :invoke, :f :read, :value nil}');
     }
-    const [process, type, f] = [map.get('process'), map.get('type'), map.get('f')] as unknown[];
+    const map = new Map<unknown, unknown>();
+    for (const [name, value] of fields) map.set(untyped(name), value);
+
+    const [process, type, f] = [map.get('process'), map.get('type'), map.get('f')].map(untyped);
     if (typeof process !== 'number' && typeof process !== 'string') {
       throw edn.wrong(offset, ':process is missing: expected a number or a name');
     }
     const known = types.find((name) => name === type);
     if (!known) throw edn.wrong(offset, `:type is ${shown(type)}: expected :invoke, :ok, :fail or :info`);
-    const [key, value] = [map.get('key'), map.get('value') ?? null] as unknown[];
-    const nanoseconds: unknown = map.get('time');
+    const [key, value] = [map.get('key'), map.get('value') ?? null];
+    const nanoseconds = untyped(map.get('time'));
     yield {
       at,
       time:
@@ -291,8 +291,10 @@ function written(
     return found;
   };
   if (op === 'get' || op === 'delete') return {};
-  // An appended number becomes part of a string.
-  if (op === 'append' && typeof value === 'number') return { value: needed(String(value)) };
+  // An appended number or keyword becomes part of a string.
+  const piece = untyped(value);
+  if (op === 'append' && (typeof piece === 'number' || typeof piece === 'string'))
+    return { value: needed(String(piece)) };
   if (op !== 'compare_and_set') return { value: needed(value) };
   if (!Array.isArray(value) || value.length !== 2) {
     throw complain(`:value is ${shown(value)}: a cas needs [expected new]`);

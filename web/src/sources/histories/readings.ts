@@ -7,7 +7,7 @@ export interface Reading {
    * come back with it. Other models take it to mean that the key had no value.
    */
   nil: 'ignored' | 'empty';
-  /** Whether the number 4 and the string "4" are the same. */
+  /** Whether values that look alike are the same, such as 4, 4.0 and "4", or :a and "a". */
   numbers: 'as-text' | 'distinct';
 }
 
@@ -30,7 +30,31 @@ interface Checked {
 export interface Judged extends Checked {
   /** What the verdict depends on. Unless this is empty, the verdict is unknown. */
   dependsOn: Question[];
+  /** Why the verdict is unknown, if that is not up to the checker. */
+  doubt?: string;
 }
+
+const NO_ANSWER =
+  'There is nothing to check, because no operation has succeeded. Check that the clients could reach the store.';
+
+/** Whether the answer says something about the store. A compare-and-set that fails has seen another value. */
+const isAnswered = ({ op, outcome }: HistoryOperation): boolean =>
+  outcome === 'ok' || (outcome === 'fail' && op === 'compare_and_set');
+
+/** Any store would pass a history without an answer. */
+export const doubtAboutAnswers = (operations: readonly HistoryOperation[]): string | undefined =>
+  operations.some(isAnswered) ? undefined : NO_ANSWER;
+
+export const withoutVerdict = (
+  operations: HistoryOperation[],
+  doubt: string,
+  dependsOn: Question[] = [],
+): Judged => ({
+  report: { verdict: 'unknown', keys: [] },
+  operations,
+  dependsOn,
+  doubt,
+});
 
 /** Checks a history under each reading that agrees with `chosen`. */
 export async function judgeReadings(
@@ -62,7 +86,12 @@ export async function judgeReadings(
       all.some((other) => differsOnlyIn(question, one.reading, other.reading) && contradict(one, other)),
     );
   const dependsOn = open.filter(decides);
-  if (dependsOn.length > 0) return { report: { verdict: 'unknown', keys: [] }, operations, dependsOn };
+  if (dependsOn.length > 0)
+    return withoutVerdict(operations, dependsOn.map((question) => DOUBTS[question]).join('\n'), dependsOn);
+
+  // The last reading ignores the fewest reads.
+  const doubt = doubtAboutAnswers(all.at(-1)!.operations);
+  if (doubt !== undefined) return withoutVerdict(operations, doubt);
 
   const shown = all.find(({ report }) => report.verdict === 'unknown') ?? all[0]!;
   return { report: shown.report, operations: shown.operations, dependsOn };
@@ -77,8 +106,8 @@ const contradict = (one: Checked, other: Checked): boolean =>
   one.report.verdict === 'linearizable' && other.report.verdict === 'not linearizable';
 
 /** Why there is no verdict, with the options of `lin` that decide. */
-export const DOUBTS: Record<Question, string> = {
+const DOUBTS: Record<Question, string> = {
   nil: 'The verdict depends on the reads that returned nil. If nil means that the key had no value, run raft-playground lin with --nil empty. If such a read says nothing, as in Knossos, use --nil ignored.',
   numbers:
-    'The verdict depends on whether a number such as 4 equals the string "4". If they differ, as in Jepsen, run raft-playground lin with --numbers distinct. If they are equal, use --numbers as-text.',
+    'The verdict depends on whether values that look alike are equal, such as 4, 4.0 and "4", or :a and "a". If they differ, as in Jepsen, run raft-playground lin with --numbers distinct. If they are equal, use --numbers as-text.',
 };

@@ -1,19 +1,19 @@
 /** The checker compares strings, so each value in a Jepsen history becomes a text. */
 import { Unreadable } from '../input';
+import { Atom, untyped } from './edn';
 import { MAX_HISTORY_BYTES } from './limits';
 
 const TOO_LONG = `its values take more than ${MAX_HISTORY_BYTES / 1e6} MB as text. Each level of nested maps or sets doubles a value's text`;
 
 /** Converts the values of one history, or its keys. */
 export class ValueTexts {
-  /** The texts that came from both a number and a string. */
-  readonly ambiguous = new Set<string>();
-
   readonly #distinct: ReadonlySet<string>;
-  readonly #typeByNumeral = new Map<string, string>();
+  readonly #strings: string[] = [];
+  /** For the text of each other value, how that value is spelled, or null if there are several. */
+  readonly #spellings = new Map<string, string | null>();
   #length = 0;
 
-  /** A number whose text is in `distinct` gets another text than the equal string. */
+  /** Values whose text is in `distinct` get different texts unless they are equal in Clojure. */
   constructor(distinct: ReadonlySet<string> = new Set()) {
     this.#distinct = distinct;
   }
@@ -21,20 +21,41 @@ export class ValueTexts {
   /** Null for nil. */
   of(value: unknown): string | null {
     if (value === null || value === undefined) return null;
+    if (typeof value === 'string') {
+      this.#length += value.length;
+      this.#strings.push(value);
+      return value;
+    }
 
-    const isPlain = typeof value === 'string' || typeof value === 'bigint';
-    const text = isPlain ? String(value) : shown(value, MAX_HISTORY_BYTES - this.#length);
+    const isName = typeof untyped(value) === 'string' || typeof value === 'bigint';
+    const text = isName ? String(untyped(value)) : shown(value, MAX_HISTORY_BYTES - this.#length);
     this.#length += text.length;
 
-    if (/^-?\d/.test(text)) {
-      const type = typeof value === 'string' ? 'string' : 'number';
-      const earlier = this.#typeByNumeral.get(text) ?? type;
-      if (earlier !== type) this.ambiguous.add(text);
-      this.#typeByNumeral.set(text, type);
-      if (type === 'number' && this.#distinct.has(text)) return `the number ${text}`;
-    }
-    return text;
+    const spelling = spellingOf(value);
+    const isFirst = !this.#spellings.has(text);
+    this.#spellings.set(text, isFirst || this.#spellings.get(text) === spelling ? spelling : null);
+
+    if (!this.#distinct.has(text)) return text;
+    return `the ${/^-?\d/.test(spelling) ? 'number' : 'value'} ${spelling}`;
   }
+
+  /** The texts that came from different values, such as "4" from `4`, `4.0` and `"4"`. */
+  ambiguous(): Set<string> {
+    const texts = new Set(this.#strings.filter((text) => this.#spellings.has(text)));
+    for (const [text, spelling] of this.#spellings) if (spelling === null) texts.add(text);
+    return texts;
+  }
+}
+
+/** A value as EDN, in one form for all values that are equal. */
+function spellingOf(value: unknown): string {
+  if (value instanceof Atom) return value.spelling;
+  if (Array.isArray(value)) return `[${value.map(spellingOf).join(' ')}]`;
+  if (value instanceof Set) return `#{${[...value].map(spellingOf).sort().join(' ')}}`;
+  if (value instanceof Map) return `{${[...value].map(spellingOf).sort().join(' ')}}`;
+  return typeof value === 'string'
+    ? JSON.stringify(value)
+    : String((value as number | bigint | boolean | null) ?? 'nil');
 }
 
 /** A value as JSON. A few bytes of EDN can give a gigabyte, so the text is measured before it is built. */

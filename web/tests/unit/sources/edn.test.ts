@@ -1,12 +1,20 @@
 import { expect, test } from 'vitest';
-import { Edn } from '../../../src/sources/histories/edn';
+import { Edn, untyped } from '../../../src/sources/histories/edn';
 import { Unreadable } from '../../../src/sources/input';
 import { randomBelow, seeds } from '../random';
+
+/** Atoms become their names and numbers. */
+function plain(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(plain);
+  return value instanceof Map
+    ? new Map([...value].map((pair) => pair.map(plain) as [unknown, unknown]))
+    : untyped(value);
+}
 
 function values(text: string): unknown[] {
   const edn = new Edn(text);
   const found: unknown[] = [];
-  while (edn.hasNext()) found.push(edn.next());
+  while (edn.hasNext()) found.push(plain(edn.next()));
   return found;
 }
 

@@ -10,8 +10,9 @@ use super::initial::Initial;
 use super::key_check::{KeyCheck, Share};
 use super::model::Model;
 use super::read::{Said, read_filled_history};
-use super::report::{HistoryVerdict, Report};
+use super::report::{HistoryVerdict, Report, points};
 use super::search::Lack;
+use super::ties::{self, Reading};
 use super::{BUDGET, ROOM, by_key, run};
 
 /// The default number of steps per operation. It is enough for the easy parts of a long history.
@@ -38,7 +39,7 @@ pub struct Findings {
     /// For each key that is only linearizable with another initial value: that value. It was read before anyone can
     /// have written it.
     pub unwritten: BTreeMap<Text, Text>,
-    /// For each key with an unknown verdict: the resource that ran out.
+    /// For each key with an unknown verdict: what was missing.
     pub lacks: BTreeMap<Text, Lack>,
 }
 
@@ -67,7 +68,39 @@ impl Case {
 
     /// Like `check`, with a memory limit in bytes.
     pub(super) fn check_within(&self, room: u64) -> Findings {
-        let Self { history, initial, model, budget } = self;
+        let check =
+            |&reading: &Reading| self.check_history(&ties::without_ties(&self.history, reading), room);
+        let strict: Vec<Findings> = ties::strict_readings(&self.history).iter().map(check).collect();
+        let Some(in_order) = strict.first() else { return self.check_history(&self.history, room) };
+
+        let is_settled =
+            strict.iter().all(|findings| findings.report.verdict == HistoryVerdict::Linearizable);
+        let Findings { report, unwritten, mut lacks } =
+            if is_settled { in_order.clone() } else { check(&Reading::Overlapping) };
+
+        let mut keys = report.keys;
+        for (nth, key) in keys.iter_mut().enumerate() {
+            let mut verdicts = strict.iter().map(|findings| findings.report.keys[nth].verdict);
+
+            if verdicts.all(|verdict| verdict == HistoryVerdict::Linearizable) {
+                // The points get the history's own times back.
+                key.clone_from(&in_order.report.keys[nth]);
+                let order: Vec<usize> = key.points.iter().map(|point| point.operation).collect();
+                key.points = points(&order, &self.history);
+                lacks.remove(&key.key);
+            } else if key.verdict == HistoryVerdict::Linearizable {
+                key.verdict = HistoryVerdict::Unknown;
+                key.points.clear();
+                let ran_out = strict.iter().find_map(|findings| findings.lacks.get(&key.key));
+                lacks.insert(key.key.clone(), ran_out.copied().unwrap_or(Lack::Order));
+            }
+        }
+        Findings { report: Report::of(keys), unwritten, lacks }
+    }
+
+    /// Checks the case's history, or one with other times. Operations with a tie overlap.
+    fn check_history(&self, history: &History, room: u64) -> Findings {
+        let Self { initial, model, budget, .. } = self;
         let budget = budget.unwrap_or_else(|| BUDGET.max(STEPS_EACH * history.operations.len() as u64));
         let by_key = by_key(history);
         let check = |(&key, operations): (&&Text, &Vec<usize>)| {

@@ -13,7 +13,7 @@ pub enum HistoryVerdict {
     Linearizable,
     /// There is no such order.
     NotLinearizable,
-    /// Steps or memory ran out first.
+    /// Steps or memory ran out first, or the times do not show an order that matters.
     Unknown,
 }
 

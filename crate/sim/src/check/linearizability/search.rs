@@ -48,6 +48,8 @@ pub enum Lack {
     Steps,
     /// Memory.
     Memory,
+    /// The verdict depends on the order of operations whose times are equal.
+    Order,
 }
 
 /// The furthest point that a search has reached.
