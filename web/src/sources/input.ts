@@ -1,6 +1,6 @@
 /** Files as people have them, read piece by piece: a log may be larger than the memory of a tab. */
-import { Gunzip } from 'fflate';
 import { isUnmarkedUtf16, NOT_TEXT, tolerantDecoder } from '../files/decoded';
+import { CheckedGunzip } from './gunzip';
 
 /** What is wrong with a file, in words for the person who has it. */
 export class Unreadable extends Error {}
@@ -28,12 +28,13 @@ const ARCHIVES: [name: string, offset: number, magic: string][] = [
 const hasMagic = (bytes: Uint8Array, offset: number, magic: string): boolean =>
   String.fromCharCode(...bytes.subarray(offset, offset + magic.length)) === magic;
 
-/** The text of a file in pieces. Broken characters become U+FFFD: a log may be cut anywhere. */
-export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGenerator<string, void> {
+/**
+ * The text of a file in pieces. Broken characters become U+FFFD: a log may be cut anywhere. If a packed file is damaged,
+ * `onDamage` is called at the end, and any part of the text may be wrong or missing.
+ */
+export async function* textOf({ bytes }: Input, onDamage: () => void): AsyncGenerator<string, void> {
   let decoder: ReturnType<typeof tolerantDecoder> | undefined;
-  for await (const piece of unpacked(bytes, () =>
-    notes.push(`${name} is damaged or truncated: only its beginning was read.`),
-  )) {
+  for await (const piece of unpacked(bytes, onDamage)) {
     if (piece.length === 0) continue;
     if (!decoder) {
       const archive = ARCHIVES.find(([, offset, magic]) => hasMagic(piece, offset, magic));
@@ -47,29 +48,30 @@ export async function* textOf({ name, bytes }: Input, notes: string[]): AsyncGen
   }
 }
 
-/** Browsers' own DecompressionStream refuses joined .gz files, and may drop what precedes a damaged end. */
 async function* unpacked(bytes: Input['bytes'], onDamage: () => void): AsyncGenerator<Uint8Array> {
   const ready: Uint8Array[] = [];
-  const gunzip = new Gunzip((piece) => ready.push(piece));
-  const push = (piece: Uint8Array, isLast = false): boolean => {
+  const gunzip = new CheckedGunzip((piece) => ready.push(piece));
+  const succeeds = (step: () => void): boolean => {
     try {
-      gunzip.push(piece, isLast);
+      step();
       return true;
     } catch {
       onDamage();
       return false;
     }
   };
+
   let isPacked: boolean | undefined;
   for await (const piece of bytes) {
     isPacked ??= hasMagic(piece, 0, '\x1f\x8b');
     if (!isPacked) yield piece;
     for (let at = 0; isPacked && at < piece.length; at += PACKED_STEP) {
-      if (!push(piece.subarray(at, at + PACKED_STEP))) return;
+      const isIntact = succeeds(() => gunzip.push(piece.subarray(at, at + PACKED_STEP)));
       yield* ready.splice(0);
+      if (!isIntact) return;
     }
   }
-  if (isPacked) push(new Uint8Array(), true);
+  if (isPacked) succeeds(() => gunzip.end());
   yield* ready;
 }
 

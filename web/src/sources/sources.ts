@@ -15,7 +15,7 @@ import {
 } from './histories/history';
 import { readJepsen } from './histories/jepsen';
 import { MAX_HISTORY_BYTES } from './histories/limits';
-import { DOUBTS, judgeReadings, LENIENT } from './histories/readings';
+import { doubtAboutAnswers, judgeReadings, LENIENT } from './histories/readings';
 import { textOf, Unreadable, type Input } from './input';
 import { clusterOf } from './logs/cluster/cluster';
 import { playbackOfLogs } from './logs/playback';
@@ -62,7 +62,8 @@ const SOURCES: readonly Source[] = [
     async read(_, text, check) {
       await check(withoutAnnotations(text), { budget: 1 });
       const { annotations = [], ...history } = JSON.parse(text) as History & { annotations?: unknown };
-      return { history: { ...history, bands: bandsOfAnnotations(annotations), isTimed: true } };
+      const doubt = doubtAboutAnswers(history.operations);
+      return { history: { ...history, bands: bandsOfAnnotations(annotations), isTimed: true, doubt } };
     },
   },
   {
@@ -75,9 +76,10 @@ const SOURCES: readonly Source[] = [
     largest: MAX_HISTORY_BYTES,
     async read(name, text, check) {
       let history = timedJepsen(name, text);
-      if (history.questions.length === 0) return { history };
+      if (history.questions.length === 0)
+        return { history: { ...history, doubt: doubtAboutAnswers(history.operations) } };
 
-      const { report, dependsOn } = await judgeReadings(
+      const { report, doubt } = await judgeReadings(
         (reading) => readJepsen(name, text, reading),
         (operations) => check({ operations }),
       );
@@ -86,8 +88,7 @@ const SOURCES: readonly Source[] = [
       if (history.questions.includes('nil') && report.verdict !== 'not linearizable')
         history = timedJepsen(name, text, { ...LENIENT, nil: 'empty' });
 
-      if (dependsOn.length > 0) history.doubt = dependsOn.map((question) => DOUBTS[question]).join(' ');
-      return { history };
+      return { history: { ...history, doubt } };
     },
   },
 ];
@@ -124,6 +125,11 @@ async function scanLog(scan: Scan, name: string, text: AsyncIterable<string>): P
   );
 }
 
+function noteDamage({ name }: Input, scan: Scan, notes: string[]): void {
+  scan.hasDamage = true;
+  notes.push(`${name} is damaged or truncated, so some of its lines may be wrong or missing.`);
+}
+
 const leftOut = (wrong: string[]) => wrong.map((reason) => `Left out: ${reason}.`);
 
 function diagnosed(scan: Scan, wrong: string[], notes: string[]) {
@@ -145,7 +151,13 @@ export async function readLogs(inputs: readonly Input[]): Promise<{ report: Repo
   const notes: string[] = [];
   return diagnosed(
     scan,
-    await readEach(inputs, (input) => scanLog(scan, input.name, textOf(input, notes))),
+    await readEach(inputs, (input) =>
+      scanLog(
+        scan,
+        input.name,
+        textOf(input, () => noteDamage(input, scan, notes)),
+      ),
+    ),
     notes,
   );
 }
@@ -168,12 +180,16 @@ export async function openSources(inputs: readonly Input[], check: Check): Promi
   const notes: string[] = [];
   const contents: (Content & { name: string })[] = [];
   const wrong = await readEach(inputs, async (input) => {
-    const [start, pieces] = await peeked(textOf(input, notes));
+    let isDamaged = false;
+    const [start, pieces] = await peeked(textOf(input, () => (isDamaged = true)));
     const source = SOURCES.find(({ recognises }) => recognises(start));
-    if (!source) return scanLog(scan, input.name, pieces);
+    if (!source)
+      return scanLog(scan, input.name, pieces).finally(() => isDamaged && noteDamage(input, scan, notes));
+
     let text = '';
     for await (const piece of pieces)
       if ((text += piece).length > source.largest) throw new Unreadable(tooLarge(source.largest));
+    if (isDamaged) throw new Unreadable('it is damaged or truncated');
     contents.push({ name: input.name, ...(await source.read(input.name, text, check)) });
   });
   const bands = contents.flatMap((content) => ('bands' in content ? content.bands : []));

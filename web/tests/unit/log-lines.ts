@@ -42,9 +42,14 @@ export const election = (time: string, port: number, errors: Record<string, stri
 export const REFUSED = 'connect: connection refused';
 export const TIMEOUT = 'i/o timeout';
 
+/** A log without a line like this counts as filtered. */
+export const unfiltered = (log: string): string => `2025-02-03T07:00:00.000Z [INFO]  serving clients\n${log}`;
+
 /** The complete logs of three etcd members, which begin as followers and then write these lines. */
 export const trio = (logs: Record<string, string[]>, write = zap): string[] =>
-  Object.entries(logs).map(([id, lines]) => write(`07:00:00 ${id} became follower at term 1`, ...lines));
+  Object.entries(logs).map(([id, lines]) =>
+    unfiltered(write(`07:00:00 ${id} became follower at term 1`, ...lines)),
+  );
 
 /** The report on one paste, and the part of the answer that tells how things stand at its end. */
 export async function answer(...parts: string[]) {

@@ -51,6 +51,8 @@ const LACKS: Record<Exclude<Lack, 'consistency'>, string> = {
   majority: 'the logs of a majority of the members',
   times: 'times',
   continuity: 'the parts that are marked as left out',
+  integrity: 'an intact copy of each damaged file',
+  context: 'the lines that are not about Raft, which a filter such as grep removes',
 };
 
 function summaryOf({ facts, lacks }: Cluster): string {

@@ -2,7 +2,18 @@
  * Decides whether logs allow a verdict on the cluster: who leads at their end, who is down, and how long an outage was.
  * A verdict reasons from lines that are absent, too. In an excerpt, an absent line proves nothing.
  */
-import { grouped, isMajority, isRole, type Fact, type Kind, type Lack, type Voters } from '../facts/facts';
+import { productOf } from '../dialects/product';
+import type { Scan } from './scan';
+import {
+  grouped,
+  isMajority,
+  isRole,
+  type Dialect,
+  type Fact,
+  type Kind,
+  type Lack,
+  type Voters,
+} from '../facts/facts';
 
 const ELECTION = new Set<Kind>(['pre-candidate', 'candidate', 'leader', 'follows']);
 
@@ -31,14 +42,25 @@ function accountedFor(facts: readonly Fact[]): Set<string> {
 interface Known {
   areWritersKnown: boolean;
   voters: Voters | undefined;
-  hasOmission: boolean;
-  filesAtInfo: ReadonlySet<string>;
+  dialect: Dialect;
+}
+
+/** Whether the logs lack a product's ordinary other lines. Those show that a member is still running, or has stopped. */
+function areFiltered(logs: readonly Fact[][], dialect: Dialect, { filesWithOtherLines }: Scan): boolean {
+  // A program of your own on HashiCorp's library may log nothing else.
+  if (logs.length === 0 || productOf(dialect, logs.flat()) === 'hashicorp') return false;
+
+  // One member may have had nothing else to say for a while, but not while it started.
+  const bare = logs.filter((log) => !log.some(({ file }) => filesWithOtherLines.has(file)));
+  return bare.length === logs.length || bare.some((log) => log.some(({ kind }) => kind === 'starts'));
 }
 
 export function lacksOf(
   facts: readonly Fact[],
-  { areWritersKnown, voters, hasOmission, filesAtInfo }: Known,
+  { areWritersKnown, voters, dialect }: Known,
+  scan: Scan,
 ): Lack[] {
+  const { hasOmission, hasDamage, filesAtInfo } = scan;
   const logs = [...grouped(facts, ({ self }) => self).values()];
   const roles = facts.filter(isRole);
   const lacks: Lack[] = [];
@@ -52,5 +74,9 @@ export function lacksOf(
   else if (!isMajority({ voters }, accountedFor(facts))) lacks.push('majority');
   if (roles.some(({ isUntimed }) => isUntimed)) lacks.push('times');
   if (hasOmission) lacks.push('continuity');
+  if (hasDamage) lacks.push('integrity');
+
+  // Logs without role changes are known to be filtered already.
+  if (!lacks.includes('roles') && areFiltered(logs, dialect, scan)) lacks.push('context');
   return lacks;
 }

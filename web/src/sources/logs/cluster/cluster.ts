@@ -48,8 +48,7 @@ export function clusterOf(scan: Scan, notes: string[]): Cluster {
 
   const ofMembers = everyones.filter((fact) => !bystanders.has(fact));
   let voters = conflicts.length > 0 ? [] : votersIn(ofMembers, membersOf(ofMembers), nameOf);
-  const { hasOmission, filesAtInfo } = scan;
-  const lacks = lacksOf(ofMembers, { areWritersKnown, voters: voters.at(-1), hasOmission, filesAtInfo });
+  const lacks = lacksOf(ofMembers, { areWritersKnown, voters: voters.at(-1), dialect }, scan);
   // The lines of an excerpt stand as they are: nothing is corrected or inferred from the lines around them.
   let [facts, zone] = [everyones, everyones.find((fact) => fact.zone !== undefined)?.zone];
   if (lacks.length === 0) {

@@ -13,6 +13,7 @@ import { labelOf, prefixOf, programOf, stampOf, unwrapped } from '../dialects/li
 import { joinWrappedLists } from './member-lists';
 import { withoutOtherUnits } from './other-units';
 import { otherSystemIn, USES_ETCD_RAFT } from '../dialects/other-systems';
+import { isOtherLine } from '../dialects/other-lines';
 import { LONGEST_LINE, RecentLines, type TimedLine } from '../dialects/recent-lines';
 import {
   hasInfoLine,
@@ -61,6 +62,7 @@ interface File {
   hasTimes: boolean;
   /** A line says that others were left out. */
   hasOmission: boolean;
+  hasOtherLine: boolean;
   /** Fatal lines that nothing has tied to a member so far. */
   loose: Fatal[];
   /** The first line of a server, known or not. */
@@ -100,6 +102,10 @@ export class Scan {
   hasOmission = false;
   /** The files of one server that were not filtered by level. */
   readonly filesAtInfo = new Set<string>();
+  /** The files that also have lines which are not about Raft. */
+  readonly filesWithOtherLines = new Set<string>();
+  /** Whether a packed file is damaged or truncated. */
+  hasDamage = false;
   #factCount = 0;
   #lookups = 0;
   readonly #ids = new Map<string, string>();
@@ -113,6 +119,7 @@ export class Scan {
       recent: new RecentLines(),
       hasTimes: false,
       hasOmission: false,
+      hasOtherLine: false,
       loose: [],
     };
     let [rest, number] = ['', 0];
@@ -120,6 +127,7 @@ export class Scan {
       number++;
       if (line.length < 40 && OMISSION.test(line)) file.hasOmission = true;
       if (line.length < 12) return;
+      file.hasOtherLine ||= isOtherLine(line);
       file.recent.add(line, number);
       const from = startOfCue(line);
       // Pasting sometimes loses the break between two lines of JSON.
@@ -171,6 +179,7 @@ export class Scan {
     joinFirstLine(file);
     if (file.streams.size > 0 && file.hasOmission) this.hasOmission = true;
     if (file.streams.size === 1 && hasInfoLine(file.start)) this.filesAtInfo.add(file.name);
+    if (file.hasOtherLine) this.filesWithOtherLines.add(file.name);
     // These lines came before the first time of their file, so nothing tells when they were written.
     const isUnplaced = (fact: Fact) => file.hasTimes && Number.isNaN(fact.at) && !isDecisive(fact);
     for (const [key, stream] of file.streams) {

@@ -258,7 +258,16 @@ export type Product = 'etcd' | 'k3s' | 'rke2' | 'consul' | 'nomad' | 'vault' | '
 export const runsEtcd = (product: Product): boolean => ['etcd', 'k3s', 'rke2'].includes(product);
 
 /** What a verdict on the cluster needs. `contradictions.ts` checks "consistency", and `basis.ts` the others. */
-export type Lack = 'writers' | 'roles' | 'membership' | 'majority' | 'times' | 'continuity' | 'consistency';
+export type Lack =
+  | 'writers'
+  | 'roles'
+  | 'membership'
+  | 'majority'
+  | 'times'
+  | 'continuity'
+  | 'integrity'
+  | 'context'
+  | 'consistency';
 
 /** Who votes, from a time on. */
 export interface Voters {

@@ -11,6 +11,7 @@ import {
   TIMEOUT,
   vault,
   zap,
+  unfiltered,
 } from '../../log-lines';
 import { open, sample } from '../../log-samples';
 
@@ -51,7 +52,7 @@ test.each([
   [nomad(voters(4647, 3), ...bothFail(4647, REFUSED)), 'keystore', '/nomad/'],
   [vault(voters(8201, 3), ...bothFail(8201, REFUSED)), 'the same raft/peers.json', '/vault/'],
 ])('a last resort has all its conditions, and the page of its vendor: %#', async (paste, step, site) => {
-  const { report, text } = await answer(paste);
+  const { report, text } = await answer(unfiltered(paste));
   const { lastResort, lastResortDocs } = report.problems[0]!;
   expect(lastResort).toMatch(
     /can lose committed writes.*cannot come back.*Stop all other members first.*copy.*Then.*never start again with their old data/,

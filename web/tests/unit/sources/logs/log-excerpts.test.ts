@@ -1,8 +1,21 @@
 /** Lines that allow no verdict on the cluster are annotated one by one. */
+import { gzipSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import { showsFailure } from '../../../../src/sources/logs/answer/why';
 import { linesOfReport } from '../../../../src/sources/logs/answer/report-text';
-import { campaign, consul, journal, nomad, probe, REFUSED, TIMEOUT, trio, vault, zap } from '../../log-lines';
+import {
+  campaign,
+  consul,
+  journal,
+  nomad,
+  probe,
+  REFUSED,
+  TIMEOUT,
+  trio,
+  unfiltered,
+  vault,
+  zap,
+} from '../../log-lines';
 import { open, sample, SAMPLES } from '../../log-samples';
 
 const [B, C] = ['b2b2b2b2', 'c3c3c3c3'];
@@ -255,10 +268,12 @@ test('systemd’s “Failed to start” names no cause', async () => {
 describe('a verdict', () => {
   test('on logs that end within the first election is no failure', async () => {
     const { report } = await open([
-      vault(
-        '08:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:10.0.0.1:8201}]"',
-        '08:00:00 entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader=',
-        '08:00:01 heartbeat timeout reached, starting election: last-leader=',
+      unfiltered(
+        vault(
+          '08:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:10.0.0.1:8201}]"',
+          '08:00:00 entering follower state: follower="Node at 10.0.0.1:8201 [Follower]" leader=',
+          '08:00:01 heartbeat timeout reached, starting election: last-leader=',
+        ),
       ),
     ]);
     expect(report.end.headline).toMatch(/^a is looking for a leader/);
@@ -286,6 +301,53 @@ describe('a verdict', () => {
     expect(await lacksOf(files)).toEqual(lacks);
   });
 
+  const grep = (log: string, pattern: RegExp): string =>
+    log
+      .split('\n')
+      .filter((line) => pattern.test(line))
+      .join('\n');
+  const ofProducts = Object.keys(SAMPLES).filter((name) => !name.startsWith('hashicorp'));
+
+  test.each(ofProducts)('on %s needs the lines that grep removes', async (name) => {
+    expect(await lacksOf(sample(name))).not.toContain('context');
+
+    for (const pattern of [/raft/, /raft|leader|elect|warn/i]) {
+      const filtered = sample(name).map((log) => grep(log, pattern));
+      const lacks = await lacksOf(filtered).catch(() => ['any line about Raft']);
+      expect(lacks, String(pattern)).not.toEqual([]);
+    }
+  });
+
+  test('is not misled by one filtered log, or by a host that is called raft', async () => {
+    const complete = sample('etcd-all-stopped');
+    const onHosts = complete.map((log, nth) =>
+      log.replace(/^\{/gm, `Jan 05 10:00:00 raft-${nth} etcd[7]: {`),
+    );
+
+    expect(await lacksOf(complete.with(1, grep(complete[1]!, /raft/)))).toEqual(['context']);
+    expect(await lacksOf(onHosts)).toEqual([]);
+  });
+
+  test('needs intact gzip files', async () => {
+    const [first = '', ...others] = sample('etcd-killed');
+    const packed = gzipSync(first, { level: 0 });
+    const changed = Buffer.from(packed.toString('latin1').replace('at term 1', 'at term 7'), 'latin1');
+    const empty = gzipSync('');
+
+    for (const file of [
+      changed,
+      Buffer.concat([changed, empty]),
+      packed.subarray(0, -3),
+      packed.subarray(0, -500),
+    ]) {
+      const { report, notes } = await open([file, ...others]);
+      expect(report.excerpt?.lacks).toContain('integrity');
+      expect(notes.join()).toContain('file1.log is damaged');
+    }
+    for (const file of [packed, Buffer.concat([empty, packed, empty])])
+      expect((await open([file, ...others])).report.excerpt).toBeUndefined();
+  });
+
   test('needs all vote requests of an election, and a list that is whole', async () => {
     const refusals = [B, C].map((peer) => probe('08:00:00', peer, `dial tcp: ${REFUSED}`));
     const twice = [...campaign('08:00:01', 3, B, C), ...campaign('08:00:03', 4, B)];
@@ -294,7 +356,7 @@ describe('a verdict', () => {
       '08:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:10.0.0.1:8300} {Suffr',
       '08:00:00 entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader=',
     );
-    expect(await lacksOf([cutShort])).toEqual(['membership']);
+    expect(await lacksOf([unfiltered(cutShort)])).toEqual(['membership']);
   });
 });
 

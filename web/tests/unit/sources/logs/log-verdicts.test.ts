@@ -1,7 +1,7 @@
 /** A verdict counts only known voters, fits every member's later lines, and claims nothing about lines that we did not find. */
 import { expect, test } from 'vitest';
 import { linesOfReport } from '../../../../src/sources/logs/answer/report-text';
-import { answer, campaign, journal, probe, REFUSED, trio, zap } from '../../log-lines';
+import { answer, campaign, journal, probe, REFUSED, trio, unfiltered, zap } from '../../log-lines';
 import { open, sample, SAMPLES } from '../../log-samples';
 
 async function answerOn(logs: string[]) {
@@ -88,8 +88,10 @@ test("an outage includes the election timeout, also if the old leader's log ends
 const vault = (line: string) => journal('vault')(line.replace(' ', ' [INFO]  storage.raft: '));
 
 const VAULT_LEADS = [
-  vault(
-    '09:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:ash Address:192.0.2.11:8201}]"',
+  unfiltered(
+    vault(
+      '09:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:ash Address:192.0.2.11:8201}]"',
+    ),
   ),
   vault('09:00:06 entering leader state: leader="Node at 192.0.2.11:8201 [Leader]"'),
 ];

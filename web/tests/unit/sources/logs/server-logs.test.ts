@@ -63,7 +63,8 @@ test('a leader that stood still is not taken for a clock that is ahead', async (
 
 test('the sentences of HashiCorp’s raft before 2019 are read, with the times of syslog', async () => {
   const { report } = await open([
-    `Dec 31 23:59:58 aa consul[1]: raft: Failed to contact 10.0.0.2:8300 in 500.1ms
+    `Dec 31 23:59:50 aa consul[1]: agent: Synced node info
+     Dec 31 23:59:58 aa consul[1]: raft: Failed to contact 10.0.0.2:8300 in 500.1ms
      Dec 31 23:59:58 aa consul[1]: raft: Failed to contact quorum of nodes, stepping down
      Dec 31 23:59:58 aa consul[1]: raft: Node at 10.0.0.1:8300 [Follower] entering Follower state (Leader: "")
      Jan  1 00:00:01 bb consul[1]: raft: Heartbeat timeout from "10.0.0.1:8300" reached, starting election
