@@ -1,5 +1,6 @@
 import type { Core, Instance } from '../src/engine/core/core';
 import type { Stamped } from '../src/engine/protocol/protocol';
+import { endOfRun, notesOnLateActions } from '../src/engine/run/end';
 import { Queue } from '../src/engine/run/queue';
 import { revisionNote, withStoredRevision } from '../src/engine/run/revision';
 import { earlierTexts } from '../src/share/earlier';
@@ -11,7 +12,7 @@ import {
   type SharedMoment,
   type SharedRun,
 } from '../src/share/shared-run';
-import { microseconds, reading } from './arguments';
+import { reading } from './arguments';
 import { readText } from './files';
 import { plain, warn } from './output';
 import { Failure } from './status';
@@ -65,17 +66,18 @@ export function noteRevision(core: Core): void {
   if (note !== null) warn(note);
 }
 
-/** How long a scenario without an end runs, in ms of virtual time. */
-const LONG_ENOUGH = 10_000;
-
 /** A moment: its time in µs and, since events may share a time, the number of events up to it. */
 export type End = Pick<SharedMoment, 'now' | 'processed'>;
 
-/** Where a run ends: at `--until`, else where it was saved, else at the scenario's end. */
+/** Where a run ends: at `--until`, else where it was saved, else as its scenario says. */
 export function endOf(core: Core, { saved }: Scenario, ms: number | undefined): End {
   if (ms === undefined && saved !== undefined) return saved.moment;
-  return { now: microseconds(ms ?? core.settings().end_ms ?? LONG_ENOUGH), processed: Infinity };
+  return { now: endOfRun(core, ms), processed: Infinity };
 }
+
+/** A saved run stops where its author wanted it to, so that needs no note. */
+export const notesOnEnd = (core: Core, { saved }: Scenario, end: End): string[] =>
+  end === saved?.moment ? [] : notesOnLateActions(core, end.now);
 
 /** Runs at most `most` events, and returns whether the end is reached. A violation only interrupts the run. */
 export function runTowards(queue: Queue, { now, processed }: End, most: number): boolean {

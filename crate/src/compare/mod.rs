@@ -41,3 +41,4 @@ pub use plan::{CompareOptions, Comparison};
 pub use rafts::ModeledRaft;
 pub use repeat::ComparedRun;
 pub use summary::summarize;
+pub use timing::default_end;

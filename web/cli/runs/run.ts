@@ -17,7 +17,7 @@ import { loadCore } from '../core';
 import { unexplained } from '../lin/text';
 import { aboutInvariant } from '../invariants';
 import { plain, print, Progress } from '../output';
-import { endOf, noteRevision, opened, readScenario, runTowards } from '../scenario';
+import { endOf, noteRevision, notesOnEnd, opened, readScenario, runTowards } from '../scenario';
 import { FOUND, OK } from '../status';
 import { COMPARE_OPTIONS, compareSeeds, isComparison } from './compare';
 import { checkFreeMemory, withinMemory } from './memory';
@@ -40,7 +40,7 @@ interface Outcome extends Counters {
   measurement: Measurement;
   /** When a majority could talk and writes waited, but nothing was committed. Times are in µs. */
   stalls: Stall[];
-  /** The troubles at the end of the run that will not end by themselves, each with its remedy. */
+  /** The troubles at the end of the run that will not end by themselves, each with its remedy, and the actions that came too late. */
   notes: string[];
   /** The hash that names the run. */
   hash: string;
@@ -57,7 +57,7 @@ export const run = command({
     seed: value('N', "the seed (default: the scenario's)"),
     until: value(
       'MS|PREDICATE',
-      "stop after MS virtual milliseconds or a time such as 5s, or when the predicate becomes true (default: the scenario's end, or 10000)",
+      "stop after MS virtual milliseconds or a time such as 5s, or when the predicate becomes true (default: the scenario's end, or at least 10s and 5s after its last action)",
     ),
     json: flag('print one JSON object'),
     ...COMPARE_OPTIONS,
@@ -98,6 +98,8 @@ export const run = command({
       if (queue.processed > BATCH) progress.write('Checking and measuring the run');
       return outcomeOf(core, becameTrue === true ? queue.now : end.now, becameTrue);
     });
+
+    if (outcome.became_true !== true) outcome.notes.push(...notesOnEnd(core, scenario, end));
 
     await print(values.json === true ? `${JSON.stringify(outcome)}\n` : inWords(outcome));
     if (predicate !== null) return outcome.became_true ? OK : FOUND;
@@ -178,7 +180,7 @@ function inWords(outcome: Outcome): string {
     ...(violation ? aboutInvariant(violation.invariant) : []).map((text): [string, string] => ['', text]),
     ['history', linearizable(outcome)],
     ...stalled(outcome),
-    ...notes.map((note): [string, string] => ['note', note]),
+    ...notes.map((note): [string, string] => ['note', plain(note)]),
     ['hash', outcome.hash],
   ];
   return rows.map(([name, shown]) => `${name.padEnd(12)}${shown}\n`).join('');

@@ -5,8 +5,8 @@ import { moment, oneFile, seedOf } from '../arguments';
 import { command } from '../command';
 import { flag, value } from '../options';
 import { loadCore } from '../core';
-import { print } from '../output';
-import { endOf, noteRevision, opened, readScenario, runTowards } from '../scenario';
+import { plain, print, warn } from '../output';
+import { endOf, noteRevision, notesOnEnd, opened, readScenario, runTowards } from '../scenario';
 import { Failure, FOUND, OK } from '../status';
 import { withinMemory } from './memory';
 
@@ -39,7 +39,7 @@ export const trace = command({
     json: flag('the same as --format ndjson'),
     until: value(
       'MS',
-      "stop after MS virtual milliseconds or a time such as 5s (default: the scenario's end, or 10000)",
+      "stop after MS virtual milliseconds or a time such as 5s (default: the scenario's end, or at least 10s and 5s after its last action)",
     ),
     seed: value('N', "the seed (default: the scenario's)"),
   },
@@ -65,6 +65,8 @@ export const trace = command({
     core.keep_journal(format === 'playback' ? 'ndjson' : format);
     const queue = new Queue(core, instance.memory);
     const end = endOf(core, scenario, until);
+    for (const note of notesOnEnd(core, scenario, end)) warn(plain(note));
+
     if (format === 'playback') {
       const lines = linesOf(playbackOfRun(core, () => runTowards(queue, end, 1), end.now));
       for (let done = false; !done;) {

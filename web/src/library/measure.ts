@@ -1,5 +1,6 @@
 import { isOutOfMemory, tooLongText } from '../engine/core/out-of-memory';
 import type { Measurement } from '../engine/pkg/raft_playground.js';
+import { endOfRun, notesOnLateActions } from '../engine/run/end';
 import { Queue } from '../engine/run/queue';
 import { checkDuration } from './arguments';
 import { core } from './core';
@@ -10,21 +11,19 @@ export type { Measurement };
 export interface MeasureOptions {
   /** Replaces the scenario's seed. */
   seed?: number;
-  /** How far to run, in ms of virtual time. The default is the scenario's end, or 10,000. */
+  /** How far to run, in ms of virtual time. The default is the scenario's end, or else as in `run`. */
   until_ms?: number;
 }
 
 /** These keys mean the same as in `run --json`. */
 export interface MeasuredRun {
   measurement: Measurement;
-  /** The troubles that will not end by themselves, each with its remedy. */
+  /** The troubles that will not end by themselves, each with its remedy, and the actions that came too late. */
   notes: string[];
   /** The first invariant that broke. Its time is in µs. */
   violation: { invariant: string; at: number; text: string } | null;
   hash: string;
 }
-
-const DEFAULT_END_MS = 10_000;
 
 /**
  * Runs a scenario (an object or its JSON) on the built-in Raft, and measures it. Throws a `Refused` if the scenario
@@ -48,14 +47,14 @@ export function measure(scenario: object | string, options: MeasureOptions = {})
   let hasTrapped = false;
 
   try {
-    const end = Math.round((untilMs ?? run.settings().end_ms ?? DEFAULT_END_MS) * 1000);
+    const end = endOfRun(run, untilMs);
 
     // A broken invariant interrupts the run once.
     while (!queue.runUntil(end));
 
     return {
       measurement: run.measurement(end),
-      notes: run.lasting_causes(),
+      notes: [...run.lasting_causes(), ...notesOnLateActions(run, end)],
       violation: run.violation() ?? null,
       hash: run.hash(),
     };

@@ -130,3 +130,24 @@ test('a comparison says why a cluster that keeps its slow leader loses no time',
   expect(text).toMatch(/^Time lost in outages +[1-9][\d,]+ ms +0 ms/m);
   expect(text).toContain('Slow answers are not an outage');
 });
+
+test('a run goes on past its last action, and names the actions after a given end', async () => {
+  const { measure } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof library;
+  const actions = ['S1', 'S2', 'S3'].map((replica) => ({ at_ms: 15_000, do: 'crash', replica }));
+  const scenario = { workload: { rate: 5 }, actions };
+  const run = async (of: object, ...options: string[]) => {
+    const { stdout } = await call(['run', '-', '--json', ...options], JSON.stringify(of));
+    return JSON.parse(stdout) as library.MeasuredRun & { until_ms: number; plan: { until_ms: number } };
+  };
+
+  const whole = await run(scenario);
+  expect([whole.until_ms, (await run(scenario, '--seeds', '1')).plan.until_ms]).toEqual([20_000, 20_000]);
+  expect(measure(scenario).hash).toBe(whole.hash);
+  expect(whole.notes.join()).not.toContain('The run ends');
+
+  const late = /The run ends at 12000 ms, before 3 actions: .*S1 at 15000 ms/;
+  expect((await run(scenario, '--until', '12s')).notes.join()).toMatch(late);
+  expect((await run({ ...scenario, end_ms: 12_000 })).notes.join()).toMatch(late);
+  expect(measure(scenario, { until_ms: 12_000 }).notes.join()).toMatch(late);
+  expect((await call(['trace', '-', '--until', '12s'], JSON.stringify({ actions }))).stderr).toMatch(late);
+});
