@@ -87,6 +87,10 @@ export interface LogEntry {
 export const isSameEntry = (one: LogEntry, other: LogEntry): boolean =>
   one.term === other.term && one.text === other.text;
 
+/** Whether entries from index `from` on leave no gap after a log of this length, or after its snapshot. */
+export const continuesLog = (from: number, length: number, snapshot: number): boolean =>
+  from >= 1 && from <= Math.max(length, snapshot) + 1 && from < 2 ** 32;
+
 /** A line of a program, or of a server's log. */
 export interface SourceLocation {
   file: string;

@@ -5,6 +5,7 @@
 import { isObject } from '../../files/json-object';
 import type { BadInput } from '../protocol/protocol';
 import { MAX_CLIENTS, MAX_MEMBERS, type Header, type Playback, type PlaybackEvent } from './events';
+import { firstMisfit } from './misfits';
 import {
   CHANGE,
   either,
@@ -62,16 +63,19 @@ export function readPlayback(text: string): Playback | BadInput {
   const wrong = mistakeInHeader(header);
   if (wrong !== null) return wrongAt(first, wrong);
   const mistakeIn = eventChecker(header);
-  const events: PlaybackEvent[] = [];
+  const lineOf = new Map<PlaybackEvent, number>();
   for (let line = first + 1; line < lines.length; line++) {
     if (lines[line]!.trim() === '') continue;
     const event = parsed(lines[line]!);
     if (event === undefined && line === lines.length - 1) break;
     const mistake = mistakeIn(event);
     if (mistake !== null) return wrongAt(line, mistake);
-    events.push(event as PlaybackEvent);
+    lineOf.set(event as PlaybackEvent, line);
   }
-  return { header, events: events.sort((one, other) => one.at - other.at) };
+
+  const events = [...lineOf.keys()].sort((one, other) => one.at - other.at);
+  const misfit = firstMisfit(events);
+  return misfit ? wrongAt(lineOf.get(misfit.event)!, misfit.reason) : { header, events };
 }
 
 function parsed(line: string): unknown {

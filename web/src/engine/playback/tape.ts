@@ -13,6 +13,7 @@ import {
 } from '../protocol/protocol';
 import { ClientMessages } from './client-messages';
 import {
+  continuesLog,
   isSameEntry,
   type EventOf,
   type Header,
@@ -47,8 +48,8 @@ export const lastBy = <T extends Timed>(items: readonly T[], now: number): T | u
 export interface Standing extends Timed, MemberState {
   downSince?: number;
   isPaused?: boolean;
-  /** Later standings append to the same array, so only `length` of its entries count. */
-  log: LogEntry[];
+  /** Later standings append to the same array, so only `length` of its entries count. Compacted ones may be missing. */
+  log: (LogEntry | undefined)[];
   length: number;
   /** The last entry that its snapshot has replaced. */
   snapshot: number;
@@ -295,19 +296,25 @@ export class Tape {
   ): void {
     const standings = this.standings[this.addressOf(member)]!;
     const before = standings.at(-1)!;
-    // The stage cannot show a log with a gap.
-    if (from < 1 || from > before.length + 1) return;
+    // The stage cannot show a log with a gap. `readPlayback` refuses a file that has one.
+    const compacted = snapshot ?? before.snapshot;
+    if (!continuesLog(from, before.length, compacted)) return;
 
     // Earlier standings share the array, so only an entry that really changes needs a copy.
     let { log } = before;
+
+    // A snapshot from the leader replaces the whole log. Its entries are unknown, and the array has holes for them.
+    if (from > before.length + 1) log = Object.assign([], { length: from - 1 });
+
     for (const [nth, entry] of entries.entries()) {
       const position = from - 1 + nth;
-      if (position < log.length && !isSameEntry(log[position]!, entry)) log = log.slice(0, position);
+      const known = log[position];
+      if (position < log.length && !(known && isSameEntry(known, entry))) log = log.slice(0, position);
       if (position === log.length) log.push(entry);
     }
 
     const length = from - 1 + entries.length;
-    standings.push({ ...before, at, log, length, snapshot: Math.min(snapshot ?? before.snapshot, length) });
+    standings.push({ ...before, at, log, length, snapshot: Math.min(compacted, length) });
   }
 
   #power(event: EventOf<'crash' | 'restart'>): void {

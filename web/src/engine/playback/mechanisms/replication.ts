@@ -188,7 +188,9 @@ function changesOf(
   return {
     ...(unchanged < before.length && {
       removed: [unchanged + 1, before.length],
-      removedEntries: removed.map(({ term, text }) => ({ term, text: entryText(text) })),
+      removedEntries: removed.flatMap((entry) =>
+        entry ? { term: entry.term, text: entryText(entry.text) } : [],
+      ),
     }),
     ...(unchanged < after.length && { appended: [unchanged + 1, after.length] }),
   };

@@ -115,7 +115,9 @@ export class Stores {
     const { applied } = this.#stores[row]!;
     const from = applied.at(-1)?.index ?? 0;
     const entries = log.slice(from, Math.min(length, commitIndex, from + MAX_LOOKED_AT));
-    const nth = entries.findIndex(({ text }) => text.includes(`'${value}'`) || text.includes(`"${value}"`));
+    const nth = entries.findIndex(
+      (entry) => entry?.text.includes(`'${value}'`) || entry?.text.includes(`"${value}"`),
+    );
     if (nth >= 0) applied.push({ at, index: from + nth + 1 });
   }
 

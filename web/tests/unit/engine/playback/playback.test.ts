@@ -162,3 +162,36 @@ test.each(seeds(3))('a damaged file is refused with a place, or plays (seed %i)'
     }
   }
 });
+
+test('a snapshot beyond the end of a log replaces that log', () => {
+  const events: Playback['events'] = [
+    { at: 1, type: 'log', member: 'a', from: 1, entries: entries(1) },
+    { at: 2, type: 'log', member: 'a', from: 50_000_001, snapshot: 50_000_000, entries: entries(3) },
+    { at: 3, type: 'log', member: 'a', from: 50_000_002, entries: entries(4) },
+  ];
+  const trays = { first: 50_000_000, count: 3 };
+  const [log] = frameAt(new Tape(RUN.header, events), 3, 3, { trays }).trays!.logs;
+
+  expect(log).toMatchObject({
+    index: 50_000_002,
+    entries: [
+      [0, ''],
+      [3, 'x'],
+      [4, 'x'],
+    ],
+  });
+  expect(readPlayback([...linesOf({ ...RUN, events })].join(''))).toEqual({ ...RUN, events });
+});
+
+test.for<[Playback['events'][number], string]>([
+  [{ at: 70, type: 'log', member: 'b', from: 3, snapshot: 1, entries: [] }, 'the log of b ends at 1'],
+  [{ at: 70, type: 'log', member: 'b', from: 0, entries: [] }, 'must be from 1'],
+  [{ at: 15, type: 'receive', id: 1 }, 'no earlier "send" has the id 1'],
+  [{ at: 70, type: 'answer', id: 2, outcome: 'ok' }, 'no earlier "request" has the id 2'],
+])('a file is refused if an event cannot apply: %o', ([event, reason]) => {
+  const text = [...linesOf({ ...RUN, events: [...RUN.events, event] })].join('');
+  expect(readPlayback(text)).toEqual({
+    place: 'line 10',
+    message: expect.stringContaining(reason) as string,
+  });
+});
