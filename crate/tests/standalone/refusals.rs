@@ -51,6 +51,20 @@ fn a_text_that_is_not_a_message_is_refused() {
 }
 
 #[test]
+fn a_write_with_a_number_but_no_session_is_refused() {
+    let put = datagram(CLIENT, "put", &json!({ "MID": "1", "key": "x", "value": "1" }));
+
+    for key in ["sequence", "unanswered"] {
+        let said = said_to(&with(put.clone(), key, json!(1)).to_string());
+        assert!(said.starts_with(&format!("message.{key}: this number needs \"session\"")), "{said}");
+    }
+
+    // A get may be repeated.
+    let output = member("0000", &json!({})).receive(&with(get(), "sequence", json!(1)).to_string(), 1.0);
+    assert_eq!(output.refused, None);
+}
+
+#[test]
 fn a_wrong_field_is_refused_with_its_place() {
     let replicas = "0000, 0001, 0002, 0003, 0004";
     for (datagram, complaint) in [

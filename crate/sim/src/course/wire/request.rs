@@ -62,6 +62,16 @@ pub fn read(
         scenario::op(what, object)?.ok_or_else(|| what.refused(&allowed()))?
     };
     let mark = read_mark(&op, object)?;
+
+    // Such a client relies on its numbers, but a retry of its write would be executed again.
+    if op.is_write()
+        && mark.is_none()
+        && let Some(number) = object.get("sequence").or_else(|| object.get("unanswered"))
+    {
+        let message = "this number needs \"session\", from the answer to open_session";
+        return Err(number.complaint(message.into()));
+    }
+
     let way = if let Op::Get { .. } = op { object.read("read", scenario::reads)? } else { None };
     Ok(Request { asker: Asker { client, id }, leader, op, mark, way })
 }
