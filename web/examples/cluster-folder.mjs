@@ -115,6 +115,16 @@ export function whyOutdated(folder, owner) {
   );
 }
 
+/** The replicas whose intact file has a less up-to-date log than another one (§5.4.1). */
+export function replicasBehind(folder, cluster) {
+  const positions = REPLICAS.map((replica) => intactPosition(folder, { cluster, replica }));
+  const isNewer = (one, other) => (one.lastTerm - other.lastTerm || one.lastIndex - other.lastIndex) > 0;
+
+  return REPLICAS.filter(
+    (_, nth) => positions[nth] && positions.some((other) => other && isNewer(other, positions[nth])),
+  );
+}
+
 const positionText = ({ term, lastIndex }) =>
   lastIndex === 0 ? `term ${term}` : `term ${term}, index ${lastIndex}`;
 

@@ -15,6 +15,7 @@ import {
   recordStop,
   recordTerm,
   replaceFile,
+  replicasBehind,
   sessionsKeptIn,
   whyOutdated,
 } from './cluster-folder.mjs';
@@ -103,12 +104,23 @@ class Processes extends EventEmitter {
   /** @type {{ id: string | undefined, term: number }} The sender of the AppendEntries with the latest term so far. */
   #leader = { id: undefined, term: 0 };
   #clients = new Map();
+  /** The replicas that must not be the first to lead. */
+  #behind = [];
 
   constructor(folder, unlock) {
     super();
     this.#folder = folder;
     this.#unlock = unlock;
     this.relay.on('message', (message) => this.#notice(message));
+    this.relay.drops = ({ src, type }) => type === 'PreVote' && this.#mustWait(src);
+  }
+
+  /**
+   * A file may be an older copy that has forgotten a put. Its replica and one that never had the put could then elect
+   * one of themselves. If one of the three is down, Raft's own rule already lets the newer log win.
+   */
+  #mustWait(id) {
+    return this.#behind.includes(id) && this.#running.size === REPLICAS.length;
   }
 
   async open({ port, sessions_kept }) {
@@ -129,6 +141,7 @@ class Processes extends EventEmitter {
       );
     }
 
+    this.#behind = usingFolder(folder, () => replicasBehind(folder, this.#id));
     await this.startAll(REPLICAS).catch(showUserError);
     if (!this.hasMajority()) throw new UserError('The cluster cannot run with fewer than two replicas.');
   }
@@ -144,6 +157,7 @@ class Processes extends EventEmitter {
 
     if (message.type === 'AppendEntries' && message.term >= this.#leader.term && this.hasMajority()) {
       this.#leader = { id: message.src, term: message.term };
+      this.#behind = [];
       this.emit('leader');
     }
 

@@ -23,6 +23,8 @@ const DECODER = new TextDecoder();
 
 /** Emits `hello ID` when a replica is ready, and `message` for everything else that a replica sends. */
 export class Relay extends EventEmitter {
+  /** @type {(message: { src: string, type: string }) => boolean} Whether to drop a replica's message. */
+  drops = () => false;
   #socket = createSocket(SOCKET_OPTIONS);
   /** The running replicas by ID. Each has a port once it has said hello. */
   #ports = new Map();
@@ -86,7 +88,7 @@ export class Relay extends EventEmitter {
       this.emit(`hello ${message.src}`);
       return;
     }
-    if (port !== this.portOf(message.src)) return;
+    if (port !== this.portOf(message.src) || this.drops(message)) return;
 
     this.emit('message', message);
 

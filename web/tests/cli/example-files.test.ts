@@ -446,7 +446,9 @@ test("a file's position is always its replica's, also after truncations and snap
   for (const step of steps) {
     keep(step());
     const { term, lastLogIndex } = replica.status();
-    expect(positionOf(file, OWNER)).toEqual({ term, lastIndex: lastLogIndex });
+    const { entries, snapshot } = replica.durable();
+    const lastTerm = entries?.at(-1)?.term ?? snapshot?.lastIncludedTerm;
+    expect(positionOf(file, OWNER)).toEqual({ term, lastIndex: lastLogIndex, lastTerm });
   }
-  expect(positionOf(file, OWNER)).toEqual({ term: 3, lastIndex: 6 });
+  expect(positionOf(file, OWNER)).toEqual({ term: 3, lastIndex: 6, lastTerm: 3 });
 });

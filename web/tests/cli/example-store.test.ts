@@ -361,6 +361,31 @@ test('an older copy of one file also counts as damaged after the whole store was
   expect(type(['get color'], { args: [home] }).stdout).toMatch(/^Three.*"red"/s);
 });
 
+test('the newest log leads first, so a put survives an older copy that nothing can detect', () => {
+  const [home, backup] = [join(folder, 'home'), join(folder, 'backup')];
+  type(['put color red'], { args: [home] });
+  cpSync(home, backup, { recursive: true });
+  type(['put color blue'], { args: [home] });
+
+  // Only one file still has the put, and no recorded position shows that the others are older.
+  const names = ['S1', 'S2', 'S3'];
+  const newest = names.find((name) => readFileSync(join(home, `${name}.jsonl`), 'utf8').includes('blue'))!;
+  cpSync(join(home, `${newest}.jsonl`), join(backup, `${newest}.jsonl`));
+
+  // That replica's first requests for votes are lost, so the others have time to elect one of themselves.
+  const preloaded = join(folder, 'lose-votes.mjs');
+  writeFileSync(
+    preloaded,
+    `import { Socket } from 'node:dgram';
+    const { send } = Socket.prototype;
+    let toLose = process.env.STATE?.endsWith('${newest}.jsonl') ? 4 : 0;
+    Socket.prototype.send = function (text, ...rest) {
+      if (!String(text).includes('"PreVote"') || toLose-- <= 0) send.call(this, text, ...rest);
+    };`,
+  );
+  expect(type(['get color'], { args: [backup], preloaded }).stdout).toMatch(/^Three.*"blue"/s);
+});
+
 const REQUEST = { src: '00D1', dst: '0001', leader: 'FFFF', MID: 'm', type: 'open_session' };
 
 /** Returns a function that sends one datagram to the store, and waits for the answer. */
