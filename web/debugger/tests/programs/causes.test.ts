@@ -73,7 +73,7 @@ const defaultFaults = async (program: Program, amongOurs: boolean) =>
   ).faults;
 
 const IDLE = `${UDP}
-link.sendto(json.dumps(dict(src=me, dst='FFFF', leader='FFFF', type='hello')).encode(), ('localhost', 1))
+link.sendto(json.dumps(dict(src=me, dst='FFFF', leader='FFFF', type='hello')).encode(), ('localhost', int(sys.argv[1])))
 while True: link.recv(9999)`;
 
 test.each([

@@ -81,7 +81,7 @@ describe.each([
   });
 });
 
-const PYTHON = `import socket, time; sock = socket.socket(type=socket.SOCK_DGRAM)
+const PYTHON = `import socket, sys, time; sock = socket.socket(type=socket.SOCK_DGRAM)
 class Replica:
   def double(self, n):
     return 2 * n
@@ -97,7 +97,7 @@ class Replica:
     self.log.pop()
     if self.term < 0:
       self.term = 0
-    sock.sendto(b'{"src": "0000", "dst": "FFFF", "leader": "FFFF", "type": "x"}', ('localhost', 1))
+    sock.sendto(b'{"src": "0000", "dst": "FFFF", "leader": "FFFF", "type": "x"}', ('localhost', int(sys.argv[1])))
     time.sleep(0.2)
     for n in range(9999):
       self.double(n)

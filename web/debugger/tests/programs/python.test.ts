@@ -5,7 +5,7 @@ import { goTo, printed, staged } from './run';
 const COURSE = `import json, select, socket, sys, time
 me, began = sys.argv[2], time.time()
 sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
-def send(dst, type): sock.sendto(json.dumps(dict(src=me, dst=dst, leader='FFFF', type=type)).encode(), ('localhost', 1))
+def send(dst, type): sock.sendto(json.dumps(dict(src=me, dst=dst, leader='FFFF', type=type)).encode(), ('localhost', int(sys.argv[1])))
 def clock(): return round(time.time() - began, 1)
 send('FFFF', 'hello')
 `;

@@ -52,6 +52,13 @@ test('a TCP connection is refused, even to a port that listens', async () => {
   expect(tape.violations[0]?.text).toMatch(/raises NetworkRefused: only UDP.*\(main.py:2\)/);
 });
 
+test('a message to a wrong port fails and names the port, and other datagrams are only lost', async () => {
+  const player = await ran(`
+sock.sendto(b'requests:1|c', ('localhost', 8125))
+sock.sendto(json.dumps(dict(src=me, dst='FFFF', leader='FFFF', type='hello')).encode(), ('localhost', 8319))`);
+  expect(player.tape.violations[0]?.text).toMatch(/raises ConnectionRefusedError: .*port 8319/);
+});
+
 test('other hosts are refused', async () => {
   // The resolver is made to treat localhost as foreign, so that the test names no other host.
   const player = await ran(`

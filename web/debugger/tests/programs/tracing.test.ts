@@ -131,7 +131,7 @@ class Replica:
     self.term = self.next_term()
     self.log += [
       {'term': 1}]
-    sock.sendto(b'{}', ('localhost', 1))
+    sock.sendto(b'{}', ('localhost', int(sys.argv[1])))
     entry = self.log[0]
     entry['acks'] = 2
     del self.log[1:]

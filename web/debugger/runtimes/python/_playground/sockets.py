@@ -47,7 +47,7 @@ def _no_descriptors(*_: object, **__: object) -> NoReturn:
 
 
 class Socket:
-    """The grader answers the first socket that sends to it. It also gets what is sent to an unbound local port."""
+    """The grader answers the first socket that sends to it. What is sent to an unbound local port is lost."""
 
     def __init__(self, family: int = -1, type: int = -1, proto: int = -1, fileno: int | None = None) -> None:
         if fileno is not None:
@@ -240,15 +240,21 @@ class Socket:
         if not resolver.is_local(host):
             raise NetworkRefused(f"cannot send to {host}: only localhost is available")
         self._bind_if_unbound()
-        receiver = None if port == process.port else _bound_to(port)
-        if receiver is None:
+        if port == process.port:
             self._grader = address
             if not process.has_sent or not any(one.inbox is process.inbox for one in process.sockets.values()):
                 process.inbox, process.has_sent = self.inbox, True
             return False
+
+        receiver = _bound_to(port)
+        if receiver is None and b'"dst"' in bytes(data):
+            # A real machine would lose it silently, and the test would fail without a hint.
+            message = f"nobody listens on port {port}. Send to the grader's port, which is the program's first argument"
+            raise ConnectionRefusedError(errno.ECONNREFUSED, message)
+
         datagram = _LocalDatagram(data)
         datagram.sender = self._resolve(("localhost", self.getsockname()[1]))
-        if len(receiver.inbox) < INBOX_CAPACITY:
+        if receiver is not None and len(receiver.inbox) < INBOX_CAPACITY:
             receiver.inbox.append(datagram)
         process.activity += 1
         process.spend(16)
