@@ -64,12 +64,14 @@ export async function testFolder(
   await hooks.onBuilt?.(work);
   live.beginRuns(tests.length * seeds.length);
   const results = await runTests(work);
+  const notRun = settings.select(binary.notRun ?? []).map(({ name }) => name);
   const about = {
     package: binary.importPath,
     code: code.hash,
     testCode: code.testsHash,
     go: `${binary.goVersion} ${binary.platform}`,
     tests: results,
+    ...(notRun.length > 0 && { notRun }),
   };
   return { result: resultOf(verdictOfTests(results), about), work };
 }

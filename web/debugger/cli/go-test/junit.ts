@@ -1,7 +1,7 @@
 /** The results as JUnit XML: a suite for each folder, and a case for each test with all its seeds. It fits Jenkins's junit-10.xsd. */
 import { verdictOfTest, withPlace, type FolderResult, type Group, type TestResult } from './results';
 import { firstError } from './table';
-import { replayLines, runsText, seedsText } from './text';
+import { notRunText, replayLines, runsText, seedsText } from './text';
 
 interface Case {
   name: string;
@@ -44,6 +44,12 @@ const errorCase = (name: string, type: string, text: string): Case => ({
   problem: { element: 'error', type, message: firstError(text), text },
 });
 
+const notRunCase = (name: string): Case => ({
+  name,
+  seconds: 0,
+  problem: { element: 'skipped', type: 'not run', message: notRunText({ notRun: [name] }), text: '' },
+});
+
 const countOf = (cases: readonly Case[], element: string): number =>
   cases.filter(({ problem }) => problem?.element === element).length;
 
@@ -70,10 +76,13 @@ function caseXml({ name, seconds, warning, problem }: Case, classname: string): 
 
 /** `missing` says which results are not there, so that a partial report cannot look green. */
 export function asJunit(results: readonly FolderResult[], missing?: string): string {
-  const suites = results.map(({ folder, package: importPath, result, error = '', tests }) => ({
+  const suites = results.map(({ folder, package: importPath, result, error = '', tests, notRun = [] }) => ({
     // In a class, only the folders differ. But "." names nothing.
     name: /^[./\\]+$/.test(folder) ? (importPath ?? '(package)') : folder,
-    cases: tests.length > 0 ? tests.map(caseOf) : [errorCase('(all tests)', result, error)],
+    cases:
+      tests.length > 0
+        ? [...tests.map(caseOf), ...notRun.map(notRunCase)]
+        : [errorCase('(all tests)', result, error)],
   }));
   if (missing !== undefined)
     suites.push({ name: '(missing)', cases: [errorCase('(missing)', 'unfinished', missing)] });

@@ -134,6 +134,8 @@ export interface FolderResult {
   /** Such as "go1.26.3 linux/amd64". */
   go?: string;
   tests: TestResult[];
+  /** The examples and fuzz tests that `go test` would run too. */
+  notRun?: string[];
   /** What the monitor saw in the first failing run of a lab. */
   explanation?: unknown;
 }

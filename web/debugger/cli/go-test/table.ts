@@ -13,7 +13,7 @@ import {
   type FolderResult,
   type Verdict,
 } from './results';
-import { counted } from './text';
+import { counted, notRunText } from './text';
 import { indexBy } from '../../../src/grading/class/index-by';
 
 const HEAD = ['folder', 'result', 'tests passed', 'runs failed', 'top problem'];
@@ -33,12 +33,12 @@ export class Table {
     return this.#line(HEAD);
   }
 
-  row({ folder, result, error, tests }: FolderResult): string {
+  row({ folder, result, error, tests, notRun = [] }: FolderResult): string {
     if (tests.length === 0) return this.#line([folder, result, '', '', firstError(error ?? '')]);
     const passed = tests.filter((test) => verdictOfTest(test) === 'passed').length;
     const total = sumOf(tests.map(({ runs }) => runs));
     const [top] = groupsOf(tests);
-    const warning = tests.find((test) => test.warning !== undefined)?.warning ?? '';
+    const warning = tests.find((test) => test.warning !== undefined)?.warning ?? notRunText({ notRun });
     return this.#line([
       folder,
       result,

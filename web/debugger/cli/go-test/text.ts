@@ -171,8 +171,12 @@ function conclusionOf({ verdict, runsNeeded }: Comparison, runs: Tally): string 
 export const sameCodeText = (name: string, earlier: Tally): string =>
   `${name} failed ${failedOf(earlier)} of this same code earlier, so these passes do not mean that it is fixed.`;
 
+/** Empty if `go test` would run nothing else. */
+export const notRunText = ({ notRun = [] }: Pick<FolderResult, 'notRun'>): string =>
+  notRun.length === 0 ? '' : `Not run: ${notRun.join(', ')}. Run examples and fuzz tests with go test.`;
+
 export function summaryText(
-  { tests, result }: FolderResult,
+  { tests, result, notRun = [] }: FolderResult,
   seconds: number | undefined,
   terminal: Terminal,
 ): string {
@@ -186,5 +190,6 @@ export function summaryText(
   const time = seconds === undefined ? '' : `${bracketed(seconds)} `;
   const text = `${time}${counted(tests.length, 'test')}: ${parts.join(', ')} (${counted(runsIn(total), 'run')})`;
   const colour = result === 'does not compile' ? 'red' : LABELS[result][1];
-  return `${'─'.repeat(LABEL_WIDTH)}\n${labeled(terminal, 'Summary', colour, text)}`;
+  const summary = `${'─'.repeat(LABEL_WIDTH)}\n${labeled(terminal, 'Summary', colour, text)}`;
+  return notRun.length === 0 ? summary : summary + terminal.paragraph(notRunText({ notRun }));
 }

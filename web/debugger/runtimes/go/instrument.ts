@@ -82,6 +82,8 @@ export interface SimulatedPackage {
   edited: Record<string, string>;
   tests: PlacedName[];
   /** The switches that were turned on. */
+  /** The examples and fuzz tests that `go test` would run too. */
+  notRun: string[];
   debugSwitches: PlacedName[];
   /** The assignments to package-level variables outside `init` and the tests. */
   writtenGlobals: PlacedName[];

@@ -63,6 +63,7 @@ beforeEach(() => {
         folder,
         importPath: 'lab/raft',
         tests,
+        notRun: text.match(/(?:Example|Fuzz)\w*/g) ?? [],
         goVersion: 'go1',
         platform: 'fake',
         debugSwitches: [],
@@ -421,4 +422,12 @@ test('a damaged shard gives a message or a result, and never a crash or a pass',
     expect(stderr, damaged).not.toMatch(/\n +at /);
     expect(status, damaged).not.toBe(0);
   }
+});
+
+test('examples and fuzz tests are listed as not run', async () => {
+  write({ 'raft/a_test.go': testFile('TestBasic', 'ExampleMake', 'FuzzLog') });
+
+  expect((await run('test raft --junit out.xml')).stdout).toContain('Not run: ExampleMake, FuzzLog.');
+  expect(readFileSync('out.xml', 'utf8')).toContain('skipped="2"');
+  expect((await json('test raft --run Basic|Fuzz')).notRun).toEqual(['FuzzLog']);
 });

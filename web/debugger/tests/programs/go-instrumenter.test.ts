@@ -147,3 +147,20 @@ test('the program is built once, and again if it is damaged', async ({ skip }) =
   writeFileSync(first.path, '');
   expect((await cached()).size).toBe(first.size);
 });
+
+test('the examples and fuzz tests that go test runs are found', async () => {
+  const tests = `package m
+import "testing"
+func TestOne(t *testing.T) {}
+func FuzzOne(f *testing.F) {}
+func Fuzzy(f *testing.F) {}
+func ExampleOnlyCompiled() {}
+func Example() {
+	// Output: right
+}`;
+  const { simulated } = await prepare(
+    { 'm_test.go': tests },
+    { isRaft: false, simulation: { debug: false } },
+  );
+  expect(simulated!.notRun).toEqual(['FuzzOne', 'Example']);
+});

@@ -103,6 +103,7 @@ export async function buildTests(
       folder,
       importPath: listing.packages.find((one) => one.folder === folder)?.importPath ?? basename(folder),
       tests: findings.tests,
+      notRun: findings.notRun,
       goVersion: go.version,
       platform: `${compilation.target.GOOS}/${compilation.target.GOARCH}`,
       debugSwitches: findings.debugSwitches.map((one) => `${placeOf(one)} ${one.name}`),

@@ -69,6 +69,8 @@ export interface TestBinary {
   importPath: string;
   /** The top-level tests, in the order in which `go test` runs them. */
   tests: string[];
+  /** The examples and fuzz tests, which only `go test` runs. */
+  notRun?: string[];
   /** Such as "go1.26.3". */
   goVersion: string;
   /** Such as "linux/amd64" or "wasip1/wasm". */

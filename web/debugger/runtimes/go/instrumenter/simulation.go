@@ -5,6 +5,7 @@ package main
 import (
 	"fmt"
 	"go/ast"
+	"go/doc"
 	"go/token"
 	"maps"
 	"slices"
@@ -29,6 +30,7 @@ type simulatedPackage struct {
 	// Edited has the files that have changed, by name.
 	Edited        map[string]string `json:"edited"`
 	Tests         []placedName      `json:"tests"`
+	NotRun        []string          `json:"notRun"`
 	DebugSwitches []placedName      `json:"debugSwitches"`
 	// WrittenGlobals has the assignments to package-level variables outside init and the tests.
 	WrittenGlobals []placedName `json:"writtenGlobals"`
@@ -43,6 +45,7 @@ func simulate(sources map[string]string, asked simulationRequest) *simulatedPack
 	answer := &simulatedPackage{
 		Edited:         map[string]string{},
 		Tests:          []placedName{},
+		NotRun:         []string{},
 		DebugSwitches:  []placedName{},
 		WrittenGlobals: []placedName{},
 		CalledGlobals:  []placedName{},
@@ -59,7 +62,8 @@ func simulate(sources map[string]string, asked simulationRequest) *simulatedPack
 	}
 	for _, f := range files {
 		if strings.HasSuffix(f.name, "_test.go") {
-			answer.Tests = append(answer.Tests, f.testFunctions()...)
+			answer.Tests = append(answer.Tests, f.testFunctions("Test")...)
+			answer.NotRun = append(answer.NotRun, f.examplesAndFuzzTests()...)
 		} else {
 			answer.WrittenGlobals = append(answer.WrittenGlobals, f.writesTo(globals)...)
 			answer.CalledGlobals = append(answer.CalledGlobals, f.callsOn(globals)...)
@@ -84,14 +88,14 @@ func (f *file) placeOfName(name *ast.Ident) placedName {
 	return placedName{File: f.name, Line: f.line(name.Pos()), Name: name.Name}
 }
 
-// testFunctions follows the rule of go test: "Test", and then anything but a lowercase letter.
-func (f *file) testFunctions() (tests []placedName) {
+// testFunctions follows the rule of go test: the prefix, and then anything but a lowercase letter.
+func (f *file) testFunctions(prefix string) (tests []placedName) {
 	for _, decl := range f.tree.Decls {
 		function, is := decl.(*ast.FuncDecl)
 		if !is || function.Recv != nil || function.Type.Params.NumFields() != 1 {
 			continue
 		}
-		rest, isTest := strings.CutPrefix(function.Name.Name, "Test")
+		rest, isTest := strings.CutPrefix(function.Name.Name, prefix)
 		next, _ := utf8.DecodeRuneInString(rest)
 		isMain := rest == "Main" && mentions(function.Type.Params.List[0].Type, "M")
 		if isTest && !unicode.IsLower(next) && !isMain {
@@ -99,6 +103,19 @@ func (f *file) testFunctions() (tests []placedName) {
 		}
 	}
 	return tests
+}
+
+// examplesAndFuzzTests lists what go test runs besides the tests. It only compiles an example without an output comment.
+func (f *file) examplesAndFuzzTests() (names []string) {
+	for _, fuzz := range f.testFunctions("Fuzz") {
+		names = append(names, fuzz.Name)
+	}
+	for _, example := range doc.Examples(f.tree) {
+		if example.Output != "" || example.EmptyOutput {
+			names = append(names, "Example"+example.Name)
+		}
+	}
+	return names
 }
 
 // writesTo finds assignments to the variables and to their fields and elements.
