@@ -3,6 +3,7 @@ import { access, constants, stat } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { decoded, NoText, tooLarge } from '../src/files/decoded';
 import { harmless, print } from './output';
+import { holdsOthersWork, rememberOutput } from './own-outputs';
 import { replaceFile } from './replace-file';
 import { Failure } from './status';
 
@@ -78,8 +79,28 @@ export async function writeText(name: string, text: string): Promise<void> {
   else writeOutput(name, harmless(text));
 }
 
-/** If this fails, an earlier file of that name stays as it was. */
+/** Fails unless the file is new, or is an unchanged output of one of our commands. */
+export function checkReplaceable(name: string): void {
+  let isOthers: boolean;
+  try {
+    isOthers = holdsOthersWork(name);
+  } catch (failure) {
+    throw new Failure(`cannot write ${name}: ${why(failure)}`);
+  }
+
+  if (isOthers) {
+    throw new Failure(
+      `will not overwrite ${name}, which is your own file, or an output that was changed or comes from another computer. Choose another name, or move that file away first`,
+    );
+  }
+}
+
+/** Every file that the user names is written here. If this fails, an earlier file of that name stays as it was. */
 export function writeOutput(name: string, content: string | Uint8Array): void {
+  // The user may have edited it while the command was running.
+  checkReplaceable(name);
+  rememberOutput(content);
+
   try {
     replaceFile(name, content);
   } catch (failure) {

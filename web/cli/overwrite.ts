@@ -1,7 +1,6 @@
 /**
- * Keeps an output from destroying someone's work. Comparing it with the inputs is not enough: in
- * `merge --csv shard-*.jsonl` the shell makes the first shard the output, and then it is no input. So an existing file
- * is also judged by its content.
+ * Keeps an output from destroying someone's work, before the command starts. It may replace only an unchanged output
+ * (`own-outputs.ts`), and only one of its own kind: in `merge --csv shard-*.jsonl`, the shell makes a shard the output.
  */
 import { stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
@@ -9,7 +8,7 @@ import { tolerantDecoder } from '../src/files/decoded';
 import { languageOfFile } from '../src/share/other-language';
 import { isSource } from '../src/share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../src/share/format';
-import { beginningOf, checkWritable } from './files';
+import { beginningOf, checkReplaceable, checkWritable } from './files';
 import { Failure } from './status';
 
 /** What an option writes. It may replace an earlier file of its own kind. */
@@ -36,6 +35,7 @@ export async function checkOutputs(outputs: readonly Output[], inputs: readonly 
     await checkIsNoInput(output, inputs);
     const content = await contentOf(path);
     if (content !== undefined && content.writtenAs !== kind) throw refusal(output, content.what);
+    checkReplaceable(path);
   }
 }
 

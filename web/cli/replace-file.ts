@@ -15,6 +15,8 @@ const CANNOT_RENAME = ['EACCES', 'EPERM', 'EROFS', 'EBUSY'];
 /** The folder is not readable, or the system cannot sync folders, like Windows and some network drives. */
 const CANNOT_SYNC = ['EACCES', 'EPERM', 'EISDIR', 'EINVAL', 'ENOTSUP', 'ENOSYS', 'EBADF'];
 
+export const isDescriptor = (path: string): boolean => DESCRIPTOR.test(targetOf(path));
+
 /** Keeps symbolic links and permissions. Pipes and devices are written directly. */
 export function replaceFile(path: string, content: string | Uint8Array): void {
   // This also throws for a cycle of links.

@@ -57,7 +57,7 @@ export const run = command({
     seed: value('N', "the seed (default: the scenario's)"),
     until: value(
       'MS|PREDICATE',
-      "stop after MS virtual milliseconds or a time such as 5s, or when the predicate becomes true (default: the scenario's end, or at least 10s and 5s after its last action)",
+      "stop after MS virtual milliseconds or a time such as 5s, or when the predicate becomes true (default: the scenario's end, or else at least 10 s and past its last action)",
     ),
     json: flag('print one JSON object'),
     ...COMPARE_OPTIONS,

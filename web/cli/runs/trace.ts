@@ -39,7 +39,7 @@ export const trace = command({
     json: flag('the same as --format ndjson'),
     until: value(
       'MS',
-      "stop after MS virtual milliseconds or a time such as 5s (default: the scenario's end, or at least 10s and 5s after its last action)",
+      "stop after MS virtual milliseconds or a time such as 5s (default: the scenario's end, or else at least 10 s and past its last action)",
     ),
     seed: value('N', "the seed (default: the scenario's)"),
   },

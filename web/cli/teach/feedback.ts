@@ -1,5 +1,5 @@
 /** `--feedback`: a text file for each student, with the same words as the page's feedback. */
-import { mkdir } from 'node:fs/promises';
+import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coreCalls } from '../../src/engine/jobs/core-calls';
 import { course_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
@@ -12,15 +12,21 @@ import { nameOf, nameOfStep } from '../../src/share/course';
 import { generatedSetOf } from '../../src/share/generated-set';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { loadCore } from '../core';
-import { writeText, writing } from '../files';
+import { checkReplaceable, writeText, writing } from '../files';
 import { plain } from '../output';
 import { Failure } from '../status';
 import { feedbackText } from './feedback-text';
 
 const MAX_NAME_LENGTH = 60;
 
-export const createFeedbackFolder = (folder: string): Promise<unknown> =>
-  writing(folder, mkdir(folder, { recursive: true }));
+/** Fails before any grading if the teacher has edited a feedback file in the folder. */
+export async function createFeedbackFolder(folder: string): Promise<void> {
+  await writing(folder, mkdir(folder, { recursive: true }));
+
+  for (const name of await writing(folder, readdir(folder))) {
+    if (name.endsWith('.feedback.txt')) checkReplaceable(join(folder, name));
+  }
+}
 
 const coreInThisThread: Core = {
   call: (name, args) => Promise.resolve(Reflect.apply(coreCalls[name], undefined, args) as never),

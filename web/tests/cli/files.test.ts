@@ -1,8 +1,9 @@
 /** What the commands do to files and to the terminal: outputs, patterns, shards and control characters. */
-import { linkSync, symlinkSync } from 'node:fs';
+import { existsSync, linkSync, readdirSync, readFileSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
+import { writeOutput } from '../../cli/files';
 import { expanded } from '../../cli/globs';
 import { harmless } from '../../cli/output';
 import { checkOutputs, type OutputKind } from '../../cli/overwrite';
@@ -48,13 +49,60 @@ describe('an output', () => {
       const first = await cli(line);
       expect([first.stderr, await cli(line)]).toEqual(['', first]);
     }
-    write({ played: (await cli('trace scenario.json --format playback')).stdout, results: '{"score": 0}' });
     const check = (path: string, kind: OutputKind) => checkOutputs([{ name: '--out', path, kind }], []);
-    write({ 'grader.zip': zipSync({ run_autograder: new Uint8Array(1), 'cli.mjs': new Uint8Array(1) }) });
+    writeOutput('played', (await cli('trace scenario.json --format playback')).stdout);
+    writeOutput('results', '{"score": 0}');
+    writeOutput('grader.zip', zipSync({ run_autograder: new Uint8Array(1), 'cli.mjs': new Uint8Array(1) }));
     await check('grader.zip', 'autograder');
     await check('played', 'playback');
     await check('results', 'grades');
     await expect(check('played', 'table')).rejects.toThrow('a playback');
+  });
+
+  test.each([
+    'merge a.jsonl --csv mine',
+    'merge a.jsonl --gradescope mine',
+    'merge a.jsonl --grades mine',
+    'merge a.jsonl --junit mine',
+    'explore --rule MajorityOfVoters --out mine',
+  ])('leaves a file of the user in "%s"', async (line) => {
+    const mine = 'Student,Midterm\nAda,97\n';
+    write({ 'a.jsonl': solved('a'), mine });
+
+    expect(await cli(line)).toEqual({
+      status: 2,
+      stdout: '',
+      stderr: expect.stringContaining('will not overwrite mine') as string,
+    });
+    expect(readFileSync('mine', 'utf8')).toBe(mine);
+  });
+
+  test('of feedback is written again, unless the teacher has edited a file', async () => {
+    const line = 'merge a.jsonl --grades grades.csv --feedback notes';
+    write({ 'a.jsonl': solved('ada.json'), 'notes/plan.txt': 'mine' });
+    await cli(line);
+    expect((await cli(line)).stderr).not.toContain('overwrite');
+
+    const name = readdirSync('notes').find((file) => file.endsWith('.feedback.txt'))!;
+    write({ [`notes/${name}`]: 'Well done!' });
+    rmSync('grades.csv');
+    expect(await cli(line)).toMatchObject({ status: 2, stderr: expect.stringContaining(name) as string });
+    expect([readFileSync(`notes/${name}`, 'utf8'), existsSync('grades.csv')]).toEqual(['Well done!', false]);
+  });
+
+  test('replaces an earlier one that was moved, but not one that was edited', async () => {
+    write({ 'a.jsonl': solved('a'), 'b.jsonl': solved('b'), 'empty.csv': '' });
+    await cli('merge a.jsonl --csv empty.csv');
+    renameSync('empty.csv', 'class.csv');
+    expect((await cli('merge b.jsonl --csv class.csv')).status).toBe(0);
+
+    const edited = `${readFileSync('class.csv', 'utf8')}Ada,handed in on paper\n`;
+    write({ 'class.csv': edited });
+    expect((await cli('merge a.jsonl --csv class.csv')).status).toBe(2);
+
+    // The file may also change while a command runs.
+    expect(() => writeOutput('class.csv', 'new')).toThrow('will not overwrite');
+    expect(readFileSync('class.csv', 'utf8')).toBe(edited);
   });
 });
 

@@ -1,7 +1,7 @@
 /** Keeps logs in the user's cache, so that no file in their repository changes. */
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { why } from '../../../cli/files';
+import { why, writeOutput } from '../../../cli/files';
 import { harmless, warn } from '../../../cli/output';
 import { inRecord, nameFor } from '../record/folder-record';
 import { removeSync } from '../../../cli/remove';
@@ -18,11 +18,13 @@ const filesBeside = (log: string): string => log.replace(/\.log$/, '.files');
 
 export class Logs {
   readonly #folder: string;
+  readonly #write: (path: string, text: string) => void;
   #hasWarned = false;
 
   /** `chosen` is the folder of `--logs`, from which nothing old is deleted. */
   constructor(tested: string, chosen: string | undefined) {
     this.#folder = chosen === undefined ? inRecord(tested) : join(chosen, nameFor(tested));
+    this.#write = chosen === undefined ? replaceFile : writeOutput;
     if (chosen === undefined) deleteOldLogs(this.#folder);
   }
 
@@ -37,7 +39,7 @@ export class Logs {
       text += `\nFiles that were too many, too large or unreadable to keep: ${written.leftOut}\n`;
     try {
       mkdirSync(this.#folder, { recursive: true });
-      replaceFile(log, harmless(text));
+      this.#write(log, harmless(text));
       saved.log = log;
       removeSync(files);
       for (const [path, content] of written?.contents ?? []) {
