@@ -318,6 +318,16 @@ describe('the file', () => {
     return page.save();
   }
 
+  test('carries the profile’s ID to a browser that has none for her', async () => {
+    const file = await fileWithWork();
+    const other = await openLearn();
+    await other.open(file);
+
+    const [first, again] = [file, await other.save()].map(other.learn.readProgressFile);
+    expect(first).toMatchObject({ profile: expect.stringMatching(/^[0-9a-f]{16}$/) as string });
+    expect(again).toMatchObject({ profile: (first as { profile: string }).profile });
+  });
+
   test('of release 2.0 opens', async () => {
     const page = await openLearn();
     await page.open(storedText('raft-progress-2.0.json'));

@@ -13,6 +13,7 @@ import {
   watchSavedFile,
 } from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
+import { profileIdOf } from '../../../src/lessons/answers/profile-id';
 import { MAX_TAG_LENGTH, studentName } from '../../../src/lessons/state/current';
 import { NameQuestion } from '../../../src/lessons/assignment/name-question';
 import '../../../src/lessons/assignment/watch-submission';
@@ -131,10 +132,11 @@ watchSavedFile('step', {
 function saveStep(step: Step, name: string): void {
   const { main, files } = draft.peek()!;
   const file = `${step.id}-${fileName(name, 'hand-in')}.json`;
+  const ofFile = { profile: profileIdOf() };
   download(
     file,
     'application/json',
-    codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files }),
+    codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files, ofFile }),
   );
 
   noteSavedFile(savedKeyOfOpenWork(), { code: digestOfCode({ main, files }) });

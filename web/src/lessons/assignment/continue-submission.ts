@@ -12,6 +12,7 @@ import {
 } from '../../share/assignment-id';
 import { idOfStep, type Course } from '../../share/course';
 import { isCode } from '../../share/hand-in-files';
+import { profileIdIn } from '../../share/profile-id';
 import { readCodeHandIn } from '../../share/shared-program';
 import { storedAssignments } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
@@ -26,6 +27,7 @@ import { joinAnswer, joinCode, joinDraft } from '../answers/join';
 import { migrate } from '../answers/migrate';
 import { ownerIn, type Owner } from '../answers/owner';
 import { continueAs, hasRecords, studentNamed, unnamedWorkQuestion } from '../answers/people';
+import { setProfileId } from '../answers/profile-id';
 import { extrasIn, type TaskExtras } from '../answers/record-file';
 import { judgeAnswer, scored } from '../answers/score';
 import { statusOf } from '../answers/status';
@@ -128,6 +130,10 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
       if (known) await joinDraft(known.task, known.title, extrasIn(record, id));
     }
   }
+
+  // Her next upload must have the same ID as this one, even if she has saved other files in this browser.
+  const [profileId] = loaded.flatMap(({ text }) => profileIdIn(text) ?? []);
+  if (profileId !== undefined) setProfileId(profileId, author);
 
   continueAs(author, name);
   // The list must look up the code again, which the editor stores.

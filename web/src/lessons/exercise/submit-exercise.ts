@@ -7,6 +7,7 @@ import { importOrNotify } from '../../state/browser/parts';
 import { markDownloaded, objectIn } from '../../state/browser/saved-work';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, workIn } from '../answers/exercise-draft';
+import { profileIdOf } from '../answers/profile-id';
 import { chooseAnswer, namesOtherRule } from '../answers/replace';
 import { noteSavedFile, savedContentOf, savedMessage, watchSavedFile } from '../answers/saved-files';
 import { scored } from '../answers/score';
@@ -114,7 +115,8 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
     : await handInOf(exercise);
   if (text === null) return;
   const name = `${exercise.id}-${fileName(studentName.peek(), 'hand-in')}.json`;
-  download(name, 'application/json', text);
+  const file = { ...objectIn(text), profile: profileIdOf() };
+  download(name, 'application/json', `${JSON.stringify(file)}\n`);
   noteSavedFile(answerKey(taskOf(exercise)), { work: digest(workToSave(exercise)), file: digest(text) });
   dismissBad();
   const open = countUnmet(exercise, text);

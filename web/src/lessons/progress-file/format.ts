@@ -5,6 +5,7 @@ import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
 import { courseOf, type Course } from '../../share/course';
 import { digest } from '../../share/digest';
 import { fileOf, readFile, type FileExtras, type FileFormat } from '../../share/format';
+import { isProfileId } from '../../share/profile-id';
 import { integerAt, isDeeper, objectAt, objectWith, textAt, ValidationError } from '../../share/untrusted';
 import { LANGUAGES } from '../../state/learner/coding-language';
 import { canonicalJson } from '../answers/same-json';
@@ -21,6 +22,8 @@ export interface SavedProgram {
 export interface SavedProgress extends FileExtras {
   /** Empty if the learner has typed none. */
   name: string;
+  /** The random ID of the learner's profile. Files of release 2.0 have none. */
+  profile?: string;
   /** Texts as the browser stores them, by their names in `stored-work.ts`. `rules.ts` says which ones count. */
   work: Record<string, string>;
   assignments: Course[];
@@ -63,6 +66,7 @@ function progressAt(value: unknown, place: string): SavedProgress {
   const work = Object.entries(objectAt(all['work'], `${place}.work`));
   return {
     name: textAt(all['name'], `${place}.name`, MAX_NAME_LENGTH).trim(),
+    ...(isProfileId(all['profile']) && { profile: all['profile'] }),
     work: Object.fromEntries(
       work.map(([name, text]) => [name, textAt(text, `${place}.work`, FILE.maxBytes)]),
     ),

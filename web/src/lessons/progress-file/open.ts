@@ -19,6 +19,7 @@ import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
 import { ownerIn } from '../answers/owner';
 import { continueAs, studentNamed, unnamedWorkQuestion } from '../answers/people';
+import { setProfileId, storedProfileId } from '../answers/profile-id';
 import { questionIdsOf } from '../answers/sheet';
 import { answerIn, answerOf, dateIn } from '../answers/store';
 import { keyOfName, nameOfKey } from '../answers/stored-work';
@@ -100,6 +101,7 @@ async function restore({ saved, editor, bundled }: Arrival, author: string): Pro
   // An open exercise would store its draft over the file's.
   await leaveActivity();
   if (author !== student.peek() || saved.name !== '') continueAs(author, saved.name);
+  if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
 
   addAssignments(saved);
   await completeRecords(bundled);

@@ -13,6 +13,7 @@ import { firstTitleOf } from '../../state/learner/step-titles';
 import { student, studentName } from '../../state/learner/student';
 import { download, fileName } from '../../ui/download';
 import { assignmentOf, ORIGINAL_OWNER, studentOf } from '../answers/owner';
+import { profileIdOf } from '../answers/profile-id';
 import { keyOfName, nameOfKey, storedKeysOf } from '../answers/stored-work';
 import { progressFileOf, type SavedProgram, type SavedProgress } from './format';
 import { isPortable } from './rules';
@@ -55,7 +56,7 @@ function stepTitlesOf({ steps = [] }: Course): SavedProgress['stepTitles'] {
 
 /** Returns the file's name. Throws if the file would be too large to open again. */
 export function downloadProgress(progress: SavedProgress): string {
-  const file = new Blob([progressFileOf(progress)]);
+  const file = new Blob([progressFileOf({ ...progress, profile: profileIdOf() })]);
   if (file.size > LARGEST_PROGRESS_FILE)
     throw new Error(
       `Your work ${tooLarge(LARGEST_PROGRESS_FILE)}. Save your largest programs as files, and delete them.`,
