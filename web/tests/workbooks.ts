@@ -2,8 +2,8 @@
 import { escaped } from '../src/files/xml';
 import { zipOf } from './zips';
 
-/** The styles 0 to 4 show a number plainly, as a date, as a duration, with six digits, and rounded. */
-const FORMATS = [0, 14, 46, 164, 1];
+/** The styles 0 to 4 show a number plainly, as a date, as a duration, with six digits, and rounded. 5 and 6 spell IDs. */
+const FORMATS = [0, 14, 46, 164, 1, 165, 166];
 
 /** A text, or a number as the file spells it. */
 export type Cell = string | { stored: string; style?: number };
@@ -43,6 +43,6 @@ export function workbookOf(
     '[Content_Types].xml': `<Types xmlns="http://schemas.openxmlformats.org/package/2006/content-types"><Override PartName="/xl/workbook.xml" ContentType="${TYPE}.sheet.main+xml"/><Override PartName="/xl/styles.xml" ContentType="${TYPE}.styles+xml"/></Types>`,
     'xl/workbook.xml': `<workbook xmlns:r="${RELATION}" xmlns="http://schemas.openxmlformats.org/spreadsheetml/2006/main">${properties}<sheets>${names}</sheets></workbook>`,
     'xl/_rels/workbook.xml.rels': `<Relationships>${relations}</Relationships>`,
-    'xl/styles.xml': `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000"/></numFmts><cellXfs>${FORMATS.map((id) => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
+    'xl/styles.xml': `<styleSheet><numFmts><numFmt numFmtId="164" formatCode="000000"/><numFmt numFmtId="165" formatCode="&quot;s&quot;0000000"/><numFmt numFmtId="166" formatCode="000\\-000"/></numFmts><cellXfs>${FORMATS.map((id) => `<xf numFmtId="${id}"/>`).join('')}</cellXfs></styleSheet>`,
   });
 }

@@ -26,6 +26,10 @@ const ORDERED = {
     folders: ['facts', 'dialects', 'cluster', 'advice', 'losses', 'problems', 'answer', TOP],
     top: ['axis', 'bands', 'playback', 'rebuild'],
   },
+  'grading/class': {
+    map: 'src/grading/README.md',
+    folders: ['names', 'submissions', 'class-list', 'students', 'marks', 'class-table', 'gradebook'],
+  },
   state: {
     map: '../crate/ARCHITECTURE.md',
     folders: ['browser', 'learner', 'places', 'run', 'inquiries', 'controls'],

@@ -5,6 +5,7 @@ import {
   COURSE_LIMITS,
   idsOfTasks,
   nameOf,
+  nameOfStep,
   ownTexts,
   pointsOf,
   type Course,
@@ -16,12 +17,12 @@ import { spellingFor, spellingsOf, type Spellings } from '../../src/share/salt-s
 import type { AssignmentSummary } from '../../src/grading/results';
 import { questionIn } from '../../src/share/single-question';
 import { readStepFile } from '../../src/grading/steps';
+import { gradedNameOf } from '../../src/grading/versions';
 import { loadCore } from '../core';
 import { readText } from '../files';
-import { warn } from '../output';
 import { Failure } from '../status';
-import { isRandomId, nameOfAssignment } from '../../src/share/assignment-id';
-import { versionWarnings, type TaskFile } from './versions';
+import { isRandomId } from '../../src/share/assignment-id';
+import { chosenVersions } from './versions';
 
 /** Returns the validated texts of the exercises, the salt as their course spells it, and its points. */
 export async function exercises(
@@ -36,7 +37,7 @@ export async function exercises(
   assignment?: AssignmentSummary;
 }> {
   const read = await Promise.all(files.map((file) => exercisesIn(file, salt)));
-  if (homework) read.push({ file: homework.title, texts: [], points: pointsIn(homework), course: homework });
+  if (homework) read.push({ file: homework.title, texts: [], course: homework });
 
   const given = read.flatMap(({ file, texts }) => texts.map((text) => ({ file, text })));
   if (given.length > 0) await loadCore();
@@ -49,19 +50,26 @@ export async function exercises(
       throw thrown;
     }
   }
-  for (const warning of versionWarnings(read)) warn(warning);
 
   const known = read.find(({ spelling }) => spelling !== undefined)?.spelling;
   const withOtherSalt = read.find(({ spelling }) => spelling && spelling.normalize() !== known!.normalize());
   if (withOtherSalt) throw new Failure(`${withOtherSalt.file} has a different salt, so grade it by itself`);
 
-  const points = read.flatMap((one) => Object.entries(one.points ?? {}));
-  const courses = read.flatMap(({ course }) => course ?? []);
+  const salts = spellingsOf(salt || (known ?? ''), known);
+  const courseFiles = read.flatMap(({ file, course }) => (course ? { file, course } : []));
+  const taskFiles = read.flatMap(({ file, texts: [text], course }) => {
+    const id = !course && (nameOf(text!) ?? nameOfStep(text!))?.id;
+    return id ? { file, id, text: text! } : [];
+  });
+  const courses = await chosenVersions(courseFiles, taskFiles, salts);
+
+  const points = courses.flatMap((course) => Object.entries(pointsIn(course) ?? {}));
+  const loose = read.flatMap(({ texts, course }) => (course ? [] : texts));
   return {
     ...(courses.length > 0 && { assignment: summaryOf(courses) }),
-    own: given.map(({ text }) => text),
+    own: [...new Set([...loose, ...courses.flatMap(ownTexts)])],
     earlier: courses.flatMap(({ earlier = [] }) => earlier),
-    salts: spellingsOf(salt || (known ?? ''), known),
+    salts,
     ...(points.length > 0 && { pointsByTask: Object.fromEntries(points) }),
   };
 }
@@ -86,7 +94,7 @@ function summaryOf(courses: readonly Course[]): AssignmentSummary {
   return {
     title: courses.map(({ title }) => title).join(', '),
     points: Object.fromEntries(points),
-    names: courses.map(nameOfAssignment),
+    names: courses.map(gradedNameOf),
     ...(latest.length > 0 && { latest }),
     ...(titles.size > 0 && { titles: Object.fromEntries(titles) }),
   };
@@ -120,7 +128,7 @@ async function spellingIn({ key, title }: Course, file: string, salt: string): P
 async function exercisesIn(
   file: string,
   salt: string,
-): Promise<TaskFile & { spelling?: string | undefined }> {
+): Promise<{ file: string; texts: string[]; course?: Course; spelling?: string | undefined }> {
   const text = await readText(file, COURSE_LIMITS.bytes);
   if (text.trim() === '') throw new Failure(`${file}: the file is empty`);
 
@@ -134,5 +142,5 @@ async function exercisesIn(
 
   const { course } = read;
   const spelling = await spellingIn(course, file, salt || read.salt);
-  return { file, texts: ownTexts(course), spelling, points: pointsIn(course), course };
+  return { file, texts: ownTexts(course), spelling, course };
 }

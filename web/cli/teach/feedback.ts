@@ -3,9 +3,9 @@ import { mkdir, readdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coreCalls } from '../../src/engine/jobs/core-calls';
 import { course_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
-import { wordsOf } from '../../src/grading/class/names';
-import type { Sheet } from '../../src/grading/class/sheet';
-import { feedbackWriter } from '../../src/grading/feedback/feedback';
+import { wordsOf } from '../../src/grading/class/names/names';
+import type { ClassTable } from '../../src/grading/class/class-table/class-table';
+import { feedbackNameOf, feedbackWriter, getsFeedback } from '../../src/grading/feedback/feedback';
 import type { Core, Sources } from '../../src/grading/feedback/sources';
 import { STEPS } from '../../src/grading/steps';
 import { nameOf, nameOfStep } from '../../src/share/course';
@@ -54,7 +54,7 @@ export function checkAnswerKeys(own: readonly string[], salts: Spellings): void 
 
 /** The tables name most tasks by their IDs, which scripts rely on. Students know only the titles. */
 export async function titlesForStudents(
-  { columns }: Sheet,
+  { columns }: ClassTable,
   own: readonly string[] = [],
 ): Promise<Map<string, string>> {
   await loadCore();
@@ -79,15 +79,15 @@ async function sourcesOf({ own, earlier, salts, showsAnswers, texts }: Graded): 
 
 export async function writeFeedback(
   folder: string,
-  sheet: Sheet,
+  sheet: ClassTable,
   title: string,
   graded?: Graded,
 ): Promise<void> {
   const feedbackFor = await feedbackWriter(sheet, title, graded && (await sourcesOf(graded)));
 
   const taken = new Set<string>();
-  for (const student of sheet.students.filter(({ files }) => files.length > 0)) {
-    const stem = wordsOf(`${student.name} ${student.id}`).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
+  for (const student of sheet.students.filter(getsFeedback)) {
+    const stem = wordsOf(feedbackNameOf(student)).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
     let name = stem;
     for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}`;
     taken.add(name);

@@ -6,28 +6,34 @@ import {
   fillGradebook,
   gradeColumns,
   maximumOf,
-  pasteAdvice,
-  type Answers,
+  proposedMaximum,
+  refusalOf,
+  type DecimalMark,
   type GradeColumn,
-} from '../../src/grading/class/gradebook';
-import { rounded } from '../../src/grading/class/counting';
-import type { Marks } from '../../src/grading/class/marks';
-import { keyOfName } from '../../src/grading/class/names';
-import { MAX_ROSTER_BYTES, rosterIn, withClues, type Roster } from '../../src/grading/class/roster';
-import { columnDoubts } from '../../src/grading/class/column-doubts';
-import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/roster-cells';
-import { bestFitting, rostersInFile } from '../../src/grading/class/roster-file';
-import type { ColumnChoice } from '../../src/grading/class/roster-layout';
+} from '../../src/grading/class/gradebook/gradebook';
+import { rounded } from '../../src/grading/class/class-table/counting';
+import type { Marks } from '../../src/grading/class/marks/marks';
+import { keyOfName } from '../../src/grading/class/names/names';
+import {
+  MAX_LIST_BYTES,
+  classListIn,
+  withClues,
+  type ClassList,
+} from '../../src/grading/class/class-list/class-list';
+import { columnDoubts } from '../../src/grading/class/class-list/column-doubts';
+import { nameOfColumns, TOP_ROWS, widthOf } from '../../src/grading/class/class-list/cells';
+import { bestFitting, classListsInFile } from '../../src/grading/class/class-list/list-file';
+import type { ColumnChoice } from '../../src/grading/class/class-list/layout';
 import {
   hasOrderedConflict,
   hasWorseAnswerCounted,
   missingWithPoints,
   rowsOf,
-  sheetAsCsv,
-  sheetOf,
-  type Sheet,
+  classTableOf,
+  type ClassTable,
   type Syllabus,
-} from '../../src/grading/class/sheet';
+} from '../../src/grading/class/class-table/class-table';
+import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { BYTE_ORDER_MARK } from '../../src/grading/csv';
 import type { AssignmentSummary, Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/course';
@@ -35,7 +41,7 @@ import { bytesOf, reading, writeText } from '../files';
 import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
-import { cluesOf, needsAcceptance } from '../../src/grading/class/students';
+import { cluesOf, needsAcceptance } from '../../src/grading/class/students/students';
 import { refuseUnknownAssignment } from './homework';
 import { matchOptions, waitingLines, withChosenMatches, type MatchChoices } from './matches';
 import { createFeedbackFolder, titlesForStudents, writeFeedback, type Graded } from './feedback';
@@ -53,7 +59,11 @@ export const gradeOptions = {
   ),
   column: value('NAME', "the roster's column to fill in or add (default: the assignment's)"),
   ...matchOptions,
-  scale: value('yes|no', "whether to scale the totals, if the roster's column has another maximum"),
+  'out-of': value('POINTS', "the maximum of the roster's column, to which the totals are scaled"),
+  scale: value(
+    'yes|no',
+    'whether to scale the totals to the maximum that the roster states, or enter them as they are',
+  ),
   'decimal-mark': value('point|comma', 'the decimal mark of a roster with semicolons that shows none'),
   feedback: value('FOLDER', 'also write a text file per student, with the reason for each score'),
   latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
@@ -63,7 +73,9 @@ export const gradeOptions = {
 };
 
 export interface GradeOutput extends MatchChoices {
-  answers: Answers;
+  outOf: number | undefined;
+  scales: boolean | undefined;
+  decimalMark: DecimalMark | undefined;
   file: string;
   feedback: string | undefined;
   /** For the feedback. */
@@ -71,43 +83,42 @@ export interface GradeOutput extends MatchChoices {
   countsLatest: boolean;
   acceptsOtherVersions: boolean;
   skipped?: Syllabus['skipped'];
-  marks?: Syllabus['marks'];
-  classList?: ClassList;
+  classList?: ListOptions;
   /** Known once the submissions are. */
   gradebook?: Gradebook;
 }
 
 /** The file of `--roster`, and the options that say how to read it. */
-interface ClassList {
+interface ListOptions {
   file: string;
   /** A workbook has one for each sheet. */
-  rosters: Roster[];
+  rosters: ClassList[];
   columnName: string | undefined;
   studentColumns: readonly string[] | undefined;
   assignment: AssignmentSummary | undefined;
 }
 
 interface Gradebook {
-  roster: Roster;
+  roster: ClassList;
   column: GradeColumn;
   choice: ColumnChoice | undefined;
 }
 
-function columnIn(roster: Roster, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
+function columnIn(roster: ClassList, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
   if (name !== undefined) return columnNamed(roster, name);
 
   const most = rounded(Object.values(assignment?.points ?? {}).reduce((sum, points) => sum + points, 0));
   return columnFor(roster, assignment?.title ?? '', most);
 }
 
-function columnList(rows: Roster['rows'], header: number): string {
+function columnList(rows: ClassList['rows'], header: number): string {
   const width = widthOf(rows);
   const head = rows[header] ?? rows.find((row) => row.length === width)!;
   return head.map((cell, column) => `${column + 1} "${cell}"`).join(', ');
 }
 
 /** The columns that `--student-column` names. The row that has their headings is the header. */
-function choiceIn({ rows, header: known }: Roster, names: readonly string[], file: string): ColumnChoice {
+function choiceIn({ rows, header: known }: ClassList, names: readonly string[], file: string): ColumnChoice {
   const columnsNamed = (name: string, row: number): number[] =>
     (rows[row] ?? []).flatMap((cell, column) => (keyOfName(cell) === keyOfName(name) ? [column] : []));
   const isNumber = (name: string): boolean => /^\d+$/.test(name);
@@ -131,8 +142,12 @@ function choiceIn({ rows, header: known }: Roster, names: readonly string[], fil
   return { header, columns: [...new Set(columns)].sort((one, other) => one - other) };
 }
 
-async function readRosters(file: string, sheet: string | undefined, gradesFile: string): Promise<Roster[]> {
-  const rosters = await reading(file, async () => rostersInFile(await bytesOf(file, MAX_ROSTER_BYTES)));
+async function readRosters(
+  file: string,
+  sheet: string | undefined,
+  gradesFile: string,
+): Promise<ClassList[]> {
+  const rosters = await reading(file, async () => classListsInFile(await bytesOf(file, MAX_LIST_BYTES)));
   if ('place' in rosters) throw new Failure(plain(`${file}: ${rosters.place}: ${rosters.message}`));
 
   const names = rosters.flatMap(({ worksheet }) => worksheet?.name ?? []);
@@ -160,6 +175,15 @@ function meaningOf<Meaning>(
   throw new Failure(`--${option} must be ${Object.keys(meanings).join(' or ')}`);
 }
 
+function maximumIn({ 'out-of': text, scale }: Values<typeof gradeOptions>): number | undefined {
+  if (text === undefined) return undefined;
+  if (scale === 'no') throw new Failure('--out-of scales the totals, so it cannot be given with --scale no');
+
+  const maximum = /^\d+([.,]\d{1,2})?$/.test(text) ? Number(text.replace(',', '.')) : 0;
+  if (maximum > 0 && Number.isFinite(maximum)) return maximum;
+  throw new Failure('--out-of must be a number above 0, such as 100');
+}
+
 /** Reads the roster and chooses its column, so that a mistake shows before any grading. */
 export async function gradeOutputOf(
   values: Values<typeof gradeOptions>,
@@ -171,12 +195,13 @@ export async function gradeOutputOf(
     countsLatest: values.latest === true,
     acceptsOtherVersions: values['accept-other-versions'] === true,
     matches: values.match ?? [],
+    sameName: meaningOf('same-name', values['same-name'], { one: 'one', several: 'several' } as const),
     confirmsSuggestions: values['confirm-suggestions'] === true,
-    answers: {
-      scales: meaningOf('scale', values.scale, { yes: true, no: false }),
-      decimalMark: meaningOf('decimal-mark', values['decimal-mark'], { point: '.', comma: ',' } as const),
-    },
+    outOf: maximumIn(values),
+    scales: meaningOf('scale', values.scale, { yes: true, no: false }),
+    decimalMark: meaningOf('decimal-mark', values['decimal-mark'], { point: '.', comma: ',' } as const),
   };
+  if (file === undefined && choices.sameName) throw new Failure('--same-name needs --grades FILE');
   if (file === undefined && values.match) throw new Failure('--match needs --grades FILE');
   if (file === undefined && (choices.countsLatest || choices.acceptsOtherVersions)) {
     throw new Failure('--latest and --accept-other-versions need --grades FILE');
@@ -193,6 +218,7 @@ export async function gradeOutputOf(
       'column',
       'student-column',
       'confirm-suggestions',
+      'out-of',
       'scale',
       'decimal-mark',
     ] as const;
@@ -210,10 +236,16 @@ export async function gradeOutputOf(
   return { file, ...choices, classList };
 }
 
-function gradebookOf(read: Roster, { file, columnName, studentColumns, assignment }: ClassList): Gradebook {
+function gradebookOf(
+  read: ClassList,
+  { file, columnName, studentColumns, assignment }: ListOptions,
+): Gradebook {
   const choice = studentColumns && choiceIn(read, studentColumns, file);
-  const roster = choice ? rosterIn(read, cluesOf([], ''), choice) : read;
+  const roster = choice ? classListIn(read, cluesOf([], ''), choice) : read;
   if ('place' in roster) throw new Failure(`${file}: ${roster.place}: ${roster.message}`);
+
+  const refusal = refusalOf(roster);
+  if (refusal) throw new Failure(plain(`${file}: ${refusal}`));
 
   const column = columnIn(roster, columnName, assignment);
   const canAdd = canAddColumn(roster);
@@ -257,8 +289,35 @@ export function assignmentOf(results: readonly Result[]): AssignmentSummary | un
   return all[0];
 }
 
-function syllabusOf(results: readonly Result[], titles: ReadonlyMap<string, string>): Syllabus {
-  const { points, names, latest } = assignmentOf(results) ?? {};
+export function syllabusOf(
+  results: readonly Result[],
+  marks: Marks,
+  wanted?: GradeOutput,
+  titles: ReadonlyMap<string, string> = new Map(),
+): Syllabus & { marks: Marks } {
+  return {
+    ...tasksOf(results, titles),
+    marks,
+    classList: wanted?.gradebook?.roster,
+    skipped: wanted?.skipped,
+    countsLatest: wanted?.countsLatest,
+    keepsAnswers: wanted?.acceptsOtherVersions,
+    acceptsOtherVersion: () => wanted?.acceptsOtherVersions ?? false,
+  };
+}
+
+/** Adds the matches that the options ask for. They overrule stored ones. */
+export function withMatchOptions(results: readonly Result[], marks: Marks, wanted: GradeOutput): Marks {
+  refuseUnknownAssignment(results);
+  refuseDoubtfulColumns(wanted);
+
+  const sheetWith = (all: Marks): ClassTable =>
+    classTableOf(rowsOf(results), syllabusOf(results, all, wanted));
+  return withChosenMatches(marks, wanted, wanted.gradebook?.roster ?? null, sheetWith);
+}
+
+function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): Syllabus {
+  const { points, names, latest } = results.find(({ assignment }) => assignment)?.assignment ?? {};
   if (points) return { set: Object.keys(points), titles, points, assignments: names, latestIn: latest };
   const known = results.filter(({ exercise, verdict }) => exercise !== '' && verdict !== 'unknown-exercise');
   const ids = known.map(({ exercise }) => exercise).sort();
@@ -277,10 +336,10 @@ export function missingResults(results: readonly Result[], marks: Marks, grades?
   if (![...marks.values()].some(({ kind }) => kind === 'missing')) return [];
 
   const assignment = assignmentOf(results);
-  const syllabus = { ...syllabusOf(results, new Map()), roster: grades?.gradebook?.roster, marks };
+  const syllabus = syllabusOf(results, marks, grades);
   const hasPoints = results.some(({ max_points }) => max_points !== undefined);
 
-  return missingWithPoints(sheetOf(rowsOf(results), syllabus)).map((result) => ({
+  return missingWithPoints(classTableOf(rowsOf(results), syllabus)).map((result) => ({
     ...result,
     ...(hasPoints && { max_points: pointsOf(syllabus.points, result.exercise) }),
     ...(assignment && { assignment }),
@@ -299,14 +358,14 @@ function refuseDoubtfulColumns({ gradebook }: GradeOutput): void {
 
 /** Lists on standard error what the teacher should check, and the options that would help. */
 function warnOfRemarks(
-  { students, strays }: Sheet,
+  { students, strays }: ClassTable,
   { gradebook, countsLatest, acceptsOtherVersions }: GradeOutput,
 ): void {
-  for (const { name, entry, total, remarks, missing } of students) {
+  for (const { label: name, entry, total, remarks, missing } of students) {
     // The totals that wait for a match are listed last.
     const waits = gradebook !== undefined && entry === null;
     for (const { kind, text } of remarks) {
-      if (!waits || kind !== 'unclear match') warn(plain(`${name}: ${text}`));
+      if (kind !== 'same name' && (!waits || kind !== 'unclear match')) warn(plain(`${name}: ${text}`));
     }
 
     // Unlike the sheet, a gradebook has no column for this.
@@ -332,26 +391,22 @@ function warnOfRemarks(
 /** Adds to `doubts` the totals that wait for the teacher. */
 export async function writeGrades(
   results: readonly Result[],
+  marks: Marks,
   wanted: GradeOutput,
   titles: ReadonlyMap<string, string>,
   doubts: string[],
 ): Promise<void> {
-  const { feedback, gradebook, skipped, countsLatest, acceptsOtherVersions } = wanted;
-  refuseUnknownAssignment(results);
-  refuseDoubtfulColumns(wanted);
-
+  const { feedback, gradebook } = wanted;
   const assignment = assignmentOf(results);
   if (!assignment)
     warn('The assignment is unknown, so every submitted task counts. Pass it to verify with --exercise');
 
   const rows = rowsOf(results);
   const roster = gradebook?.roster ?? null;
-  const choices = { roster, skipped, countsLatest, acceptsOtherVersion: () => acceptsOtherVersions };
-  const sheetWith = (marks: Marks, shown = titles) =>
-    sheetOf(rows, { ...syllabusOf(results, shown), ...choices, marks });
+  const sheetWith = (shown: ReadonlyMap<string, string>): ClassTable =>
+    classTableOf(rows, syllabusOf(results, marks, wanted, shown));
 
-  const marks = withChosenMatches(wanted.marks ?? new Map(), wanted, roster, sheetWith);
-  const sheet = sheetWith(marks);
+  const sheet = sheetWith(titles);
   warnOfRemarks(sheet, wanted);
   doubts.push(...waitingLines(sheet, roster));
 
@@ -362,11 +417,11 @@ export async function writeGrades(
   if (assignment?.tests !== undefined) return writeFeedback(feedback, sheet, '');
 
   const allTitles = new Map([...(await titlesForStudents(sheet, wanted.graded?.own)), ...titles]);
-  await writeFeedback(feedback, sheetWith(marks, allTitles), assignment?.title ?? '', wanted.graded);
+  await writeFeedback(feedback, sheetWith(allTitles), assignment?.title ?? '', wanted.graded);
 }
 
 /** Says how the roster was read. */
-function notesOnColumns(roster: Roster, { students }: Sheet): string[] {
+function notesOnColumns(roster: ClassList, { students }: ClassTable): string[] {
   const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
   if (used === '') return ['No column is used to match students. Name one with --student-column NAME'];
 
@@ -382,31 +437,50 @@ function notesOnColumns(roster: Roster, { students }: Sheet): string[] {
   return notes;
 }
 
-async function writeSheet(sheet: Sheet, { file, gradebook, answers }: GradeOutput): Promise<void> {
-  if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + sheetAsCsv(sheet));
+/** Returns what to ask the teacher, if the options and the list leave the column's maximum open. */
+function maximumFor(
+  { roster, column }: Gradebook,
+  most: number,
+  { outOf, scales }: GradeOutput,
+): number | string {
+  if (outOf !== undefined) return outOf;
+  if (scales === false || column.index === null) return most;
+
+  const asTheyAre = '--scale no to enter them as they are';
+  if (Number.isNaN(maximumOf(roster, column)))
+    return `The list states no maximum for "${column.heading}", and the totals are out of ${most}. Add --out-of with the column's maximum to scale them, or ${asTheyAre}.`;
+
+  const stated = proposedMaximum(roster, column, most);
+  if (scales || stated === most) return stated;
+  return `"${column.heading}" is out of ${stated}, but the totals are out of ${most}. Add --scale yes to scale them, or ${asTheyAre}.`;
+}
+
+const ASKS_DECIMAL_MARK =
+  'The roster has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
+
+async function writeSheet(sheet: ClassTable, wanted: GradeOutput): Promise<void> {
+  const { file, gradebook, decimalMark } = wanted;
+  if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(sheet));
+
+  const refusal = (question: string) => new Failure(`${plain(question)}\nNo gradebook was written.`);
+  const outOf = maximumFor(gradebook, sheet.most, wanted);
+  if (typeof outOf === 'string') throw refusal(outOf);
 
   const { roster, column } = gradebook;
-  const { text, questions, filled, warnings } = fillGradebook(roster, sheet, column, answers);
-  if (text === null) {
-    const asks = {
-      scales: `"${column.heading}" is out of ${maximumOf(roster, column)}, but the totals are out of ${sheet.most}. Add --scale yes to scale them, or --scale no to enter them as they are.`,
-      decimalMark:
-        'The roster has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.',
-    };
-    const open = questions.filter((question) => answers[question] === undefined);
-    throw new Failure(
-      [...open.map((question) => plain(asks[question])), 'No gradebook was written.'].join('\n'),
-    );
-  }
+  const { text, filled, warnings, pasteAdvice } = fillGradebook(roster, sheet, column, {
+    outOf,
+    decimalMark,
+  });
+  if (text === null) throw refusal(ASKS_DECIMAL_MARK);
 
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
 
   for (const note of notesOnColumns(roster, sheet)) warn(plain(note));
 
-  const advice = pasteAdvice(roster, column);
-  if (advice) warn(plain(advice));
+  if (pasteAdvice) warn(plain(pasteAdvice));
 
   const which = column.index === null ? 'the new column' : 'the column';
-  warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${which} "${column.heading}"`));
+  const place = `${which} "${column.heading}", out of ${outOf}`;
+  warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${place}`));
 }

@@ -22,8 +22,8 @@ import {
   type AutograderFiles,
   type AutograderSettings,
 } from '../../src/grading/autograder';
-import { submittersIn } from '../../src/grading/class/gradescope-metadata';
-import { automaticShare } from '../../src/grading/class/items';
+import { submittersIn } from '../../src/grading/class/submissions/gradescope-metadata';
+import { automaticShare } from '../../src/grading/class/marks/items';
 import { unjudged, type Result } from '../../src/grading/results';
 import { exerciseNamedIn, isCode, withoutSteps } from '../../src/share/hand-in-files';
 import { readStepFile, STEPS } from '../../src/grading/steps';

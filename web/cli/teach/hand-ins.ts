@@ -3,7 +3,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { basename, join } from 'node:path';
 import { isZipName, NoText } from '../../src/files/decoded';
 import { BadZip, Budget, type Bytes } from '../../src/files/zip';
-import type { MetadataFile } from '../../src/grading/class/gradescope-metadata';
+import type { MetadataFile } from '../../src/grading/class/submissions/gradescope-metadata';
 import {
   isJudged,
   PROGRESS_IS_NO_SUBMISSION,

@@ -1,25 +1,24 @@
 /** `--marks`, and how the command line reports a teacher's own questions. */
 import {
   awaitsKeeping,
+  canBeKept,
   countUnmarked,
   isWritten,
   noteForStudent,
   outcomeOf,
-  withDecidedShare,
   type Item,
-} from '../../src/grading/class/items';
+} from '../../src/grading/class/marks/items';
+import { indexBy, lookUp } from '../../src/grading/class/names/index-by';
+import { countUnusedMarks, latestMarks, type Mark, type Marks } from '../../src/grading/class/marks/marks';
+import { fieldsOfMark, MARKS_FILE, readMarksFile } from '../../src/grading/class/marks/marks-file';
+import { keyOfName } from '../../src/grading/class/names/names';
 import {
-  countUnusedMarks,
-  latestMarks,
-  withMarks,
-  type Mark,
-  type Marks,
-} from '../../src/grading/class/marks';
-import { marksForClass } from '../../src/grading/class/mark-owners';
-import { MARKS_FILE, readMarksFile } from '../../src/grading/class/marks-file';
-import { indexBy } from '../../src/grading/class/index-by';
-import { keyOfName } from '../../src/grading/class/names';
-import { uploadersOf, type Uploader } from '../../src/grading/class/uploaders';
+  resultIn,
+  rowsOf,
+  classTableOf,
+  type Row,
+  type Syllabus,
+} from '../../src/grading/class/class-table/class-table';
 import type { Result } from '../../src/grading/results';
 import { kindOf } from '../../src/share/format';
 import { readText } from '../files';
@@ -39,58 +38,65 @@ export async function readMarks(files: readonly string[] = []): Promise<Marks> {
   return latestMarks(lists.flat());
 }
 
-/**
- * `keepsAnswers`: whether all answers from before an edit count as they are. `wholeClass`: the uploaders of all
- * shards, if the results are one of them.
- */
-export function applyMarks(
-  results: readonly Result[],
-  marks: Marks,
-  keepsAnswers = false,
-  wholeClass: readonly Uploader[] = [],
-): Result[] {
-  const uploaders = marks.size > 0 ? uploadersOf(results) : [];
-  const files = results.map((result, nth) => ({ ...result, uploaders: uploaders[nth] ?? [] }));
-
-  // An override must not spread if a namesake's file is in another shard. Only the export's names can show that.
-  const byName = indexBy(wholeClass, ({ name }) => [keyOfName(name)]);
-  const namesakes = files.flatMap((file) => {
-    const [own] = file.uploaders;
-    const sameName = own ? (byName.get(keyOfName(own.name)) ?? []) : [];
-    const other = sameName.find(({ key }) => key !== own?.key);
-    return other ? { ...file, uploaders: [other] } : [];
-  });
-
-  const ofClass = marksForClass([...files, ...namesakes], marks);
-  const marked = files.map((file) => {
-    const { uploaders: _, ...one } = withMarks(file, ofClass);
-    return keepsAnswers ? withAnswersKept(one) : one;
-  });
-
-  const unused = countUnusedMarks(results, [...marks.values()]);
+/** The results with their students' marks. */
+export function applyMarks(results: readonly Result[], syllabus: Syllabus & { marks: Marks }): Result[] {
+  const all = [...syllabus.marks.values()];
+  const unused = countUnusedMarks(results, all);
   if (unused > 0) warn(`Marks for a task or question that none of these submissions has: ${unused}`);
 
-  const waiting = marked.flatMap((result) => (countUnmarked(result) > 0 ? result.items! : []));
-  const changed = waiting.filter(awaitsKeeping).length;
-  const unmarked = waiting.filter(({ share }) => share === undefined).length - changed;
+  if (results.some(({ shard }) => shard) && all.length > 0) return markedShard(results, syllabus, all);
+  if (all.length === 0 && !results.some(({ items }) => items)) return [...results];
 
-  const advice = 'on the page under Teach, press "Save marks", and pass that file with --marks';
-  if (unmarked > 0) warn(`Written answers without a mark: ${unmarked}. Mark them ${advice}`);
-  if (changed > 0) {
+  const { files, unclearMarks } = classTableOf(rowsOf(results), syllabus);
+  warnOfUnmarked(files);
+  if (unclearMarks.length > 0)
     warn(
-      `Answers to changed questions: ${changed}. Keep or mark them ${advice}. To keep all, add --accept-other-versions`,
+      `Marks that may be for another student of the same name: ${unclearMarks.length}. Say whose they are ${ON_THE_PAGE}`,
     );
-  }
-  return marked;
+
+  const unclear = unclearMarks.map(({ mark }) => mark);
+  return withMarksForMerge(files, unclear);
 }
 
-function withAnswersKept(result: Result): Result {
-  if (!result.items?.some(awaitsKeeping)) return result;
+/** A namesake may be in another shard, so only an account is enough to apply a student's mark. */
+function markedShard(results: readonly Result[], syllabus: Syllabus, marks: readonly Mark[]): Result[] {
+  const rows = rowsOf(results);
+  const accounts = new Set(rows.flatMap(({ uploaders }) => uploaders.map(({ key }) => key)));
+  const isSure = (mark: Mark): boolean =>
+    mark.kind === 'accepted' || (mark.kind !== 'match' && accounts.has(mark.uploader ?? ''));
 
-  const items = result.items.map((item) =>
-    awaitsKeeping(item) ? withDecidedShare({ ...item, kept: true }) : item,
+  const { files } = classTableOf(rows, { ...syllabus, marks: latestMarks(marks.filter(isSure)) });
+  return withMarksForMerge(files, marks);
+}
+
+/** Adds to each result those of these marks that have its name or its account. */
+function withMarksForMerge(rows: readonly Row[], marks: readonly Mark[]): Result[] {
+  const byOwner = indexBy(marks, (mark) =>
+    mark.kind === 'match' || mark.kind === 'accepted' ? [] : [keyOfName(mark.name), mark.uploader],
   );
-  return withMarks({ ...result, items }, new Map());
+
+  return rows.map((row) => {
+    const named = lookUp(byOwner, [keyOfName(row.tag), ...row.uploaders.map(({ key }) => key)]);
+    const own = named.filter(({ kind, task }) => kind === 'missing' || task === row.exercise);
+    return { ...resultIn(row), ...(own.length > 0 && { marks: own.map(fieldsOfMark) }) };
+  });
+}
+
+const ON_THE_PAGE = 'on the page under Teach, press "Save marks", and pass that file with --marks';
+
+function warnOfUnmarked(results: readonly Result[]): void {
+  const items = results.flatMap((result) => (countUnmarked(result) > 0 ? result.items! : []));
+  const unmarked = items.filter((item) => item.share === undefined && !awaitsKeeping(item)).length;
+  const changed = items.filter(canBeKept).length;
+  const newer = items.filter(awaitsKeeping).length - changed;
+
+  if (unmarked > 0) warn(`Written answers without a mark: ${unmarked}. Mark them ${ON_THE_PAGE}`);
+  if (changed > 0) {
+    warn(
+      `Answers to changed questions: ${changed}. Keep or mark them ${ON_THE_PAGE}. To keep all, add --accept-other-versions`,
+    );
+  }
+  if (newer > 0) warn(`Answers to unknown versions of questions: ${newer}. Your private file may be older`);
 }
 
 /** Each line of a student's text is quoted, so that it cannot pass for a line of the report. */

@@ -1,47 +1,70 @@
 /** The totals that wait for a match, and the options that confirm them without the page. */
-import { handMatches, type Choice } from '../../src/grading/class/hand-matches';
-import { segmentsOf } from '../../src/grading/class/gradescope-metadata';
-import { keyOfAnswer, type Marks } from '../../src/grading/class/marks';
-import { idOfEntry, type Roster } from '../../src/grading/class/roster';
-import { RosterIndex } from '../../src/grading/class/roster-index';
-import type { Sheet } from '../../src/grading/class/sheet';
-import { nameOfSubmitter, type Submitter } from '../../src/grading/class/submitters';
-import { matchedWorkIn, singleSuggestions } from '../../src/grading/class/suggestions';
-import { labelOfRecipient, teamFinder, type Recipient } from '../../src/grading/class/teams';
-import { flag, list } from '../options';
+import {
+  asDifferentStudents,
+  asOneStudent,
+  handMatches,
+  type Choice,
+  type Chosen,
+} from '../../src/grading/class/students/hand-matches';
+import { segmentsOf } from '../../src/grading/class/submissions/gradescope-metadata';
+import { keyOfMark, type Marks } from '../../src/grading/class/marks/marks';
+import { idOfEntry, type ClassList } from '../../src/grading/class/class-list/class-list';
+import { ListIndex } from '../../src/grading/class/class-list/list-index';
+import type { ClassTable } from '../../src/grading/class/class-table/class-table';
+import { nameOfSubmitter, type Submitter } from '../../src/grading/class/students/submitters';
+import {
+  matchedWorkIn,
+  namesakesIn,
+  singleSuggestions,
+} from '../../src/grading/class/class-table/suggestions';
+import { labelOfRecipient, teamFinder, type Recipient } from '../../src/grading/class/students/teams';
+import type { Upload } from '../../src/grading/class/submissions/uploads';
+import { flag, list, value } from '../options';
 import { plain } from '../output';
 import { quoted } from '../shell';
 import { Failure } from '../status';
 
 export const matchOptions = {
-  match: list('PATH=STUDENT', 'give the work in PATH to an ID, a whole name, a team, "row N", or "nobody"'),
+  match: list(
+    'PATH=STUDENT',
+    'give the work in PATH to an ID, a whole name, a team, "row N", or "nobody". Without --roster, paths with the same STUDENT are one student',
+  ),
+  'same-name': value(
+    'one|several',
+    'without --roster, whether uploads that wait under one name are from one student or several',
+  ),
   'confirm-suggestions': flag('confirm each suggested match that has a single candidate'),
 };
 
 export interface MatchChoices {
   matches: readonly string[];
+  sameName: 'one' | 'several' | undefined;
   confirmsSuggestions: boolean;
 }
 
-/** Adds the matches that the options ask for. They overrule stored ones. */
 export function withChosenMatches(
   marks: Marks,
-  { matches, confirmsSuggestions }: MatchChoices,
-  roster: Roster | null,
-  sheetWith: (marks: Marks) => Sheet,
+  { matches, sameName, confirmsSuggestions }: MatchChoices,
+  roster: ClassList | null,
+  sheetWith: (marks: Marks) => ClassTable,
 ): Marks {
   const all = new Map(marks);
   const workNow = () => matchedWorkIn(sheetWith(all), roster !== null);
-  function add(choices: readonly [Submitter, Choice][]): void {
+  function add(choices: readonly Chosen[]): void {
     for (const decision of handMatches(choices, roster))
-      all.set(keyOfAnswer(decision), { ...decision, at: Number.MAX_SAFE_INTEGER });
+      all.set(keyOfMark(decision), { ...decision, at: Number.MAX_SAFE_INTEGER });
   }
 
   if (matches.length > 0) {
     const submitters = workNow().map(({ submitter }) => submitter);
     const choiceOf = choiceReader(roster);
-    add(matches.map((option) => readMatch(option, submitters, choiceOf)));
+    const read = matches.map((option) => readMatch(option, submitters, choiceOf));
+
+    // A submitter's other uploads follow, unless another option names them.
+    add(read.map(({ submitter, choice }) => [submitter, choice]));
+    add(read.map(({ uploads, choice }) => [{ uploads }, choice]));
   }
+  if (sameName) add(namesakesIn(workNow()).flatMap(sameName === 'one' ? asOneStudent : asDifferentStudents));
   if (confirmsSuggestions) add(singleSuggestions(workNow()));
   return all;
 }
@@ -54,35 +77,35 @@ function readMatch(
   option: string,
   submitters: readonly Submitter[],
   choiceOf: (student: string) => Choice[],
-): [Submitter, Choice] {
+): { submitter: Submitter; uploads: Upload[]; choice: Choice } {
   const refusal = (cause: string) => new Failure(plain(`--match ${option}: ${cause}`));
   const cut = option.lastIndexOf('=');
   if (cut < 1) throw refusal('expected PATH=STUDENT');
 
   const [path, student] = [option.slice(0, cut), option.slice(cut + 1)];
   const asFolder = (name: string): string => `${segmentsOf(name).filter(Boolean).join('/')}/`;
-  const inPath = submitters.filter(
-    (one) =>
-      one.uploader?.id === path || one.files.some(({ file }) => asFolder(file).startsWith(asFolder(path))),
-  );
+  const isInPath = ({ uploader, files }: Upload): boolean =>
+    uploader?.id === path || files.some(({ file }) => asFolder(file).startsWith(asFolder(path)));
+  const inPath = submitters.filter(({ uploads }) => uploads.some(isInPath));
   if (inPath.length === 0) throw refusal(`there is no submission in ${path}`);
   if (inPath.length > 1) throw refusal(`${path} has ${inPath.length} submissions, so name a file of one`);
 
   const choices = choiceOf(student);
   if (choices.length !== 1)
     throw refusal(`"${student}" fits ${choices.length} rows, but must fit exactly one`);
-  return [inPath[0]!, choices[0]!];
+  const submitter = inPath[0]!;
+  return { submitter, uploads: submitter.uploads.filter(isInPath), choice: choices[0]! };
 }
 
-function choiceReader(roster: Roster | null): (student: string) => Choice[] {
+function choiceReader(roster: ClassList | null): (student: string) => Choice[] {
   if (roster === null) {
     return (student) => {
-      if (student === 'uploader') return [student];
-      throw new Failure('without --roster, --match takes only PATH=uploader');
+      if (student === 'nobody') throw new Failure('--match PATH=nobody needs --roster');
+      return [student === 'uploader' ? student : { student }];
     };
   }
 
-  const index = new RosterIndex(roster);
+  const index = new ListIndex(roster);
   const teamsNamed = teamFinder(roster);
   return (student) => {
     if (student === 'nobody') return [student];
@@ -96,7 +119,7 @@ function choiceReader(roster: Roster | null): (student: string) => Choice[] {
 }
 
 /** Lists each total that waits, with the option that confirms each of its candidates. */
-export function waitingLines(sheet: Sheet, roster: Roster | null): string[] {
+export function waitingLines(sheet: ClassTable, roster: ClassList | null): string[] {
   const all = matchedWorkIn(sheet, roster !== null);
   const waiting = all.filter(({ waits }) => waits);
   if (waiting.length === 0) return [];
@@ -113,14 +136,16 @@ export function waitingLines(sheet: Sheet, roster: Roster | null): string[] {
     return unique ?? `row ${entry!.row + 1}`;
   }
 
-  const lines = waiting.flatMap(({ submitter, earned, candidates, hasClassmateName }) => {
+  const lines = waiting.flatMap(({ submitter, earned, candidates, hasClassmateName, caution }) => {
     const option = (student: string): string => `  --match ${quoted(`${handleOf(submitter)}=${student}`)}`;
     const typed = submitter.typed.map((name) => `“${name}”`).join(' and ') || 'nothing';
-    const cause = hasClassmateName ? ', which is another student’s name' : '';
+    let cause = hasClassmateName ? ', which is another student’s name' : '';
+    if (submitter.namesakes.length > 0) cause = ', and other uploads have the same name';
     const who = submitter.uploader ? nameOfSubmitter(submitter) : submitter.path;
 
     const options = candidates.map((one) => `${option(wordFor(one))}   for ${labelOfRecipient(one)}`);
-    if (options.length === 0) options.push(option(roster ? 'STUDENT' : 'uploader'));
+    if (options.length === 0) options.push(option(roster || !hasClassmateName ? 'STUDENT' : 'uploader'));
+    if (caution) options.push(`  ${caution}`);
     return [`${who} (${earned} points, not entered) typed ${typed}${cause}:`, ...options];
   });
 
@@ -130,6 +155,11 @@ export function waitingLines(sheet: Sheet, roster: Roster | null): string[] {
     ...lines,
     ...(singles > 0
       ? [`To confirm all that have a single candidate (${singles}), add --confirm-suggestions.`]
+      : []),
+    ...(namesakesIn(all).length > 0
+      ? [
+          'Give one student’s uploads the same word for STUDENT. To answer for all names at once, add --same-name one or --same-name several.',
+        ]
       : []),
     'You can also match them on the page under Teach, press "Save marks", and pass that file with --marks.',
   ];

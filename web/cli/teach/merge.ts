@@ -1,8 +1,8 @@
 import { decoded } from '../../src/files/decoded';
-import type { Item } from '../../src/grading/class/items';
-import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks';
-import { isShare } from '../../src/grading/class/marks-file';
-import { isMissing } from '../../src/grading/class/sheet';
+import type { Item } from '../../src/grading/class/marks/items';
+import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/class/marks/marks';
+import { isShare, markAt } from '../../src/grading/class/marks/marks-file';
+import { isMissing } from '../../src/grading/class/class-table/class-table';
 import type { Result, ShardNumber, TaskOverride } from '../../src/grading/results';
 import { isValidPoints } from '../../src/share/course';
 import { command, type Command } from '../command';
@@ -13,7 +13,7 @@ import { plain, warn } from '../output';
 import { pathKey } from '../paths';
 import { migratedResult } from './earlier-results';
 import { assignmentOf, gradeOptions, gradeOutputOf } from './grades';
-import { applyMarks, readMarks } from './marks';
+import { readMarks } from './marks';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { Failure, OK, WRONG } from '../status';
 import { isAssignmentName } from '../../src/share/assignment-id';
@@ -76,6 +76,10 @@ async function mergeShards(
       warn(`${name} has no results: was its shard stopped early?`);
     for (const result of shard.tested) tested.push({ file: name, result });
     for (const result of shard.results) {
+      if (isResult(result) && result.marks) {
+        marksInShards.push(...result.marks.map((mark) => markAt(mark, 'mark')));
+        delete result.marks;
+      }
       // These points count only if no shard has the student's file for the task.
       if (isResult(result) && isMissing(result) && result.override) {
         const { share, comment, at } = result.override;
@@ -115,8 +119,7 @@ async function mergeShards(
     const grades = wantsGrades ? await gradeOutputOf(values, assignmentOf(sorted)) : undefined;
     checkMarkable(sorted, marksInFiles);
     const marks = latestMarks([...marksInShards, ...marksInFiles.values()]);
-    const marked = applyMarks(sorted, marks, grades?.acceptsOtherVersions);
-    const status = await outputResults(marked, values, grades && { ...grades, marks }, { marks });
+    const status = await outputResults(sorted, values, grades, { marks });
     return Math.max(status, isLost ? WRONG : OK);
   }
   if (programs && sorted.every(programs.isSearched)) return programs.outputSearched(sorted, values, isLost);
@@ -161,6 +164,8 @@ const withoutPaths = (result: Result | FolderResult): string =>
     assignment: undefined,
     part_scores: undefined,
     digest: undefined,
+    profile: undefined,
+    edited_questions: undefined,
   });
 
 interface Shard {
@@ -249,8 +254,10 @@ function hasValidExtras(result: Partial<Result>): boolean {
   try {
     if (result.items && !(result.items.length > 0 && result.items.every(isItem))) return false;
     if (result.override && !isOverride(result.override)) return false;
-    if (![result.digest ?? '', result.uploader ?? '', ...(assignment?.latest ?? [])].every(isText))
-      return false;
+    const { digest = '', uploader = '', upload = '', profile = '', edited_questions = [] } = result;
+    if (![digest, uploader, upload, profile, ...(assignment?.latest ?? [])].every(isText)) return false;
+    if (!edited_questions.every(isText)) return false;
+    result.marks?.forEach((mark) => markAt(mark, 'mark'));
     if (part_scores && !part_scores.every(isScore)) return false;
     if (assignment && !(isText(assignment.title) && Object.values(assignment.points).every(isValidPoints)))
       return false;
@@ -262,7 +269,7 @@ function hasValidExtras(result: Partial<Result>): boolean {
     const { submitters } = gradescope;
     return submitters.length > 0 && submitters.every(({ name, ids }) => isText(name) && ids.every(isText));
   } catch {
-    // A list or an object is missing.
+    // A list or an object is missing, or a mark is damaged.
     return false;
   }
 }

@@ -1,22 +1,30 @@
 import { plural } from '../../src/engine/words/grammar';
-import { counted, pointsEarned, rounded } from '../../src/grading/class/counting';
-import { automaticShare, isWritten, withItems } from '../../src/grading/class/items';
-import type { Marks } from '../../src/grading/class/marks';
+import { counted, pointsEarned, rounded } from '../../src/grading/class/class-table/counting';
+import { automaticShare, isWritten, withItems } from '../../src/grading/class/marks/items';
+import type { Marks } from '../../src/grading/class/marks/marks';
 import {
   changedQuestionsReason,
   conflictReasons,
   otherVersionReason,
   ungradedTasks,
   type Answered,
-} from '../../src/grading/class/reasons';
-import { isMissing } from '../../src/grading/class/sheet';
+} from '../../src/grading/class/class-table/reasons';
+import { isMissing } from '../../src/grading/class/class-table/class-table';
 import { asCsv, asCsvFile, byVerdict, solved, type Result } from '../../src/grading/results';
 import { pointsOf, type Points } from '../../src/share/course';
 import { flag, inputs, output } from '../options';
 import { checkWritable, writeText } from '../files';
-import { gradeOptions, missingResults, withRosterFor, writeGrades, type GradeOutput } from './grades';
+import {
+  gradeOptions,
+  missingResults,
+  syllabusOf,
+  withMatchOptions,
+  withRosterFor,
+  writeGrades,
+  type GradeOutput,
+} from './grades';
 import { refuseUnknownAssignment } from './homework';
-import { itemLines } from './marks';
+import { applyMarks, itemLines } from './marks';
 import { plain, print, warn } from '../output';
 import { Failure, FOUND, OK } from '../status';
 
@@ -52,21 +60,33 @@ export async function checkFiles({ csv, gradescope, json, grades }: Wanted): Pro
  * pipe ends the program. A failed write does not stop the other outputs.
  */
 export async function outputResults(
-  results: readonly Result[],
+  unmarked: readonly Result[],
   wanted: Wanted,
   gradeOutput?: GradeOutput,
   {
-    titles = titlesIn(results),
-    marks = new Map(),
+    titles = titlesIn(unmarked),
+    marks: storedMarks = new Map(),
   }: { titles?: ReadonlyMap<string, string>; marks?: Marks } = {},
 ): Promise<number> {
-  const grades = gradeOutput && withRosterFor(results, gradeOutput);
-  const all = [...results, ...missingResults(results, marks, grades)];
+  const failures: string[] = [];
+  let grades = gradeOutput && withRosterFor(unmarked, gradeOutput);
+  let marks = storedMarks;
+  try {
+    if (grades) marks = withMatchOptions(unmarked, marks, grades);
+  } catch (failure) {
+    if (!(failure instanceof Failure)) throw failure;
+    failures.push(failure.message);
+    grades = undefined;
+  }
+
+  const results = applyMarks(unmarked, syllabusOf(unmarked, marks, grades));
+  const all = [...results, ...missingResults(unmarked, marks, grades)];
   // What one shard lacks may be in another. Only `merge` can tell, from the JSON.
   const isShard = results.some(({ shard }) => shard);
 
   const doubts: string[] = [];
-  const failures = await written(isShard ? results : all, wanted, titles, grades, doubts);
+  const writingGrades = grades ? [writeGrades(unmarked, marks, grades, titles, doubts)] : [];
+  failures.push(...(await written(isShard ? results : all, wanted, titles, writingGrades)));
 
   let text = '';
   if (wanted.json === true) text = all.map((result) => `${JSON.stringify(result)}\n`).join('');
@@ -87,16 +107,15 @@ function titlesIn(results: readonly Result[]): ReadonlyMap<string, string> {
 
 const submitted = (results: readonly Result[]): Result[] => results.filter((result) => !isMissing(result));
 
-/** Writes the files, and returns an error for each write that failed. Adds to `doubts` the totals that wait. */
+/** Writes the files, and returns an error for each write that failed, also among those that are under way. */
 async function written(
   results: readonly Result[],
   { csv, gradescope }: Wanted,
   titles: ReadonlyMap<string, string>,
-  grades: GradeOutput | undefined,
-  doubts: string[],
+  underWay: readonly Promise<void>[],
 ): Promise<string[]> {
   const writes = [
-    ...(grades ? [writeGrades(submitted(results), grades, titles, doubts)] : []),
+    ...underWay,
     ...(csv === undefined ? [] : [writeText(csv, csv === '-' ? asCsv(results) : asCsvFile(results))]),
     ...(gradescope === undefined ? [] : [writeReport(gradescope, results, titles)]),
   ];

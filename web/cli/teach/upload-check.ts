@@ -1,9 +1,13 @@
 /** What the autograder can say about an upload without revealing which answers are right. */
-import { wasJudged } from '../../src/grading/class/counting';
-import { fitsPerson, tidy, type Person } from '../../src/grading/class/names';
+import { wasJudged } from '../../src/grading/class/class-table/counting';
+import { fitsPerson, tidy, type Person } from '../../src/grading/class/names/names';
 import type { Result } from '../../src/grading/results';
 import { plain } from '../output';
-import { otherAssignmentReason, otherVersionReason, unseenTasks } from '../../src/grading/class/reasons';
+import {
+  otherAssignmentReason,
+  otherVersionReason,
+  unseenTasks,
+} from '../../src/grading/class/class-table/reasons';
 import type { AssignmentName } from '../../src/share/assignment-id';
 
 /** A sentence for each name in the files that does not fit whoever uploaded them. */

@@ -1,7 +1,6 @@
 import { resolve } from 'node:path';
-import { uploadersOf } from '../../src/grading/class/uploaders';
-import { readMetadata, submissionAt } from '../../src/grading/class/gradescope-metadata';
-import { skippedFile } from '../../src/grading/class/sheet';
+import { readMetadata, submissionAt } from '../../src/grading/class/submissions/gradescope-metadata';
+import { skippedFile } from '../../src/grading/class/class-table/class-table';
 import { identifiersOf, unjudged, unread, type Result } from '../../src/grading/results';
 import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
@@ -14,7 +13,7 @@ import { checkAnswerKeys } from './feedback';
 import { gradeOutputOf } from './grades';
 import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
 import { homeworkOf, suggestHomework } from './homework';
-import { applyMarks, readMarks } from './marks';
+import { readMarks } from './marks';
 import { Progress, warn } from '../output';
 import { checkFiles, outputResults, resultOptions } from './results';
 import { saltOf, saltOptions } from './salt';
@@ -108,18 +107,12 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
     if (part && shards) result.shard = { part, of: Math.min(shards, handedIn.length) };
   }
   if (grades) {
-    grades.marks = marks;
     const judgedFiles = new Set(results.map(({ file }) => file));
     const others = [...found.skipped, ...handedIn.filter((file) => !judgedFiles.has(file))];
     grades.skipped = others.map((path) => skippedFile(path, submitters));
   }
 
-  const ofAllShards = (part && marks.size > 0 ? handedIn : []).map((file) => {
-    const gradescope = submissionAt(file, submitters);
-    return { file, tag: '', ...(gradescope && { gradescope }) };
-  });
-  const marked = applyMarks(results, marks, grades?.acceptsOtherVersions, uploadersOf(ofAllShards).flat());
-  const status = await outputResults(marked, values, grades, { titles: titlesOf(course.own), marks });
+  const status = await outputResults(results, values, grades, { titles: titlesOf(course.own), marks });
   if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
     warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);
   }

@@ -1,66 +1,99 @@
-/** Says which file counts where several files of `--exercise` disagree. */
-import { indexBy } from '../../src/grading/class/index-by';
+/** Chooses among the files of `--exercise`, by the rule in `grading/versions.ts`. Their order changes nothing. */
+import { unseal_keys } from '../../src/engine/pkg/raft_playground.js';
+import { indexBy } from '../../src/grading/class/names/index-by';
+import {
+  asAssignment,
+  compareGrading,
+  descendsFrom,
+  joinedHistory,
+  withTask,
+  type Graded,
+} from '../../src/grading/versions';
 import { identityOf } from '../../src/share/assignment-id';
-import { idsOfTasks, nameOf, nameOfStep, pointsOf, type Course, type Points } from '../../src/share/course';
+import { idOfExercise, idOfStep, idsOfTasks, pointsOf, type Course } from '../../src/share/course';
+import { warn } from '../output';
+import { Failure } from '../status';
+
+export interface CourseFile {
+  file: string;
+  course: Course;
+}
 
 export interface TaskFile {
   file: string;
-  texts: string[];
-  points?: Points | undefined;
-  course?: Course;
+  id: string;
+  text: string;
 }
 
-const idOf = (text: string): string | undefined => (nameOf(text) ?? nameOfStep(text))?.id;
+const refusal = (one: { file: string }, other: { file: string }, what: string): Failure =>
+  new Failure(
+    `${one.file} and ${other.file} grade ${what} differently, and nothing shows which is newer. Pass only the right one`,
+  );
 
-function idsIn({ course, texts }: TaskFile): string[] {
-  return course ? idsOfTasks(course) : texts.flatMap((text) => idOf(text) ?? []);
+/** One version of each assignment, with the tasks' own files as edits. The core must be loaded. */
+export async function chosenVersions(
+  courses: readonly CourseFile[],
+  tasks: readonly TaskFile[],
+  salts: readonly string[],
+): Promise<Course[]> {
+  const keysOf = (exercise: string) => Promise.resolve(unseal_keys({ exercise, salts: [...salts] }) ?? null);
+  const gradeAlike = async (one: Graded, other: Graded) =>
+    (await compareGrading(one, other, keysOf)) === 'same';
+
+  for (const [first, ...others] of indexBy(tasks, ({ id }) => [id]).values()) {
+    for (const other of others) {
+      if (!(await gradeAlike(asAssignment(first!.text), asAssignment(other.text))))
+        throw refusal(first!, other, 'one task');
+    }
+  }
+
+  const chosen: CourseFile[] = [];
+  for (const versions of indexBy(courses, ({ course }) => [identityOf(course)]).values()) {
+    const { file, course } = await newestOf(versions, gradeAlike);
+    chosen.push({ file, course: tasks.reduce((edited, { id, text }) => withTask(edited, id, text), course) });
+  }
+
+  // A submission names its task by the ID alone, so two assignments must agree on it.
+  for (const [id, [first, ...others]] of indexBy(chosen, ({ course }) => idsOfTasks(course))) {
+    for (const other of others) {
+      if (!(await gradeAlike(onlyTask(first!.course, id), onlyTask(other.course, id))))
+        throw refusal(first!, other, 'one task');
+    }
+  }
+  return chosen.map(({ course }) => course);
 }
 
-const namesOf = (files: readonly TaskFile[]): string => files.map(({ file }) => file).join(' and ');
-
-const differ = (values: readonly unknown[]): boolean => new Set(values).size > 1;
-
-export function versionWarnings(files: readonly TaskFile[]): Set<string> {
-  const byTask = indexBy(files, idsIn);
-  const byAssignment = indexBy(files, ({ course }) => (course ? [identityOf(course)] : []));
-
-  return new Set([
-    ...[...byTask].flatMap(([id, versions]) => warningAboutTask(id, versions) ?? []),
-    ...[...byAssignment.values()].flatMap(warningsAboutAssignment),
-  ]);
-}
-
-/** The grader takes a task's first text, and its last points. */
-function warningAboutTask(id: string, files: readonly TaskFile[]): string | null {
-  const textIn = ({ texts }: TaskFile) => texts.find((text) => idOf(text) === id);
-  const pointsIn = ({ course }: TaskFile) => pointsOf(course?.points, id);
-  const assignments = files.filter(({ course }) => course);
-  if (!differ(files.map(textIn)) && !differ(assignments.map(pointsIn))) return null;
-
-  const forKeys = files.find(textIn) ?? files[0]!;
-  const forPoints = assignments.at(-1) ?? forKeys;
-  let sources = `Its answer keys come from ${forKeys.file}, and its points from ${forPoints.file}`;
-
-  // An assignment that sets no points leaves `max_points` as an earlier file has set it.
-  const forResults = assignments.findLast(({ points }) => points) ?? forPoints;
-  if (pointsIn(forResults) !== pointsIn(forPoints))
-    sources += ` (in --csv and --json, from ${forResults.file})`;
-
-  return `${namesOf(files)} have different versions of a task. ${sources}.`;
-}
-
-function warningsAboutAssignment(files: readonly TaskFile[]): string[] {
-  const warnings: string[] = [];
-  if (differ(files.map((file) => idsIn(file).toSorted().join())))
-    warnings.push(
-      `${namesOf(files)} list different tasks for one assignment. The tasks of every file count.`,
+async function newestOf(
+  versions: readonly CourseFile[],
+  gradeAlike: (one: Graded, other: Graded) => Promise<boolean>,
+): Promise<CourseFile> {
+  const isOlder = ({ course }: CourseFile): boolean =>
+    versions.some(
+      (other) =>
+        descendsFrom(other.course.history, course.history) &&
+        !descendsFrom(course.history, other.course.history),
     );
+  const latest = versions
+    .filter((one) => !isOlder(one))
+    .sort((one, other) => (one.file < other.file ? -1 : 1));
+  const [first = versions[0]!, ...others] = latest;
 
-  const withLatest = files.filter(({ course }) => course?.counts === 'latest');
-  if (withLatest.length > 0 && withLatest.length < files.length)
-    warnings.push(
-      `${namesOf(files)} disagree on which upload counts. The latest counts, as in ${namesOf(withLatest)}.`,
-    );
+  let { history } = first.course;
+  for (const other of others) {
+    const isAlike = first.course.key === other.course.key && (await gradeAlike(first.course, other.course));
+    if (!isAlike) throw refusal(first, other, 'one assignment');
+    history = joinedHistory(history, other.course.history);
+  }
 
-  return warnings;
+  for (const { file } of versions.filter(isOlder))
+    warn(`${file} is not used, because ${first.file} is newer`);
+  return { file: first.file, course: { ...first.course, ...(history?.length && { history }) } };
+}
+
+function onlyTask({ exercises, steps = [], points }: Course, id: string): Graded {
+  return {
+    exercises: exercises.filter((one) => idOfExercise(one) === id),
+    steps: steps.filter((one) => idOfStep(one) === id),
+    points: { [id]: pointsOf(points, id) },
+  };
 }

@@ -11,7 +11,7 @@ import { count } from '../../src/ui/format';
 import css from './code-details.css?inline';
 import { failureOnPage } from './code-judge';
 import { marksOf, type FirstFailure, type Marks } from './first-failure';
-import type { Row } from '../../src/grading/class/sheet';
+import type { Row } from '../../src/grading/class/class-table/class-table';
 import { knownTexts } from '../../src/teach/submissions/sheet-state';
 import { Verdict } from '../../src/teach/class-table/verdict';
 import { linesOf, writtenLines } from './written';

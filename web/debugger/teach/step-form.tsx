@@ -132,6 +132,13 @@ async function copy(): Promise<void> {
   else copyByHand('The link to the step', text);
 }
 
+/** The same methods stay ticked, also where Python's `on_request_vote` is JavaScript's `onRequestVote`. */
+function withSolution(program: Program): Partial<Draft> {
+  const plain = (name: string): string => name.replaceAll('_', '').toLowerCase();
+  const ticked = form.peek().methods.map(plain);
+  return { program, methods: [...methodsOf(program).keys()].filter((name) => ticked.includes(plain(name))) };
+}
+
 export function StepForm() {
   const { program, step, methods } = form.value;
   const set = (parts: Partial<Step>): void => edit({ step: { ...step, ...parts } });
@@ -177,7 +184,7 @@ export function StepForm() {
             label="Your solution"
             value={name}
             options={Array.from(programs.keys(), (one) => [one, one])}
-            set={(one) => (isOnlyHere ? replaceDraft : edit)({ program: programs.get(one)!, methods: [] })}
+            set={(one) => (isOnlyHere ? replaceDraft : edit)(withSolution(programs.get(one)!))}
           />
           <p>Students write these methods:</p>
           <Choices
@@ -220,10 +227,21 @@ export function StepForm() {
 function State() {
   const step = readStep(form.value.step);
   if ('place' in step) return <p class="write-wrong" role="alert">{`${step.place} ${step.message}`}</p>;
+
+  const { program, methods } = form.value;
+  const toWrite = methods.filter((name) => methodsOf(program).has(name));
+  if (toWrite.length === 0) {
+    return (
+      <p class="write-wrong" role="alert">
+        Tick at least one method for students to write. Otherwise they would get your whole solution.
+      </p>
+    );
+  }
+
   return (
     <div class="write-opened">
       <p role="status">
-        <b>{step.title}</b> is ready: {plural(form.value.methods.length, 'method')} to write,{' '}
+        <b>{step.title}</b> is ready: {plural(toWrite.length, 'method')} to write,{' '}
         {plural(step.schedules, 'schedule')}. {feedback}
       </p>
       <div class="write-buttons">

@@ -66,6 +66,15 @@ const tooLarge = (): NoText =>
 /** The library creates every cell in a link's range, which may be the whole sheet. */
 const LINK = /<(\w+:)?hyperlink\s[^<>]*>/g;
 
+const CHARACTER_REFERENCE = /&#(x[\da-f]{5,6}|\d{5,7});/gi;
+
+/** The library cuts a reference above U+FFFF to 16 bits. Returns its UTF-8, with one letter for each byte. */
+function asUtf8(reference: string, number: string): string {
+  const code = Number(`0${number}`);
+  const isCut = code > 0xffff && code <= 0x10ffff;
+  return isCut ? strFromU8(strToU8(String.fromCodePoint(code)), true) : reference;
+}
+
 /** The library would unpack without a limit, and believes damaged data. */
 async function checkedCopyOf(file: Uint8Array<ArrayBuffer>): Promise<Uint8Array> {
   const entries = (await entriesOf(file)).filter(({ path }) => /\.(xml|rels)$/i.test(path));
@@ -78,7 +87,7 @@ async function checkedCopyOf(file: Uint8Array<ArrayBuffer>): Promise<Uint8Array>
     if (content instanceof BadZip) throw content;
 
     const xml = strFromU8(new Uint8Array(await content.arrayBuffer()), true);
-    parts[path] = strToU8(xml.replace(LINK, ''), true);
+    parts[path] = strToU8(xml.replace(LINK, '').replace(CHARACTER_REFERENCE, asUtf8), true);
   }
   return zipSync(parts, { level: 0 });
 }
@@ -135,12 +144,28 @@ const SHOWN_DIGITS = 15;
 function textOf({ t: type, v: value, w: shown, z: format = '' }: CellObject): string {
   if (type !== 'n' || typeof value !== 'number') return shown ?? String(value ?? '');
 
-  // A format such as 000000 gives an ID its leading zeros.
-  const isPadded = Number.isInteger(value) && /^0+$/.test(String(format));
-  if (shown !== undefined && (isPadded || isDateFormat(String(format)))) return shown;
+  if (shown !== undefined && isDateFormat(String(format))) return shown;
+
+  const id = Number.isInteger(value) && value >= 0 ? formattedId(value, String(format)) : undefined;
+  if (id !== undefined) return id;
 
   if (Number.isInteger(value)) return value.toLocaleString('en', { useGrouping: false });
   return Number.isNaN(value) ? '' : String(Number(value.toPrecision(SHOWN_DIGITS)));
+}
+
+/** A digit, a quoted text, an escaped character or a hyphen. */
+const ID_FORMAT_PART = /0|"[^"]*"|\\.|-/g;
+
+/** Formats such as 000000, "s"0000000 and 000\-000 spell an ID. One with a single zero, such as 0" points", is a grade's. */
+function formattedId(value: number, format: string): string | undefined {
+  const parts = format.match(ID_FORMAT_PART) ?? [];
+  const places = parts.filter((part) => part === '0').length;
+  if (parts.join('') !== format || places < 2) return undefined;
+
+  // The first place takes all digits for which the format has no room.
+  const digits = value.toLocaleString('en', { useGrouping: false }).padStart(places, '0');
+  const forPlaces = [digits.slice(0, 1 - places), ...digits.slice(1 - places).split('')];
+  return parts.map((part) => (part === '0' ? forPlaces.shift()! : part.replace(/^\\|^"|"$/g, ''))).join('');
 }
 
 const isDateFormat = (SSF as { is_date: (format: string) => boolean }).is_date;

@@ -3,7 +3,7 @@
  * match if replicas are renamed, or if one action differs or is missing. Many students find the same short solution, so
  * short ones match only if they were made under the same name, as a friend's file is.
  */
-import { keyOfName } from './class/names';
+import { keyOfName } from './class/names/names';
 
 interface Deeds {
   exercise: string;

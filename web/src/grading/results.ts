@@ -1,13 +1,15 @@
 import { firstAlike } from './alike';
-import { segmentsOf, type GradescopeSubmission } from './class/gradescope-metadata';
-import { indexBy } from './class/index-by';
-import { countUnmarked, type Item } from './class/items';
-import { keyOfName } from './class/names';
-import { uploadersOf, type Uploader } from './class/uploaders';
+import type { GradescopeSubmission } from './class/submissions/gradescope-metadata';
+import { indexBy } from './class/names/index-by';
+import { countUnmarked, type Item } from './class/marks/items';
+import { studentsOf } from './class/students/students';
+import { uploadersOf, type Uploader } from './class/submissions/uploaders';
+import { uploadsOf } from './class/submissions/uploads';
 import { BYTE_ORDER_MARK, csvOf } from './csv';
 import { digest } from '../share/digest';
+import { profileIdIn } from '../share/profile-id';
 import type { Points } from '../share/course';
-import { isZipName, type NoText } from '../files/decoded';
+import type { NoText } from '../files/decoded';
 import type { HandInVerdict, Judgement } from '../engine/protocol/exercise-protocol';
 import { assignmentNamedIn, isForOtherAssignment, type AssignmentName } from '../share/assignment-id';
 
@@ -20,8 +22,16 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   digest?: string;
   /** If it is set, the score and the verdict are the teacher's. */
   override?: TaskOverride;
+  /** The random ID of the student's profile. Files of release 2.0 or earlier have none. */
+  profile?: string;
+  /** The questions that the student had in a later version than their first. */
+  edited_questions?: string[];
+  /** The key of the file's upload, once the class table has formed them. A list of results has it only for a missing task. */
+  upload?: string | undefined;
   /** For a missing task that the teacher gave points, the student's account, if the export names it. */
   uploader?: string;
+  /** The marks that may be for this file, as in their own file. `verify` leaves them to `merge`. */
+  marks?: object[];
   /** What a score of 1 is worth, if the command line was given a course with points. */
   max_points?: number;
   /** The assignment that `verify` was given, so that `merge` can compute the same totals. */
@@ -64,9 +74,29 @@ export interface AssignmentSummary {
 }
 
 /** What a result says about its file besides the verdict. */
-export function identifiersOf(handIn: string): Pick<Result, 'made_for' | 'digest'> {
+export function identifiersOf(
+  handIn: string,
+): Pick<Result, 'made_for' | 'digest' | 'profile' | 'edited_questions'> {
   const name = assignmentNamedIn(handIn);
-  return { ...(name && { made_for: name }), digest: digest(workIn(handIn)) };
+  const profile = profileIdIn(handIn);
+  const edited = editedQuestionsIn(handIn);
+  return {
+    ...(name && { made_for: name }),
+    digest: digest(workIn(handIn)),
+    ...(profile && { profile }),
+    ...(edited.length > 0 && { edited_questions: edited }),
+  };
+}
+
+function editedQuestionsIn(handIn: string): string[] {
+  if (!handIn.includes('"versions"')) return [];
+
+  try {
+    return Object.keys((JSON.parse(handIn) as { versions?: object }).versions ?? {});
+  } catch {
+    // The grader reports the damage.
+    return [];
+  }
 }
 
 /** The keys of a submission that hold the student's work. The others change with the assignment or the release. */
@@ -154,17 +184,23 @@ export function placed(results: readonly Result[]): Placed[] {
   const ranks = ranksOf(results);
   const firsts = firstAlike(results);
   const uploaders = uploadersOf(results);
-  const doers = new Map<number, Set<string>>();
-  for (const [index, { tag, file }] of results.entries()) {
-    const first = firsts[index]!;
-    const who = uploaders[index]![0]?.key ?? `${folderOf(file)} ${keyOfName(tag)}`;
-    doers.set(first, (doers.get(first) ?? new Set()).add(who));
+  const files = results.map((result, index) => ({
+    ...result,
+    rank: ranks.get(result) ?? null,
+    alike: 0,
+    first: firsts[index]!,
+    uploaders: uploaders[index]!,
+  }));
+
+  // Nobody is alike with themselves, or with their own team.
+  const groups = [...indexBy(files, ({ first }) => [first]).values()].filter(({ length }) => length > 1);
+  const { students } = studentsOf(groups.length > 0 ? uploadsOf(files) : [], null, []);
+  const byFile = indexBy(students, (student) => student.files);
+  for (const group of groups) {
+    const doers = new Set(group.map((file) => byFile.get(file)?.[0] ?? file));
+    for (const file of group) file.alike = doers.size - 1;
   }
-  return results.map((result, index) => {
-    const first = firsts[index]!;
-    const alike = doers.get(first)!.size - 1;
-    return { ...result, rank: ranks.get(result) ?? null, alike, first, uploaders: uploaders[index]! };
-  });
+  return files;
 }
 
 function ranksOf(results: readonly Result[]): Map<Result, number> {
@@ -178,16 +214,6 @@ function ranksOf(results: readonly Result[]): Map<Result, number> {
     }
   }
   return ranks;
-}
-
-/**
- * The folder that holds a file or its zip. Platforms that we don't know often give each student one, and a
- * friend's file, submitted unchanged, still has the friend's tag.
- */
-function folderOf(file: string): string {
-  const folders = segmentsOf(file).slice(0, -1);
-  if (isZipName(folders.at(-1) ?? '')) folders.pop();
-  return folders.join('/');
 }
 
 const COLUMNS = [

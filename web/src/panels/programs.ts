@@ -1,7 +1,7 @@
 /** All that the page asks of the debugger. The playground must not import it, so `main.tsx` says how to load it. */
 import type { ComponentType } from 'preact';
 import type { Playback } from '../engine/playback/events';
-import type { Row } from '../grading/class/sheet';
+import type { Row } from '../grading/class/class-table/class-table';
 import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
 import type { Language, Program } from '../files/program';

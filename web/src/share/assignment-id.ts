@@ -28,12 +28,17 @@ export interface AssignmentName {
   identity: string;
   title: string;
   tasks: string[];
+  /** In a submission: the last ID in the history of the version that the student had. */
+  version?: string;
+  /** For the assignment that is being graded: its whole history. */
+  history?: readonly string[] | undefined;
 }
 
 export const nameOfAssignment = (course: Course): AssignmentName => ({
   identity: identityOf(course),
   title: course.title,
   tasks: idsOfTasks(course),
+  ...(course.history?.length && { version: course.history.at(-1)! }),
 });
 
 /** A new title changes a derived identity, and must not cost anyone points. */
@@ -49,10 +54,11 @@ export const isForOtherAssignment = (
 ): boolean => made_for !== undefined && !graded.some((one) => isSameAssignment(one, made_for));
 
 export function isAssignmentName(value: unknown): value is AssignmentName {
-  const { identity, title, tasks } = (value ?? {}) as Record<string, unknown>;
+  const { identity, title, tasks, version = '', history = [] } = (value ?? {}) as Record<string, unknown>;
   const isShortText = (text: unknown): boolean =>
     typeof text === 'string' && text.length <= COURSE_LIMITS.title;
-  return isShortText(identity) && isShortText(title) && Array.isArray(tasks) && tasks.every(isShortText);
+  const isList = (list: unknown): boolean => Array.isArray(list) && list.every(isShortText);
+  return [identity, title, version].every(isShortText) && isList(tasks) && isList(history);
 }
 
 /** Undefined for a file of an earlier release, or one that was saved outside an assignment. */
@@ -62,7 +68,8 @@ export function assignmentNamedIn(handIn: string): AssignmentName | undefined {
   try {
     const { made_for: name } = JSON.parse(handIn) as { made_for?: unknown };
     if (!isAssignmentName(name)) return undefined;
-    return { identity: name.identity, title: name.title, tasks: name.tasks };
+    const { identity, title, tasks, version } = name;
+    return { identity, title, tasks, ...(version && { version }) };
   } catch {
     // The grader reports the damage.
     return undefined;

@@ -19,8 +19,9 @@ export async function courseFragment(course: Course): Promise<string> {
   return `#course.${VERSION}.${await packed(JSON.stringify(course))}`;
 }
 
+/** Students need neither the earlier tasks, nor more of the history than their own version. */
 export function withoutEarlierTasks({ earlier: _earlier, ...course }: Course): Course {
-  return course;
+  return course.history ? { ...course, history: course.history.slice(-1) } : course;
 }
 
 /**
@@ -67,7 +68,8 @@ export const privateFileOf = (file: PrivateFile): string => fileOf(PRIVATE_FORMA
 
 /** Reads either kind of file. Only a private one has a salt. */
 export function readCourseAndSalt(text: string): PrivateFile | BadInput {
-  if (!/"raft_playground_private"\s*:/.test(text.slice(0, 100))) {
+  // Within a JSON string, these quotation marks would be escaped.
+  if (!/[{,]\s*"raft_playground_private"\s*:/.test(text)) {
     const course = readFile(text, FORMAT, courseOf);
     return 'place' in course ? course : { course, salt: '' };
   }

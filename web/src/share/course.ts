@@ -32,6 +32,8 @@ export interface Course extends FileExtras {
    * if there are none.
    */
   earlier?: string[];
+  /** A random ID for each edit, oldest first. Left out in an assignment of release 2.0 or earlier. */
+  history?: string[];
 }
 
 /** What each exercise or step is worth, by its id. */
@@ -80,12 +82,13 @@ const COURSE_FIELDS = [
   'points',
   'counts',
   'earlier',
+  'history',
 ];
 const EXERCISE_FIELDS = ['id', 'text'];
 
 export function courseOf(value: unknown, place: string): Course {
   const course = objectWith(value, place, ['title', 'lessons', 'exercises']);
-  const { identity, due, key, steps, points, counts, earlier } = course;
+  const { identity, due, key, steps, points, counts, earlier, history } = course;
   if ('salt' in course)
     throw new ValidationError(`${place}.salt`, 'must not be in an assignment: students could read it');
   const read: Course = {
@@ -110,6 +113,7 @@ export function courseOf(value: unknown, place: string): Course {
   }
   if (earlier !== undefined)
     read.earlier = listAt(earlier, `${place}.earlier`, COURSE_LIMITS.earlier, earlierAt);
+  if (history !== undefined) read.history = listAt(history, `${place}.history`, COURSE_LIMITS.earlier, idAt);
 
   // A hand-in names its task by id alone, so exercises and steps share their ids.
   const ids = idsOfTasks(read);

@@ -1,6 +1,6 @@
 import { computed, signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
-import { countUnusedMarks } from '../grading/class/marks';
+import { countUnusedMarks } from '../grading/class/marks/marks';
 import { byVerdict } from '../grading/results';
 import { importOrNotify } from '../state/browser/parts';
 import { Intro } from '../site/cards';
@@ -18,10 +18,10 @@ import {
   marksRead,
   notJudged,
   droppedTasks,
+  editNote,
   preparing,
   progress,
   regradeAfterEdits,
-  rows,
   gradingSalt,
   allUseAnotherSalt,
   take,
@@ -29,21 +29,24 @@ import {
   wrong,
   wrongSalt,
 } from './submissions/hand-ins';
-import {
-  competingFilesWarning,
-  droppedAssignmentWarning,
-  droppedTaskWarning,
-} from './submissions/dropped-versions';
+import { VersionQuestions } from './assignment/version-questions';
 import { droppedCourse, isReadyHomework, results, setUpCourse } from './assignment/graded-assignment';
 import { choices, choose } from './assignment/grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
 import { view, type View } from './marking/queue';
 import { SaveMarksButton } from './marking/status';
 import { OtherAssignments } from './class-table/other-assignments';
-import { CheckedWarning, FilePicker, GRADING_FILES } from './assignment/parts';
+import { Feedback, FilePicker, GRADING_FILES } from './assignment/parts';
 import { RosterPart } from './class-table/roster-part';
 import { SaltField } from './assignment/salt-field';
-import { canExport, canSaveTotals, exportFiles, exportSheet, gradedNames } from './submissions/sheet-state';
+import {
+  canExport,
+  canSaveTotals,
+  exportFiles,
+  exportSheet,
+  gradedNames,
+  rows,
+} from './submissions/sheet-state';
 import { SheetTable } from './class-table/sheet-table';
 import { Table } from './class-table/table';
 
@@ -121,9 +124,8 @@ export function HandIns() {
         </div>
       </div>
       <CourseInfo />
-      <CheckedWarning check={competingFilesWarning} />
-      <CheckedWarning check={droppedAssignmentWarning} />
-      <CheckedWarning check={droppedTaskWarning} />
+      <VersionQuestions />
+      {editNote.value ? <Feedback of={editNote.value} /> : null}
       <OtherAssignments />
       <ul class="wrong" role="alert">
         {wrong.value.map((line) => (

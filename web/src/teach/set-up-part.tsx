@@ -16,6 +16,7 @@ import { bundled, missing, tasksSetUp, unsalted } from './assignment/set-up';
 import { copyLink, saveCourse } from './assignment/share-course';
 import { feedback } from './assignment/form-message';
 import { StorageQuestion } from './salts/storage-question';
+import { VersionQuestions } from './assignment/version-questions';
 import { Tasks } from './task-picker/task-picker';
 import { AssignmentPicker } from './assignment/assignment-picker';
 
@@ -28,23 +29,30 @@ export function SetUp() {
       <Intro title="Choose tasks, and share one link">
         Students need no accounts. They work in their browsers and submit one file, which you grade here.
       </Intro>
-      <StorageQuestion />
-      <div class="set-up">
-        <div class="set-up-what">
-          <StorageWarning file="assignment" save={saveIfComplete} />
-          <AssignmentPicker />
-          <Tasks />
+      <StorageQuestion>
+        <VersionQuestions />
+        <div class="set-up">
+          <div class="set-up-what">
+            <StorageWarning file="assignment" save={saveIfComplete} />
+            <AssignmentPicker />
+            <Tasks />
+          </div>
+          <div class="set-up-about">
+            <h3>Your assignment</h3>
+            <TextField
+              label="Title"
+              of={title}
+              most={COURSE_LIMITS.title}
+              hint="Distributed systems, week 5"
+            />
+            <TextField label="Due" of={due} most={COURSE_LIMITS.due} hint="Friday, December 4, 6 p.m." />
+            <Publish />
+            <GradingOptions>
+              <AutograderButton />
+            </GradingOptions>
+          </div>
         </div>
-        <div class="set-up-about">
-          <h3>Your assignment</h3>
-          <TextField label="Title" of={title} most={COURSE_LIMITS.title} hint="Distributed systems, week 5" />
-          <TextField label="Due" of={due} most={COURSE_LIMITS.due} hint="Friday, December 4, 6 p.m." />
-          <Publish />
-          <GradingOptions>
-            <AutograderButton />
-          </GradingOptions>
-        </div>
-      </div>
+      </StorageQuestion>
     </DropHere>
   );
 }

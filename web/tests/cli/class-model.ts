@@ -15,8 +15,9 @@ interface Version extends Question {
   isLost?: boolean;
 }
 
-/** A row of the table. A single file has no account. */
+/** The model goes by the person's number. A single file has no account. */
 export interface Sender {
+  person: number;
   name: string;
   account: string;
 }
@@ -46,8 +47,6 @@ export class Homework {
 
   readonly #decisions: (Answer & Decision)[] = [];
   readonly #accepted: Answer[] = [];
-  /** The accounts that the teacher has marked, or had on the table while she marked their name. */
-  readonly #known: Sender[] = [];
 
   constructor(questions: Question[]) {
     this.versions = questions.map((question) => [{ ...question }]);
@@ -93,10 +92,8 @@ export class Homework {
     for (const version of this.versions.flatMap((versions) => versions.slice(0, -1))) version.isLost = true;
   }
 
-  answersOf({ name, account }: Sender, question: number): Answer[] {
-    return this.answers.filter(
-      (one) => one.name === name && one.account === account && one.question === question,
-    );
+  answersOf({ person }: Sender, question: number): Answer[] {
+    return this.answers.filter((one) => one.person === person && one.question === question);
   }
 
   override(sender: Sender, question: number, points: number | null): void {
@@ -115,22 +112,11 @@ export class Homework {
 
   #decide(answer: Answer, change: Partial<Decision>): void {
     this.#decisions.push({ ...answer, ...this.#decisionOn(answer), ...change });
-
-    const sameName = this.answers.filter(({ name, account }) => name === answer.name && account !== '');
-    const hasNamesake = new Set(sameName.map(({ account }) => account)).size > 1;
-    this.#known.push(answer, ...(hasNamesake ? sameName : []));
   }
 
   #decisionOn(answer: Answer): Decision {
-    const uploaders = [...this.answers, ...this.#known].filter(
-      ({ name, account }) => name === answer.name && account !== '',
-    );
-    const hasNamesake = new Set(uploaders.map(({ account }) => account)).size > 1;
     const latest = this.#decisions.findLast(
-      (one) =>
-        one.name === answer.name &&
-        isSameAnswer(one, answer) &&
-        (!hasNamesake || one.account === answer.account),
+      (one) => one.person === answer.person && isSameAnswer(one, answer),
     );
 
     const meaning = this.#newest(answer.question);

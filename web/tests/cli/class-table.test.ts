@@ -6,8 +6,9 @@ import Papa from 'papaparse';
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../src/engine/protocol/exercise-protocol';
-import { marksFileOf } from '../../src/grading/class/marks-file';
-import { missingFiles, sheetAsCsv } from '../../src/grading/class/sheet';
+import { marksFileOf } from '../../src/grading/class/marks/marks-file';
+import { missingResult } from '../../src/grading/class/class-table/class-table';
+import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { ownTexts, type Course } from '../../src/share/course';
 import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { logsBlock } from '../../src/share/text-blocks';
@@ -40,6 +41,7 @@ import {
   roster,
   sheet,
 } from '../../src/teach/submissions/sheet-state';
+import { answer as answerQuestion, versionQuestions } from '../../src/teach/assignment/versions';
 import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
 import { randomBelow, seeds } from '../unit/random';
@@ -127,7 +129,9 @@ const drop = (name: string, text: string): Promise<void> =>
 
 const NAMES = ['Ana', 'Ben', 'Cy'];
 
-/** The student has the assignment as it is now. The file is named as in an export from Canvas. */
+const profileOf = (person: number): string => String(person).padStart(16, '0');
+
+/** The student has the assignment as it is now. The file is named as in an export from Canvas. 201 is a second Ana. */
 async function upload(
   tag: string,
   given: Record<string, string>,
@@ -136,12 +140,15 @@ async function upload(
 ): Promise<void> {
   const made_for = { identity: form.identity.value, title: 'Homework', tasks: ['straggler'] };
   const file = submission(given, { tag, run, exercise: form.ownTasks.value[0]!.text });
-  const text = JSON.stringify({ ...(JSON.parse(file) as object), made_for });
-  await deliver({ name: tag, account }, text);
+  const profile = profileOf(account === '201' ? NAMES.length : NAMES.indexOf(tag));
+  await deliver(
+    { name: tag, account },
+    JSON.stringify({ ...(JSON.parse(file) as object), made_for, profile }),
+  );
 }
 
 /** Without an account, the file comes by itself. */
-async function deliver({ name: tag, account }: Sender, text: string): Promise<void> {
+async function deliver({ name: tag, account }: Omit<Sender, 'person'>, text: string): Promise<void> {
   attachment += 1;
   const name =
     account === '' ? `mail${attachment}.json` : `${tag.toLowerCase()}_${account}_${attachment}_answer.json`;
@@ -266,12 +273,9 @@ test('an override does not reach a namesake with the same answer', async () => {
   expect(remarksOf(1, 'lapsed')).toEqual([]);
 });
 
-test.for([
-  { classmate: 'Ben', expected: [1, 0] },
-  { classmate: 'Ana', expected: [0, 0] },
-])(
-  'shards apply Ana’s override as the page does, with $classmate in another shard',
-  async ({ classmate, expected }) => {
+test.for(['Ben', 'Ana'])(
+  'shards apply Ana’s override as the page does, with %s in another shard',
+  async (classmate) => {
     await upload('Ana', { when: '8' }, {}, '');
     overrule.overrideItem(cellOf(0), 'when', 1, '');
     await clearTable();
@@ -283,10 +287,10 @@ test.for([
       await writeFile(at(`${part}.jsonl`), (await call([...command, '--shard', `${part}/2`])).stdout);
 
     const { stdout } = await call(['merge', at('1.jsonl'), at('2.jsonl'), '--grades', '-']);
-    expect(totals()).toEqual(expected);
+    expect(totals()).toEqual([1, 0]);
 
     const { data } = Papa.parse<{ Total: string }>(stdout, { header: true, skipEmptyLines: true });
-    expect(data.map(({ Total }) => Total)).toEqual(expected.map(String));
+    expect(data.map(({ Total }) => Total)).toEqual(['1', '0']);
   },
 );
 
@@ -304,11 +308,10 @@ test('the later override counts, whether the answer comes in an export or by its
   overrule.overrideItem(cellOf(0), 'when', 1, 'After the appeal');
   await dropsOnly('101');
   expect(totals()).toEqual([1]);
-  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(sheet.value));
 
   await dropsOnly('101', '201');
-  expect(totals()).toEqual([0.25, 0]);
-  expect(remarksOf(1, 'lapsed')).toEqual([expect.stringContaining('two uploaders have this name')]);
+  expect(totals()).toEqual([1, 0]);
 });
 
 test('a mark does not reach the same answer to a question’s new version', async () => {
@@ -339,15 +342,15 @@ test('a task without an answer can have points too', async () => {
   await upload('Ana', { when: '7' }, {});
   expect(totals()).toEqual([null]);
 
-  overrule.overrideTask(missingFiles(sheet.value.students[0]!, 'other'), 0.5, 'Excused');
+  overrule.overrideTask([missingResult(sheet.value.students[0]!, 'other')!], 0.5, 'Excused');
   expect(totals()).toEqual([6]);
-  expect(await merged()).toBe(sheetAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(sheet.value));
 });
 
 test('points for a missing task reach every export, until the task is submitted', async () => {
   await addOwn('other', sealed({ id: 'other', title: 'Other' }, ''));
   await upload('Ana', { when: '7' }, {});
-  overrule.overrideTask(missingFiles(sheet.value.students[0]!, 'other'), 0.5, 'Excused');
+  overrule.overrideTask([missingResult(sheet.value.students[0]!, 'other')!], 0.5, 'Excused');
 
   const command = [...(await verifyCommand()), '--marks', at('marks.json')];
   const printed = async (...options: string[]) => (await call([...command, ...options])).stdout;
@@ -355,7 +358,7 @@ test('points for a missing task reach every export, until the task is submitted'
   expect(JSON.parse(await printed('--gradescope', '-'))).toMatchObject({ score: 6, output: '1 submission' });
 
   await writeFile(at('marked.jsonl'), await printed('--json'));
-  expect((await call(['merge', at('marked.jsonl'), '--grades', '-'])).stdout).toBe(sheetAsCsv(sheet.value));
+  expect((await call(['merge', at('marked.jsonl'), '--grades', '-'])).stdout).toBe(tableAsCsv(sheet.value));
 
   const other = submission({}, { exercise: form.ownTasks.value[1]!.text, run: {} });
   await writeFile(at(`class/ana_101_${++attachment}_other.json`), other);
@@ -392,7 +395,7 @@ test('a kept answer needs a new decision once its question changes again', async
   await addOwn('task', sealed({ asks: [{ ...who, choices }, ...others] }, ''));
   await showTable();
   expect(totals()).toEqual([null]);
-  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(sheet.value));
 
   overrule.setKept([cellOf(0)], 'who', true);
   expect(totals()).toEqual([2]);
@@ -418,7 +421,7 @@ test('the latest answer counts only in a new assignment, and a late change is fl
 
   form.counts.value = undefined;
   expect(totals()).toEqual([0]);
-  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(sheet.value));
 });
 
 test.each(seeds(3))('the table equals the result of verify after every step (seed %i)', async (seed) => {
@@ -456,9 +459,9 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
   for (let round = 0; round < 20; round++) {
     await oneOf(steps)();
     await showTable();
-    expect(sheetAsCsv(sheet.value), `round ${round}`).toBe(await verified());
+    expect(tableAsCsv(sheet.value), `round ${round}`).toBe(await verified());
   }
-  expect(await merged()).toBe(sheetAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(sheet.value));
 });
 
 test('an answer to an earlier version is graded and explained by that version', async () => {
@@ -472,7 +475,7 @@ test('an answer to an earlier version is graded and explained by that version', 
   await upload('Ben', { when: '7' }, {});
   await showTable();
   expect(totals()).toEqual([6, 0]);
-  expect(await merged()).toBe(sheetAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(sheet.value));
 
   await gradesOf([...(await verifyCommand()), '--feedback', at('earlier'), '--with-answers']);
   const feedback = await readFile(at('earlier/ana-ana-101.feedback.txt'), 'utf8');
@@ -532,7 +535,7 @@ test.for(['question', 'task'])('a %s that is removed and comes back keeps its ve
   await askWhen('When is x=3 committed?', 9);
   await upload('Cy', { when: '9' }, {});
   expect(totals()).toEqual([1, 1, 1]);
-  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(sheet.value));
 });
 
 test('a file cannot give other words to a version that students have answered', async () => {
@@ -556,7 +559,7 @@ test('without the salt of an earlier version, the total stays blank', async () =
   form.earlier.value = [sealed({}, 'a lost salt')];
   await showTable();
   expect(totals()).toEqual([null]);
-  expect(await verified()).toBe(sheetAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(sheet.value));
 });
 
 test('a goal that was added later is not met by an earlier version', async () => {
@@ -633,11 +636,10 @@ test.for([['salt', 'course'], ['course', 'salt'], ['course salt']])(
 );
 
 const SENDERS: Sender[] = [
-  { name: 'Ana', account: '101' },
-  { name: 'Ana', account: '201' },
-  { name: 'Ana', account: '' },
-  { name: 'Ben', account: '102' },
-  { name: 'Ben', account: '' },
+  { person: 0, name: 'Ana', account: '101' },
+  { person: 1, name: 'Ana', account: '201' },
+  { person: 2, name: 'Ben', account: '102' },
+  { person: 3, name: 'Cy', account: '' },
 ];
 
 interface Draft {
@@ -762,19 +764,18 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   let graded = weeks[1]!;
   const files: {
     week: Week;
-    name: string;
+    sender: Sender;
     text: string;
     answers: { question: number; meaning: number; value: number }[];
   }[] = [];
 
-  async function send({ week, name, text, answers }: (typeof files)[number]): Promise<void> {
-    const sender = oneOf(SENDERS.filter((one) => one.name === name));
+  async function send({ week, sender, text, answers }: (typeof files)[number]): Promise<void> {
     week.model.answers.push(...answers.map((answer) => ({ ...sender, ...answer })));
     await deliver(sender, text);
   }
 
   function answer(week: Week): Promise<void> {
-    const { name } = oneOf(SENDERS);
+    const sender = oneOf(SENDERS);
     // A student may still have an old link.
     const handout = oneOf([week.handouts.at(-1)!, oneOf(week.handouts)]);
     const answers = handout.meanings.map((meaning, question) => ({
@@ -783,10 +784,13 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
       value: 1 + below(2),
     }));
     const given = Object.fromEntries(answers.map(({ question, value }) => [`q${question}`, String(value)]));
-    const file = JSON.parse(submission(given, { tag: name, exercise: handout.text, run: {} })) as object;
+    const file = JSON.parse(
+      submission(given, { tag: sender.name, exercise: handout.text, run: {} }),
+    ) as object;
     const made_for = { identity: week.identity, title: week.identity, tasks: [week.task] };
 
-    files.push({ week, name, answers, text: JSON.stringify({ ...file, made_for }) });
+    const profile = profileOf(sender.person);
+    files.push({ week, sender, answers, text: JSON.stringify({ ...file, made_for, profile }) });
     return send(files.at(-1)!);
   }
 
@@ -830,6 +834,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
       graded.model.loseEarlierVersions();
     }
     await addFiles([new File([courseFileOf(course)], 'week.course.json')]);
+    for (const question of versionQuestions.value) await answerQuestion(question, true);
   }
 
   function chooseColumn(): void {
@@ -924,7 +929,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   for (let round = 0; round < 20; round++) {
     await oneOf(steps)();
     await showTable();
-    expect(totalsIn(sheetAsCsv(sheet.value)), `totals in round ${round}`).toEqual(expected());
+    expect(totalsIn(tableAsCsv(sheet.value)), `totals in round ${round}`).toEqual(expected());
 
     const { column } = graded.model;
     outputs.length = 0;

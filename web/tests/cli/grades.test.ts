@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
-import { courseFileOf, privateFileOf } from '../../src/share/course-link';
+import { courseFileOf } from '../../src/share/course-link';
 import { call } from '../command-line';
 import { randomBelow, seeds } from '../unit/random';
 import { workbookOf } from '../workbooks';
@@ -185,13 +185,15 @@ test('of a workbook, only the students, teams and grades are saved, in the same 
     course,
     '--roster',
     list,
+    '--scale',
+    'no',
     '--grades',
     '-',
   ]);
   expect(stdout).toBe(
     '\ufeff,,\r\nSpring,,\r\nGroup,Name,Week 5\r\nRed,Ann Lee,2\r\n,Bo Ng,2\r\n,,\r\n,Cy Wu,1.5\r\n',
   );
-  expect(stderr).toContain('copy the cells C3 to C7, and paste their values into cell D3');
+  expect(stderr).toContain('copy the cells C3 to C5, and paste their values into cell D3');
 });
 
 test('a platform’s workbook also keeps the columns that its import needs', async () => {
@@ -202,8 +204,15 @@ test('a platform’s workbook also keeps the columns that its import needs', asy
   ];
   const list = await write('platform/list.xlsx', workbookOf({ Class: rows }));
 
-  const { stdout } = await call(['verify', upload, '--exercise', course, '--roster', list, '--grades', '-']);
-  expect(stdout).toBe('\ufeffStudent,ID,SIS Login ID,Section,Week 5 (2)\r\n"Ng, Bo",7,bng,A,2\r\n');
+  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+  const unknown = await call(verify);
+  expect([unknown.stdout, unknown.stderr]).toEqual([
+    '',
+    expect.stringMatching(/states no maximum.*--out-of/),
+  ]);
+
+  const { stdout } = await call([...verify, '--out-of', '30']);
+  expect(stdout).toBe('\ufeffStudent,ID,SIS Login ID,Section,Week 5 (2)\r\n"Ng, Bo",7,bng,A,20\r\n');
 });
 
 test('--student-column chooses among columns that disagree, and a match by hand counts', async () => {
@@ -265,7 +274,26 @@ test('a suggested match waits, and the printed option confirms it', async () => 
   expect((await graded('--match', `${zip}=Bob Stone`)).stderr).toContain('has 3 submissions');
 });
 
-test('a private file is enough to grade an assignment with a salt', async () => {
+test('without a list, the options say whether two uploads with one name are one student’s', async () => {
+  const zip = await write(
+    'same-name/all.zip',
+    zipOf({
+      'a.json': answered('Bo Ng', [true, true, true]),
+      'b.json': answered('Bo Ng', [true, false, false]),
+    }),
+  );
+  async function totalsWith(...options: string[]) {
+    const { stdout } = await call(['verify', zip, '--exercise', course, '--grades', '-', ...options]);
+    return stdout.match(/^Bo Ng.*/gm)!.map((row) => row.split(',')[2]);
+  }
+
+  expect(await totalsWith()).toEqual(['', '']);
+  expect(await totalsWith('--same-name', 'one')).toEqual(['1']);
+  expect(await totalsWith('--same-name', 'several')).toEqual(['3', '1']);
+  expect(await totalsWith('--match', `${zip}/a.json=x`, '--match', `${zip}/b.json=y`)).toEqual(['3', '1']);
+});
+
+test('a private file is enough to grade an assignment with a salt, with its keys in any order', async () => {
   const [salt, tag] = ['between us', 'Ann Lee'];
   const key = askExercise({ ask: 'key', salt });
   const answers = askExercise({ ask: 'puzzles', exercise: SET, tag, key }).map(({ answer }) => answer);
@@ -275,7 +303,10 @@ test('a private file is enough to grade an assignment with a salt', async () => 
   );
 
   const assignment = { title: 'Week 5', key, lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } };
-  const file = await write('private/week-5.private.json', privateFileOf({ course: assignment, salt }));
+  const file = await write(
+    'private/week-5.private.json',
+    JSON.stringify({ private: { course: assignment, salt }, raft_playground_private: 1 }),
+  );
   expect((await call(['verify', upload, '--exercise', file, '--grades', '-'])).stdout).toContain(
     'Ann Lee,3,3,3',
   );

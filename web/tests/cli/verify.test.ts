@@ -374,7 +374,7 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
   expect(graded).toMatchObject({ visibility: 'after_due_date' });
 });
 
-test('with two versions of an assignment, verify names the files that gave the keys and the points', async () => {
+test('with two versions of an assignment, verify refuses to guess which is newer', async () => {
   const text = await readFile('../crate/exercises/04-two-leaders/exercise.json', 'utf8');
   const [first, last] = [join(folder, 'first.course.json'), join(folder, 'last.course.json')];
   const assignment = { title: 'Week 2', lessons: [], exercises: [{ text }], points: { 'two-leaders': 3 } };
@@ -386,14 +386,16 @@ test('with two versions of an assignment, verify names the files that gave the k
   }
 
   const tooHard = JSON.stringify({ ...(JSON.parse(text) as object), budget: { actions: 1, time_ms: 10 } });
-  const mixed = await verifyWith({ exercises: [{ text: tooHard }], points: { 'two-leaders': 7 } });
-  expect(mixed.stderr).toContain(`Its answer keys come from ${first}, and its points from ${last}.`);
-  expect(mixed.stdout).toContain('"max_points":7');
-  expect(mixed.status).toBe(0);
-
-  expect((await verifyWith({ exercises: [{ text }, { id: 'who-wins' }] })).stderr).toContain(
-    'different tasks',
-  );
-  expect((await verifyWith({ counts: 'latest' })).stderr).toContain('which upload counts');
+  const changes = [
+    { exercises: [{ text: tooHard }] },
+    { points: { 'two-leaders': 7 } },
+    { exercises: [{ text }, { id: 'who-wins' }] },
+    { counts: 'latest' },
+  ];
+  for (const change of changes) {
+    const { status, stdout, stderr } = await verifyWith(change);
+    expect([status, stdout]).toEqual([2, '']);
+    expect(stderr).toContain(`${first} and ${last} grade one assignment differently`);
+  }
   expect((await verifyWith({ due: 'Friday' })).stderr).not.toContain(last);
 });

@@ -20,7 +20,10 @@ const textOf = (task: WhatIfTask) =>
   textOfQuestion({ id: 'change', title: 'A change', kind: 'what-if', task });
 
 const handIn = (exercise: string, response: WhatIfResponse) =>
-  askExercise({ ask: 'hand_in', exercise, tag: 'Ann', answers: [response] });
+  JSON.stringify({
+    ...(JSON.parse(askExercise({ ask: 'hand_in', exercise, tag: 'Ann', answers: [response] })) as object),
+    profile: '0123456789abcdef',
+  });
 
 function losingGame() {
   const { change, replicas, setup, solution } = what_if_gallery().challenges.find(

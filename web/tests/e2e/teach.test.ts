@@ -85,7 +85,7 @@ test('a teacher’s questions pass axe, and take a student’s typing on a phone
   await expect.poll(() => violations(page)).toEqual([]);
 });
 
-test('a task that may not be stored yet survives a reload, and stays out of the storage', async ({
+test('the editor asks before the first answer key, which then stays out of the storage and the history', async ({
   visit,
 }) => {
   const she = await visit({
@@ -94,17 +94,15 @@ test('a task that may not be stored yet survives a reload, and stays out of the 
   const { page } = she;
   await page.evaluate(() => localStorage.removeItem('raft-playground.may-store-secrets'));
   await she.loadsAgain();
-  const storage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage]));
+  const storage = () => page.evaluate(() => JSON.stringify([localStorage, sessionStorage, history.state]));
+
+  await she.picks('Tools', 'Write questions for students');
+  await editorOf(she).getByText('May this browser store').waitFor();
+  await expect.poll(() => editorOf(she).getByLabel('Title').count()).toBe(0);
+  await press(editorOf(she), 'Keep them in files only');
+  await she.loadsAgain();
 
   await (await asksWhoCanWin(she)).getByText('Draft only in this tab').waitFor();
   await page.reload();
-  await expect.poll(() => editorOf(she).getByLabel('S2 is right').isChecked()).toBe(true);
-  await expect.poll(storage).not.toContain('Who can win the next');
-
-  await press(editorOf(she), 'Add to the assignment');
-  await press(editorOf(she), 'Share the assignment');
-  const dialog = await dialogOf(page);
-  await page.reload();
-  await dialog.getByRole('button', { name: 'Edit The straggler' }).waitFor();
   await expect.poll(storage).not.toContain('Who can win the next');
 });

@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect } from 'vitest';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework';
-import { marksFileOf } from '../../src/grading/class/marks-file';
+import { marksFileOf } from '../../src/grading/class/marks/marks-file';
 import type { Course } from '../../src/share/course';
 import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
 import { RECORD_FILE } from '../../src/share/hand-in-files';
@@ -135,9 +135,9 @@ test('old points for a missing task are only offered, unless they come from a fi
   }
 
   await drop(page, answeredAfter(121, 365));
-  await page.getByText(/On March 1, 2020, long before this submission/).waitFor();
-  await expect.poll(totals(page)).toEqual(['20']);
-  await press(page, 'Give these points again');
+  await page.getByText(/On March 1, 2020, you gave/).waitFor();
+  await expect.poll(totals(page)).toEqual(['–']);
+  await press(page, 'Ann');
   await expect.poll(totals(page)).toEqual(['30']);
 });
 

@@ -15,8 +15,13 @@ const storageOf = (page: Page): Promise<string> =>
     ).join(),
   );
 
-test('below a host’s root, a salt is stored only once the teacher allows it', async ({ open }) => {
+test('below a host’s root, the page asks before it makes a salt', async ({ open }) => {
   const page = await open({ at: '#teach', asksToStore: true });
+  await page.getByRole('radio', { name: 'Your assignments' }).check();
+  await page.getByRole('button', { name: 'Store them' }).waitFor();
+  await expect.poll(() => page.getByRole('button', { name: 'Copy link' }).count()).toBe(0);
+  await page.getByRole('button', { name: 'Store them' }).click();
+
   const dialog = await picksTasks(page);
   await dialog.getByLabel('Title').fill('Week 5');
   await dialog.getByRole('checkbox', { name: /^Who can win\?/ }).check();
@@ -25,9 +30,7 @@ test('below a host’s root, a salt is stored only once the teacher allows it', 
   const salt = await dialog.getByLabel('Salt', { exact: true }).inputValue();
   const privateText = await readFile(file, 'utf8');
   expect(privateText).toContain(salt);
-  await expect.poll(() => storageOf(page)).not.toContain(salt);
 
-  await dialog.getByRole('button', { name: 'Store them' }).click();
   await page.reload();
   await expect.poll(() => dialog.getByLabel('Salt', { exact: true }).inputValue()).toBe(salt);
   await expect.poll(() => dialog.getByRole('button', { name: 'Store them' }).count()).toBe(0);

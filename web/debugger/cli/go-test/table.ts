@@ -14,7 +14,7 @@ import {
   type Verdict,
 } from './results';
 import { counted, notRunText } from './text';
-import { indexBy } from '../../../src/grading/class/index-by';
+import { indexBy } from '../../../src/grading/class/names/index-by';
 
 const HEAD = ['folder', 'result', 'tests passed', 'runs failed', 'top problem'];
 

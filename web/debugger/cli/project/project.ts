@@ -2,8 +2,8 @@
 import { parse } from 'node:path';
 import { plural } from '../../../src/engine/words/grammar';
 import { version } from '../../../package.json';
-import { filesRunNotes } from '../../../src/grading/class/reasons';
-import { decodeRoster } from '../../../src/grading/class/roster';
+import { filesRunNotes } from '../../../src/grading/class/class-table/reasons';
+import { decodeClassList } from '../../../src/grading/class/class-list/class-list';
 import { BLANK, type Result } from '../../../src/grading/results';
 import type { Points } from '../../../src/share/course';
 import { loadCore } from '../core';
@@ -81,7 +81,7 @@ async function checkMainName(name: string, submissions: readonly Submission[]): 
 }
 
 async function pointsIn(file: string, { tests }: ProjectGrader, isGo: boolean): Promise<Points> {
-  const text = await readText(file, MAX_POINTS_BYTES, decodeRoster);
+  const text = await readText(file, MAX_POINTS_BYTES, decodeClassList);
   const read = readPoints(text, tests);
   if ('points' in read) return read.points;
 

@@ -7,9 +7,9 @@ import {
   readMetadata,
   submissionAt,
   type GradescopeSubmission,
-} from '../../../src/grading/class/gradescope-metadata';
-import { indexBy } from '../../../src/grading/class/index-by';
-import { uploadersOf, type Uploader } from '../../../src/grading/class/uploaders';
+} from '../../../src/grading/class/submissions/gradescope-metadata';
+import { indexBy } from '../../../src/grading/class/names/index-by';
+import { uploadersOf, type Uploader } from '../../../src/grading/class/submissions/uploaders';
 import { isMetadataFile } from '../../../src/share/hand-in-files';
 import { reading } from '../../../cli/files';
 import { plain, warn } from '../../../cli/output';

@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { isEnvironment, isOfTool } from '../../../src/share/program-files';
 import { isZipName, NoText } from '../../../src/files/decoded';
 import { Budget, entriesOf, unpack, type Entry } from '../../../src/files/zip';
-import { indexBy } from '../../../src/grading/class/index-by';
+import { indexBy } from '../../../src/grading/class/names/index-by';
 import { blobOf } from '../../../cli/files';
 
 /** Limits for one submission. */

@@ -188,3 +188,19 @@ test.for([
     await expect.poll(() => primary(she)).toEqual([isOffered ? 'Find bugs' : 'Run 17 tests']);
   },
 );
+
+test('a teacher’s ticks stay with another solution, and a step with nothing to write is not ready', async ({
+  open,
+}) => {
+  const page = await open({ at: '#teach.write' });
+  await page.getByRole('radio', { name: 'Coding step' }).check();
+  await page.getByLabel('Your solution', { exact: true }).selectOption('Complete Raft in JavaScript');
+  await page.getByText(/is ready: 1 method to write/).waitFor();
+
+  await page
+    .getByRole('group', { name: 'Part to write' })
+    .getByText('onRequestVote', { exact: true })
+    .click();
+  await page.getByText(/^Tick at least one method/).waitFor();
+  await expect.poll(() => page.getByRole('button', { name: 'Copy link' }).count()).toBe(0);
+});

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
-import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
+import { rowsOf, classTableOf } from '../../../src/grading/class/class-table/class-table';
 import { BLANK, type Result } from '../../../src/grading/results';
 import { STEPS as CODING_STEPS } from '../../../src/grading/steps';
 import { assignmentNamedIn, nameOfAssignment } from '../../../src/share/assignment-id';
@@ -86,7 +86,7 @@ function totalOf(
     titles: new Map(),
     assignments: [nameOfAssignment(assignment)],
   };
-  const row = sheetOf(rowsOf(results), syllabus).students.find((student) => student.name === name);
+  const row = classTableOf(rowsOf(results), syllabus).students.find((student) => student.name === name);
   return row ? row.total : 0;
 }
 

@@ -3,7 +3,7 @@ import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 import { splitAtLogs } from '../../share/text-blocks';
 import { answerIn } from '../answer';
-import { indexBy } from '../class/index-by';
+import { indexBy } from '../class/names/index-by';
 import { explanationsIn, GOAL_ID, type Explanation, type Explanations } from '../explanations';
 import type { Result } from '../results';
 import { code, labeledList, markdown, numbered, paragraph, type Block } from './blocks';

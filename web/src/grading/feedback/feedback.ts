@@ -1,10 +1,16 @@
 /** Each student's feedback, for the page and the command line. It omits the sheet's remarks, which may name others. */
 import { questionIn } from '../../share/single-question';
-import { pointsEarned, ruleText, wasJudged } from '../class/counting';
-import { OVERRIDE_NOTE } from '../class/items';
-import { withoutOverride } from '../class/overrides';
-import { filesRunNotes } from '../class/reasons';
-import { isMissing, type Cell, type Column, type Sheet, type Student } from '../class/sheet';
+import { pointsEarned, ruleText, wasJudged } from '../class/class-table/counting';
+import { OVERRIDE_NOTE } from '../class/marks/items';
+import { withoutOverride } from '../class/marks/overrides';
+import { filesRunNotes } from '../class/class-table/reasons';
+import {
+  isMissing,
+  type Cell,
+  type Column,
+  type ClassTable,
+  type Student,
+} from '../class/class-table/class-table';
 import type { Explanations } from '../explanations';
 import type { Result } from '../results';
 import { labeled, paragraph, type Block, type Feedback, type Section } from './blocks';
@@ -22,15 +28,21 @@ interface Prepared {
   answerBlocks(result: Result | undefined): Promise<Block[]>;
 }
 
+/** Uploads that may be two students' get none, until the teacher has said whose they are. */
+export const getsFeedback = (student: Student): boolean => student.files.length > 0 && !student.mayBePart;
+
+/** What the file's name is made of. */
+export const feedbackNameOf = ({ name, id, label }: Student): string => (id ? `${name} ${id}` : label);
+
 /** Without sources, as in `merge`, the feedback has only what the results hold. */
-export async function feedbackWriter({ columns, most }: Sheet, title: string, sources?: Sources) {
+export async function feedbackWriter({ columns, most }: ClassTable, title: string, sources?: Sources) {
   const prepared = new Map<Column, Prepared | undefined>();
   for (const column of columns) {
     if (column.counts && sources) prepared.set(column, await prepare(column.id, sources));
   }
 
   return async (student: Student): Promise<Feedback> => {
-    const { name, total, cells } = student;
+    const { label, total, cells } = student;
     const tasks: Section[] = [];
     for (const [nth, column] of columns.entries()) {
       const cell = cells[nth] ?? undefined;
@@ -43,7 +55,7 @@ export async function feedbackWriter({ columns, most }: Sheet, title: string, so
 
     const outcome = total === null ? 'no total yet. Ask your teacher.' : `${total} of ${most} points`;
     const notes = notesFor(student).flatMap((note) => paragraph(note));
-    return { heading: name, outcome, blocks: [...paragraph(title, 'quiet'), ...notes], tasks };
+    return { heading: label, outcome, blocks: [...paragraph(title, 'quiet'), ...notes], tasks };
   };
 }
 

@@ -1,6 +1,6 @@
 /** What a result says by itself: its goals, and the answers to a teacher's questions. Her keys may explain them. */
 import { splitAtTables } from '../../share/text-blocks';
-import { noteForStudent, outcomeOf, scalingNote, type Item } from '../class/items';
+import { noteForStudent, outcomeOf, scalingNote, type Item } from '../class/marks/items';
 import { answerLabel, type Explanation, type Explanations } from '../explanations';
 import type { Result } from '../results';
 import { code, labeled, labeledList, markdown, numbered, paragraph, type Block } from './blocks';

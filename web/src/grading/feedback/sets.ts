@@ -8,7 +8,7 @@ import type {
 } from '../../engine/pkg/raft_playground';
 import { kindOfSet } from '../../share/generated-set';
 import { captionOf, namesOf } from '../../share/puzzle-words';
-import type { Cell, Row } from '../class/sheet';
+import type { Cell, Row } from '../class/class-table/class-table';
 import { labeled, numbered, paragraph, type Block } from './blocks';
 import { missedCases } from './cases';
 import { answerOf, inquire, type Sources } from './sources';

@@ -78,15 +78,16 @@ export function Editor({ tryIt }: { tryIt(exercise: string): Promise<void> }) {
   return (
     <div class={noRun ? 'ask no-run' : 'ask'}>
       <Head />
-      <StorageQuestion />
-      {start === null && !noRun ? (
-        <ChooseStart />
-      ) : (
-        <>
-          <Body key={id} />
-          <Publish tryIt={tryIt} />
-        </>
-      )}
+      <StorageQuestion>
+        {start === null && !noRun ? (
+          <ChooseStart />
+        ) : (
+          <>
+            <Body key={id} />
+            <Publish tryIt={tryIt} />
+          </>
+        )}
+      </StorageQuestion>
     </div>
   );
 }

@@ -148,6 +148,7 @@ export function copyOfAssignment(original = formNow(), name = `Copy of ${origina
     ...NEW_FORM,
     identity: randomId(),
     earlier: undefined,
+    version: undefined,
     title: name.slice(0, COURSE_LIMITS.title),
   };
   return { ...newAssignment(), form };

@@ -5,8 +5,8 @@
  */
 import { textOf } from '../../files/decoded';
 import type { BadInput } from '../../engine/protocol/protocol';
-import type { Mark } from '../../grading/class/marks';
-import { MARKS_FILE, readMarksFile } from '../../grading/class/marks-file';
+import type { Mark } from '../../grading/class/marks/marks';
+import { MARKS_FILE, readMarksFile } from '../../grading/class/marks/marks-file';
 import { examine, inquire } from '../../lessons/exercise/examiner';
 import { COURSE_LIMITS, type Course } from '../../share/course';
 import { readCourseAndSalt } from '../../share/course-link';
@@ -22,20 +22,20 @@ export interface DroppedCourse extends Course {
   file: string | null;
 }
 
-/** An assignment's file, or a task's file as an assignment of that one task. */
-export interface FileVersion {
+export interface CourseFile extends Course {
   file: string;
-  content: Course;
+}
+
+export interface TaskFile {
+  file: string;
+  id: string;
+  text: string;
 }
 
 export interface CourseFiles {
-  course: DroppedCourse | null;
-  /** Exercise texts by id. */
-  exercises: ReadonlyMap<string, string>;
-  /** All assignments' files. The last one is `course`. */
-  courseVersions: FileVersion[];
-  /** All files of each task, by its id. The last one is in `exercises`. */
-  taskVersions: ReadonlyMap<string, FileVersion[]>;
+  /** Those with the longest history come first. */
+  courses: CourseFile[];
+  tasks: TaskFile[];
   marks: readonly Mark[];
   /** Why the other files were rejected. */
   wrong: readonly string[];
@@ -47,9 +47,8 @@ export async function courseFilesIn(
   alone: boolean,
   salt: string,
 ): Promise<CourseFiles> {
-  const exercises = new Map<string, string>();
-  const taskVersions = new Map<string, FileVersion[]>();
-  const courses: (Course & { file: string })[] = [];
+  const tasks: TaskFile[] = [];
+  const courses: CourseFile[] = [];
   const marks: Mark[][] = [];
   const wrong: string[] = [];
   const hasSalt = async ({ key }: Course): Promise<boolean> =>
@@ -61,10 +60,8 @@ export async function courseFilesIn(
   ): Promise<void> => {
     if ('place' in read) wrong.push(`${name}: ${read.place}: ${read.message}`);
     else if (Array.isArray(read)) marks.push(read);
-    else if ('text' in read) {
-      exercises.set(read.id, read.text);
-      taskVersions.set(read.id, [...(taskVersions.get(read.id) ?? []), versionOfTask(name, read.text)]);
-    } else if (alone || (await hasSalt(read))) courses.push({ ...read, file: name });
+    else if ('text' in read) tasks.push({ file: name, ...read });
+    else if (alone || (await hasSalt(read))) courses.push({ ...read, file: name });
     else wrong.push(untrustedMessage(name));
   };
   for (const one of dropped) {
@@ -80,20 +77,14 @@ export async function courseFilesIn(
   if (!alone && courses.length > 1)
     wrong.push(...courses.splice(0).map(({ file }) => untrustedMessage(file)));
 
-  const courseVersions = courses.map((content) => ({ file: content.file, content }));
-  return {
-    course: courses.at(-1) ?? null,
-    exercises,
-    courseVersions,
-    taskVersions,
-    marks: marks.flat(),
-    wrong,
-  };
-}
+  // Nothing says which of two files of one task is the later edit.
+  const rivalsOf = ({ id, text }: TaskFile) =>
+    tasks.filter((other) => other.id === id && other.text !== text);
+  for (const task of tasks.filter((one) => rivalsOf(one).length > 0))
+    wrong.push(`${task.file} has the same task as ${rivalsOf(task)[0]!.file}. Drop the right one by itself.`);
 
-export function versionOfTask(file: string, text: string): FileVersion {
-  const tasks = kindOf(text) === 'program' ? { steps: [{ text }] } : { exercises: [{ text }] };
-  return { file, content: { title: '', lessons: [], exercises: [], ...tasks } };
+  courses.sort((one, other) => (other.history?.length ?? 0) - (one.history?.length ?? 0));
+  return { courses, tasks: tasks.filter((one) => rivalsOf(one).length === 0), marks: marks.flat(), wrong };
 }
 
 const untrustedMessage = (name: string): string =>

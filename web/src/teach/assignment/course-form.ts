@@ -12,8 +12,7 @@ import {
 } from '../../share/course';
 import type { UnknownFields } from '../../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
-import { awaitsPermission, isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
-import { keepThroughReload } from '../salts/through-reload';
+import { isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
 
 const STORAGE_KEY = 'raft-playground.set-up';
 
@@ -21,6 +20,15 @@ export interface OwnExercise {
   id: string;
   title: string;
   text: string;
+}
+
+export interface FormVersion {
+  /** As in the assignment's file. */
+  history: string[];
+  /** Of the form when its history got the last ID. */
+  digest: string;
+  /** The digests of the files instead of which the teacher has kept this version. */
+  declined: string[];
 }
 
 export interface CourseForm {
@@ -41,6 +49,7 @@ export interface CourseForm {
   /** The points that the teacher has typed. */
   points?: Points | undefined;
   counts?: Course['counts'];
+  version?: FormVersion | undefined;
   /** Fields that a later version added to the course being edited. */
   added?: Readonly<Record<string, UnknownFields>> | undefined;
 }
@@ -62,6 +71,7 @@ export const earlier = signal(initial.earlier);
 export const steps = signal(initial.steps);
 export const points = signal(mapOf(initial.points));
 export const counts = signal(initial.counts);
+export const version = signal(initial.version);
 export const added = signal(initial.added);
 
 export const formNow = (): CourseForm => ({
@@ -77,6 +87,7 @@ export const formNow = (): CourseForm => ({
   steps: steps.value,
   points: points.value.size === 0 ? undefined : Object.fromEntries(points.value),
   counts: counts.value,
+  version: version.value,
   added: added.value,
 });
 
@@ -103,6 +114,7 @@ export function fillIn(form: CourseForm): void {
     steps.value = form.steps;
     points.value = mapOf(form.points);
     counts.value = form.counts;
+    version.value = form.version;
     added.value = form.added;
   });
 }
@@ -164,20 +176,6 @@ function load(text: string | null): void {
 computed(storableForm).subscribe(store);
 computed(() => readWork(STORAGE_KEY)).subscribe(load);
 
-/** Brings back the tasks that were held back before a reload, unless another tab has changed the form since. */
-function restoreHeldTasks(): void {
-  const before = keepThroughReload('form', () =>
-    awaitsPermission.peek() && mustHoldBack(formNow())
-      ? JSON.stringify({ ...formNow(), stored: readWork(STORAGE_KEY) })
-      : undefined,
-  );
-
-  const held = objectIn(before);
-  if (held['stored'] === readWork(STORAGE_KEY)) fillIn(parseForm(held));
-}
-
-restoreHeldTasks();
-
 if (typeof addEventListener === 'function') {
   addEventListener('beforeunload', (event) => {
     if (mustHoldBack(formNow())) event.preventDefault();
@@ -200,6 +198,7 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
   const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
   const ids = (value: unknown): string[] => list(value).filter((id) => typeof id === 'string');
   const earlierTexts = ids(read['earlier']).filter(nameOf);
+  const { history, digest, declined } = (read['version'] ?? {}) as Record<string, unknown>;
   return {
     identity: text(read['identity']) || undefined,
     title: text(read['title']),
@@ -213,6 +212,9 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
     steps: list(read['steps']).flatMap(stepOf),
     points: Object.fromEntries(Object.entries(read['points'] ?? {}).filter(isPointsEntry)),
     ...(read['counts'] === 'latest' && { counts: 'latest' }),
+    ...(typeof digest === 'string' && {
+      version: { history: ids(history), digest, declined: ids(declined) },
+    }),
     ...(read['added']
       ? { added: Object.fromEntries(Object.entries(read['added']).filter(isFieldsEntry)) }
       : {}),

@@ -1,5 +1,5 @@
 /** The steps of code in the course that is being set up. */
-import { readStep, STEPS, withBodies } from '../../grading/steps';
+import { methodsOf, readStep, STEPS, withBodies } from '../../grading/steps';
 import { COURSE_LIMITS, idOfStep, nameOfStep, type CourseStep } from '../../share/course';
 import { programFile, readProgramFile, type SharedProgram } from '../../share/shared-program';
 import { steps } from './course-form';
@@ -38,6 +38,8 @@ export function addStep(file: string, text: string): FeedbackMessage {
     return refused(
       'its code was edited in “Write Raft”, so it may contain a solution. Add the step’s original file.',
     );
+  if (hasNothingToWrite(program))
+    return refused('it has your whole solution, because no method is ticked for students to write.');
   const added = { text: programFile(starter) };
   if (added.text.length > COURSE_LIMITS.text)
     return refused(
@@ -48,6 +50,11 @@ export function addStep(file: string, text: string): FeedbackMessage {
   steps.value = before ? steps.value.with(steps.value.indexOf(before), added) : [...steps.value, added];
   const instead = replaced ? `. It replaces “${replaced.title}”, which had the same id` : '';
   return { text: `“${title}” is now in your assignment${instead}.`, good: true };
+}
+
+function hasNothingToWrite(program: SharedProgram): boolean {
+  const methods = program.ofFile?.['methods'];
+  return Array.isArray(methods) && !methods.some((name) => methodsOf(program).has(String(name)));
 }
 
 /** What students may get. A teacher's draft holds the solution, and names the methods to cut out. */

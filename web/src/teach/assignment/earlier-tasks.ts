@@ -3,7 +3,7 @@
  * whole text, with its sealed keys. Each edit is compared with the one before, so saving in between changes nothing.
  */
 import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
-import { isSameJson } from '../../lessons/answers/same-json';
+import { isSameJson } from '../../share/same-json';
 import { examine } from '../../lessons/exercise/examiner';
 import { nameOf, ownTexts } from '../../share/course';
 import {

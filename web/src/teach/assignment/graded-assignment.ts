@@ -5,7 +5,7 @@ import { identityOf } from '../../share/assignment-id';
 import { idsOfTasks } from '../../share/course';
 import { knownIdentity } from './assignments';
 import type { DroppedCourse } from './course-files';
-import { counts, title } from './course-form';
+import { counts, title, version } from './course-form';
 import { bundled, tasksSetUp } from './set-up';
 
 /** Without the teacher's marks. */
@@ -25,7 +25,14 @@ export const setUpCourse = computed(() => {
     results.value.length === 0
       ? ids.length > 0
       : results.value.some(({ exercise }) => ids.includes(exercise));
-  return isMeant ? { ...tasks, title: title.value.trim() || 'untitled', counts: counts.value } : null;
+  return isMeant
+    ? {
+        ...tasks,
+        title: title.value.trim() || 'untitled',
+        counts: counts.value,
+        history: version.value?.history,
+      }
+    : null;
 });
 
 export const gradedIdentity = (): string | undefined =>

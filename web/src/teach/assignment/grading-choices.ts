@@ -4,15 +4,15 @@
  */
 import { computed, signal } from '@preact/signals';
 import { DEFAULT_VISIBILITY, type Visibility } from '../../grading/autograder';
-import type { GradeColumn } from '../../grading/class/gradebook';
+import type { GradeColumn } from '../../grading/class/gradebook/gradebook';
 import type { Result } from '../../grading/results';
 import { droppedCourse, gradedIdentity, isReadyHomework, setUpCourse } from './graded-assignment';
 
 interface Choices {
   /** The gradebook's column, once the teacher has chosen it or saved grades in it. */
   column: GradeColumn | null;
-  /** Whether totals are scaled. The answer holds only for the two maximums that the teacher saw. */
-  scaling: { from: number; to: number; scales: boolean } | null;
+  /** What the teacher typed as a column's maximum. It holds only for the column with this heading. */
+  outOf: { heading: string; text: string } | null;
   countsLatest: boolean;
   /** Whether feedback has the right answers, with reasons and solutions. The teacher may want to use her tasks again. */
   showsAnswers: boolean;
@@ -24,7 +24,7 @@ interface Choices {
 
 const DEFAULTS: Choices = {
   column: null,
-  scaling: null,
+  outOf: null,
   countsLatest: false,
   showsAnswers: false,
   accepted: new Set(),

@@ -1,5 +1,5 @@
 /** The assignments that dropped submissions say they were made for. */
-import { indexBy } from '../../grading/class/index-by';
+import { indexBy } from '../../grading/class/names/index-by';
 import { readyHomeworkNamed } from '../../grading/ready-homework';
 import type { AssignmentName } from '../../share/assignment-id';
 import type { Course } from '../../share/course';

@@ -2,56 +2,25 @@
 import { batch } from '@preact/signals';
 import { textOf } from '../../files/decoded';
 import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
-import { rounded } from '../../grading/class/counting';
-import {
-  bundledExercises,
-  type Budget,
-  type BundledExercise,
-} from '../../lessons/exercise/bundled-exercises';
+import { rounded } from '../../grading/class/class-table/counting';
 import { isSaltName } from '../../share/salt-spellings';
 import { plural } from '../../ui/format';
-import {
-  unknownCourseFields,
-  idOfExercise,
-  isValidPoints,
-  ownTexts,
-  DEFAULT_POINTS,
-  COURSE_LIMITS,
-  type Course,
-} from '../../share/course';
+import { isValidPoints, DEFAULT_POINTS, COURSE_LIMITS } from '../../share/course';
 import { kindOf } from '../../share/format';
-import { importOrNotify } from '../../state/browser/parts';
-import {
-  earlier,
-  exercises,
-  formNow,
-  idsInForm,
-  ownTasks,
-  ownOf,
-  points,
-  type CourseForm,
-  type OwnExercise,
-} from './course-form';
-import { compareGrading, droppedFileWarning, type Comparison } from './compare-grading';
+import { earlier, exercises, fillIn, formNow, idsInForm, ownTasks, points } from './course-form';
+import { compareForms } from './compare-grading';
 import { courseIn, parseExercise } from './course-files';
 import { addStep } from './course-steps';
 import { replaceVersion, textBeforeEdit } from './earlier-tasks';
 import { practiceWarning } from './keys';
 import { fillInSalt, saltInFile } from '../salts/salt-files';
-import { noteStorable } from '../salts/secret-storage';
-import { isBlank, isOtherSalt, knownSalts, saltOf } from '../salts/salts';
+import { saltOf } from '../salts/salts';
 import { lastSharedVersion, sharedVersion } from '../salts/shared-version';
 import { identityOf } from '../../share/assignment-id';
-import {
-  assignmentInForm,
-  browserVersionOf,
-  knownIdentity,
-  openAssignment,
-  switchTo,
-  type Assignment,
-} from './assignments';
+import { browserVersionOf, knownIdentity, openAssignment } from './assignments';
 import { type FeedbackMessage, feedback, withWarnings } from './form-message';
-import { bundled, inUsualOrder, withBudget } from './set-up';
+import { bundled } from './set-up';
+import { askAbout, compareWithFile, openInForm, standingOf } from './versions';
 
 const NEW_QUESTIONS =
   'Its changed questions count as new ones, so earlier answers keep their earlier key. To see or correct that key, edit the task.';
@@ -114,82 +83,16 @@ function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
 async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   const read = await courseIn({ name: file.name, file });
   if ('place' in read) return { text: `${file.name}: ${read.place}: ${read.message}`, good: false };
-  const all = await importOrNotify(bundledExercises);
-  if (all === null) return null;
 
-  const version = browserVersionOf(identityOf(read));
+  const course = { ...read, file: file.name };
+  const standing = await standingOf(course);
+  if (standing !== 'unclear' && standing !== 'declined') return openInForm(course, standing === 'same');
 
-  // The file replaces this browser's version of its assignment, so Undo has to restore that too.
-  const before = assignmentInForm();
-  openAssignment(identityOf(read));
-  const replaced = assignmentInForm();
-
-  // A file with a salt has its keys encrypted.
-  if (read.key !== undefined) noteStorable([...ownTexts(read), ...(read.earlier ?? [])]);
-
-  const known = read.key === undefined ? '' : saltOf(read);
-  const form = { ...formOf(read, all), identity: identityOf(read) };
-  if (!switchTo({ form, salt: known ?? '', shared: read })) return null;
-
-  const isSaltKnown = known !== undefined || (await fillInSalt());
-  const salted = isSaltKnown ? '' : ' Drop its private file too, or enter the salt.';
-  const warning = droppedFileWarning(file.name, await compareWithFile(version, read));
-  return {
-    text: `“${read.title}” is open for editing.${salted}`,
-    good: true,
-    ...(warning && { warning }),
-    remedy: {
-      text: 'Undo',
-      press() {
-        switchTo(replaced);
-        switchTo(before);
-      },
-    },
-  };
-}
-
-export function formOf(course: Course, all: readonly BundledExercise[]): CourseForm {
-  const form = { exercises: [] as string[], budgets: {} as Record<string, Budget>, own: [] as OwnExercise[] };
-  for (const one of course.exercises) {
-    const id = idOfExercise(one);
-    const bundled = all.find((other) => other.id === id);
-    if ('id' in one) form.exercises.push(id);
-    else {
-      const { budget } = JSON.parse(one.text) as { budget?: Budget };
-      // A bundled exercise with a changed budget still counts as bundled.
-      if (budget && bundled && withBudget(bundled.text, budget) === one.text) {
-        form.exercises.push(id);
-        form.budgets[id] = budget;
-      } else form.own.push(...ownOf(one.text));
-    }
-  }
-  const { title, due = '', lessons, steps = [], points } = course;
-  return {
-    title,
-    due,
-    lessons,
-    steps,
-    points,
-    counts: course.counts,
-    earlier: course.earlier,
-    ...form,
-    ...(inUsualOrder(form.exercises, all).join() !== form.exercises.join() && { isOrdered: true }),
-    added: unknownCourseFields(course),
-  };
-}
-
-/** Compares an assignment's file with this browser's version. */
-export async function compareWithFile(
-  version: Assignment | null,
-  file: Course,
-  salts = knownSalts(),
-): Promise<Comparison> {
-  if (version === null) return 'same';
-  // After a reload, the salt's field may be empty although the assignment has one.
-  if (!isBlank(version.salt) && isOtherSalt(file, version.salt)) return 'different';
-
-  const all = await importOrNotify(bundledExercises);
-  return all ? compareGrading(version.form, formOf(file, all), all, salts) : 'unknown';
+  // She opened the file on purpose, so an earlier answer does not hold.
+  openAssignment(identityOf(course));
+  await fillInSalt();
+  askAbout(course, async () => void (feedback.value = await openInForm(course)));
+  return null;
 }
 
 /** `verify`, an autograder and another browser all grade by the saved file. */
@@ -210,14 +113,17 @@ async function addFile(file: File): Promise<FeedbackMessage | null> {
   }
 }
 
-async function addTaskFile(name: string, text: string): Promise<FeedbackMessage | null> {
+export async function addTaskFile(name: string, text: string): Promise<FeedbackMessage | null> {
   const before = formNow();
   const message = kindOf(text) === 'program' ? addStep(name, text) : await addOwn(name, text);
   const after = formNow();
 
   const isNewTask = idsInForm(after).length > idsInForm(before).length;
   if (!message?.good || isNewTask) return message;
-  return withWarnings(message, droppedFileWarning(name, await compareGrading(before, after, bundled.value)));
+
+  const isSame = (await compareForms(before, after, bundled.value)) === 'same';
+  const remedy = { text: 'Undo', press: () => fillIn(before) };
+  return withWarnings({ ...message, remedy }, !isSame && `${name} changes how this task is graded.`);
 }
 
 /** Says what became of the salts that were just read. */

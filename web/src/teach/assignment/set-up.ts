@@ -16,6 +16,7 @@ import {
   type Course,
   type CourseExercise,
 } from '../../share/course';
+import { courseFileOf } from '../../share/course-link';
 import { questionIn } from '../../share/single-question';
 import { importOrNotify } from '../../state/browser/parts';
 import {
@@ -27,21 +28,25 @@ import {
   exercises,
   formNow,
   idsInForm,
+  isFromEarlierRelease,
   isOrdered,
   lessons,
   ownTasks,
   points,
   steps,
   title,
+  version,
+  type CourseForm,
   type OwnExercise,
 } from './course-form';
 import { stepsInOrder } from './course-steps';
 import { sealEarlier } from './earlier-tasks';
+import { isEdited, versionOf } from './form-version';
 import { hasKeys, keysOf, resealed } from './keys';
 import { isFilesOnly, noteStorable } from '../salts/secret-storage';
 import { awaitingSalt, freshSalt, isBlank, storeSalt, formSalt, storedSpelling } from '../salts/salts';
 import { sharedVersion } from '../salts/shared-version';
-import { identityOf } from '../../share/assignment-id';
+import { identityOf, randomId } from '../../share/assignment-id';
 import { ensureIdentity, hasSalt } from './assignments';
 import { type FeedbackMessage, feedback } from './form-message';
 
@@ -115,7 +120,7 @@ export async function courseSetUp(): Promise<Course | null> {
 
   // An unchanged assignment from an earlier release keeps its link and its file.
   const derived = identityOf({ title: title.value.trim(), key: key ?? '' });
-  return {
+  return withHistory({
     ...added.value?.[''],
     ...(identity === derived ? {} : { identity }),
     title: title.value.trim(),
@@ -124,7 +129,23 @@ export async function courseSetUp(): Promise<Course | null> {
     lessons: [...lessons.value].sort(),
     ...tasksSetUp(all, sealed, sealedEarlier),
     ...(counts.value && { counts: counts.value }),
-  };
+  });
+}
+
+/** All edits since the assignment last left the form count as one, and get one ID. */
+function withHistory(course: Course): Course {
+  const form = formNow();
+  if (form.version === undefined && isUnchangedSinceEarlierRelease(course)) version.value = versionOf(form);
+  else if (isEdited(form)) version.value = versionOf(form, [...(form.version?.history ?? []), randomId()]);
+
+  const { history } = version.value!;
+  return history.length > 0 ? { ...course, history } : course;
+}
+
+/** Such an assignment keeps its link and its file. The earliest releases did not note what they had shared. */
+function isUnchangedSinceEarlierRelease(course: Course): boolean {
+  const shared = sharedVersion.value;
+  return shared ? courseFileOf(shared) === courseFileOf(course) : isFromEarlierRelease();
 }
 
 /** The custom exercises, with their answer keys sealed under this salt. Reports why that failed, and returns null. */
@@ -192,7 +213,7 @@ export function tasksSetUp(
   const ids = isOrdered.value ? exercises.value : inUsualOrder(exercises.value, all);
   const chosen = ids.flatMap((id) => {
     const bundled = all.find((one) => one.id === id);
-    if (bundled) return [inCourse(bundled)];
+    if (bundled) return [inCourse(bundled, budgets.value)];
     return generatedSetOf(id) ? [{ id }] : [];
   });
 
@@ -208,8 +229,8 @@ export function tasksSetUp(
   return { ...tasks, points: Object.fromEntries(worths) };
 }
 
-function inCourse(exercise: BundledExercise): CourseExercise {
-  const [given, chosen] = [exercise.budget, budgets.value[exercise.id]];
+export function inCourse(exercise: BundledExercise, changed: CourseForm['budgets']): CourseExercise {
+  const [given, chosen] = [exercise.budget, changed[exercise.id]];
   const same = chosen?.actions === given?.actions && chosen?.time_ms === given?.time_ms;
   if (chosen === undefined || same) return { id: exercise.id };
   return { text: withBudget(exercise.text, chosen) };

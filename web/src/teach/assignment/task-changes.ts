@@ -1,24 +1,11 @@
 /** Compares two versions of an assignment, to warn the teacher. The grader goes by each answer's own version. */
 import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
-import { canonicalJson } from '../../lessons/answers/same-json';
+import { gradedPartsOf } from '../../grading/versions';
 import { generatedSetOf } from '../../share/generated-set';
 import { idOfExercise, idOfStep, nameOf, nameOfStep, type Course } from '../../share/course';
 
 type Tasks = Pick<Course, 'exercises' | 'steps'>;
-type Questions = { asks?: { id: string }[]; goal_position?: number };
 type Bundled = readonly { id: string; text: string }[];
-
-/** The keys that `exercise/version.rs` leaves out of a version. */
-const UNGRADED_KEYS = ['$schema', 'title', 'section', 'text', 'hints', 'sealed'];
-
-export function gradedPartsOf(exercise: string): string {
-  // Answers name their questions by ID, so the order changes no grade.
-  const { asks = [], goal_position: _, ...rest } = JSON.parse(exercise) as Questions;
-  const file = { ...rest, asks: Object.fromEntries(asks.map((ask) => [ask.id, ask])) };
-
-  const graded = Object.entries(file).filter(([key]) => !UNGRADED_KEYS.includes(key));
-  return canonicalJson(Object.fromEntries(graded));
-}
 
 function tasksById({ exercises, steps = [] }: Tasks, bundled: Bundled) {
   const tasks = new Map<string, { title: string | undefined; graded?: string | undefined }>();

@@ -3,13 +3,13 @@ import { useEffect, useState } from 'preact/hooks';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { answerIn, type Answer } from '../../grading/answer';
-import { rows, textOfHandIn } from '../submissions/hand-ins';
-import { hasText } from '../../grading/class/items';
-import type { Row } from '../../grading/class/sheet';
+import { textOfHandIn } from '../submissions/hand-ins';
+import { hasText } from '../../grading/class/marks/items';
+import type { Row } from '../../grading/class/class-table/class-table';
 import { debuggerPart } from '../../panels/programs';
 import { kindOfSet } from '../../share/generated-set';
 import { ItemRow } from '../marking/item-row';
-import { textOfExercise } from '../submissions/sheet-state';
+import { rows, textOfExercise } from '../submissions/sheet-state';
 import { Verdict } from './verdict';
 
 const CodeDetails = onDemand(() => debuggerPart('codeDetails').then((m) => m.CodeDetails));

@@ -1,61 +1,71 @@
-/** Asks what a gradebook's numbers mean, if the file does not say. Until then, it cannot be saved. */
-import type { ComponentChildren } from 'preact';
+/** Says what a gradebook's numbers mean, and lets the teacher correct that. */
+import {
+  gradeFor,
+  refusalOf,
+  type DecimalMark,
+  type GradeColumn,
+} from '../../grading/class/gradebook/gradebook';
+import type { ClassList } from '../../grading/class/class-list/class-list';
+import { useId } from '../../ui/use-id';
 import { choose } from '../assignment/grading-choices';
-import { setDecimalMark } from '../submissions/roster-state';
-import { gradebook, gradebookAnswers, maximums } from '../submissions/sheet-state';
+import { decimalMark, setDecimalMark } from '../submissions/roster-state';
+import { gradebook, gradeColumn, outOf, outOfText, sheet } from '../submissions/sheet-state';
 
-export function GradebookQuestions() {
-  const questions = gradebook.value?.questions ?? [];
-  const { scales, decimalMark } = gradebookAnswers.value;
-  const { from, to } = maximums.value;
+export function GradebookQuestions({ of }: { of: ClassList }) {
+  const refusal = refusalOf(of);
+  if (refusal) {
+    return (
+      <p class="gradebook-question wrong" role="alert">
+        {refusal}
+      </p>
+    );
+  }
 
   return (
     <>
-      {questions.includes('scales') ? (
-        <Question
-          label="Scaling"
-          answer={scales}
-          options={[
-            [true, `Scale to ${to}`],
-            [false, 'Keep the points'],
-          ]}
-          set={(chosen) => choose({ scaling: { from, to, scales: chosen } })}
-        >
-          The column is out of {to}, but the totals are out of {from}. Should they be scaled?
-        </Question>
-      ) : null}
-      {questions.includes('decimalMark') ? (
-        <Question
-          label="Decimal mark"
-          answer={decimalMark}
-          options={[
-            [',', '4,5'],
-            ['.', '4.5'],
-          ]}
-          set={setDecimalMark}
-        >
-          How does your spreadsheet write four and a half?
-        </Question>
-      ) : null}
+      {gradeColumn.value && sheet.value.most > 0 ? <Maximum of={gradeColumn.value} /> : null}
+      {gradebook.value?.needsDecimalMark ? <DecimalMarkChoice /> : null}
     </>
   );
 }
 
-interface QuestionProps<Answer> {
-  label: string;
-  answer: Answer | undefined;
-  options: [Answer, string][];
-  set(answer: Answer): void;
-  children: ComponentChildren;
+function Maximum({ of: { heading } }: { of: GradeColumn }) {
+  const id = useId();
+  const { students, most } = sheet.value;
+  const example = students.find(({ entry, total }) => entry && total)?.total ?? most;
+
+  return (
+    <div class="gradebook-question">
+      <label for={id}>This column is out of</label>
+      <input
+        id={id}
+        type="text"
+        inputMode="decimal"
+        autoComplete="off"
+        aria-invalid={outOf.value === null}
+        aria-describedby={`${id}-example`}
+        value={outOfText.value}
+        onInput={(e) => choose({ outOf: { heading, text: e.currentTarget.value } })}
+      />
+      <span id={`${id}-example`} class={outOf.value === null ? 'wrong' : undefined} aria-live="polite">
+        {outOf.value === null
+          ? 'Enter a number above 0.'
+          : `${example} of ${most} becomes ${gradeFor(example, most, outOf.value)}.`}
+      </span>
+    </div>
+  );
 }
 
-function Question<Answer>({ label, answer, options, set, children }: QuestionProps<Answer>) {
+const DECIMAL_MARKS: DecimalMark[] = [',', '.'];
+
+function DecimalMarkChoice() {
+  const question = 'How does your spreadsheet write four and a half?';
   return (
-    <div class="gradebook-question" role="group" aria-label={label}>
-      {answer === undefined ? <b>{children}</b> : <span>{children}</span>}
-      {options.map(([option, text]) => (
-        <button key={text} aria-pressed={option === answer} onClick={() => set(option)}>
-          {text}
+    <div class="gradebook-question" role="group" aria-label="Decimal mark">
+      {decimalMark.value === undefined ? <b>{question}</b> : <span>{question}</span>}
+      {DECIMAL_MARKS.map((mark) => (
+        <button key={mark} aria-pressed={mark === decimalMark.value} onClick={() => setDecimalMark(mark)}>
+          4{mark}5
         </button>
       ))}
     </div>

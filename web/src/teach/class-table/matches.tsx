@@ -1,17 +1,29 @@
 /** The matches that wait for the teacher, and the list in which she can change any other match. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { handMatches, type Choice } from '../../grading/class/hand-matches';
-import type { Roster } from '../../grading/class/roster';
-import { nameOfSubmitter, type Submitter } from '../../grading/class/submitters';
-import { singleSuggestions, type MatchedWork } from '../../grading/class/suggestions';
-import { labelOfRecipient, teamsOf, type Recipient } from '../../grading/class/teams';
+import {
+  asDifferentStudents,
+  asOneStudent,
+  handMatches,
+  type Choice,
+  type Chosen,
+} from '../../grading/class/students/hand-matches';
+import type { ClassList } from '../../grading/class/class-list/class-list';
+import { areTwoAccounts, nameOfSubmitter, type Submitter } from '../../grading/class/students/submitters';
+import {
+  movedTo,
+  namesakesIn,
+  occupantOf,
+  singleSuggestions,
+  type MatchedWork,
+} from '../../grading/class/class-table/suggestions';
+import { labelOfRecipient, teamsOf, type Recipient } from '../../grading/class/students/teams';
 import { count, plural } from '../../ui/format';
 import { isComplete, matchedWork, roster } from '../submissions/sheet-state';
 import { setMarks } from '../submissions/stored-marks';
 import { PAGE_SIZE } from './table';
 
-type Decide = (choices: readonly [Submitter, Choice][]) => void;
+type Decide = (choices: readonly Chosen[]) => void;
 
 export function Matches() {
   const box = useRef<HTMLElement>(null);
@@ -19,8 +31,8 @@ export function Matches() {
 
   const all = matchedWork.value;
   const waiting = all.filter(({ waits }) => waits);
-  const settled = all.filter(({ waits, isByHand }) => !waits && (roster.value !== null || isByHand));
-  if (!isComplete.value || waiting.length + settled.length === 0) return null;
+  const settled = all.filter(({ waits }) => !waits);
+  if (!isComplete.value || all.length === 0) return null;
 
   const decide: Decide = (choices) => {
     // The pressed button leaves with its row.
@@ -29,6 +41,7 @@ export function Matches() {
   };
 
   const singles = singleSuggestions(all);
+  const namesakes = namesakesIn(all);
   const byHand = settled.filter(({ isByHand }) => isByHand);
   return (
     <section
@@ -46,7 +59,15 @@ export function Matches() {
                 Confirm all with a single candidate ({count(singles.length)})
               </button>
             ) : null}
+            {namesakes.length > 1 ? (
+              <button onClick={() => decide(namesakes.flatMap(asOneStudent))}>
+                Each name is one student ({count(namesakes.length)})
+              </button>
+            ) : null}
           </div>
+          {namesakes.map((same) => (
+            <SameName key={same[0]!.key} of={same} decide={decide} />
+          ))}
           <MatchTable label="Suggested matches" of={waiting} decide={decide} />
         </>
       ) : null}
@@ -69,6 +90,19 @@ export function Matches() {
   );
 }
 
+function SameName({ of, decide }: { of: readonly Submitter[]; decide: Decide }) {
+  const name = nameOfSubmitter(of[0]!);
+  return (
+    <div class="matches-head" role="group" aria-label={`Uploads of ${name}`}>
+      <span>
+        Are the {count(of.length)} uploads of <b>{name}</b> from one student?
+      </span>
+      <button onClick={() => decide(asOneStudent(of))}>One student</button>
+      <button onClick={() => decide(asDifferentStudents(of))}>{count(of.length)} students</button>
+    </div>
+  );
+}
+
 function MatchTable({ label, of, decide }: { label: string; of: readonly MatchedWork[]; decide: Decide }) {
   const limit = useSignal(PAGE_SIZE);
   const left = of.length - limit.value;
@@ -80,7 +114,7 @@ function MatchTable({ label, of, decide }: { label: string; of: readonly Matched
           <tr>
             <th scope="col">The student typed</th>
             <th scope="col">Upload</th>
-            <th scope="col">Row</th>
+            <th scope="col">{roster.value ? 'Row' : 'Student'}</th>
           </tr>
         </thead>
         <tbody>
@@ -98,9 +132,10 @@ function MatchTable({ label, of, decide }: { label: string; of: readonly Matched
   );
 }
 
-function MatchRow({ work, decide }: { work: MatchedWork; decide: Decide }) {
-  const { submitter, waits, hasClassmateName } = work;
-  const choose = (choice: Choice): void => decide([[submitter, choice]]);
+function MatchRow({ work, decide }: ChoiceProps) {
+  const { submitter, waits, hasClassmateName, caution } = work;
+  const { uploads } = submitter;
+  const separate = (): void => decide(asDifferentStudents(uploads.map((upload) => ({ uploads: [upload] }))));
 
   return (
     <tr>
@@ -110,11 +145,19 @@ function MatchRow({ work, decide }: { work: MatchedWork; decide: Decide }) {
       </th>
       <td>
         {submitter.uploader?.name}
-        <small>{submitter.path}</small>
+        {uploads.map(({ path }) => (
+          <small key={path}>{path}</small>
+        ))}
+        {uploads.length > 1 ? (
+          <button class="go" onClick={separate}>
+            Separate these uploads
+          </button>
+        ) : null}
       </td>
       <td>
-        {waits ? <Candidates work={work} choose={choose} /> : <Settled work={work} choose={choose} />}
-        {roster.value ? <RowChoice work={work} of={roster.value} choose={choose} /> : null}
+        {waits ? <Candidates work={work} decide={decide} /> : <Settled work={work} decide={decide} />}
+        {caution ? <small class="matches-warning">{caution}</small> : null}
+        <StudentChoice work={work} decide={decide} />
       </td>
     </tr>
   );
@@ -122,20 +165,39 @@ function MatchRow({ work, decide }: { work: MatchedWork; decide: Decide }) {
 
 interface ChoiceProps {
   work: MatchedWork;
-  choose(choice: Choice): void;
+  decide: Decide;
 }
 
-function Candidates({ work: { submitter, candidates }, choose }: ChoiceProps) {
-  const options: [Choice, string][] = roster.value
-    ? candidates.map((one) => [one, labelOfRecipient(one)])
-    : [['uploader', nameOfSubmitter(submitter)]];
+/** One way to answer "Who is this?". */
+interface Option {
+  label: string;
+  /** Set if another account has the row. */
+  swapsWith?: MatchedWork | undefined;
+  choices(): Chosen[];
+}
+
+const optionFor = ({ submitter }: MatchedWork, choice: Choice, label: string): Option => ({
+  label,
+  choices: () => [[submitter, choice]],
+});
+
+const rowOption = (work: MatchedWork, recipient: Recipient): Option => ({
+  label: labelOfRecipient(recipient),
+  swapsWith: occupantOf(recipient, work, matchedWork.value),
+  choices: () => movedTo(recipient, work, matchedWork.value),
+});
+
+function Candidates({ work, decide }: ChoiceProps) {
+  const options = work.candidates.map((one) => rowOption(work, one));
+  if (!roster.value && work.hasClassmateName)
+    options.push(optionFor(work, 'uploader', nameOfSubmitter(work.submitter)));
 
   return (
     <>
-      {options.map(([choice, label]) => (
+      {options.map(({ label, swapsWith, choices }) => (
         <p key={label}>
-          <button aria-label={`Confirm ${label}`} onClick={() => choose(choice)}>
-            Confirm
+          <button aria-label={`${swapsWith ? 'Swap' : 'Confirm'} ${label}`} onClick={() => decide(choices())}>
+            {swapsWith ? 'Swap' : 'Confirm'}
           </button>
           <span>{label}</span>
         </p>
@@ -144,8 +206,8 @@ function Candidates({ work: { submitter, candidates }, choose }: ChoiceProps) {
   );
 }
 
-function Settled({ work: { submitter, recipient, isByHand }, choose }: ChoiceProps) {
-  const withoutRow = roster.value ? NOBODY : nameOfSubmitter(submitter);
+function Settled({ work: { submitter, recipient, isByHand, label }, decide }: ChoiceProps) {
+  const withoutRow = roster.value ? NOBODY : label;
   return (
     <p>
       <span>{recipient ? labelOfRecipient(recipient) : withoutRow}</span>
@@ -153,7 +215,7 @@ function Settled({ work: { submitter, recipient, isByHand }, choose }: ChoicePro
         <button
           class="go"
           aria-label={`Undo your match of ${nameOfSubmitter(submitter)}`}
-          onClick={() => choose(null)}
+          onClick={() => decide([[submitter, null]])}
         >
           Undo
         </button>
@@ -164,47 +226,71 @@ function Settled({ work: { submitter, recipient, isByHand }, choose }: ChoicePro
 
 const NOBODY = 'Nobody on this list';
 
-/** Lists the roster only on request: a list for every submission could be millions of options. */
-function RowChoice({ work: { submitter, waits }, of, choose }: ChoiceProps & { of: Roster }) {
+function rowOptions(work: MatchedWork, of: ClassList): Option[] {
+  const recipients = [...of.entries.map((entry): Recipient => ({ entries: [entry] })), ...teamsOf(of)];
+  return [...recipients.map((one) => rowOption(work, one)), optionFor(work, 'nobody', NOBODY)];
+}
+
+/** Without a class list, the work can only join other work. */
+function joinOptions({ submitter }: MatchedWork): Option[] {
+  const others = matchedWork.value.filter(
+    (other) => other.submitter !== submitter && !areTwoAccounts(submitter, other.submitter),
+  );
+  return others.map((other) => ({
+    label: other.label,
+    choices: () => asOneStudent([submitter, other.submitter]),
+  }));
+}
+
+/** Lists the students only on request: a list for every submission could be millions of options. */
+function StudentChoice({ work, decide }: ChoiceProps) {
   const isOpen = useSignal(false);
   const chosen = useSignal('');
   const select = useRef<HTMLSelectElement>(null);
   useLayoutEffect(() => select.current?.focus(), [isOpen.value]);
 
   if (!isOpen.value) {
+    const withRoster = work.waits ? 'Choose the student…' : 'Change…';
     return (
       <button class="go" onClick={() => (isOpen.value = true)}>
-        {waits ? 'Choose the student…' : 'Change…'}
+        {roster.value ? withRoster : 'Same student as…'}
       </button>
     );
   }
 
-  const recipients = [...of.entries.map((entry): Recipient => ({ entries: [entry] })), ...teamsOf(of)];
-  const options = new Map<string, Choice>(recipients.map((one) => [labelOfRecipient(one), one]));
-  options.set(NOBODY, 'nobody');
-
+  const options = roster.value ? rowOptions(work, roster.value) : joinOptions(work);
+  const option = options.find(({ label }) => label === chosen.value);
   const match = (): void => {
     isOpen.value = false;
-    choose(options.get(chosen.value)!);
+    decide(option!.choices());
   };
+
+  const outcome = work.recipient ? `moves to ${labelOfRecipient(work.recipient)}` : 'then waits for a row';
   return (
-    <p>
-      <select
-        ref={select}
-        aria-label={`Who is ${nameOfSubmitter(submitter)}?`}
-        value={chosen.value}
-        onChange={(e) => (chosen.value = e.currentTarget.value)}
-      >
-        <option value="">Choose…</option>
-        {Array.from(options.keys(), (label) => (
-          <option key={label} value={label}>
-            {label}
-          </option>
-        ))}
-      </select>
-      <button disabled={!options.has(chosen.value)} onClick={match}>
-        Match
-      </button>
-    </p>
+    <>
+      <p>
+        <select
+          ref={select}
+          aria-label={`Who is ${nameOfSubmitter(work.submitter)}?`}
+          value={chosen.value}
+          onChange={(e) => (chosen.value = e.currentTarget.value)}
+        >
+          <option value="">Choose…</option>
+          {options.map(({ label }) => (
+            <option key={label} value={label}>
+              {label}
+            </option>
+          ))}
+        </select>
+        <button disabled={!option} onClick={match}>
+          {option?.swapsWith ? 'Swap' : 'Match'}
+        </button>
+      </p>
+      {option?.swapsWith ? (
+        <small class="matches-warning">
+          Another account has this row. Its work, {option.swapsWith.submitter.path}, {outcome}.
+        </small>
+      ) : null}
+    </>
   );
 }

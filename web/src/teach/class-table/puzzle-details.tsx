@@ -1,7 +1,7 @@
 /** A student's puzzles with their answers and the worked solutions. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import type { Row } from '../../grading/class/sheet';
+import type { Row } from '../../grading/class/class-table/class-table';
 import { PuzzleQuestionView } from '../../puzzles/question';
 import { puzzlesOf, type AnsweredPuzzle } from '../submissions/graded-puzzles';
 

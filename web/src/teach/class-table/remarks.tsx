@@ -1,19 +1,25 @@
 /** What the teacher should check before publishing the grades, by kind. */
-import { hasOrderedConflict, hasWorseAnswerCounted, type Student } from '../../grading/class/sheet';
-import { needsAcceptance, type Remark } from '../../grading/class/students';
+import { awaitsNewerKey } from '../../grading/class/marks/items';
+import {
+  hasOrderedConflict,
+  hasWorseAnswerCounted,
+  type Student,
+} from '../../grading/class/class-table/class-table';
+import { needsAcceptance, type Remark } from '../../grading/class/students/students';
 import { Switch } from '../../ui/fields';
 import { count } from '../../ui/format';
 import { choices, choose, isAccepted, setAccepted } from '../assignment/grading-choices';
 import { KeepAllButton } from '../marking/class-answers';
-import { OfferedMarks, offeredMarks } from '../marking/offered-marks';
 import { classQuestions } from '../marking/overrule';
 import { hasMarking, MarkingRemarks } from '../marking/status';
+import { UnclearMarks } from '../marking/unclear-marks';
 import { isComplete, roster, sheet } from '../submissions/sheet-state';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
   ['other name', 'Made under another name'],
   ['other assignment', 'For another assignment'],
+  ['unknown version', 'Your private file may be older'],
   ['other version', 'For another version'],
   ['changed question', 'Answered before your edit'],
   ['lapsed', 'Your points have lapsed'],
@@ -38,12 +44,12 @@ function textsOf({ entry, remarks }: Student, kind: Remark['kind']): string[] {
 export function Remarks() {
   const { students } = sheet.value;
   const hasRemarks = HEADINGS.some(([kind]) => students.some((student) => textsOf(student, kind).length > 0));
-  const hasAny = hasMarking() || offeredMarks.value.length > 0 || hasRemarks;
+  const hasAny = hasMarking() || sheet.value.unclearMarks.length > 0 || hasRemarks;
   if (!isComplete.value || !hasAny) return null;
   return (
     <section class="grades-remarks" aria-label="Check before you publish" tabIndex={0}>
       <MarkingRemarks />
-      <OfferedMarks />
+      <UnclearMarks />
       {HEADINGS.map(([kind, heading]) => (
         <RemarksOfKind key={kind} {...{ kind, heading }} />
       ))}
@@ -60,13 +66,13 @@ function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: strin
         {heading} ({count(students.length)})
       </h3>
       <ul>
-        {needsAcceptance(kind) ? <VersionChoice students={students} /> : null}
+        {needsAcceptance(kind) ? <VersionChoice kind={kind} students={students} /> : null}
         {kind === 'changed question' ? <KeepChoices /> : null}
         {kind === 'conflict' ? <ConflictChoice students={students} /> : null}
         {students.map((student) => (
           <li key={student.key}>
-            <b>{student.name}:</b> {textsOf(student, kind).join(kind === 'conflict' ? '\n' : ' ')}{' '}
-            {needsAcceptance(kind) ? <AcceptButton student={student} /> : null}
+            <b>{student.label}:</b> {textsOf(student, kind).join(kind === 'conflict' ? '\n' : ' ')}{' '}
+            {needsAcceptance(kind) && canBeAccepted(student) ? <AcceptButton student={student} /> : null}
           </li>
         ))}
       </ul>
@@ -74,12 +80,19 @@ function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: strin
   );
 }
 
-function VersionChoice({ students }: { students: readonly Student[] }) {
+/** No total can be accepted while an answer has no key. */
+const canBeAccepted = ({ cells }: Student): boolean =>
+  !cells.some((cell) => cell && !cell.result.override && cell.result.items?.some(awaitsNewerKey));
+
+function VersionChoice({ kind, students: all }: { kind: Remark['kind']; students: readonly Student[] }) {
+  const students = all.filter(canBeAccepted);
   const files = students.flatMap((student) => student.files);
   const areAccepted = isAccepted(files);
   return (
     <li class="quiet-text">
-      To grade this work in full, drop its assignment’s file here by itself.{' '}
+      {kind === 'unknown version'
+        ? 'Drop your newest private file here by itself.'
+        : 'To grade this work in full, drop its assignment’s file here by itself.'}{' '}
       {students.length > 1 ? (
         <button class="go" onClick={() => setAccepted(files, !areAccepted)}>
           {areAccepted ? 'Undo all' : `Accept all ${count(students.length)} totals`}
@@ -89,7 +102,7 @@ function VersionChoice({ students }: { students: readonly Student[] }) {
   );
 }
 
-function AcceptButton({ student: { name, files, earned } }: { student: Student }) {
+function AcceptButton({ student: { label: name, files, earned } }: { student: Student }) {
   const wasAccepted = isAccepted(files);
   const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${sheet.value.most}`;
   return (

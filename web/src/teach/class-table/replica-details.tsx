@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { ReplicaReview } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/sheet';
+import type { Row } from '../../grading/class/class-table/class-table';
 import { reviewBlocks } from '../../grading/feedback/cases';
 import { Blocks } from '../feedback/blocks';
 import { reviewsOf } from '../submissions/graded-puzzles';

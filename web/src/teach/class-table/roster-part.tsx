@@ -1,13 +1,14 @@
 /** The roster above the sheet: how to add one, which column gets the grades, and its download. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { labelOfEncoding } from '../../files/encodings';
-import { canAddColumn, gradeColumns, newColumn, pasteAdvice } from '../../grading/class/gradebook';
-import { formatOf } from '../../grading/class/platforms';
-import type { Roster } from '../../grading/class/roster';
+import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook/gradebook';
+import { formatOf } from '../../grading/class/class-list/formats';
+import type { ClassList } from '../../grading/class/class-list/class-list';
 import { filesOfInput } from '../../panels/dropped';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { Select } from '../../ui/select';
+import { useId } from '../../ui/use-id';
 import { results } from '../assignment/graded-assignment';
 import { choose } from '../assignment/grading-choices';
 import { wrong } from '../submissions/hand-ins';
@@ -27,6 +28,7 @@ import {
   exportGradebook,
   gradebook,
   gradeColumn,
+  outOf,
   roster,
 } from '../submissions/sheet-state';
 import { EncodingChoice } from './encoding-choice';
@@ -81,7 +83,8 @@ function AddRoster() {
   );
 }
 
-function Gradebook({ of }: { of: Roster }) {
+function Gradebook({ of }: { of: ClassList }) {
+  const maximumId = useId();
   const filled = gradebook.value;
   const students = plural(of.entries.length, 'student');
   return (
@@ -95,16 +98,23 @@ function Gradebook({ of }: { of: Roster }) {
       </p>
       <SheetChoice of={of} />
       <ColumnChoice of={of} />
-      <button class="primary" disabled={!canSaveTotals.value || !filled?.text} onClick={exportGradebook}>
+      <button
+        class="primary"
+        aria-label="Save gradebook"
+        aria-describedby={maximumId}
+        disabled={!canSaveTotals.value || !filled?.text}
+        onClick={exportGradebook}
+      >
         <Icon name="save" />
         Save gradebook
+        <span id={maximumId}>{filled ? `(out of ${outOf.value})` : ''}</span>
       </button>
       <button class="quiet" onClick={() => setRoster('')}>
         Remove
       </button>
       <FileNote of={of} />
       {of.isSettled || results.value.length === 0 ? null : <StudentColumns of={of} />}
-      <GradebookQuestions />
+      <GradebookQuestions of={of} />
       {filled && filled.warnings.length > 0 ? (
         <ul aria-label="Before you import" tabIndex={0}>
           {filled.warnings.map((warning, nth) => (
@@ -117,7 +127,7 @@ function Gradebook({ of }: { of: Roster }) {
 }
 
 /** Says how the file was read, if the gradebook cannot be saved in the same form. */
-function FileNote({ of }: { of: Roster }) {
+function FileNote({ of }: { of: ClassList }) {
   const { converted } = rosterFile.value ?? {};
 
   // The button with which the teacher chose the encoding is gone.
@@ -132,8 +142,7 @@ function FileNote({ of }: { of: Roster }) {
       </p>
     );
   }
-  if (of.worksheet && gradeColumn.value)
-    return <p class="roster-note">{pasteAdvice(of, gradeColumn.value)}</p>;
+  if (gradebook.value?.pasteAdvice) return <p class="roster-note">{gradebook.value.pasteAdvice}</p>;
   if (!converted) return null;
 
   return (
@@ -146,7 +155,7 @@ function FileNote({ of }: { of: Roster }) {
   );
 }
 
-function SheetChoice({ of }: { of: Roster }) {
+function SheetChoice({ of }: { of: ClassList }) {
   const names = rosterFile.value?.rosters.flatMap(({ worksheet }) => worksheet?.name ?? []) ?? [];
   if (!of.worksheet || names.length < 2) return null;
 
@@ -160,7 +169,7 @@ function SheetChoice({ of }: { of: Roster }) {
   );
 }
 
-function ColumnChoice({ of }: { of: Roster }) {
+function ColumnChoice({ of }: { of: ClassList }) {
   const columns = gradeColumns(of);
   if (canAddColumn(of)) columns.push(newColumn(of, assignmentTitle.value));
   const options = columns.map(({ index, heading }): [string, string] => [

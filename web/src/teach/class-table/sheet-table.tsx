@@ -1,18 +1,18 @@
 /** The sheet of students by exercises. A cell opens its hand-ins beside it. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { ruleText, wasJudged } from '../../grading/class/counting';
-import { countUnmarked, shownPoints as points } from '../../grading/class/items';
+import { ruleText, wasJudged } from '../../grading/class/class-table/counting';
+import { countUnmarked, shownPoints as points } from '../../grading/class/marks/items';
 import {
   isMissing,
-  missingFiles,
+  missingResult,
   percent,
   type Cell,
   type Column,
   type Row,
   type Student,
-} from '../../grading/class/sheet';
-import { withoutOverride } from '../../grading/class/overrides';
+} from '../../grading/class/class-table/class-table';
+import { withoutOverride } from '../../grading/class/marks/overrides';
 import { DEFAULT_POINTS } from '../../share/course';
 import { Switch } from '../../ui/fields';
 import { plural } from '../../ui/format';
@@ -104,7 +104,7 @@ interface StudentRowProps {
 }
 
 function StudentRow({ student, columns, stop }: StudentRowProps) {
-  const { name, id, cells, total, missing, remarks, entry, submitters } = student;
+  const { label, id, cells, total, missing, remarks, entry, submitters } = student;
   const typed = entry ? [...new Set(submitters.flatMap((one) => one.typed))] : [];
   const complete = isComplete.value;
   // The cell itself says that it is not marked. Beside a total, “set aside” would seem to be about the student.
@@ -114,7 +114,7 @@ function StudentRow({ student, columns, stop }: StudentRowProps) {
   return (
     <tr class={cells.some((cell) => cell && isOpen(cell.files)) ? 'grades-current' : undefined}>
       <th scope="row" title={id}>
-        {name}
+        {label}
         {typed.length > 0 ? <small class="grades-typed">typed “{typed.join('”, “')}”</small> : null}
         {complete
           ? [...kinds].map((kind) => (
@@ -141,10 +141,10 @@ function StudentRow({ student, columns, stop }: StudentRowProps) {
   );
 }
 
-/** Null for a student without any file, whose marks would have no name to go by. */
+/** Null for a student without any file, whose marks would have no upload to go by. */
 function missingCell(student: Student, { id }: Column): Cell | null {
-  const files = missingFiles(student, id).slice(0, 1);
-  return files[0] ? { result: files[0], files, rule: 'best', sources: [], hasConflict: false } : null;
+  const result = missingResult(student, id);
+  return result && { result, files: [result], rule: 'best', sources: [], hasConflict: false };
 }
 
 function MissingCell({ cell }: { cell: Cell | null }) {
@@ -257,11 +257,11 @@ function openCell(): { title: string; files: readonly Row[]; cell?: Cell; column
   if (openedFile.value === null) return null;
 
   for (const student of students) {
-    const { name } = student;
     const cells = student.cells.map((cell, nth) => cell ?? missingCell(student, columns[nth]!));
     const nth = cells.findIndex((cell) => cell !== null && isOpen(cell.files));
     const [cell, column] = [cells[nth], columns[nth]];
-    if (cell && column) return { title: `${name}: ${column.title}`, files: cell.files, cell, column };
+    if (cell && column)
+      return { title: `${student.label}: ${column.title}`, files: cell.files, cell, column };
   }
   const stray = strays.find((row) => isOpen([row]));
   return stray ? { title: stray.file, files: [stray] } : null;

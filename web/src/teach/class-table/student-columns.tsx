@@ -1,6 +1,6 @@
 /** Asks the teacher which columns of her roster name the student. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Roster } from '../../grading/class/roster';
+import type { ClassList } from '../../grading/class/class-list/class-list';
 import {
   hasRoomFor,
   isEmptyRow,
@@ -8,7 +8,7 @@ import {
   textIn,
   TOP_ROWS,
   widthOf,
-} from '../../grading/class/roster-cells';
+} from '../../grading/class/class-list/cells';
 import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
@@ -24,7 +24,7 @@ function change(header: number, columns: number[]): void {
   forgetChoices('column');
 }
 
-export function StudentColumns({ of }: { of: Roster }) {
+export function StudentColumns({ of }: { of: ClassList }) {
   const { rows, header, studentColumns, doubts } = of;
   const asks = awaitsColumns.value;
 
@@ -82,7 +82,7 @@ export function StudentColumns({ of }: { of: Roster }) {
   );
 }
 
-function FirstRows({ of: { rows, header, entries, studentColumns, fits } }: { of: Roster }) {
+function FirstRows({ of: { rows, header, entries, studentColumns, fits } }: { of: ClassList }) {
   const width = widthOf(rows.slice(Math.max(header, 0)));
   const columns = Array.from({ length: width }, (_, column) => column);
 
@@ -138,7 +138,7 @@ function FirstRows({ of: { rows, header, entries, studentColumns, fits } }: { of
 }
 
 /** Titles may stand above the headings, so any row at the top can have them. */
-function HeaderChoice({ of: { rows, header, entries, studentColumns } }: { of: Roster }) {
+function HeaderChoice({ of: { rows, header, entries, studentColumns } }: { of: ClassList }) {
   const top = rows.slice(0, Math.min(TOP_ROWS, entries.at(-1)!.row));
   const options = top.flatMap((cells, row): [string, string][] => {
     if (row !== header && (isEmptyRow(cells) || !hasRoomFor(rows.slice(row), cells))) return [];

@@ -2,9 +2,9 @@
 import { computed, signal } from '@preact/signals';
 import { AlikeMark, Details } from './details';
 import { Outcome } from './verdict';
-import { rows } from '../submissions/hand-ins';
-import { countUnmarked } from '../../grading/class/items';
-import { percent, type Row } from '../../grading/class/sheet';
+import { rows } from '../submissions/sheet-state';
+import { countUnmarked } from '../../grading/class/marks/items';
+import { percent, type Row } from '../../grading/class/class-table/class-table';
 
 /** Rows shown at first, and added by each "Show more". */
 export const PAGE_SIZE = 200;

@@ -1,7 +1,7 @@
 import { Icon } from '../../ui/icons';
-import { wasJudged } from '../../grading/class/counting';
-import { countUnmarked } from '../../grading/class/items';
-import type { Row } from '../../grading/class/sheet';
+import { wasJudged } from '../../grading/class/class-table/counting';
+import { countUnmarked } from '../../grading/class/marks/items';
+import type { Row } from '../../grading/class/class-table/class-table';
 
 export function Verdict({ of: verdict, text }: { of: Row['verdict']; text?: string | undefined }) {
   const icon = verdict === 'solved' ? 'ok' : wasJudged({ verdict }) ? 'fail' : 'warn';

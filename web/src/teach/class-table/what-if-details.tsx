@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { WhatIfResponse, WhatIfTask } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/sheet';
+import type { Row } from '../../grading/class/class-table/class-table';
 import { submittedGame, whatIfResponseIn, whatIfTaskIn } from '../../share/single-question';
 import { ChangeDiff } from '../../what-if/diff';
 import { describeTask, useModel } from '../../what-if/model';

@@ -1,6 +1,7 @@
 /** Where each student's feedback goes in the zip. */
-import type { Student } from '../../grading/class/sheet';
-import type { Uploader } from '../../grading/class/uploaders';
+import type { Student } from '../../grading/class/class-table/class-table';
+import type { Uploader } from '../../grading/class/submissions/uploaders';
+import { feedbackNameOf } from '../../grading/feedback/feedback';
 import { fileName } from '../../ui/download';
 
 /** File systems allow 255 bytes, and a character takes up to four. */
@@ -23,8 +24,8 @@ export function feedbackPaths(students: readonly Student[]): string[] {
   });
 }
 
-function pathByName({ name, id }: Student): string {
-  return `${fileName(`${name} ${id}`.slice(0, LONGEST_NAME), 'student')}.html`;
+function pathByName(student: Student): string {
+  return `${fileName(feedbackNameOf(student).slice(0, LONGEST_NAME), 'student')}.html`;
 }
 
 /** Canvas takes feedback only for an upload of the student's latest attempt. */

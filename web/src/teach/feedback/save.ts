@@ -3,7 +3,7 @@ import { strToU8, Zip, ZipDeflate, zipSync } from 'fflate';
 import { CoreWorker } from '../../engine/jobs/core-client';
 import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { isZipName } from '../../files/decoded';
-import { feedbackWriter } from '../../grading/feedback/feedback';
+import { feedbackWriter, getsFeedback } from '../../grading/feedback/feedback';
 import type { Core, Sources } from '../../grading/feedback/sources';
 import { examine } from '../../lessons/exercise/examiner';
 import { courseFragment } from '../../share/course-link';
@@ -34,7 +34,7 @@ export async function saveFeedback(onProgress: OnProgress): Promise<void> {
 }
 
 async function zippedPages(sources: Sources, onProgress: OnProgress): Promise<Blob> {
-  const students = sheet.peek().students.filter(({ files }) => files.length > 0);
+  const students = sheet.peek().students.filter(getsFeedback);
   const feedbackFor = await feedbackWriter(sheet.peek(), assignmentTitle.peek(), sources);
 
   const chunks: Uint8Array<ArrayBuffer>[] = [];

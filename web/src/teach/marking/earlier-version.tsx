@@ -1,5 +1,5 @@
 /** Says that an answer was graded by an earlier version of its task, and shows that version's text if it differs. */
-import type { Item } from '../../grading/class/items';
+import type { Item } from '../../grading/class/marks/items';
 import { objectIn } from '../../state/browser/saved-work';
 import { earlierTexts } from '../assignment/graded-assignment';
 import { textOfExercise } from '../submissions/sheet-state';

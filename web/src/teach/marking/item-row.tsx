@@ -1,6 +1,6 @@
 /** A question or goal in a student's result: the answer, and what it earns. */
 import type { ComponentChildren } from 'preact';
-import { awaitsKeeping, decisionOn, isWritten, outcomeOf, type Item } from '../../grading/class/items';
+import { awaitsKeeping, decisionOn, isWritten, outcomeOf, type Item } from '../../grading/class/marks/items';
 import { Icon } from '../../ui/icons';
 import { withoutTables } from '../../share/text-blocks';
 import { EarlierVersion } from './earlier-version';
@@ -34,7 +34,11 @@ export function ItemRow({ item, nth, children, actions }: ItemRowProps) {
       {decision || actions || item.earlier !== undefined ? (
         <div class="graded-actions">
           <EarlierVersion of={item} />
-          {awaitsKeeping(item) ? <span class="mark-changed">From before your edit</span> : null}
+          {awaitsKeeping(item) ? (
+            <span class="mark-changed">
+              {item.newer ? 'Your private file may be older' : 'From before your edit'}
+            </span>
+          ) : null}
           {decision ? <span class="your-decision">{DECISIONS[decision]}</span> : null}
           {decision && item.comment ? <q>{item.comment}</q> : null}
           {actions}

@@ -1,14 +1,14 @@
 /** One written answer, with the fields for its points and comment. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { shownPoints } from '../../grading/class/items';
-import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
+import { shownPoints } from '../../grading/class/marks/items';
+import { MAX_COMMENT_LENGTH } from '../../grading/class/marks/marks-file';
 import { numberIn, readingOf } from '../../share/typed-number';
 import { readNumber } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { useId } from '../../ui/use-id';
-import { isUnmarked, neighbor, nextUnmarked, showAnswer, type WrittenAnswer } from './queue';
-import { earlierMark, setMark } from '../submissions/stored-marks';
+import { earlierMark, isUnmarked, neighbor, nextUnmarked, showAnswer, type WrittenAnswer } from './queue';
+import { setMark } from '../submissions/stored-marks';
 import { isInputMethodKey } from '../../ui/input-method';
 
 interface MarkFormProps {
@@ -42,7 +42,7 @@ export function MarkForm({ answer, heading, notes, close }: MarkFormProps) {
 
   // Leaving a field stores the mark, which must not move or change the button that she is about to press.
   const [wasUnmarked] = useState(isUnmarked(answer));
-  const [earlier] = useState(() => (wasUnmarked ? earlierMark(answer.id) : undefined));
+  const [earlier] = useState(() => (wasUnmarked ? earlierMark(answer) : undefined));
 
   /** False if the points are wrong. The comment is stored anyway. */
   function store(): boolean {

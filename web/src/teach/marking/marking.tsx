@@ -1,10 +1,10 @@
 /** One student's answers to a teacher's own questions, beside the class table. */
 import { useEffect, useState } from 'preact/hooks';
 import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
-import { pointsEarned, wasJudged } from '../../grading/class/counting';
-import { dateOfMark } from '../../grading/class/decisions';
+import { pointsEarned, wasJudged } from '../../grading/class/class-table/counting';
+import { dateOfMark } from '../../grading/class/class-table/decisions';
 import {
-  awaitsKeeping,
+  canBeKept,
   decisionOn,
   hasKey,
   hasText,
@@ -12,8 +12,8 @@ import {
   scalingNote,
   withDecidedShare,
   type Item,
-} from '../../grading/class/items';
-import type { Cell, Column } from '../../grading/class/sheet';
+} from '../../grading/class/marks/items';
+import type { Cell, Column } from '../../grading/class/class-table/class-table';
 import { importOrNotify } from '../../state/browser/parts';
 import { judgedWith } from '../submissions/hand-ins';
 import { keysOf } from '../assignment/keys';
@@ -94,7 +94,7 @@ function ItemActions({ cell, item, nth }: { cell: Cell; item: Item; nth: number 
   const decision = decisionOn(item);
   return (
     <>
-      {awaitsKeeping(item) || decision === 'kept' ? (
+      {canBeKept(item) || decision === 'kept' ? (
         <button class="go" onClick={() => setKept([cell], item.id, decision !== 'kept')}>
           {decision === 'kept' ? 'Undo' : `Keep it (${outcomeOf(withDecidedShare({ ...item, kept: true }))})`}
         </button>

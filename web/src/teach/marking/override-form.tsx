@@ -1,8 +1,8 @@
 /** The fields with which the teacher sets the points of an item or a task for one student. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { shownPoints } from '../../grading/class/items';
-import { MAX_COMMENT_LENGTH } from '../../grading/class/marks-file';
+import { shownPoints } from '../../grading/class/marks/items';
+import { MAX_COMMENT_LENGTH } from '../../grading/class/marks/marks-file';
 import { useId } from '../../ui/use-id';
 import { shareIn } from './mark-form';
 import { isInputMethodKey } from '../../ui/input-method';

@@ -1,22 +1,12 @@
 /** How the teacher overrules the grader: for one student, or for everybody who gave one answer. */
 import { computed } from '@preact/signals';
-import { indexBy } from '../../grading/class/index-by';
-import { awaitsKeeping, hasKey, hasText, type Item } from '../../grading/class/items';
-import { accountsOf, keyOfStudent } from '../../grading/class/mark-owners';
-import {
-  answerId,
-  classAnswerId,
-  isOverride,
-  keyOfAnswer,
-  taskId,
-  type AnswerId,
-  type Decision,
-} from '../../grading/class/marks';
-import type { Cell, Column, Row, Student } from '../../grading/class/sheet';
+import { indexBy } from '../../grading/class/names/index-by';
+import { canBeKept, hasKey, hasText, type Item } from '../../grading/class/marks/items';
+import { answerId, classAnswerId, taskId, type AnswerId } from '../../grading/class/marks/marks';
+import type { Cell, Column, Row, Student } from '../../grading/class/class-table/class-table';
 import { isAccepted } from '../assignment/grading-choices';
-import { rows } from '../submissions/hand-ins';
 import { sheet } from '../submissions/sheet-state';
-import { marks, setMarks } from '../submissions/stored-marks';
+import { setMarks } from '../submissions/stored-marks';
 
 interface Given {
   row: Row;
@@ -30,22 +20,10 @@ const answersTo = ({ files }: Cell, question: string): Given[] =>
 
 const keptNow = ({ changed_to }: Item) => (changed_to === undefined ? {} : { kept: changed_to });
 
-/** The teacher may clear the table and drop a namesake's single file, so a mark remembers that there are two. */
-function setOverrides(given: readonly Decision[]): void {
-  const byStudent = indexBy(rows.peek().map(taskId), (id) => [keyOfStudent(id)]);
-  const noted = given.filter(isOverride).map((mark): Decision => {
-    const replaced = marks.peek().get(keyOfAnswer(mark));
-    const hadNamesake = replaced !== undefined && isOverride(replaced) && replaced.namesake === true;
-    const hasNamesake = accountsOf(byStudent.get(keyOfStudent(mark))).length > 1;
-    return hasNamesake || hadNamesake ? { ...mark, namesake: true } : mark;
-  });
-  setMarks(noted);
-}
-
 /** Covers each of the student's answers so far. Otherwise a worse one would count instead. Null removes the points. */
 export function overrideItem(cell: Cell, question: string, share: number | null, comment: string): void {
   const graded = answersTo(cell, question).filter(({ item }) => !hasText(item));
-  setOverrides(
+  setMarks(
     graded.map(({ row, item }) => ({
       ...answerId(row, item),
       share,
@@ -56,7 +34,7 @@ export function overrideItem(cell: Cell, question: string, share: number | null,
 }
 
 export function overrideTask(files: readonly Row[], share: number | null, comment: string): void {
-  setOverrides(files.map((row) => ({ ...taskId(row), share, comment })));
+  setMarks(files.map((row) => ({ ...taskId(row), share, comment })));
 }
 
 /** Lets the answers from before an edit count as they are, or takes that back. */
@@ -64,7 +42,7 @@ export function setKept(cells: readonly Cell[], question: string, keeps: boolean
   const changed = cells
     .flatMap((cell) => answersTo(cell, question))
     .filter(({ item }) => item.changed && !hasText(item));
-  setOverrides(
+  setMarks(
     changed.map(({ row, item }) => ({
       ...answerId(row, item),
       share: item.override ?? null,
@@ -109,7 +87,7 @@ export const classQuestions = computed((): ClassQuestion[] => {
   const students = sheet.value.students.filter(isInThisAssignment);
 
   return columns.flatMap((column, nth) => {
-    const answered = students.flatMap(({ name, cells }) =>
+    const answered = students.flatMap(({ label: name, cells }) =>
       cells[nth]?.result.items ? [{ name, cell: cells[nth] }] : [],
     );
     const items = column.counts ? (answered[0]?.cell.result.items ?? []) : [];
@@ -135,7 +113,7 @@ function versionsOf(cells: readonly Cell[], question: string): Item[] {
 }
 
 const isWaiting = ({ result }: Cell, question: string): boolean =>
-  !result.override && result.items!.some((item) => item.id === question && awaitsKeeping(item));
+  !result.override && result.items!.some((item) => item.id === question && canBeKept(item));
 
 function groupsOf(answered: readonly { name: string; cell: Cell }[], { id, earlier }: Item): AnswerGroup[] {
   const isAsked = (item: Item): boolean => item.id === id && item.earlier === earlier;

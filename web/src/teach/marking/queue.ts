@@ -1,9 +1,9 @@
 /** The class's written answers in the order of marking, and what is open beside the table. */
 import { batch, computed, signal } from '@preact/signals';
-import { indexBy } from '../../grading/class/index-by';
-import { hasText, type Item } from '../../grading/class/items';
-import { answerId, keyOfAnswer, type AnswerId } from '../../grading/class/marks';
-import type { Cell } from '../../grading/class/sheet';
+import { indexBy } from '../../grading/class/names/index-by';
+import { hasText, type Item } from '../../grading/class/marks/items';
+import { answerId, keyOfAnswer, type AnswerId, type Mark } from '../../grading/class/marks/marks';
+import type { Cell } from '../../grading/class/class-table/class-table';
 import { sheet } from '../submissions/sheet-state';
 
 export interface WrittenAnswer {
@@ -75,4 +75,14 @@ export const showAnswer = ({ file, key }: WrittenAnswer): void => show(file, key
 export function showCell(cell: Cell): void {
   const answers = cell.result.override ? [] : writtenAnswersIn(cell);
   show(cell.result.file, (answers.find(isUnmarked) ?? answers[0])?.key);
+}
+
+/** The latest mark for another text that this student gave to this question. */
+export function earlierMark({ id, file, item }: WrittenAnswer): Mark | undefined {
+  const student = sheet.peek().students.find(({ files }) => files.some((one) => one.file === file));
+  const forQuestion = [...(student?.marks.values() ?? [])].filter(
+    (mark) => mark.kind === 'written' && keyOfAnswer({ ...mark, digest: item.digest! }) === keyOfAnswer(id),
+  );
+  const others = forQuestion.filter((mark) => mark.share !== null && keyOfAnswer(mark) !== keyOfAnswer(id));
+  return others.sort((one, other) => other.at - one.at)[0];
 }

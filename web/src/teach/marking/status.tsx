@@ -1,25 +1,24 @@
 /** Above the class table: how far the marking is, and whether a file has the marks. */
 import { computed } from '@preact/signals';
-import { scopeOfMatch } from '../../grading/class/hand-matches';
-import { assignmentOf } from '../../grading/class/marks';
-import { marksFileOf } from '../../grading/class/marks-file';
+import { scopeOfMatch } from '../../grading/class/students/hand-matches';
+import { assignmentOf } from '../../grading/class/marks/marks';
+import { marksFileOf } from '../../grading/class/marks/marks-file';
 import { isStorageRefusing } from '../../state/browser/saved-work';
 import { download, fileName } from '../../ui/download';
 import { EvictionNote } from '../../ui/eviction-note';
 import { AskFirst } from '../../ui/fields';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { currentMarks, rows } from '../submissions/hand-ins';
-import { assignmentTitle, sheet } from '../submissions/sheet-state';
+import { assignmentTitle, rows, sheet } from '../submissions/sheet-state';
 import { isUnmarked, nextUnmarked, queue, showAnswer } from './queue';
-import { deleteMarksForQuestions, storeFromFile } from '../submissions/stored-marks';
+import { deleteMarksForQuestions, marks as storedMarks, storeFromFile } from '../submissions/stored-marks';
 
 /** Every mark for the table's tasks, also for students whose files are not on the page. */
 const classMarks = computed(() => {
   const assignments = new Set(rows.value.map(assignmentOf));
   const tasks = new Set(sheet.value.columns.map(({ id }) => id));
   const scopes = new Set(rows.value.map(scopeOfMatch));
-  return [...currentMarks.value.values()].filter(({ kind, assignment, task }) =>
+  return [...storedMarks.value.values()].filter(({ kind, assignment, task }) =>
     kind === 'match' ? scopes.has(assignment) : assignments.has(assignment) && tasks.has(task),
   );
 });

@@ -2,7 +2,7 @@
  * Which edits make a shared question a new one. A new key alone corrects a mistake. New words may correct a typo, or
  * ask something else. Only the teacher knows, and her answer decides whether the question gets a new version.
  */
-import { isSameJson } from '../../lessons/answers/same-json';
+import { isSameJson } from '../../share/same-json';
 import { digest } from '../../share/digest';
 import type { Ask, fileOf } from './task-file';
 

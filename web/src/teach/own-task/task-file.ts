@@ -1,6 +1,6 @@
 /** A task as an exercise's file with its answer keys, and the way back. */
 import type { AnswerKey, AnswerKeys } from '../../engine/protocol/exercise-protocol';
-import { isSameJson } from '../../lessons/answers/same-json';
+import { isSameJson } from '../../share/same-json';
 import {
   endOf,
   goalOf,

@@ -10,7 +10,7 @@ import { Feedback } from '../assignment/parts';
 import { bundled } from '../assignment/set-up';
 import { copyCourse } from '../assignment/share-course';
 import { feedback, type FeedbackMessage } from '../assignment/form-message';
-import { formOf } from '../assignment/read-files';
+import { formOf } from '../assignment/versions';
 
 interface HomeworkProps {
   homework: Course;

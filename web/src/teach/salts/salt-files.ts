@@ -1,6 +1,6 @@
 /** Salts as files, in the format of `--salt-file`. */
 import { textOf } from '../../files/decoded';
-import { uploadersOf } from '../../grading/class/uploaders';
+import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Dropped } from '../../panels/dropped';
 import { COURSE_LIMITS } from '../../share/course';

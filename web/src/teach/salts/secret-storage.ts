@@ -1,11 +1,11 @@
 /**
  * Where salts and answer keys are kept. Browser storage belongs to a whole host name, so a student's page at `/~name/`
- * can read it. Unless the site is at its host's root, they stay in this tab's memory until the teacher allows more.
+ * can read it. Unless the site is at its host's root, the page asks before it makes the first one. Until then, a dropped
+ * file's secrets stay in this tab's memory.
  */
 import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
-import { objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
-import { keepThroughReload } from './through-reload';
+import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';
@@ -22,15 +22,7 @@ interface Held {
   isAtRisk: boolean;
 }
 
-const inMemory = signal<ReadonlyMap<string, Held>>(secretsFromBeforeReload());
-
-function secretsFromBeforeReload(): Map<string, Held> {
-  const before = keepThroughReload('secrets', () => {
-    const isKept = awaitsPermission.peek() && inMemory.peek().size > 0;
-    return isKept ? JSON.stringify(Object.fromEntries(inMemory.peek())) : undefined;
-  });
-  return new Map(Object.entries(objectIn(before) as Record<string, Held>));
-}
+const inMemory = signal<ReadonlyMap<string, Held>>(new Map());
 
 const isAtRoot = (): boolean =>
   typeof location === 'undefined' || new URL('.', location.href).pathname === '/';

@@ -1,4 +1,5 @@
 /** Asks once whether this browser may store salts and answer keys, if other people may have pages on its host. */
+import type { ComponentChildren } from 'preact';
 import { adopt } from '../../adopt';
 import { keepInFilesOnly } from './salt-files';
 import { awaitsPermission, setFilesOnly } from './secret-storage';
@@ -6,15 +7,15 @@ import css from './storage-question.css?inline';
 
 adopt(css);
 
-export function StorageQuestion() {
-  if (!awaitsPermission.value) return null;
+/** Stands in for the children, which can make a secret, until the teacher has answered. */
+export function StorageQuestion({ children }: { children: ComponentChildren }) {
+  if (!awaitsPermission.value) return <>{children}</>;
 
   return (
     <div class="storage-question" role="group" aria-label="Storing salts and answer keys">
       <p>
         <b>May this browser store your salts and answer keys?</b> Every page on {location.host} could read
-        them. If students have pages there, keep them in files only. Until you choose, new ones stay in this
-        tab.
+        them. If students have pages there, keep them in files only.
       </p>
       <button onClick={() => setFilesOnly(false)}>Store them</button>
       <button onClick={() => void keepInFilesOnly()}>Keep them in files only</button>

@@ -5,7 +5,7 @@ import type {
   ReplicaAnswer,
   ReplicaReview,
 } from '../../engine/pkg/raft_playground';
-import type { Row } from '../../grading/class/sheet';
+import type { Row } from '../../grading/class/class-table/class-table';
 import { puzzleAnswersIn } from '../../lessons/answers/puzzles';
 import { examine } from '../../lessons/exercise/examiner';
 import { droppedCourse } from '../assignment/graded-assignment';

@@ -2,24 +2,23 @@
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { CoreWorker } from '../../engine/jobs/core-client';
-import { readMetadata, submissionAt, type SubmittersByFolder } from '../../grading/class/gradescope-metadata';
-import { marksForClass } from '../../grading/class/mark-owners';
-import { withMarks, type Mark } from '../../grading/class/marks';
-import { rowsOf, skippedFile, type Row } from '../../grading/class/sheet';
+import {
+  readMetadata,
+  submissionAt,
+  type SubmittersByFolder,
+} from '../../grading/class/submissions/gradescope-metadata';
+import { keyOfMark, type Mark } from '../../grading/class/marks/marks';
+import { rowsOf, skippedFile } from '../../grading/class/class-table/class-table';
 import { type Result } from '../../grading/results';
+import { descendsFrom, withTask } from '../../grading/versions';
 import { count, plural } from '../../ui/format';
 import { bundledExercises } from '../../lessons/exercise/bundled-exercises';
 import { variesByStudent } from '../../lessons/answers/task';
-import { nameOf, nameOfStep, ownTexts, type Course } from '../../share/course';
+import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Course } from '../../share/course';
 import { isJudged, skippedMessage } from '../../share/hand-in-files';
 import { spellingsOf } from '../../share/salt-spellings';
 import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../../panels/dropped';
-import {
-  courseFilesIn,
-  type CourseFiles,
-  type DroppedCourse,
-  type FileVersion,
-} from '../assignment/course-files';
+import { courseFilesIn, type CourseFile, type TaskFile } from '../assignment/course-files';
 import {
   droppedCourse,
   gradedIdentity,
@@ -30,16 +29,20 @@ import {
 import { forgetTableChoices } from '../assignment/grading-choices';
 import { judgeAll } from './judges';
 import { linkedExercises } from '../assignment/linked-exercises';
-import { oldMarksAmong } from './old-marks';
-import { confirmed, confirmMarks, marks, storeFromFile } from './stored-marks';
+import { storeFromFile } from './stored-marks';
 import { assignmentsAmong } from '../assignment/named-assignments';
 import { rostersAmong, setRoster, takeRoster } from './roster-state';
 import { fittingSalt, isSaltFile, saltInFile } from '../salts/salt-files';
 import { awaitingSalt, isBlank, formSalt, saltOf, storedSpelling, spellingOfKey } from '../salts/salts';
 import { bundled, dependsOnSalt, tasksSetUp } from '../assignment/set-up';
-import { withZipsOpened, type DatedFile } from './zipped';
-import { assignmentNamedIn, identityOf, type AssignmentName } from '../../share/assignment-id';
-import { knownIdentity, openAssignment } from '../assignment/assignments';
+import { withZipsApart, withZipsOpened, type DatedFile } from './zipped';
+import { assignmentNamedIn, identityOf, randomId, type AssignmentName } from '../../share/assignment-id';
+import { browserVersionOf, openAssignment } from '../assignment/assignments';
+import { formNow, idsInForm } from '../assignment/course-form';
+import type { FeedbackMessage } from '../assignment/form-message';
+import { addTaskFile } from '../assignment/read-files';
+import { addHistoryOf, askAbout, openInForm, standingOf, versionQuestions } from '../assignment/versions';
+import { lastSharedVersion } from '../salts/shared-version';
 
 /** The least time between table updates, in ms. An update's cost grows with the table, and so does the wait. */
 const TABLE_UPDATE_MS = 250;
@@ -48,30 +51,23 @@ const READ_BATCH = 100;
 const PROGRESS_STEP = 20;
 
 export const skippedFiles = signal<readonly Result[]>([]);
-const unmarkedRows = computed(() => rowsOf(results.value));
+export const unmarkedRows = computed(() => rowsOf(results.value));
 
-/** The stored marks, without those that are probably from another year. */
-export const currentMarks = computed(() => {
-  const startedAt = ({ file }: Result) => handIns.get(file)?.startedAt;
-  const old = new Set(oldMarksAmong([...marks.value.values()], results.value, startedAt));
-  return new Map([...marks.value].filter(([key, mark]) => !old.has(mark) || confirmed.value.has(key)));
-});
-
-export const rows = computed<readonly Row[]>(() => {
-  const ofClass = marksForClass(unmarkedRows.value, currentMarks.value);
-  return unmarkedRows.value.map((row) => withMarks(row, ofClass));
-});
+/** A teacher who drops a file of marks means them for this class, however old they are. */
+export function startedAt({ file }: Result, mark: Mark): number | undefined {
+  const isDropped = marksRead.value.some((one) => keyOfMark(one) === keyOfMark(mark));
+  return isDropped ? undefined : handIns.get(file)?.startedAt;
+}
 
 export const progress = signal<{ done: number; all: number } | null>(null);
 /** What the page is doing with dropped files before it grades them. */
 export const preparing = signal<string | null>(null);
 /** The number of hand-ins left unjudged after a cancel. */
 export const notJudged = signal(0);
-/** Custom exercises dropped with the hand-ins, by id. */
+/** The dropped tasks that were in no assignment, by id. */
 export const droppedTasks = signal<ReadonlyMap<string, string>>(new Map());
-/** The dropped files that compete to be the assignment, and to be each task. The last of a list is in use. */
-export const courseVersions = signal<readonly FileVersion[]>([]);
-export const taskVersions = signal<ReadonlyMap<string, readonly FileVersion[]>>(new Map());
+/** What became of the last dropped file of a known assignment or task. */
+export const editNote = signal<FeedbackMessage | null>(null);
 /** Exercises that this browser shared by their own link, and that are not otherwise known. By id. */
 export const linked = signal<ReadonlyMap<string, string>>(new Map());
 /** The marks in the last dropped file that had any. */
@@ -112,36 +108,6 @@ export const regradeAfterEdits = (): (() => void) =>
   effect(() => {
     if (isOutdated.value && preparing.value === null) untracked(() => void judge());
   });
-
-/** The dropped assignment and tasks that an edit in the form has replaced since. */
-export const replacedCourse = signal<DroppedCourse | null>(null);
-export const replacedTasks = signal<ReadonlyMap<string, string>>(new Map());
-
-const formVersion = computed(() => ({ identity: knownIdentity(), tasks: tasksSetUp(bundled.value) }));
-let formBefore = { ...formVersion.peek(), bundled: bundled.peek() };
-
-// An edit in the form is newer than a file of the same assignment or task that was dropped before.
-formVersion.subscribe(({ identity, tasks }) => {
-  const before = formBefore;
-  formBefore = { identity, tasks, bundled: bundled.peek() };
-
-  const isSameForm = identity === before.identity && before.bundled === bundled.peek();
-  if (!isSameForm || JSON.stringify(tasks) === JSON.stringify(before.tasks)) return;
-
-  const edited = ownTexts(tasks).filter((text) => !ownTexts(before.tasks).includes(text));
-  batch(() => {
-    if (droppedCourse.value && identityOf(droppedCourse.value) === identity) {
-      replacedCourse.value = droppedCourse.value;
-      droppedCourse.value = null;
-    }
-
-    const replaced = new Map(
-      [...droppedTasks.value].filter(([id]) => edited.some((text) => nameOf(text)?.id === id)),
-    );
-    replacedTasks.value = new Map([...replacedTasks.value, ...replaced]);
-    droppedTasks.value = new Map([...droppedTasks.value].filter(([id]) => !replaced.has(id)));
-  });
-});
 
 /** A warning, if the salt used for judging does not match the course. */
 export const wrongSalt = signal<string | null>(null);
@@ -222,12 +188,14 @@ async function takeSalt(files: readonly Dropped[]): Promise<void> {
 
 async function takeFiles(found: Found): Promise<void> {
   let opened = 0;
-  const { files, metadata, skipped, unread } = await withZipsOpened(found, async () => {
+  const { metadata, skipped, unread, ...unpacked } = await withZipsOpened(found, async () => {
     if (++opened % READ_BATCH !== 0) return;
     preparing.value = `Unpacked ${plural(opened, 'zip')}…`;
     // Unpacking in memory never waits, so the page would not get to draw.
     await new Promise((resume) => setTimeout(resume));
   });
+  const files = await withZipsApart(unpacked.files, handIns);
+
   // Grading only some of them would give some students too few points.
   if (new Set([...handIns.keys(), ...files.map(({ name }) => name)]).size > MAX_HAND_INS) {
     addError(`More than ${count(MAX_HAND_INS)} files, so none were added. Grade them on the command line.`);
@@ -265,53 +233,72 @@ async function takeFiles(found: Found): Promise<void> {
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
   const isAlone = others.length === files.length;
   const given = await courseFilesIn(others, isAlone, gradingSalt.value);
-  const saltFromFile = await fittingSalt(given.course?.key);
-  batch(() => {
-    noteVersions(given, isAlone);
-    droppedCourse.value = given.course ?? droppedCourse.value;
-    // Fill in the salt if this browser has stored it.
-    const courseSalt = given.course ? (saltOf(given.course) ?? saltFromFile ?? typed.value?.text) : undefined;
-    if (courseSalt !== undefined) typeSalt(courseSalt);
+  wrong.value = [...wrong.value, ...given.wrong];
 
-    droppedTasks.value = new Map([...droppedTasks.value, ...given.exercises]);
-    wrong.value = [...wrong.value, ...given.wrong];
-    if (given.marks.length === 0) return;
+  const { courses } = given;
+  const isSuperseded = (course: Course): boolean =>
+    courses.some(
+      (one) => identityOf(one) === identityOf(course) && descendsFrom(one.history, course.history),
+    );
+  for (const course of courses.filter((one) => !isSuperseded(one))) await takeCourse(course);
+  for (const task of given.tasks) await takeTask(task);
 
+  if (given.marks.length > 0) {
     marksRead.value = given.marks;
-    confirmMarks(given.marks);
     storeFromFile(given.marks);
-  });
-
-  if (isFirstDrop && droppedCourse.value === null) chooseAssignment(names);
+  }
+  if (isFirstDrop && courses.length === 0 && droppedCourse.value === null) chooseAssignment(names);
 }
 
-/** `isAlone` says that no submission came with the files. */
-function noteVersions(given: CourseFiles, isAlone: boolean): void {
-  // A teacher who drops one of the files again by itself has chosen it. Files from two folders may share a name.
-  function hasChosen(earlier: readonly FileVersion[], added: readonly FileVersion[]): boolean {
-    const known = new Set(earlier.map((version) => JSON.stringify(version)));
-    return isAlone && added.some((version) => known.has(JSON.stringify(version)));
+async function takeCourse(course: CourseFile): Promise<void> {
+  const identity = identityOf(course);
+  const isStored = browserVersionOf(identity) !== null;
+  const standing = await standingOf(course);
+
+  async function useFile(): Promise<void> {
+    if (!isStored) droppedCourse.value = course;
+    const opened = isStored && (await openInForm(course));
+    if (opened) editNote.value = { ...opened, text: `${course.file} has replaced this browser’s version.` };
+    await typeSaltOf(course);
   }
 
-  if (given.course) {
-    const identity = identityOf(given.course);
-    const earlier = courseVersions.value.filter(({ content }) => identityOf(content) === identity);
+  if (isStored) chooseOwn(identity);
+  if (standing === 'first' || standing === 'newer') return useFile();
 
-    if (hasChosen(earlier, given.courseVersions)) {
-      const chosen = tasksById(ownTexts(given.course));
-      droppedTasks.value = new Map([...droppedTasks.value].filter(([id]) => !chosen.has(id)));
-      courseVersions.value = given.courseVersions;
-    } else {
-      courseVersions.value = [...earlier, ...given.courseVersions];
-    }
+  if (standing === 'same') {
+    addHistoryOf(course);
+    editNote.value = { text: `${course.file} grades like the version in use.`, good: true };
   }
+  if (standing === 'declined')
+    editNote.value = {
+      text: `You kept this browser’s version instead of ${course.file}. To change that, open the file under “Your assignments”.`,
+      good: true,
+    };
+  if (standing === 'unclear') askAbout(course, () => useFile().then(judge));
 
-  const byTask = new Map(taskVersions.value);
-  for (const [id, added] of given.taskVersions) {
-    const earlier = byTask.get(id) ?? [];
-    byTask.set(id, hasChosen(earlier, added) ? added : [...earlier, ...added]);
+  // The version in use may need this file's salt, but not another one.
+  const key = isStored ? lastSharedVersion(identity)?.key : droppedCourse.value?.key;
+  if (standing === 'same' || key === course.key) await typeSaltOf(course);
+}
+
+async function typeSaltOf(course: Course): Promise<void> {
+  const salt = saltOf(course) ?? (await fittingSalt(course.key)) ?? typed.value?.text;
+  if (salt !== undefined) typeSalt(salt);
+}
+
+/** A task's file is an edit of the assignment that is being graded, if that has the task. */
+async function takeTask({ file, id, text }: TaskFile): Promise<void> {
+  const dropped = droppedCourse.value;
+  if (dropped && idsOfTasks(dropped).includes(id)) {
+    droppedCourse.value = {
+      ...withTask(dropped, id, text),
+      history: [...(dropped.history ?? []), randomId()],
+    };
+  } else if (!dropped && idsInForm(formNow()).includes(id)) {
+    editNote.value = await addTaskFile(file, text);
+  } else {
+    droppedTasks.value = new Map(droppedTasks.value).set(id, text);
   }
-  taskVersions.value = byTask;
 }
 
 /** Chooses the assignment that the most files name, if this browser knows it. */
@@ -418,10 +405,10 @@ export async function judge(): Promise<void> {
   });
 }
 
-/** Custom exercises, by priority: dropped files, the dropped course, the course being set up. */
+/** Custom exercises, of the assignment that is being graded, and the dropped ones that it lacks. */
 async function ownTextsNow(): Promise<string[]> {
   const ofCourse = ownTexts(droppedCourse.value ?? tasksSetUp(await bundledExercises().catch(() => [])));
-  return [...tasksById([...ofCourse, ...droppedTasks.value.values()]).values()];
+  return [...tasksById([...droppedTasks.value.values(), ...ofCourse]).values()];
 }
 
 /** A link from long ago must not replace the assignment's exercise, or a bundled one. */
@@ -433,7 +420,7 @@ async function linkedBesides(texts: readonly string[]): Promise<Map<string, stri
 }
 
 /** The last text of each task. */
-export function tasksById(texts: readonly string[]): Map<string, string> {
+function tasksById(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [(nameOf(text) ?? nameOfStep(text))?.id ?? text, text]));
 }
 
@@ -479,14 +466,11 @@ export function clear(): void {
     skippedFiles.value = [];
     notJudged.value = 0;
     marksRead.value = [];
-    confirmed.value = new Set();
     progress.value = null;
     droppedCourse.value = null;
-    replacedCourse.value = null;
-    replacedTasks.value = new Map();
+    editNote.value = null;
+    versionQuestions.value = [];
     droppedTasks.value = new Map();
-    courseVersions.value = [];
-    taskVersions.value = new Map();
     wrong.value = [];
     wrongSalt.value = null;
     judgedWith.value = null;

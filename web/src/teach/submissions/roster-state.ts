@@ -4,16 +4,16 @@ import type { BadInput } from '../../engine/protocol/protocol';
 import { tooLarge, UnknownEncoding } from '../../files/decoded';
 import { decodedAs, type Encoding } from '../../files/encodings';
 import {
-  MAX_ROSTER_BYTES,
-  readConvertedRoster,
-  readPastedRoster,
-  type Roster,
-} from '../../grading/class/roster';
-import { rostersInFile } from '../../grading/class/roster-file';
-import { isEmptyRow, TOP_ROWS } from '../../grading/class/roster-cells';
-import type { DecimalMark } from '../../grading/class/gradebook';
-import type { ColumnChoice } from '../../grading/class/roster-layout';
-import { uploadersOf } from '../../grading/class/uploaders';
+  MAX_LIST_BYTES,
+  readConvertedList,
+  readPastedList,
+  type ClassList,
+} from '../../grading/class/class-list/class-list';
+import { classListsInFile } from '../../grading/class/class-list/list-file';
+import { isEmptyRow, TOP_ROWS } from '../../grading/class/class-list/cells';
+import type { DecimalMark } from '../../grading/class/gradebook/gradebook';
+import type { ColumnChoice } from '../../grading/class/class-list/layout';
+import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import type { Dropped } from '../../panels/dropped';
 import { digest } from '../../share/digest';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
@@ -28,9 +28,9 @@ export interface UndecodedRoster {
 interface RosterFile {
   name: string;
   /** A workbook has one for each sheet. */
-  rosters: Roster[];
+  rosters: ClassList[];
   /** Set if the teacher chose the sheet. */
-  chosen?: Roster;
+  chosen?: ClassList;
   /** Set if the teacher chose the encoding. */
   converted?: { from: UndecodedRoster; encoding: Encoding };
 }
@@ -42,12 +42,10 @@ export const pastedRoster = signal('');
 /** The file whose encoding the page is asking for. Meanwhile, the previous roster stays. */
 export const undecodedRoster = signal<UndecodedRoster | null>(null);
 
-const pasted = computed(() =>
-  pastedRoster.value.trim() === '' ? null : readPastedRoster(pastedRoster.value),
-);
+const pasted = computed(() => (pastedRoster.value.trim() === '' ? null : readPastedList(pastedRoster.value)));
 
 /** The rosters among which the submissions decide, as they read without the submissions. */
-export const candidates = computed((): Roster[] => {
+export const candidates = computed((): ClassList[] => {
   const file = rosterFile.value;
   if (file) return file.chosen ? [file.chosen] : file.rosters;
   return pasted.value && 'rows' in pasted.value ? [pasted.value] : [];
@@ -73,7 +71,7 @@ export function setRoster(text: string, file: RosterFile | null = null): void {
 export function forgetColumns(): void {
   draftColumns.value = null;
   confirmedDoubts.value = [];
-  forgetChoices('column');
+  forgetChoices('column', 'outOf');
 }
 
 /** The columns while the teacher changes them. */
@@ -83,10 +81,10 @@ export const draftColumns = signal<ColumnChoice | null>(null);
 export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** A record is named after the header, or else after the first row. */
-const recordKeysOf = (rows: Roster['rows']): string[] =>
+const recordKeysOf = (rows: ClassList['rows']): string[] =>
   rows.slice(0, TOP_ROWS).map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}`);
 
-export function confirmedColumnsOf({ rows }: Roster): ColumnChoice | undefined {
+export function confirmedColumnsOf({ rows }: ClassList): ColumnChoice | undefined {
   for (const [row, key] of recordKeysOf(rows).entries()) {
     const { columns, hasHeadings } = objectIn(readWork(key));
     if (Array.isArray(columns) && columns.every(Number.isInteger))
@@ -95,7 +93,7 @@ export function confirmedColumnsOf({ rows }: Roster): ColumnChoice | undefined {
   return undefined;
 }
 
-export function confirmColumns({ rows, header, studentColumns: columns, doubts }: Roster): void {
+export function confirmColumns({ rows, header, studentColumns: columns, doubts }: ClassList): void {
   const keys = recordKeysOf(rows);
   const firstFilled = rows.slice(0, TOP_ROWS).findIndex((row) => !isEmptyRow(row));
   const own = Math.max(header, firstFilled, 0);
@@ -136,7 +134,7 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
   if (files.length > 1) return [`${files.length} files could be the roster. Drop the right one by itself.`];
   const file = files[0]?.file;
   if (!file) return [];
-  if (file.size > MAX_ROSTER_BYTES) return [`${file.name} ${tooLarge(MAX_ROSTER_BYTES)}.`];
+  if (file.size > MAX_LIST_BYTES) return [`${file.name} ${tooLarge(MAX_LIST_BYTES)}.`];
 
   const { name } = file;
   const buffer = await file.arrayBuffer().catch(() => null);
@@ -144,7 +142,7 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
 
   const bytes = new Uint8Array(buffer);
   try {
-    return takeIfValid(await rostersInFile(bytes), { name });
+    return takeIfValid(await classListsInFile(bytes), { name });
   } catch (failure) {
     if (!(failure instanceof UnknownEncoding))
       return [`${name}: ${(failure as Error).message}. ${PASTE_INSTEAD}`];
@@ -158,14 +156,14 @@ const PASTE_INSTEAD = 'You can also copy its cells, and paste them as your class
 
 /** Returns the errors. The encoding must fit the file. */
 export function chooseEncoding(from: UndecodedRoster, encoding: Encoding): string[] {
-  const roster = readConvertedRoster(decodedAs(from.bytes, encoding)!);
+  const roster = readConvertedList(decodedAs(from.bytes, encoding)!);
   return takeIfValid('place' in roster ? roster : [roster], {
     name: from.name,
     converted: { from, encoding },
   });
 }
 
-function takeIfValid(rosters: Roster[] | BadInput, file: Omit<RosterFile, 'rosters'>): string[] {
+function takeIfValid(rosters: ClassList[] | BadInput, file: Omit<RosterFile, 'rosters'>): string[] {
   if ('place' in rosters) return [`${file.name}: ${rosters.place}: ${rosters.message}.`];
 
   setRoster('', { ...file, rosters });

@@ -1,21 +1,23 @@
 /** The sheet of the hand-ins on the page. */
 import { computed } from '@preact/signals';
-import { columnFor, fillGradebook, maximumOf, type Answers } from '../../grading/class/gradebook';
-import { withClues } from '../../grading/class/roster';
-import { bestFitting } from '../../grading/class/roster-file';
-import type { Clues } from '../../grading/class/roster-layout';
-import { missingWithPoints, sheetAsCsv, sheetOf } from '../../grading/class/sheet';
-import { cluesOf } from '../../grading/class/students';
-import { matchedWorkIn } from '../../grading/class/suggestions';
+import { columnFor, fillGradebook, proposedMaximum } from '../../grading/class/gradebook/gradebook';
+import { withClues } from '../../grading/class/class-list/class-list';
+import { bestFitting } from '../../grading/class/class-list/list-file';
+import type { Clues } from '../../grading/class/class-list/layout';
+import { missingWithPoints, classTableOf } from '../../grading/class/class-table/class-table';
+import { tableAsCsv } from '../../grading/class/class-table/table-csv';
+import { cluesOf } from '../../grading/class/students/students';
+import { matchedWorkIn } from '../../grading/class/class-table/suggestions';
 import { asCsvFile } from '../../grading/results';
 import { STEPS } from '../../grading/steps';
+import { identityOf } from '../../share/assignment-id';
 import { generatedSetOf } from '../../share/generated-set';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../../share/course';
+import { numberIn } from '../../share/typed-number';
 import { download } from '../../ui/download';
 import { droppedCourse, gradedIdentity, results, setUpCourse } from '../assignment/graded-assignment';
 import { choices, choose, forgetChoices, isAccepted, isColumnTaken } from '../assignment/grading-choices';
 import {
-  currentMarks,
   isOutdated,
   judgedWith,
   linked,
@@ -23,9 +25,10 @@ import {
   droppedTasks,
   preparing,
   progress,
-  rows,
   gradingSalt,
   skippedFiles,
+  startedAt,
+  unmarkedRows,
 } from './hand-ins';
 import {
   candidates,
@@ -36,6 +39,8 @@ import {
   forgetColumns,
   rosterFile,
 } from './roster-state';
+import { versionQuestions } from '../assignment/versions';
+import { marks } from './stored-marks';
 import { bundled, tasksSetUp } from '../assignment/set-up';
 
 /** Until every file is judged, nobody can tell what is missing. */
@@ -56,8 +61,8 @@ computed(() => JSON.stringify(droppedCourse.value ?? tasksSetUp(bundled.value)))
 export const knownTexts = computed(() => [
   ...linked.value.values(),
   ...bundled.value.map(({ text }) => text),
-  ...ownTexts(droppedCourse.value ?? tasksSetUp(bundled.value)),
   ...droppedTasks.value.values(),
+  ...ownTexts(droppedCourse.value ?? tasksSetUp(bundled.value)),
 ]);
 
 export const textOfExercise = (id: string): string | undefined =>
@@ -84,13 +89,15 @@ const countsLatest = computed(() => choices.value.countsLatest);
 export const gradedNames = computed(() => {
   const tasks = droppedCourse.value ?? setUpCourse.value;
   const identity = gradedIdentity();
-  return tasks && identity ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks) }] : [];
+  return tasks && identity
+    ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks), history: tasks.history }]
+    : [];
 });
 
 export const assignmentTitle = computed(() => (droppedCourse.value ?? setUpCourse.value)?.title ?? '');
 
-// As text, the clues stay equal after a mark, so a large roster is not searched again.
-const cluesAsText = computed(() => JSON.stringify(cluesOf(rows.value, assignmentTitle.value)));
+// As text, the clues stay equal when the files are graded again, so a large roster is not searched again.
+const cluesAsText = computed(() => JSON.stringify(cluesOf(unmarkedRows.value, assignmentTitle.value)));
 
 export const clues = computed(() => JSON.parse(cluesAsText.value) as Clues);
 
@@ -127,31 +134,39 @@ export const lacksAssignment = computed(
   () => (droppedCourse.value ?? setUpCourse.value) === null && results.value.some(({ made_for }) => made_for),
 );
 
+const awaitsVersion = computed(() =>
+  versionQuestions.value.some(({ file }) => identityOf(file) === gradedIdentity()),
+);
+
 export const canSaveTotals = computed(
-  () => canExport.value && !awaitsColumns.value && !lacksAssignment.value,
+  () => canExport.value && !awaitsColumns.value && !lacksAssignment.value && !awaitsVersion.value,
 );
 
 export const sheet = computed(() => {
   const tasks = droppedCourse.value ?? setUpCourse.value;
 
-  return sheetOf(rows.value, {
+  return classTableOf(unmarkedRows.value, {
     assignments: gradedNames.value,
     set: tasks && idsOfTasks(tasks),
     titles: titles.value,
     points: tasks?.points,
-    roster: roster.value,
+    classList: roster.value,
     skipped: isComplete.value ? skippedFiles.value : [],
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
-    marks: currentMarks.value,
+    marks: marks.value,
+    startedAt,
     acceptsOtherVersion: isAccepted,
   });
 });
 
+/** Every file, with its student's marks. */
+export const rows = computed(() => sheet.value.files);
+
 export const matchedWork = computed(() => matchedWorkIn(sheet.value, roster.value !== null));
 
 export function exportSheet(): void {
-  download('sheet.csv', 'text/csv', `\ufeff${sheetAsCsv(sheet.value)}`);
+  download('sheet.csv', 'text/csv', `\ufeff${tableAsCsv(sheet.value)}`);
 }
 
 export function exportFiles(): void {
@@ -166,22 +181,28 @@ export const gradeColumn = computed(() => {
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
-/** The most points in the sheet, and in the gradebook's column. */
-export const maximums = computed(() => ({
-  from: sheet.value.most,
-  to: roster.value && gradeColumn.value ? maximumOf(roster.value, gradeColumn.value) : Number.NaN,
-}));
+/** The text in the field "This column is out of". The list only prefills it. */
+export const outOfText = computed(() => {
+  if (roster.value === null || gradeColumn.value === null) return '';
 
-export const gradebookAnswers = computed((): Answers => {
-  const { scaling } = choices.value;
-  const isCurrent = scaling?.from === maximums.value.from && scaling.to === maximums.value.to;
-  return { scales: isCurrent ? scaling.scales : undefined, decimalMark: decimalMark.value };
+  const typed = choices.value.outOf;
+  if (typed?.heading === gradeColumn.value.heading) return typed.text;
+  return String(proposedMaximum(roster.value, gradeColumn.value, sheet.value.most));
+});
+
+/** Null while the field holds no maximum. */
+export const outOf = computed(() => {
+  const number = numberIn(outOfText.value);
+  return number !== null && (number > 0 || number === sheet.value.most) ? number : null;
 });
 
 /** The roster with the grades, once everything is graded and its column is known. */
 export const gradebook = computed(() => {
-  if (!canExport.value || roster.value === null || gradeColumn.value === null) return null;
-  return fillGradebook(roster.value, sheet.value, gradeColumn.value, gradebookAnswers.value);
+  if (!canExport.value || roster.value === null || gradeColumn.value === null || outOf.value === null)
+    return null;
+
+  const answers = { outOf: outOf.value, decimalMark: decimalMark.value };
+  return fillGradebook(roster.value, sheet.value, gradeColumn.value, answers);
 });
 
 export function exportGradebook(): void {

@@ -1,8 +1,7 @@
 /** The marks in this browser. Each question has its own record, so that storing a mark stays quick in a large class. */
-import { batch, computed, signal } from '@preact/signals';
-import { indexBy } from '../../grading/class/index-by';
+import { batch, computed } from '@preact/signals';
+import { indexBy } from '../../grading/class/names/index-by';
 import {
-  isOverride,
   keyOfAnswer,
   latestMarks,
   questionOf,
@@ -10,8 +9,8 @@ import {
   type Decision,
   type Mark,
   type MarkId,
-} from '../../grading/class/marks';
-import { fieldsOfMark, markAt } from '../../grading/class/marks-file';
+} from '../../grading/class/marks/marks';
+import { fieldsOfMark, markAt } from '../../grading/class/marks/marks-file';
 import { markDownloaded, objectIn, readWork, workKeys, writeWork } from '../../state/browser/saved-work';
 
 const PREFIX = 'raft-playground.marks ';
@@ -64,28 +63,22 @@ export const setMark = (answer: AnswerId, share: number | null, comment: string)
 export function setMarks(given: readonly Decision[]): void {
   const now = Date.now();
   const records = [...new Set(given.map(recordKey))].flatMap((key) => [...readRecord(key).values()]);
-  const byAnswer = indexBy(records, (mark) => [keyFromAnySource(mark)]);
+  const byAnswer = indexBy(records, (mark) => [keyOfAnswer(mark)]);
 
   const dated = given.map((mark) => {
     // An earlier mark may come from a computer whose clock is ahead.
-    const earlier = byAnswer.get(keyFromAnySource(mark)) ?? [];
-    return { ...mark, at: Math.max(now, ...earlier.map(({ at }) => at + 1)), isInFile: false };
+    const earlier = byAnswer.get(keyOfAnswer(mark)) ?? [];
+    return {
+      ...mark,
+      at: earlier.reduce((latest, { at }) => Math.max(latest, at + 1), now),
+      isInFile: false,
+    };
   });
-  batch(() => {
-    confirmMarks(dated);
-    store(dated);
-  });
+  store(dated);
 }
 
-const keyFromAnySource = (id: MarkId): string =>
-  keyOfAnswer(isOverride(id) ? { ...id, uploader: undefined } : id);
-
-/** The keys of the marks that the teacher has given or dropped for the present table. Their age does not matter. */
-export const confirmed = signal<ReadonlySet<string>>(new Set());
-
-export function confirmMarks(some: readonly Mark[]): void {
-  confirmed.value = new Set([...confirmed.peek(), ...some.map(keyOfAnswer)]);
-}
+/** Keeps the mark's date, so that it still gives way to later marks. */
+export const replaceMark = (mark: Mark): void => store([{ ...mark, isInFile: false }]);
 
 /** Adds the marks of a file that was opened or saved. Later marks in this browser stay. */
 export function storeFromFile(inFile: readonly Mark[]): void {
@@ -99,18 +92,4 @@ export function deleteMarksForQuestions(answers: readonly MarkId[]): void {
   batch(() => {
     for (const key of new Set(answers.map(recordKey))) writeWork(key, null);
   });
-}
-
-/** The latest mark for another text that this student gave to this question. */
-export function earlierMark(answer: AnswerId): Mark | undefined {
-  if (answer.kind !== 'written') return undefined;
-
-  const key = keyOfAnswer(answer);
-  const { digest } = answer;
-  return [...readRecord(recordKey(answer)).values()]
-    .filter((mark) => mark.kind === 'written')
-    .filter(
-      (mark) => mark.share !== null && mark.digest !== digest && keyOfAnswer({ ...mark, digest }) === key,
-    )
-    .sort((one, other) => other.at - one.at)[0];
 }

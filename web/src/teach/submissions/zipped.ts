@@ -1,9 +1,11 @@
 /** Opens the zip files among what is dropped on "Hand-ins". */
 import { isZipName } from '../../files/decoded';
 import { BadZip, Budget, unpackMany, type Bytes, type Unpacked } from '../../files/zip';
-import type { MetadataFile } from '../../grading/class/gradescope-metadata';
+import type { MetadataFile } from '../../grading/class/submissions/gradescope-metadata';
+import { indexBy } from '../../grading/class/names/index-by';
+import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { firstDateIn } from '../../lessons/answers/record-file';
-import { beginningOf, type Dropped, type Found } from '../../panels/dropped';
+import { beginningOf, isSame, type Dropped, type Found } from '../../panels/dropped';
 import { isMetadataFile, isRecordFile, MAX_READ_BYTES, parentOf } from '../../share/hand-in-files';
 import { handInsOfZip, orAsOneResult } from '../../share/zipped-hand-ins';
 
@@ -58,4 +60,33 @@ async function withDates(files: readonly Dropped[]): Promise<DatedFile[]> {
 
   const others = files.filter(({ name }) => !isRecordFile(name));
   return others.map((file) => ({ ...file, startedAt: dates.get(parentOf(file.name)) }));
+}
+
+/** Namesakes' zips have the same name. One that differs from a known zip gets a number, so that it is another upload. */
+export async function withZipsApart(
+  files: readonly DatedFile[],
+  known: ReadonlyMap<string, DatedFile>,
+): Promise<DatedFile[]> {
+  const zipOf = (name: string): string => parentOf(name).slice(0, -1);
+  const knownZips = new Set([...known.keys()].map(zipOf).filter(isZipName));
+  const renamed = new Map<DatedFile, string>();
+
+  const byZip = indexBy(files, ({ name }) => [zipOf(name)]);
+  for (const [zip, own] of byZip) {
+    if (!knownZips.has(zip) || uploadersOf([{ file: own[0]!.name, tag: '' }]).flat().length > 0) continue;
+
+    const nameIn = (other: string, { name }: DatedFile): string => other + name.slice(zip.length);
+    async function isKnownAs(other: string): Promise<boolean> {
+      const shared = own.filter((file) => known.has(nameIn(other, file)));
+      const areSame = await Promise.all(shared.map((file) => isSame(known.get(nameIn(other, file))!, file)));
+      return shared.length > 0 && areSame.every(Boolean);
+    }
+
+    const isTaken = (other: string): boolean => knownZips.has(other) || byZip.has(other);
+    let free = zip;
+    for (let nth = 2; isTaken(free) && !(await isKnownAs(free)); nth++)
+      free = zip.replace(/\.zip$/i, ` (${nth})$&`);
+    for (const file of own) renamed.set(file, nameIn(free, file));
+  }
+  return files.map((file) => ({ ...file, name: renamed.get(file) ?? file.name }));
 }

@@ -56,6 +56,13 @@ test('a folder of the teacher’s page only reaches the folders before it, and o
   expect(lint('src/teach/teach.tsx', './another')).toEqual([expect.stringMatching(/^Add teach\/another/)]);
 });
 
+test('students are formed before marks, which know nothing of the class table', () => {
+  expect(lint('src/grading/class/marks/any.ts', '../students/students')).toEqual([]);
+  expect(lint('src/grading/class/students/any.ts', '../marks/marks')).toEqual([
+    'grading/class/students must not import grading/class/marks.',
+  ]);
+});
+
 test('a folder of the stage only reaches the folders before it', () => {
   expect(lint('src/stage/labels/any.ts', '../draw/shapes')).toEqual([]);
   expect(lint('src/stage/draw/any.ts', '../labels/bubble')).toEqual([

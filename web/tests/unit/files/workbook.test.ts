@@ -35,8 +35,16 @@ test.each([
   [{ stored: '1.25', style: 2 }, '30:00:00'],
   [{ stored: '123', style: 3 }, '000123'],
   [{ stored: '4.5', style: 4 }, '4.5'],
+  [{ stored: '1234', style: 5 }, 's0001234'],
+  [{ stored: '1234', style: 6 }, '001-234'],
+  [{ stored: '1234567', style: 6 }, '1234-567'],
 ])('%j reads as %s', async (cell, text) => {
   expect((await read(workbookOf({ Class: [[cell]] }))).rows).toEqual([[text]]);
+});
+
+test('a rare letter stays, also as a character reference', async () => {
+  const row = '<row r="1"><c r="A1" t="inlineStr"><is><t>&#134071;田 &#x20BB7;&#30000;</t></is></c></row>';
+  expect((await read(workbookOf({ Class: row }))).rows).toEqual([['𠮷田 𠮷田']]);
 });
 
 test('a hidden sheet and a chart are passed over', async () => {

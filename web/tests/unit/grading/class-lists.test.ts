@@ -1,10 +1,10 @@
 /** A class list is matched by its content, whatever the language of its headings. */
 import { describe, expect, test } from 'vitest';
-import { columnFor, fillGradebook } from '../../../src/grading/class/gradebook';
-import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
-import type { ColumnChoice } from '../../../src/grading/class/roster-layout';
-import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
-import { cluesOf } from '../../../src/grading/class/students';
+import { columnFor, fillGradebook } from '../../../src/grading/class/gradebook/gradebook';
+import { readClassList, withClues, type ClassList } from '../../../src/grading/class/class-list/class-list';
+import type { ColumnChoice } from '../../../src/grading/class/class-list/layout';
+import { rowsOf, classTableOf } from '../../../src/grading/class/class-table/class-table';
+import { cluesOf } from '../../../src/grading/class/students/students';
 import { unjudged, type Result } from '../../../src/grading/results';
 import { realCore } from '../real-core';
 
@@ -22,12 +22,17 @@ const CLASS = [submission('a', 'Ann Lee', 1), submission('b', 'Bo Ng', 2), submi
 
 function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
-  const roster = withClues(readRoster(list) as Roster, cluesOf(rows, 'Week 3'), choice);
+  const roster = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
   const syllabus = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
-  const sheet = sheetOf(rows, { ...syllabus, roster });
+  const sheet = classTableOf(rows, { ...syllabus, classList: roster });
 
   const totals = roster.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
-  return { ...fillGradebook(roster, sheet, columnFor(roster, 'Week 3', 10)!), roster, sheet, totals };
+  return {
+    ...fillGradebook(roster, sheet, columnFor(roster, 'Week 3', 10)!, { outOf: 10 }),
+    roster,
+    sheet,
+    totals,
+  };
 }
 
 const PEOPLE = [

@@ -2,12 +2,23 @@
 import Papa from 'papaparse';
 import { describe, expect, test } from 'vitest';
 import { migratedResult } from '../../../cli/teach/earlier-results';
-import { counted } from '../../../src/grading/class/counting';
-import { columnFor, fillGradebook, newColumn, type Answers } from '../../../src/grading/class/gradebook';
-import { readMetadata } from '../../../src/grading/class/gradescope-metadata';
-import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
-import { rowsOf, sheetOf, skippedFile, type Syllabus } from '../../../src/grading/class/sheet';
-import { cluesOf } from '../../../src/grading/class/students';
+import { counted } from '../../../src/grading/class/class-table/counting';
+import {
+  columnFor,
+  fillGradebook,
+  newColumn,
+  proposedMaximum,
+  type Answers,
+} from '../../../src/grading/class/gradebook/gradebook';
+import { readMetadata } from '../../../src/grading/class/submissions/gradescope-metadata';
+import { readClassList, withClues, type ClassList } from '../../../src/grading/class/class-list/class-list';
+import {
+  rowsOf,
+  classTableOf,
+  skippedFile,
+  type Syllabus,
+} from '../../../src/grading/class/class-table/class-table';
+import { cluesOf } from '../../../src/grading/class/students/students';
 import { unjudged, type Result } from '../../../src/grading/results';
 import { isLocalAddress } from '../../../src/share/local-address';
 import { randomBelow, seeds } from '../random';
@@ -32,18 +43,22 @@ const puzzles = (file: string, tag: string, ...scores: (number | null)[]): Resul
 });
 
 const sheet = (results: Result[], more: Partial<Syllabus> = {}) =>
-  sheetOf(rowsOf(results), { set: ['set'], titles: new Map(), points: { set: 5 }, ...more });
+  classTableOf(rowsOf(results), { set: ['set'], titles: new Map(), points: { set: 5 }, ...more });
 
 const summary = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
   sheet(results, more).students.map(({ name, total, remarks }) =>
     [name, total ?? 'blank', ...remarks.map(({ kind }) => kind)].join(' | '),
   );
 
-const rosterOf = (text: string) => readRoster(text) as Roster;
+const rosterOf = (text: string) => readClassList(text) as ClassList;
 
-function filledIn(text: string, results: Result[], answers?: Answers) {
+function filledIn(text: string, results: Result[], answers?: Partial<Answers>) {
   const roster = withClues(rosterOf(text), cluesOf(rowsOf(results), 'Week 5'));
-  return fillGradebook(roster, sheet(results, { roster }), columnFor(roster, 'Week 5', 5)!, answers);
+  const column = columnFor(roster, 'Week 5', 5)!;
+  return fillGradebook(roster, sheet(results, { classList: roster }), column, {
+    outOf: proposedMaximum(roster, column, 5),
+    ...answers,
+  });
 }
 
 test('answers combine per puzzle, with exact partial credit, and the worse of two counts', () => {
@@ -57,8 +72,13 @@ test('answers combine per puzzle, with exact partial credit, and the worse of tw
 });
 
 test('an edit does not pick the right one among several predictions', () => {
-  const right: Result = { ...puzzles('a', 'Ann', 1), kind: 'predict', edited: true };
-  const wrong: Result = { ...puzzles('b', 'Ann', 0), kind: 'predict', verdict: 'other-version' };
+  const right: Result = { ...puzzles('a', 'Ann', 1), kind: 'predict', edited: true, profile: 'ann' };
+  const wrong: Result = {
+    ...puzzles('b', 'Ann', 0),
+    kind: 'predict',
+    verdict: 'other-version',
+    profile: 'ann',
+  };
   expect(summary([right, wrong])).toEqual(['Ann | blank | other version']);
 
   const rightIsLatest = (file: Result): number => Number(file === right);
@@ -91,7 +111,7 @@ describe('students', () => {
   test('are never matched on part of a name or a shared name', () => {
     const roster = rosterOf('Name,ID\nBob Stone,s1\nWei Li,s2\nWei Li,s3');
     const results = [puzzles('a', 'Bob', 1), puzzles('b', 'Li Wei', 1), puzzles('c', 'Wei Li (S3)', 0.5)];
-    expect(summary(results, { roster })).toEqual([
+    expect(summary(results, { classList: roster })).toEqual([
       'Bob | 5 | unclear match',
       'Bob Stone | blank | no submission',
       'Li Wei | 5 | unclear match',
@@ -132,14 +152,14 @@ describe('students', () => {
       gradescope: { folder: `submission_${nth}`, submitters: [{ name, ids: [`${nth}@x.org`, sid] }] },
     });
     const roster = rosterOf('Name,ID\nAnn Lee,1\nDana Lee,2');
-    expect(summary([upload(1, 'Ann Lee', '2'), upload(2, 'Eve Kim', '2')], { roster })).toEqual([
+    expect(summary([upload(1, 'Ann Lee', '2'), upload(2, 'Eve Kim', '2')], { classList: roster })).toEqual([
       'Ann Lee | blank | no submission',
       'Ann Lee | 5 | unclear match',
       'Dana Lee | blank | no submission',
       'Eve Kim | 5 | unclear match',
     ]);
     const namesakes = [upload(1, 'Ann Lee', '1'), upload(2, 'Ann Lee', '1')];
-    expect(summary(namesakes, { roster })[0]).toBe('Ann Lee | blank | no submission');
+    expect(summary(namesakes, { classList: roster })[0]).toBe('Ann Lee | blank | no submission');
   });
 
   test.each([
@@ -152,7 +172,9 @@ describe('students', () => {
   });
 
   test('who number their own files are not taken for Canvas users', () => {
-    expect(summary([puzzles('hw_5_1_ann.json', 'Ann', 1)], { roster: rosterOf('Ann') })).toEqual(['Ann | 5']);
+    expect(summary([puzzles('hw_5_1_ann.json', 'Ann', 1)], { classList: rosterOf('Ann') })).toEqual([
+      'Ann | 5',
+    ]);
   });
 
   test('who answered different puzzles under two names are flagged', () => {
@@ -171,10 +193,9 @@ describe('students', () => {
     ]);
     const gradescope = { folder: 'submission_7', submitters: submitters.get('submission_7')! };
     const roster = rosterOf('Name,SID,Email\nA. Lee,007,\nRobert,,b@x.org');
-    expect(summary([{ ...puzzles('submission_7/a.json', 'Ann', 1), gradescope }], { roster })).toEqual([
-      'A. Lee | 5',
-      'Robert | 5',
-    ]);
+    expect(
+      summary([{ ...puzzles('submission_7/a.json', 'Ann', 1), gradescope }], { classList: roster }),
+    ).toEqual(['A. Lee | 5', 'Robert | 5']);
   });
 });
 
@@ -193,9 +214,9 @@ describe('the gradebook', () => {
   test('from Canvas changes only in the grades, and keeps excused students and earlier grades', () => {
     expect(filledIn(canvas(''), uploads)).toEqual({
       text: canvas('2.5'),
-      questions: [],
+      needsDecimalMark: false,
       filled: 1,
-      warnings: ['Lee, Ann keeps the earlier “EX”.', 'Roe, Dana keeps the earlier “4”.'],
+      warnings: ['Lee, Ann (2) keeps the earlier “EX”.', 'Roe, Dana keeps the earlier “4”.'],
     });
     expect(columnFor(rosterOf(canvas('')), 'Raft', 5), 'the column is not guessed').toBeNull();
     expect(
@@ -210,16 +231,41 @@ describe('the gradebook', () => {
     const worksheet = (grade: string) =>
       `${head}\r\n${word}8,Bob S,a@x.org,,,100.00,-\r\n${word}9,Bob S,b@x.org,,${grade},100.00,-\r\n`;
     const upload = puzzles('Bob S_9_assignsubmission_file/a.json', 'Bob', 0.7);
-    expect(filledIn(worksheet(''), [upload])).toMatchObject({ text: null, questions: ['scales'] });
-    expect(filledIn(worksheet(''), [upload], { scales: true }).text).toBe(worksheet('70'));
-    expect(filledIn(worksheet(''), [upload], { scales: false }).text).toBe(worksheet('3.5'));
+    expect(filledIn(worksheet(''), [upload]).text).toBe(worksheet('70'));
+    expect(filledIn(worksheet(''), [upload], { outOf: 5 }).text).toBe(worksheet('3.5'));
+  });
+
+  test.each([
+    ['Name,Week 5 (out of 100)\nAnn Lee,', 80],
+    ['Name,Week 5 /100\nAnn Lee,', 80],
+    ['Name,Week 5 (20 points)\nAnn Lee,', 16],
+    ['Name,Week 5\nMax points,50\nAnn Lee,', 40],
+    ['Name,Week 5 due 1/12\nAnn Lee,', 4],
+  ])('proposes the maximum that it states, and has no row of maxima as a student: %j', (list, grade) => {
+    expect(filledIn(list, [puzzles('a', 'Ann Lee', 0.8)]).text).toBe(`${list}${grade}\n`);
+    expect(rosterOf(list).entries).toHaveLength(1);
+  });
+
+  test('from Moodle may have a maximum without decimals, names each 0, and takes no points for a scale', () => {
+    const worksheet = (maximum: string, grade = '') =>
+      `ID,Name,Status,Bewertung,Bestwertung,Änderbar,Geändert\nTeilnehmer/in9,Bob S,x,${grade},${maximum},Ja,-\n`;
+    const upload = (score: number) => [puzzles('Bob S_9_assignsubmission_file/a.json', 'Bob', score)];
+
+    expect(filledIn(worksheet('100'), upload(0.7))).toMatchObject({
+      text: worksheet('100', '70'),
+      warnings: [],
+    });
+    expect(filledIn(worksheet('100'), upload(0)).warnings).toEqual([
+      expect.stringMatching(/grade of 0.*Bob S/),
+    ]);
+    expect(filledIn(worksheet('"Nein\nJa"'), upload(1)).text).toBeNull();
   });
 
   test('asks for the decimal mark only if a list with semicolons shows none, and a total needs one', () => {
     const list = (quiz: string, grade = '') => `Name;Quiz;Week 5\nAnn Lee;${quiz};${grade}\n`;
     const half = [puzzles('a', 'Ann Lee', 0.5)];
 
-    expect(filledIn(list('7'), half)).toMatchObject({ text: null, questions: ['decimalMark'] });
+    expect(filledIn(list('7'), half)).toMatchObject({ text: null, needsDecimalMark: true });
     expect(filledIn(list('7'), half, { decimalMark: ',' }).text).toBe(list('7', '2,5'));
     expect(filledIn(list('7.5'), half, { decimalMark: ',' }).text).toBe(list('7.5', '2.5'));
     expect(filledIn(list('7'), [puzzles('a', 'Ann Lee', 1)]).text).toBe(list('7', '5'));
@@ -267,15 +313,15 @@ describe('the gradebook', () => {
         'Username,End-of-Line Indicator\n#a,#',
       ];
       for (let round = 0; round < 25; round++) {
-        const roster = readRoster(
+        const roster = readClassList(
           Array.from({ length: below(20) }, () => pieces[below(pieces.length)]).join(''),
         );
         if ('place' in roster) continue;
         const { text } = fillGradebook(
           roster,
-          sheet(uploads, { roster }),
+          sheet(uploads, { classList: roster }),
           columnFor(roster, '=x', 5) ?? newColumn(roster, '=x'),
-          { scales: false, decimalMark: '.' },
+          { outOf: 5, decimalMark: '.' },
         );
         const cells = Papa.parse<string[]>(text!, { delimiter: roster.delimiter }).data.flat();
         expect(cells.filter((cell) => cell.startsWith('='))).toEqual([]);
@@ -298,14 +344,18 @@ describe('Blackboard', () => {
     const rows = (grade: string) => [head, ['Lee', 'Ann', 'alee', '', grade], ['Lee', 'Ann', 'lee', '', '']];
     const exported = Papa.unparse(rows('Needs Grading'), { delimiter: '\t' });
 
-    const { text } = filledIn(exported, [puzzles(attempt('ALee'), 'Ann', 1)], { scales: true });
+    const { text } = filledIn(exported, [puzzles(attempt('ALee'), 'Ann', 1)]);
     expect(text).toBe(`${Papa.unparse(rows('100'), { quotes: true })}\r\n`);
   });
 
   test.each(['Week 5', 'Quiz_3_1'])('keeps usernames with underscores apart under the title %s', (title) => {
     const roster = rosterOf('Name,Username,A |1\nAnn,ann_lee,\nBob,bob,\nCy,lee,');
     const results = [puzzles(attempt('ann_lee', title), 'Ann', 1), puzzles(attempt('bob', title), 'Bob', 0)];
-    expect(summary(results, { roster })).toEqual(['Ann | 5', 'Bob | 0', 'Cy | blank | no submission']);
+    expect(summary(results, { classList: roster })).toEqual([
+      'Ann | 5',
+      'Bob | 0',
+      'Cy | blank | no submission',
+    ]);
   });
 
   test('adds a receipt, which is no damaged submission', () => {
@@ -333,9 +383,7 @@ describe('Brightspace', () => {
 
   test('gets its own column filled, and scaled to its maximum', () => {
     const heading = 'Week 5 Points Grade <Numeric MaxPoints:10 Weight:5>,';
-    expect(filledIn(gradebook(heading, ','), [upload], { scales: true }).text).toBe(
-      gradebook(heading, '10,'),
-    );
+    expect(filledIn(gradebook(heading, ','), [upload]).text).toBe(gradebook(heading, '10,'));
   });
 
   test('leaves namesakes to the teacher', () => {
@@ -437,17 +485,19 @@ describe('teams', () => {
     ['Group', '第一组', 'Default group', '第一组_9', 'Default group'],
   ])('on Moodle share a grade: %s, %s', (heading, one, other, oneFolder, otherFolder) => {
     const roster = worksheet(heading, one, one, other);
-    expect(summary(moodle(oneFolder, otherFolder), { roster })).toEqual(GRADES);
+    expect(summary(moodle(oneFolder, otherFolder), { classList: roster })).toEqual(GRADES);
   });
 
   test('that the worksheet lacks do not go to the participant with their number', () => {
     const roster = rosterOf('Identifier,Status,Group,Grade,Maximum grade\nParticipant 5,,Blue,,5.00');
-    const { students } = sheet([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], { roster });
+    const { students } = sheet([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], {
+      classList: roster,
+    });
     expect(students.find(({ entry }) => entry)!.total).toBeNull();
   });
 
   test('with the same name are not mixed up', () => {
-    const { students } = sheet(moodle('A_1', 'A_2'), { roster: worksheet('Group', 'A', 'A', 'A') });
+    const { students } = sheet(moodle('A_1', 'A_2'), { classList: worksheet('Group', 'A', 'A', 'A') });
     expect(students.filter(({ entry }) => entry).map(({ total }) => total)).toEqual([null, null, null]);
   });
 
@@ -461,9 +511,9 @@ describe('teams', () => {
       rosterOf(
         `Student,ID,SIS Login ID,Section,${heading}\nAnn Lee,101,a,A,${name} 1\nBo Wu,102,b,A,${name} 1\nCy Ng,103,c,A,${name} 2`,
       );
-    expect(summary(results, { roster: gradebook('Group') })).toEqual(GRADES.with(2, 'Cy Ng | 2.5 | late'));
+    expect(summary(results, { classList: gradebook('Group') })).toEqual(GRADES.with(2, 'Cy Ng | 2.5 | late'));
 
-    const { students } = sheet(results, { roster: gradebook('Notes') });
+    const { students } = sheet(results, { classList: gradebook('Notes') });
     expect(students.map(({ total }) => total)).toEqual([5, null, 2.5]);
     expect(students[1]!.remarks[0]!.text).toContain('only one member of each team');
   });
@@ -475,5 +525,5 @@ test('a row whose name we cannot read takes the name of its uploader', () => {
       'Participante501,Ana Lima,Enviado,,"5,00",Sim,-,\n',
   );
   const upload = puzzles('Ana Lima_501_assignsubmission_file/a.json', 'Ana', 1);
-  expect(summary([upload], { roster })).toEqual(['Ana Lima | 5']);
+  expect(summary([upload], { classList: roster })).toEqual(['Ana Lima | 5']);
 });

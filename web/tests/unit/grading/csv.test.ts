@@ -1,13 +1,13 @@
 import Papa from 'papaparse';
 import { expect, test } from 'vitest';
-import { readRoster, withClues, type Roster } from '../../../src/grading/class/roster';
+import { readClassList, withClues, type ClassList } from '../../../src/grading/class/class-list/class-list';
 import { withoutFormulas } from '../../../src/grading/csv';
 
 test.each(['Lee, Ann;1\nNg, Bo;2', 'Spring\n\nName;ID\nAnn Lee;1'])(
   'we find the semicolon that Papa Parse misses: %j',
   (text) => {
     expect(Papa.parse(text).meta.delimiter).toBe(',');
-    expect(readRoster(text)).toMatchObject({ delimiter: ';' });
+    expect(readClassList(text)).toMatchObject({ delimiter: ';' });
   },
 );
 
@@ -25,7 +25,7 @@ test('a cell with a million line breaks is guarded', () => {
 });
 
 test('empty rows keep their place, and fit nobody', () => {
-  const roster = readRoster(`Ann Lee,s1\n${',\n'.repeat(100_000)}Bo Ng,s2`) as Roster;
+  const roster = readClassList(`Ann Lee,s1\n${',\n'.repeat(100_000)}Bo Ng,s2`) as ClassList;
   const { fits, entries } = withClues(roster, { submitters: [['Bo Ng']], platforms: [], title: '' });
 
   expect(entries.map(({ row }) => row)).toEqual([0, 100_001]);

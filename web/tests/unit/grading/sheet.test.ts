@@ -1,9 +1,10 @@
 import { describe, expect, test } from 'vitest';
-import { readRoster, type Roster } from '../../../src/grading/class/roster';
+import { readClassList, type ClassList } from '../../../src/grading/class/class-list/class-list';
 import { unjudged, type Result } from '../../../src/grading/results';
 import { codeHandInFile } from '../../../src/share/shared-program';
 import { answerIn } from '../../../src/grading/answer';
-import { rowsOf, sheetAsCsv, sheetOf, type Syllabus } from '../../../src/grading/class/sheet';
+import { rowsOf, classTableOf, type Syllabus } from '../../../src/grading/class/class-table/class-table';
+import { tableAsCsv } from '../../../src/grading/class/class-table/table-csv';
 import { randomBelow, seeds } from '../random';
 import { realCore } from '../real-core';
 
@@ -13,6 +14,7 @@ const result = (tag: string, exercise: string, score: number, more: Partial<Resu
   ...unjudged(`${exercise}-${tag}.json`, ''),
   verdict: score === 1 ? 'solved' : 'unsolved',
   tag,
+  profile: tag.normalize().toLowerCase().replaceAll(' ', ''),
   exercise,
   score,
   ...more,
@@ -21,7 +23,7 @@ const result = (tag: string, exercise: string, score: number, more: Partial<Resu
 const titles = new Map(Object.entries({ vote: 'Vote', split: 'Split', extra: 'Extra' }));
 
 const lines = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
-  sheetAsCsv(sheetOf(rowsOf(results), { set: ['split', 'vote'], titles, ...more }))
+  tableAsCsv(classTableOf(rowsOf(results), { set: ['split', 'vote'], titles, ...more }))
     .trimEnd()
     .split('\r\n');
 
@@ -76,7 +78,7 @@ describe('the sheet', () => {
   test('joins spellings of a name, counts the best of several files, and says so', () => {
     const results = [result('José  Ruiz', 'vote', 0.5), result('jose\u0301 ruiz ', 'vote', 1)];
     expect(lines(results).slice(1)).toEqual([
-      expect.stringMatching(/^José Ruiz,missing,1,1,2,Split,.*from one student.*Vote: best of 2 files/),
+      expect.stringMatching(/^José Ruiz,missing,1,1,2,Split,Vote: best of 2 files/),
     ]);
   });
 
@@ -103,7 +105,7 @@ describe('the sheet', () => {
 
   test('has a row for each name of the class list, and no formula', () => {
     expect(
-      lines([result('Ada', 'vote', 1)], { roster: readRoster('ada\r\n\n=bob') as Roster }).slice(1),
+      lines([result('Ada', 'vote', 1)], { classList: readClassList('ada\r\n\n=bob') as ClassList }).slice(1),
     ).toEqual([
       `'=bob,missing,missing,,2,"Split; Vote",No submission was found.`,
       'ada,missing,1,1,2,Split,',

@@ -5,7 +5,7 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
-import { rowsOf, sheetOf } from '../../../src/grading/class/sheet';
+import { rowsOf, classTableOf } from '../../../src/grading/class/class-table/class-table';
 import type { Course } from '../../../src/share/course';
 import { randomBelow, seeds } from '../random';
 import {
@@ -302,7 +302,7 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
           ...askExercise({ ask: 'judge', hand_in, salt: SALT, own: [text] }),
           file: `${nth}.json`,
         }));
-        const [row] = sheetOf(rowsOf(results), { set: [id], titles: new Map(), points }).students;
+        const [row] = classTableOf(rowsOf(results), { set: [id], titles: new Map(), points }).students;
         expect(row!.total, when).toBe(voidingEdit ? null : points[id]);
         expect(
           row!.remarks.map(({ kind }) => kind),

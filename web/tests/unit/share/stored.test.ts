@@ -159,6 +159,10 @@ describe('a course', () => {
     for (const [name, text] of storedBy('teacher')) browser.set(name, text);
     const { files } = await pageOfTeacher();
     await files.addFiles([new File([JSON.stringify(later)], 'week-5.course.json')]);
+
+    // The form has today's wording of the goal in the exercise with a custom budget.
+    const { answer, versionQuestions } = await import('../../../src/teach/assignment/versions');
+    await answer(versionQuestions.value[0]!, true);
     const again = (await (await pageOfTeacher()).setUp.courseSetUp())!;
     expect(JSON.parse(courseFileOf(again))).toEqual(later);
     expect(good(await readCourseLink(await courseFragment(again)))).toEqual(again);

@@ -1,7 +1,7 @@
 /** One table of numbers as people type them, in every place that takes one: answers, the page's fields, and the tables. */
 import { beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
-import { numberInCell } from '../../../src/grading/class/roster-cells';
+import { numberInCell } from '../../../src/grading/class/class-list/cells';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
 import { shareIn } from '../../../src/teach/marking/mark-form';
 import { TYPED_NUMBERS } from '../../typed-numbers';

@@ -3,17 +3,14 @@ import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import type { AnswerKey, ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
 import { STEPS } from '../../../../src/grading/steps';
-import { isSameJson } from '../../../../src/lessons/answers/same-json';
+import { isSameJson } from '../../../../src/share/same-json';
 import { randomId } from '../../../../src/share/assignment-id';
 import { ownTexts } from '../../../../src/share/course';
 import { objectIn } from '../../../../src/state/browser/saved-work';
 import { newAssignment, switchTo } from '../../../../src/teach/assignment/assignments';
 import * as form from '../../../../src/teach/assignment/course-form';
 import { toggleStep } from '../../../../src/teach/assignment/course-steps';
-import {
-  droppedAssignmentWarning,
-  droppedTaskWarning,
-} from '../../../../src/teach/submissions/dropped-versions';
+import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import {
   correctEarlierKey,
   earlierQuestions,
@@ -114,7 +111,7 @@ beforeEach(async () => {
 async function allFields(): Promise<Map<string, unknown>> {
   const course = (await courseSetUp())!;
   const text = ownTexts(course).at(-1)!;
-  const { exercises, points, ...assignment } = course;
+  const { exercises, points, history: _history, ...assignment } = course;
   const { asks, sealed: _, ...task } = objectIn(text) as typeof STRAGGLER & { sealed: string };
   const { asks: keys, ...otherKeys } = (await keysOf(text))!;
 
@@ -193,11 +190,15 @@ test.for(EDITS)(
 
     const reminder = await saveReminder();
     await drop(saved);
-    const withSubmissions = await droppedAssignmentWarning();
-    await addFiles([saved]);
+    const [withSubmissions] = versionQuestions.value;
+    expect(await allFields()).toEqual(after);
 
-    const warnings = [reminder, withSubmissions, feedback.value?.warning];
-    expect(warnings.filter(Boolean)).toHaveLength(grading === 'changes' ? 3 : 0);
+    handIns.clear();
+    await addFiles([saved]);
+    const [inForm] = versionQuestions.value;
+    expect([reminder, withSubmissions, inForm].filter(Boolean)).toHaveLength(grading === 'changes' ? 3 : 0);
+
+    if (inForm) await answer(inForm, true);
     expect(await allFields()).toEqual(before);
   },
 );
@@ -219,55 +220,53 @@ test('the reminder ends once the assignment is handed out, and returns for an ea
   expect(await saveReminder()).not.toBeNull();
 });
 
-test('an outdated file is noticed while another assignment is open', async () => {
+const keyInForm = async () => (await allFields()).get('when.key.value');
+
+test('an outdated file is noticed while another assignment is open, and is asked about only once', async () => {
   await editKey(1, { value: 40 });
   switchTo(newAssignment());
 
   await drop(saved);
-  expect(await droppedAssignmentWarning()).toBe(
-    'old.course.json grades differently from this browser’s version, and the file is now in use.',
-  );
+  expect(versionQuestions.value).toMatchObject([{ isOlder: true }]);
+  await answer(versionQuestions.value[0]!, false);
+
+  form.fillIn(form.parseForm(objectIn(JSON.stringify(form.formNow()))));
+  await drop(saved);
+  expect([versionQuestions.value, await keyInForm()]).toEqual([[], 40]);
 });
 
-test('an outdated file of one task is noticed too', async () => {
-  const file = new File([sealed({}, '')], 'old.exercise.json');
-  await drop(file);
-  expect(await droppedTaskWarning()).toBeNull();
-
+test('a key that was corrected in another browser replaces the stored one, unless that was edited too', async () => {
+  const here = form.formNow();
   await editKey(1, { value: 40 });
-  await drop(file);
-  expect(await droppedTaskWarning()).toContain('grades differently');
+  await saveCourse();
+  const corrected = new File([savedFiles.at(-1)!], 'new.course.json');
 
-  await addFiles([file]);
-  expect(feedback.value?.warning).toContain('grades differently');
+  form.fillIn(here);
+  await drop(corrected);
+  expect([versionQuestions.value, await keyInForm()]).toEqual([[], 40]);
+
+  form.fillIn(here);
+  await editKey(1, { value: 50 });
+  await drop(corrected);
+  expect([versionQuestions.value.length, await keyInForm()]).toEqual([1, 50]);
 });
 
-test.for([
-  ['assignment', () => saved, droppedAssignmentWarning],
-  ['task', () => new File([sealed({}, '')], 'old.exercise.json'), droppedTaskWarning],
-] as const)(
-  'a new title replaces a dropped %s with other keys, and the teacher is told',
-  async ([, file, warning]) => {
-    const keys = { ...KEYS, asks: KEYS.asks.with(1, { ...KEYS.asks[1]!, value: 40 }) };
-    await editTask({}, keys);
-    await drop(file());
+test('a task’s file is an edit, which can be undone', async () => {
+  await editKey(1, { value: 40 });
+  await drop(new File([sealed({}, '')], 'old.exercise.json'));
+  expect(handIns.editNote.value?.warning).toContain('changes how this task is graded');
+  expect(await keyInForm()).toBe(KEYS.asks[1]!.value);
 
-    await editTask({ title: 'The late one' }, keys);
-    expect(await warning()).toContain('this browser’s version, which is in use again');
-
-    await drop(file());
-    expect(await warning()).toContain('the file is now in use');
-
-    handIns.clear();
-    expect(await warning()).toBeNull();
-  },
-);
+  handIns.editNote.value!.remedy!.press();
+  expect(await keyInForm()).toBe(40);
+});
 
 test('Undo after an outdated file does not ask to save what was saved already', async () => {
   await editKey(1, { value: 40 });
   await saveCourse();
 
   await addFiles([saved]);
+  await answer(versionQuestions.value[0]!, true);
   feedback.value!.remedy!.press();
   expect(await saveReminder()).toBeNull();
 });

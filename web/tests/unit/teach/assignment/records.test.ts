@@ -2,8 +2,8 @@
 import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
-import { readRoster, type Roster } from '../../../../src/grading/class/roster';
-import { rowsOf, sheetOf } from '../../../../src/grading/class/sheet';
+import { readClassList, type ClassList } from '../../../../src/grading/class/class-list/class-list';
+import { rowsOf, classTableOf } from '../../../../src/grading/class/class-table/class-table';
 import { BLANK, unjudged, type Result } from '../../../../src/grading/results';
 import { identityOf, type AssignmentName } from '../../../../src/share/assignment-id';
 import { courseFileOf } from '../../../../src/share/course-link';
@@ -68,8 +68,8 @@ test.each([
   ['Status', 'Submitted for grading - 3 mins 31 secs late', 'Submitted for grading - 2 days early'],
   ['Lateness (H:M:S)', '00:10:00', '00:00:00'],
 ])('the sheet shows the late mark in a gradebook’s column %s', (heading, late, onTime) => {
-  const roster = readRoster(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as Roster;
-  const { students } = sheetOf([], { set: [], titles: new Map(), roster });
+  const roster = readClassList(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as ClassList;
+  const { students } = classTableOf([], { set: [], titles: new Map(), classList: roster });
   expect(students.map(({ remarks }) => remarks.some(({ kind }) => kind === 'late'))).toEqual([true, false]);
 });
 
@@ -92,7 +92,7 @@ test.each<[string, AssignmentName | undefined, number | null, string[]]>([
     ...(made_for && { made_for }),
   };
   const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
-  const [student] = sheetOf(rowsOf([{ ...result, verdict: 'solved' }]), syllabus).students;
+  const [student] = classTableOf(rowsOf([{ ...result, verdict: 'solved' }]), syllabus).students;
   expect([student!.total, student!.remarks.map(({ kind }) => kind)]).toEqual([total, kinds]);
 });
 
@@ -122,7 +122,10 @@ test.each<[string, Result[], number | null, string[]]>([
   ['fills a gap in this submission', [answer('6.zip/b.json', 'b', NEXT_WEEK)], null, ['other assignment']],
 ])('work for next week that %s', (_, others, total, kinds) => {
   const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
-  const { students, columns, strays } = sheetOf(rowsOf([answer('6.zip/a.json', 'a'), ...others]), syllabus);
+  const { students, columns, strays } = classTableOf(
+    rowsOf([answer('6.zip/a.json', 'a'), ...others]),
+    syllabus,
+  );
 
   expect(students).toMatchObject([{ total, remarks: kinds.map((kind) => ({ kind })) }]);
   expect([columns.length, strays.length]).toEqual([2, 0]);
@@ -134,16 +137,21 @@ const inMoodle = (week: number, id: number): string =>
 const inBlackboard = (week: number): string =>
   `Week ${week}_dfox_attempt_2026-10-0${week}-10-00-00_hw.zip/answer.json`;
 
-function sheetOfTwoWeeks(own: string, other: string, roster?: Roster) {
+function sheetOfTwoWeeks(own: string, other: string, roster?: ClassList) {
   const rows = rowsOf([answer(own, 'a'), answer(other, 'c', NEXT_WEEK)]);
-  return sheetOf(rows, { set: GRADED.tasks, titles: new Map(), assignments: [GRADED], roster });
+  return classTableOf(rows, {
+    set: GRADED.tasks,
+    titles: new Map(),
+    assignments: [GRADED],
+    classList: roster,
+  });
 }
 
 test.each([
   [inMoodle(6, 601), inMoodle(7, 701)],
   [inBlackboard(6), inBlackboard(7)],
 ])('a student has one row, although %s and %s name her differently', (own, other) => {
-  for (const roster of [undefined, readRoster('Name,ID\nDana Fox,dfox') as Roster]) {
+  for (const roster of [undefined, readClassList('Name,ID\nDana Fox,dfox') as ClassList]) {
     expect(sheetOfTwoWeeks(own, other, roster)).toMatchObject({
       students: [{ total: 1, remarks: [{ kind: 'set aside' }] }],
       strays: [],
@@ -163,5 +171,6 @@ test.each<[Result, number | null]>([
 ])('a file with a wrong seed blanks a total only if it might raise it (%#)', (other, total) => {
   const stray = answer('stray.json', 'a', { verdict: 'wrong-seed', score: 0 });
   const titles = new Map(GRADED.tasks.map((id) => [id, id]));
-  expect(sheetOf(rowsOf([stray, other]), { set: null, titles }).students).toMatchObject([{ total }]);
+  const files = [stray, other].map((file) => ({ ...file, profile: 'dana' }));
+  expect(classTableOf(rowsOf(files), { set: null, titles }).students).toMatchObject([{ total }]);
 });

@@ -37,6 +37,10 @@ async function loaded() {
       ...(await import('../../../../src/teach/assignment/read-files')),
       ...(await import('../../../../src/teach/assignment/share-course')),
     },
+    useFile: async (): Promise<void> => {
+      const { answer, versionQuestions } = await import('../../../../src/teach/assignment/versions');
+      await answer(versionQuestions.value[0]!, true);
+    },
     salts: await import('../../../../src/teach/salts/salts'),
   };
 }
@@ -78,6 +82,7 @@ test('sharing a course stores its salt with it, and saves a private file', async
   const again = await loaded();
   expect(again.salts.saltOf(course)).toBe('between us');
   await again.setUp.addFiles([new File([courseFileOf(course)], 'week-5.course.json')]);
+  await again.useFile();
   expect(again.salts.formSalt.value).toBe('between us');
   expect(again.setUp.feedback.value!.text).toBe('“Week 5” is open for editing.');
   for (const odd of ['null', '[1, null, {"key":1}]', '{']) {
@@ -183,6 +188,7 @@ test('a dropped course file opens for editing, and the previous course can be re
   expect({ ...form.formNow(), exercises: [...form.exercises.value].sort() }).toEqual({
     ...chosen,
     identity: course.identity,
+    version: expect.objectContaining({ history: course.history }) as object,
   });
   setUp.feedback.value!.remedy!.press();
   expect(setUp.feedback.value, 'it was said of what has changed').toBeNull();
@@ -209,7 +215,7 @@ describe('a step of the teacher’s', () => {
     new File([programFile({ ...run, main: 'a.py', files, step, ...more })], 'vote.program.json');
 
   test('goes into the course after the bundled ones, and comes back from its file', async () => {
-    const { form, setUp } = await loaded();
+    const { form, setUp, useFile } = await loaded();
     await setUp.addFiles([fileWith({})]);
     form.steps.value = [...form.steps.value, { id: 'write-commit' }, { id: 'write-vote' }];
     const course = (await setUp.courseSetUp())!;
@@ -217,6 +223,7 @@ describe('a step of the teacher’s', () => {
     expect(ownTexts(course).map(readStepFile)).toMatchObject([step]);
     form.steps.value = [];
     await setUp.addFiles([new File([courseFileOf(course)], 'a.course.json')]);
+    await useFile();
     expect(await setUp.courseSetUp()).toEqual(course);
   });
 
@@ -225,6 +232,11 @@ describe('a step of the teacher’s', () => {
     await setUp.addFiles([fileWith({ typed: true })]);
     expect(setUp.feedback.value?.text).toContain('may contain a solution');
     expect(form.steps.value).toEqual([]);
+    await setUp.addFiles([fileWith({ ofFile: { methods: [] } })]);
+    expect([setUp.feedback.value?.text, form.steps.value]).toEqual([
+      expect.stringContaining('whole solution'),
+      [],
+    ]);
     await setUp.addFiles([fileWith({ ofFile: { methods: ['on_vote'] } })]);
     const [text] = ownTexts((await setUp.courseSetUp())!);
     expect(text).toContain('TODO');

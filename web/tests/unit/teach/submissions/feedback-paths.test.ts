@@ -1,8 +1,8 @@
 /** Feedback gets the names that Moodle and Canvas import. */
 import { expect, test } from 'vitest';
-import { readRoster, type Roster } from '../../../../src/grading/class/roster';
-import { rowsOf, sheetOf, skippedFile } from '../../../../src/grading/class/sheet';
-import { uploadsIn } from '../../../../src/grading/class/upload-names';
+import { readClassList, type ClassList } from '../../../../src/grading/class/class-list/class-list';
+import { rowsOf, classTableOf, skippedFile } from '../../../../src/grading/class/class-table/class-table';
+import { uploadsIn } from '../../../../src/grading/class/submissions/upload-names';
 import { unjudged, type Result } from '../../../../src/grading/results';
 import { feedbackPaths } from '../../../../src/teach/feedback/paths';
 import { realCore } from '../../real-core';
@@ -16,8 +16,12 @@ const resultOf = (upload: string): Result => ({
   verdict: 'solved',
 });
 
-function pathsFor(uploads: string[], roster: Roster | null = null): string[] {
-  const { students } = sheetOf(rowsOf(uploads.map(resultOf)), { set: ['task'], titles: new Map(), roster });
+function pathsFor(uploads: string[], roster: ClassList | null = null): string[] {
+  const { students } = classTableOf(rowsOf(uploads.map(resultOf)), {
+    set: ['task'],
+    titles: new Map(),
+    classList: roster,
+  });
   const withFiles = students.filter(({ files }) => files.length > 0);
   return feedbackPaths(withFiles);
 }
@@ -44,12 +48,12 @@ test('on Canvas, the feedback belongs to the latest upload', () => {
   expect(pathsFor(uploads)).toEqual(['leeann_LATE_77_10001_feedback.zip']);
 });
 
-const WORKSHEET = readRoster(`Identifier,Full name,Status,Group,Grade,Maximum Grade
+const WORKSHEET = readClassList(`Identifier,Full name,Status,Group,Grade,Maximum Grade
 Participant 3,Ann Lee,Submitted for grading,Red,,100.00
 Participant 4,Bo Ng,Submitted for grading,Red,,100.00
 Participant 5,Cy Wu,No submission,Blue,,100.00
-`) as Roster;
-const TEAMS = readRoster('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as Roster;
+`) as ClassList;
+const TEAMS = readClassList('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as ClassList;
 
 test.each([WORKSHEET, TEAMS])('on Moodle, a team’s feedback keeps the team’s number', (roster) => {
   expect(pathsFor(['Red_5_assignsubmission_file/a.json'], roster)).toEqual([
@@ -77,7 +81,7 @@ test('on Canvas, a team gets a page for each member', () => {
 test('on Canvas, a typed text is an upload that cannot be graded, and takes no feedback', () => {
   const rows = rowsOf([resultOf('leeann_77_9044_a.json')]);
   const skipped = [skippedFile('download.zip/ngbo_LATE_78_text.html', new Map())];
-  const { students } = sheetOf(rows, { set: ['task'], titles: new Map(), skipped });
+  const { students } = classTableOf(rows, { set: ['task'], titles: new Map(), skipped });
 
   expect(students[1]).toMatchObject({
     id: '78',

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import type { Judgement } from '../../../../src/engine/protocol/exercise-protocol';
 import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { asCsv, unjudged, type Result } from '../../../../src/grading/results';
-import { rowsOf } from '../../../../src/grading/class/sheet';
+import { rowsOf } from '../../../../src/grading/class/class-table/class-table';
 import { sortedBy } from '../../../../src/teach/class-table/table';
 import { judgeAll, CrashRetryQueue, type HandIn } from '../../../../src/teach/submissions/judges';
 import { realCore } from '../../real-core';

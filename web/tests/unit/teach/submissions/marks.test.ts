@@ -7,9 +7,10 @@ import {
   withMarks,
   type AnswerId,
   type Mark,
-} from '../../../../src/grading/class/marks';
-import { marksFileOf, readMarksFile } from '../../../../src/grading/class/marks-file';
-import { rowsOf, sheetAsCsv, sheetOf } from '../../../../src/grading/class/sheet';
+} from '../../../../src/grading/class/marks/marks';
+import { marksFileOf, readMarksFile } from '../../../../src/grading/class/marks/marks-file';
+import { rowsOf, classTableOf } from '../../../../src/grading/class/class-table/class-table';
+import { tableAsCsv } from '../../../../src/grading/class/class-table/table-csv';
 import { asCsv, type Result } from '../../../../src/grading/results';
 import { RIGHT, SALT, sealed, STRAGGLER, submission } from '../../../straggler';
 import { randomBelow, seeds } from '../../random';
@@ -33,16 +34,15 @@ const markFor = (result: Result, share: number | null, at = 1): Mark & AnswerId 
 });
 
 function sheetWith(results: Result[], ...marks: Mark[]) {
-  const marked = results.map((result, nth) =>
-    withMarks({ ...result, file: `${nth}.json` }, latestMarks(marks)),
-  );
-  return sheetOf(rowsOf(marked), { set: null, titles: new Map([['straggler', 'The straggler']]) });
+  const rows = rowsOf(results.map((result, nth) => ({ ...result, file: `${nth}.json`, profile: 'ana' })));
+  const titles = new Map([['straggler', 'The straggler']]);
+  return classTableOf(rows, { set: null, titles, marks: latestMarks(marks) });
 }
 
 const total = (results: Result[], ...marks: Mark[]) => sheetWith(results, ...marks).students[0]!.total;
 
 test('an unmarked answer leaves blanks, while an empty one and a mark of 0 count', () => {
-  expect(sheetAsCsv(sheetWith([graded()]))).toContain('Ana,not marked,,10,');
+  expect(tableAsCsv(sheetWith([graded()]))).toContain('Ana,not marked,,10,');
   expect(asCsv([withMarks({ ...graded(), max_points: 10 }, new Map())])).toMatch(/,unjudged,,.*,,10\r\n$/);
 
   expect(total([graded(submission(RIGHT))])).toBe(6);
@@ -76,7 +76,7 @@ test('across uploads, the worse choice counts, and the best goal and text', () =
 });
 
 test('the sheet names an answer that is not a number, and keeps it as text', () => {
-  const csv = sheetAsCsv(sheetWith([graded(submission({ when: '1;=2+3' }))]));
+  const csv = tableAsCsv(sheetWith([graded(submission({ when: '1;=2+3' }))]));
   expect(csv).toContain("“1;'=2+3” is not a number");
 });
 
@@ -95,7 +95,16 @@ test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (see
       uploader: 'Canvas 101 ana',
       kept: '1f',
     },
-    { ...given, kind: 'task', name: 'Ana', digest: '0b', uploader: 'Canvas 101 ana', namesake: true },
+    {
+      ...given,
+      kind: 'task',
+      name: 'Ana',
+      digest: '0b',
+      upload: 'work 1',
+      profile: '0c',
+      givenTo: 'work 2',
+      notFor: ['work 3'],
+    },
     { ...given, kind: 'missing', name: 'Ana' },
     { ...given, kind: 'accepted', question: 'q', digest: '0a' },
   );
@@ -104,7 +113,7 @@ test.each(seeds(2))('a damaged file of marks is refused, or has valid marks (see
   marks.push({ ...given, task: '', kind: 'match', submitter: 'typed ana', to });
 
   const text = marksFileOf(marks);
-  expect(text).toContain('"raft_playground_marks":4');
+  expect(text).toContain('"raft_playground_marks":5');
   expect(readMarksFile(text)).toEqual(marks);
 
   for (let round = 0; round < 500; round++) {

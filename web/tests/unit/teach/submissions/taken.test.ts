@@ -7,7 +7,7 @@ import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import { courseFileOf } from '../../../../src/share/course-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/dropped';
 import * as courseForm from '../../../../src/teach/assignment/course-form';
-import { competingFilesWarning } from '../../../../src/teach/submissions/dropped-versions';
+import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import * as graded from '../../../../src/teach/assignment/graded-assignment';
 import * as handIns from '../../../../src/teach/submissions/hand-ins';
 import * as salts from '../../../../src/teach/salts/salts';
@@ -55,8 +55,9 @@ const exercise = (actions: number): string => {
   const scenario = { ...given.scenario, seed: actions };
   return JSON.stringify({ ...given, scenario, budget: { actions, time_ms: 60_000 } });
 };
-const course = (text: string): string =>
+const course = (text: string, ...history: string[]): string =>
   courseFileOf({
+    ...(history.length > 0 && { history }),
     title: 'Week 5',
     key: askExercise({ ask: 'key', salt: 'between us' }),
     lessons: [],
@@ -227,6 +228,17 @@ describe('hand-ins are judged', () => {
     ]);
   });
 
+  test('as two uploads if two zips share a name, and once if they are identical', async () => {
+    const [first, second] = ['ada', 'Ada'].map((tag) => zipOf({ 'a.json': handIn('two-leaders', tag) }));
+    for (const bytes of [first!, second!, first!, second!])
+      await handIns.take({
+        files: [{ name: 'ada.zip', file: new File([bytes], 'ada.zip') }],
+        skipped: [],
+        unread: [],
+      });
+    expect(verdicts()).toEqual(['ada.zip/a.json: solved', 'ada (2).zip/a.json: solved']);
+  });
+
   test('until cancelled, and the unjudged ones are counted', async () => {
     let judged = 0;
     judging.onJudge = () => {
@@ -242,55 +254,52 @@ describe('hand-ins are judged', () => {
   });
 });
 
-describe.each([
-  { kind: 'an assignment', fileOf: course },
-  { kind: 'a task', fileOf: (text: string) => text },
-])('two versions of $kind', ({ fileOf }) => {
-  const warning = 'b.json is in use, and grades differently from a.json.';
+const askedAbout = (): string[] => versionQuestions.value.map(({ file }) => file.file);
 
-  test('get a warning that outlasts the next drop, until the teacher chooses one', async () => {
-    await take({ 'a.json': fileOf(exercise(4)), 'b.json': fileOf(exercise(5)) });
-    await take({ 'ada.json': handIn(exercise(5)) });
-    expect(verdicts()).toEqual(['ada.json: solved']);
-    expect(await competingFilesWarning()).toContain(warning);
-
-    await take({ 'a.json': fileOf(exercise(4)) });
-    expect(await competingFilesWarning()).toBeNull();
+describe('of two versions of an assignment', () => {
+  test('the descendant grades, in any order of one drop', async () => {
+    const files = Object.entries({
+      'a.json': course(exercise(4), 'x'),
+      'b.json': course(exercise(5), 'x', 'y'),
+    });
+    for (const order of [files, files.toReversed()]) {
+      handIns.clear();
+      await take(Object.fromEntries(order));
+      await take({ 'ada.json': handIn(exercise(5)) });
+      expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], []]);
+    }
   });
 
-  test('get that warning if they come one after the other', async () => {
-    await take({ 'a.json': fileOf(exercise(4)) });
-    await take({ 'b.json': fileOf(exercise(5)) });
-    expect(await competingFilesWarning()).toContain(warning);
-  });
+  test.each([[['x']], [['x', 'z']], [[]]])(
+    'one with the history %j replaces nothing unasked',
+    async (history) => {
+      await take({ 'a.json': course(exercise(5), 'x', 'y') });
+      await take({ 'b.json': course(exercise(4), ...history) });
+      await take({ 'ada.json': handIn(exercise(5)) });
+      expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['b.json']]);
 
-  test('get a warning if they have the same name', async () => {
-    await take({ 'a.json': fileOf(exercise(4)) });
-    await take({ 'a.json': fileOf(exercise(5)) });
-    expect(await competingFilesWarning()).toContain('The last a.json that you dropped is in use');
-  });
+      await answer(versionQuestions.value[0]!, true);
+      expect([verdicts(), askedAbout()]).toEqual([['ada.json: other-version'], []]);
+    },
+  );
 
-  test('get none if only their wording differs', async () => {
+  test('nothing is asked if only their wording differs', async () => {
     const reworded = JSON.stringify({ ...(JSON.parse(exercise(4)) as object), title: 'Another title' });
-    await take({ 'a.json': fileOf(exercise(4)), 'b.json': fileOf(reworded) });
-    expect(await competingFilesWarning()).toBeNull();
+    await take({ 'a.json': course(exercise(4), 'x'), 'b.json': course(reworded, 'y') });
+    expect(askedAbout()).toEqual([]);
+    expect(graded.droppedCourse.value?.history?.toSorted()).toEqual(['x', 'y']);
   });
 });
 
-test('a task’s file that differs from the dropped assignment gets a warning, until that comes alone', async () => {
-  await take({ 'week.json': course(exercise(5)) });
+test('a task’s file is an edit of the dropped assignment, and two at once are refused', async () => {
+  await take({ 'week.json': course(exercise(5), 'x') });
+  await take({ 'a.json': exercise(3), 'b.json': exercise(4) });
+  expect(handIns.wrong.value).toHaveLength(2);
+
   await take({ 'task.json': exercise(4) });
-  expect(await competingFilesWarning()).toContain(
-    'task.json is in use, and grades differently from week.json.',
-  );
-
-  handIns.typeSalt('between us');
-  await take({ 'week.json': course(exercise(5)), 'ada.json': handIn(exercise(5)) });
-  expect(await competingFilesWarning()).toContain('task.json is in use');
-
-  await take({ 'week.json': course(exercise(5)) });
-  expect(await competingFilesWarning()).toBeNull();
-  expect(verdicts()).toEqual(['ada.json: solved']);
+  await take({ 'ada.json': handIn(exercise(4)) });
+  await take({ 'week.json': course(exercise(5), 'x') });
+  expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['week.json']]);
 });
 
 /** File system entries, as a drop provides them. */

@@ -1,0 +1,81 @@
+/** Lists where the teacher has overruled the grader for a student, and which of her overrides have lapsed. */
+import { pointsEarned } from './counting';
+import { decisionOn, hasText, outcomeOf, shownPoints, type Item } from '../marks/items';
+import { assignmentOf, isOverride, questionOf, taskId, WHOLE_TASK, type Marks } from '../marks/marks';
+import type { UnclearMark } from '../marks/owners';
+import { nameOfItem, type Answered } from './reasons';
+import type { Remark } from '../students/students';
+
+const withComment = (sentence: string, comment = ''): string =>
+  comment === '' ? `${sentence}.` : `${sentence}: “${comment}”`;
+
+/** Such as "March 1, 2026". It is in UTC, so that every computer writes the same table. */
+export const dateOfMark = ({ at }: { at: number }): string =>
+  new Date(at).toLocaleDateString('en-US', { dateStyle: 'long', timeZone: 'UTC' });
+
+export function decisionRemarks(tasks: readonly Answered[]): Remark[] {
+  const texts = tasks.flatMap((task) => {
+    const { result, title, points } = task;
+    if (!result.override) return (result.items ?? []).flatMap((item) => decisionText(task, item) ?? []);
+
+    const given = `${pointsEarned(result, points)} of ${points}`;
+    // No answer ties the points for a missing task to this year's class.
+    const when = taskId(result).kind === 'missing' ? ` on ${dateOfMark(result.override)}` : '';
+    return withComment(`You gave ${given} for “${title}”${when}`, result.override.comment);
+  });
+  return texts.map((text) => ({ kind: 'your decision', text }));
+}
+
+/** Leaves out the mark's comment, which may be for another student. */
+export function unclearMarkRemark({ mark }: UnclearMark): Remark {
+  const outcome = mark.kind === 'written' ? 'Its comment is left out' : 'The total stays blank';
+  const text = `Your mark of ${dateOfMark(mark)} for “${mark.name}” may be for another student of this name. ${outcome} until you say whose it is.`;
+  return { kind: 'unclear mark', text };
+}
+
+function decisionText(task: Answered, item: Item): string | null {
+  const name = nameOfItem(task, item);
+  switch (decisionOn(item)) {
+    case 'override':
+      return withComment(`You gave ${outcomeOf(item)} for ${name}`, item.comment);
+    case 'accepted':
+      return `You accepted ${item.answer ? `“${item.answer}”` : 'no answer'} for ${name}.`;
+    case 'kept':
+      return `You kept the earlier answer to ${name}.`;
+    case null:
+      return null;
+  }
+}
+
+/** An override belongs to one answer, and lapses when another answer counts. `marks` are the student's own. */
+export function lapseRemarks(tasks: readonly Answered[], marks: Marks): Remark[] {
+  const overrides = [...marks.values()].filter((mark) => isOverride(mark) && mark.share !== null);
+  overrides.sort((one, other) => other.at - one.at);
+
+  return tasks.flatMap((task) => {
+    const { result, title, points, files } = task;
+    if (result.override) return [];
+
+    const assignments = files.map(assignmentOf);
+    const own = overrides.filter(
+      (one) => one.task === result.exercise && assignments.includes(one.assignment),
+    );
+    const lapsed = (question: string, name: string, worth: number): Remark[] => {
+      const mark = own.find((one) => questionOf(one) === question);
+      if (!mark) return [];
+
+      const given = `${shownPoints(mark.share! * worth)} of ${worth}`;
+      const text = `The ${given} that you gave for ${name} no longer counts, because the answer has changed.`;
+      return [{ kind: 'lapsed', text }];
+    };
+
+    const graded = (result.items ?? []).filter((item) => !isMarked(item));
+    return [
+      ...lapsed(WHOLE_TASK, `“${title}”`, points),
+      ...graded.flatMap((item) => lapsed(item.id, nameOfItem(task, item), item.points)),
+    ];
+  });
+}
+
+const isMarked = (item: Item): boolean =>
+  item.override !== undefined || (hasText(item) && item.share !== undefined);

@@ -1,0 +1,112 @@
+/** Notes the uploads whose files have another name than their uploader's. With a classmate's name, the total waits. */
+import type { Placed } from '../../results';
+import { indexBy, lookUp } from '../names/index-by';
+import {
+  fitsName,
+  fitsPerson,
+  formsOf,
+  idsIn,
+  isSameName,
+  isShortFor,
+  keyOfName,
+  lettersOf,
+  wholeNameOf,
+  withoutIds,
+  wordsOf,
+  type Person,
+} from '../names/names';
+import type { PlatformName } from '../submissions/platforms';
+import { schoolIdsOf } from '../class-list/class-list';
+import type { Identified } from './students';
+import type { Submitter } from './submitters';
+import { areTeammates, standsForTeam } from './teams';
+
+type Student = Identified<Placed>;
+
+/** Canvas gives each member of a team the same attachment, if they are graded individually. */
+export function sharedWorkOf(files: readonly Placed[]): (Placed | string)[] {
+  const onCanvas = files
+    .flatMap(({ uploaders }) => uploaders)
+    .filter(({ platform }) => platform === 'Canvas');
+  return [...files, ...onCanvas.flatMap(({ order }) => (order === undefined ? [] : `attachment ${order}`))];
+}
+
+/** Whether a file's name is not that of any of its uploaders. An ID that we don't know proves nothing. */
+function isOtherName(typed: string, uploaders: readonly Person[]): boolean {
+  const canCompare = wordsOf(withoutIds(typed)).length > 0 && uploaders.some(({ name }) => name !== '');
+  return canCompare && !uploaders.some((person) => fitsPerson(typed, person));
+}
+
+export function noteOtherNames(students: readonly Student[], platform: PlatformName | null): void {
+  /** The student as the class list and the platform know them. */
+  function peopleOf({ entry, submitters }: Student): Person[] {
+    const listed = entry ? [{ name: entry.name, ids: schoolIdsOf(entry, platform) }] : [];
+    return [...listed, ...submitters.flatMap(({ uploader }) => uploader ?? [])];
+  }
+
+  const keysOf = (name: string): string[] => [wholeNameOf(name), ...formsOf(name)].filter(Boolean);
+  const byName = indexBy(students, (student) => peopleOf(student).flatMap(({ name }) => keysOf(name)));
+  const byId = indexBy(students, (student) => peopleOf(student).flatMap(({ ids }) => ids));
+  const byTyped = indexBy(students, ({ submitters }) =>
+    submitters.flatMap(({ typed }) => typed.map(keyOfName)),
+  );
+  const byWork = indexBy(students, ({ files }) => sharedWorkOf(files));
+
+  const mayBeCalled = (name: string, student: Student): boolean =>
+    peopleOf(student).some((person) => fitsName(name, person.name) || isShortFor(name, person.name));
+
+  /** The students whom a typed text names. A mistyped ID beside the uploader's own name names nobody else. */
+  function namedBy(typed: string, team: readonly Student[]): Student[] {
+    const name = withoutIds(typed).trim();
+    const withId = lookUp(byId, [keyOfName(typed), ...idsIn(typed)]).filter(
+      (owner) => name === '' || name === keyOfName(typed) || team.includes(owner) || mayBeCalled(name, owner),
+    );
+    if (withId.length > 0) return withId;
+    if (team.some((member) => mayBeCalled(name, member))) return [];
+
+    const hasName = (owner: Student): boolean =>
+      peopleOf(owner).some((person) => isSameName(name, person.name));
+    return lookUp(byName, keysOf(name)).filter(hasName);
+  }
+
+  function note(student: Student, submitter: Submitter, typed: string): void {
+    const { entry, candidates } = student;
+    const team = [...new Set([student, ...lookUp(byWork, sharedWorkOf(student.files))])];
+    const named = namedBy(typed, team);
+
+    // Without a column of teams, anybody who has no upload may be in the team that Canvas names.
+    const hasUnlistedTeam = entry !== null && !entry.team && standsForTeam(entry, submitter.uploader);
+    const isCandidate = (other: Student): boolean =>
+      candidates.some(({ entries }) => entries.some((own) => own === other.entry));
+    const mayBeInTeam = (other: Student): boolean =>
+      team.includes(other) ||
+      (entry !== null && other.entry !== null && areTeammates(entry, other.entry)) ||
+      (hasUnlistedTeam && other.files.length === 0) ||
+      (candidates.length === 1 && isCandidate(other));
+    if (named.some(mayBeInTeam)) return;
+
+    // A team's name says nothing about who is in it.
+    const isTeamName = ({ name }: Person): boolean => lettersOf(name) === lettersOf(entry?.team ?? '');
+    const people = team
+      .flatMap(peopleOf)
+      .map((person) => (isTeamName(person) ? { ...person, name: '' } : person));
+    const typist = byTyped.get(keyOfName(typed))!.find((other) => !team.includes(other));
+    const remark = (text: string) =>
+      student.remarks.push({ kind: 'other name', text: `Uploaded work made under ${text}` });
+
+    if (named.length > 0 && !student.matchedByHand.includes(submitter.key)) {
+      const text = `Uploaded work made under another student’s name, “${typed}”. The total stays blank until you confirm it.`;
+      student.remarks.push({ kind: 'classmate’s name', text });
+      student.withClassmateName.push(submitter.key);
+    } else if (named.length > 0) remark(`another student’s name, “${typed}”.`);
+    else if (isOtherName(typed, people)) remark(`a different name, “${typed}”.`);
+    else if (typist && !people.some((person) => fitsPerson(typed, person)))
+      remark(`the name “${typed}”, as did ${typist.name}.`);
+  }
+
+  for (const student of students) {
+    for (const submitter of student.submitters.filter(({ uploader }) => uploader)) {
+      for (const typed of submitter.typed) note(student, submitter, typed);
+    }
+  }
+}

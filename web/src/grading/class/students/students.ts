@@ -1,0 +1,299 @@
+/** The one place that says whose work is whose. It forms the students, and notes every doubt about who is who. */
+import type { AssignmentName } from '../../../share/assignment-id';
+import type { Placed } from '../../results';
+import { Claims } from './claims';
+import { segmentsOf } from '../submissions/gradescope-metadata';
+import { chosenRows, matchesByUpload, personIn, type MatchMark } from './hand-matches';
+import { indexBy, lookUp } from '../names/index-by';
+import { matchesOf, textsOf, type Match } from './matching';
+import { idsIn, keyOfName, wordsOf } from '../names/names';
+import { noteOtherNames } from './other-names';
+import { idOfEntry, nameOfEntry, type ClassList, type ListEntry } from '../class-list/class-list';
+import type { Clues } from '../class-list/layout';
+import { areAtOdds, nameOfSubmitter, submittersOf, type Submitter } from './submitters';
+import { labelOfRecipient, standsForTeam, type Recipient } from './teams';
+import { currentAnswersIn, typedIn, type Upload } from '../submissions/uploads';
+
+/** Something that the teacher should look at before publishing a grade. */
+export interface Remark {
+  kind:
+    | 'unclear match'
+    | 'same name'
+    | 'unclear mark'
+    | 'classmate’s name'
+    | 'other name'
+    | 'other assignment'
+    | 'set aside'
+    | 'other version'
+    | 'unknown version'
+    | 'edited'
+    | 'changed question'
+    | 'your decision'
+    | 'lapsed'
+    | 'late'
+    | 'late change'
+    | 'conflict'
+    | 'rejected'
+    | 'not graded'
+    | 'not marked'
+    | 'not a number'
+    | 'no submission';
+  text: string;
+}
+
+/** Whether the total stays blank until the teacher accepts it. */
+export const needsAcceptance = (kind: Remark['kind']): boolean =>
+  kind === 'other assignment' || kind === 'other version' || kind === 'unknown version';
+
+export interface Identified<File> {
+  key: string;
+  name: string;
+  /** The name. If a classmate has it too, an ID or the name of an upload follows. */
+  label: string;
+  /** The platform's or the class list's ID, if there is one. */
+  id: string;
+  entry: ListEntry | null;
+  /** Empty for a student on the class list who submitted nothing. */
+  submitters: Submitter[];
+  /** The keys of the submitters whose work the teacher has decided about. */
+  matchedByHand: string[];
+  /** The keys of the submitters whose files have a classmate's name. The total waits for the teacher. */
+  withClassmateName: string[];
+  /** Set while this may be only part of a student's work. It then gets neither a total nor feedback. */
+  mayBePart: boolean;
+  /** Without an entry, the likeliest students or teams. */
+  candidates: Recipient[];
+  /** Why even a single candidate may be the wrong one. */
+  caution?: string | undefined;
+  files: File[];
+  remarks: Remark[];
+}
+
+export function cluesOf(files: readonly Placed[], title: string): Clues {
+  const byAccount = indexBy(files, ({ uploaders }) => uploaders.map(({ key }) => key));
+  const accounts = Array.from(byAccount, ([key, own]) => ({
+    uploader: own[0]!.uploaders.find((one) => one.key === key)!,
+    typed: typedIn(own),
+  }));
+
+  const others = files.filter(({ uploaders, exercise }) => uploaders.length === 0 && exercise !== '');
+  const names = typedIn(others).map((name) => ({ uploader: undefined, typed: [name] }));
+
+  const platforms = new Set(accounts.map(({ uploader }) => uploader.platform));
+  return { submitters: [...accounts, ...names].map(textsOf), platforms: [...platforms], title };
+}
+
+const CANVAS_TEAMS =
+  'Canvas names only one member of each team. On import it gives the others the same grade, unless you grade them individually. To fill in every row here, add a “Group” column.';
+
+export interface Class<File> {
+  students: Identified<File>[];
+  /** Whom the teacher gave the upload with this key, as in `personIn`. The upload need not be among the students'. */
+  personOf(key: string | undefined): string | undefined;
+  /** Whether two students on the class list might type this. */
+  hasListedNamesake(typed: string): boolean;
+}
+
+/**
+ * Uploads join by the first of these that decides:
+ *
+ * 1. The teacher's match.
+ * 2. The account. Two accounts of one download never join.
+ * 3. The same typed ID, or the same proven row of the class list.
+ * 4. The same name and profile.
+ * 5. For files without a profile: the same name, unless their answers are at odds.
+ *
+ * Otherwise, uploads with one name wait for the teacher. A team's upload belongs to every member.
+ */
+export function studentsOf<File extends Placed>(
+  uploads: readonly Upload<File>[],
+  classList: ClassList | null,
+  matchMarks: readonly MatchMark[],
+  graded: readonly AssignmentName[] = [],
+): Class<File> {
+  const claims = classList ? new Claims(classList) : undefined;
+  const submitters = submittersOf(uploads, matchesByUpload(matchMarks, uploads), claims?.index, graded);
+
+  const decided = new Map(submitters.flatMap(({ key, match }) => (match ? [[key, match] as const] : [])));
+  const rows = classList && chosenRows(decided, classList);
+  const matches = claims && rows ? matchesOf(submitters, claims, rows) : new Map<string, Match>();
+  const isByHand = ({ key }: Submitter): boolean => (rows ? matches.get(key)!.isByHand : decided.has(key));
+
+  const unmatched = submitters.filter(({ key }) => !matches.get(key)?.entries.length);
+  const students = [
+    ...studentsOn(classList?.entries ?? [], submitters, matches, unmatched.length > 0),
+    ...unmatched.map((submitter) => withoutRow(submitter, matches.get(submitter.key), isByHand(submitter))),
+  ];
+  for (const student of students)
+    student.matchedByHand = student.submitters.filter(isByHand).map(({ key }) => key);
+
+  addLabels(students);
+  if (classList) noteParts(students);
+  else noteSimilarNames(students);
+  noteOtherNames(students, classList?.platform ?? null);
+
+  const oldestFirst = matchMarks.toSorted((one, other) => one.at - other.at);
+  const people = new Map(oldestFirst.map((match) => [match.submitter, personIn(match)]));
+  return {
+    students,
+    personOf: (key) => (key === undefined ? undefined : people.get(key)),
+    hasListedNamesake: (typed) => claims?.index.fitsSeveral(typed) ?? false,
+  };
+}
+
+/** Work that waits for a row may belong with other work under the same name. */
+function noteParts(students: readonly Identified<Placed>[]): void {
+  const byTyped = indexBy(students, (student) => typedBy(student).map(keyOfName));
+
+  for (const student of students.filter(({ entry, matchedByHand }) => !entry && matchedByHand.length === 0)) {
+    const { uploader, typed } = student.submitters[0]!;
+    student.mayBePart = !uploader && lookUp(byTyped, typed.map(keyOfName)).length > 1;
+  }
+}
+
+/** Takes the first of these that tells all namesakes apart: an ID, the name of a file, or its whole path. */
+function addLabels(students: readonly Identified<Placed>[]): void {
+  const pathOf = ({ entry, submitters }: Identified<Placed>): string =>
+    entry ? `row ${entry.row + 1}` : submitters[0]!.path;
+
+  for (const same of indexBy(students, ({ name }) => [keyOfName(name)]).values()) {
+    if (same.length === 1) continue;
+
+    const short = same.map((student) => student.id || segmentsOf(pathOf(student)).at(-1)!);
+    const details = new Set(short).size === same.length ? short : same.map(pathOf);
+    for (const [nth, student] of same.entries()) student.label = `${student.name} (${details[nth]})`;
+  }
+}
+
+function studentsOn<File extends Placed>(
+  entries: readonly ListEntry[],
+  submitters: readonly Submitter<File>[],
+  matches: ReadonlyMap<string, Match>,
+  hasWorkLeft: boolean,
+): Identified<File>[] {
+  const byEntry = indexBy(submitters, ({ key }) => matches.get(key)?.entries ?? []);
+  const byCandidate = indexBy(
+    submitters,
+    ({ key }) => matches.get(key)?.candidates.flatMap((one) => one.entries) ?? [],
+  );
+  const hasUnlistedTeams = [...byEntry].some(
+    ([entry, own]) => !entry.team && own.some(({ uploader }) => standsForTeam(entry, uploader)),
+  );
+
+  function noSubmission(entry: ListEntry): Remark {
+    const [likely] = byCandidate.get(entry) ?? [];
+    let text = hasWorkLeft
+      ? 'No submission was matched, but some work has no row yet.'
+      : 'No submission was found.';
+    if (likely) text = `No submission was matched, but see “${nameOfSubmitter(likely)}”.`;
+    return { kind: 'no submission', text: hasUnlistedTeams ? `${text} ${CANVAS_TEAMS}` : text };
+  }
+
+  return entries.map((entry) => {
+    const own = byEntry.get(entry) ?? [];
+    // A team's upload has the team's name.
+    const individuals = own.filter(({ key }) => matches.get(key)!.entries.length === 1);
+    const name = nameOfRow(entry, individuals);
+    return {
+      key: `row ${entry.row}`,
+      name,
+      label: name,
+      id: idOfEntry(entry),
+      entry,
+      submitters: own,
+      matchedByHand: [],
+      withClassmateName: [],
+      mayBePart: false,
+      candidates: [],
+      files: [...new Set(own.flatMap(({ files }) => files))],
+      remarks: own.length === 0 ? [noSubmission(entry)] : joinedRemarks(own),
+    };
+  });
+}
+
+/** The row is proven, but the list may lack a namesake from another section. */
+function joinedRemarks(submitters: readonly Submitter[]): Remark[] {
+  const hasId = ({ typed }: Submitter): boolean => typed.flatMap(idsIn).length > 0;
+  const loose = submitters.filter(({ uploader, match }) => !uploader && !match);
+  if (loose.length < 2 || loose.every(hasId)) return [];
+  if (!areAtOdds(currentAnswersIn(loose.flatMap(({ files }) => files)))) return [];
+
+  const paths = loose.map(({ path }) => `“${path}”`).join(' and ');
+  return [{ kind: 'unclear match', text: `${paths} count together, because they fit only this row.` }];
+}
+
+const SAME_NAME =
+  'Other uploads have this name too. The total stays blank until you say whether they are one student’s.';
+
+/** `match` is undefined without a class list. */
+function withoutRow<File extends Placed>(
+  submitter: Submitter<File>,
+  match: Match | undefined,
+  isDecided: boolean,
+): Identified<File> {
+  const remarks: Remark[] = [];
+  if (match && isDecided)
+    remarks.push({ kind: 'your decision', text: 'You gave this work to nobody on the roster.' });
+  else if (match) remarks.push(notOnList(submitter, match));
+  if (submitter.namesakes.length > 0) remarks.push({ kind: 'same name', text: SAME_NAME });
+
+  return {
+    key: submitter.key,
+    name: nameOfSubmitter(submitter),
+    label: nameOfSubmitter(submitter),
+    id: submitter.uploader?.id ?? '',
+    entry: null,
+    submitters: [submitter],
+    matchedByHand: [],
+    withClassmateName: [],
+    mayBePart: submitter.namesakes.length > 0,
+    candidates: match?.candidates ?? [],
+    caution: match?.caution,
+    files: submitter.files,
+    remarks,
+  };
+}
+
+/** A gradebook in another language may have no column that we recognize as the name. */
+function nameOfRow(entry: ListEntry, submitters: readonly Submitter[]): string {
+  if (entry.name !== '') return entry.name;
+
+  const named = submitters.find(({ uploader }) => uploader?.name);
+  return named ? nameOfSubmitter(named) : nameOfEntry(entry);
+}
+
+function notOnList(submitter: Submitter, { candidates, caution }: Match): Remark {
+  const hint = candidates.length > 0 ? ` This may be ${candidates.map(labelOfRecipient).join(' or ')}.` : '';
+  return {
+    kind: 'unclear match',
+    text: `No clear match on the roster for “${submitter.path}”.${hint}${caution ? ` ${caution}` : ''}`,
+  };
+}
+
+const typedBy = ({ submitters }: Identified<Placed>): string[] => submitters.flatMap(({ typed }) => typed);
+
+/** A word that more students share says nothing, and comparing them all would take quadratic time. */
+const MAX_NAMESAKES = 20;
+
+/** "Ann" and "Ann Lee 123" keep their own rows, but may be one student. */
+function noteSimilarNames(students: readonly Identified<Placed>[]): void {
+  const wordsIn = (student: Identified<Placed>): string[] =>
+    [student.name, ...typedBy(student)].flatMap(wordsOf);
+  const byWord = indexBy(students, wordsIn);
+  for (const student of students) {
+    const { uploader, match } = student.submitters[0]!;
+    if (uploader || match || student.mayBePart) continue;
+
+    const words = wordsOf(student.name);
+    const rare = words.filter((word) => byWord.get(word)!.length <= MAX_NAMESAKES);
+    const similar = lookUp(byWord, rare).filter(
+      (other) => other !== student && words.every((word) => wordsIn(other).includes(word)),
+    );
+    if (similar.length === 0) continue;
+    const names = similar.map(({ label }) => `“${label}”`).join(' or ');
+    student.remarks.push({
+      kind: 'unclear match',
+      text: `May be the same student as ${names}. The rows were not merged.`,
+    });
+  }
+}

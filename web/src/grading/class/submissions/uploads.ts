@@ -1,0 +1,197 @@
+/** Sorts files into uploads, before anything is known about the class. */
+import { isZipName } from '../../../files/decoded';
+import { digest } from '../../../share/digest';
+import type { Placed } from '../../results';
+import { segmentsOf } from './gradescope-metadata';
+import { indexBy } from '../names/index-by';
+import { fitsPerson, keyOfName, lettersOf, tidy, wordsOf } from '../names/names';
+import type { Uploader } from './uploaders';
+
+/** All that one account sent or, outside a platform's download, one zip, folder or single file. */
+export interface Upload<File extends Placed = Placed> {
+  /** Name this upload in a mark or a match. The first is for a new one, and the others may be in stored ones. */
+  keys: string[];
+  uploader: Uploader | undefined;
+  /** The different names in the files. Without an uploader, there is exactly one. */
+  typed: string[];
+  files: File[];
+  /** The zip or folder that has all of these files and no other work, or else the first file. */
+  path: string;
+  /** The names in the first file's path, without the folders that lie around the whole class. */
+  segments: string[];
+  /** Whether the work has a folder to itself, as on a platform that we don't know. */
+  hasFolder: boolean;
+  /** What the name of that folder says besides the typed name. */
+  ownFolder?: string | undefined;
+}
+
+export function typedIn(files: readonly Placed[]): string[] {
+  const names = files.map(({ tag }) => tidy(tag)).filter((name) => name !== '');
+  const spellings = indexBy(names.sort(), (name) => [keyOfName(name)]);
+  return Array.from(spellings.values(), ([first]) => first!);
+}
+
+/** A copy of a classmate's file has the classmate's profile, which says nothing about the account that uploaded it. */
+export function profileOf({
+  profile,
+  tag,
+  uploaders,
+}: Pick<Placed, 'profile' | 'tag' | 'uploaders'>): string | undefined {
+  const isOwn = uploaders.length === 0 || uploaders.some((uploader) => fitsPerson(tag, uploader));
+  return isOwn ? profile : undefined;
+}
+
+/** A student's zip may also have an answer that the teacher's edit has voided. */
+export const currentAnswersIn = <File extends Placed>(files: readonly File[]): File[] =>
+  files.filter(({ file, exercise }) => exercise !== '' && !file.endsWith('.earlier.json'));
+
+export function repeatsTask(files: readonly Placed[]): boolean {
+  const answers = currentAnswersIn(files);
+  return new Set(answers.map(({ exercise }) => exercise)).size < answers.length;
+}
+
+const foldersOf = (path: string): string[] => segmentsOf(path).slice(0, -1);
+
+/** The folder or zip that directly holds a file. */
+export const folderOf = ({ file }: Placed): string => foldersOf(file).join('/');
+
+/** Outermost first. */
+function pathsAround(file: string): string[] {
+  const folders = foldersOf(file);
+  return folders.map((_, last) => folders.slice(0, last + 1).join('/'));
+}
+
+function countSharedFolders(files: readonly Placed[]): number {
+  const paths = files.map(({ file }) => foldersOf(file));
+  const first = paths[0] ?? [];
+  const differs = first.findIndex((folder, nth) => paths.some((path) => path[nth] !== folder));
+  return differs < 0 ? first.length : differs;
+}
+
+/** The same files give the same uploads, in whatever order they were dropped. */
+export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<File>[] {
+  const isNamed = ({ exercise, tag }: File): boolean => exercise !== '' && tidy(tag) !== '';
+  const known = all.filter((file) => file.uploaders.length > 0 || isNamed(file));
+  const depth = countSharedFolders(known);
+
+  const byFolder = indexBy(known, ({ file }) => pathsAround(file));
+  const withOneName = new Set(
+    [...byFolder].flatMap(([folder, files]) => (typedIn(files).length === 1 ? [folder] : [])),
+  );
+
+  function uploadOf(files: File[], keys: string[], uploader?: Uploader): Upload<File> {
+    const { file, tag } = files[0]!;
+    const own = pathsAround(file)
+      .slice(depth)
+      .find((folder) => !isZipName(folder) && withOneName.has(folder));
+
+    return {
+      keys,
+      uploader,
+      typed: typedIn(files),
+      files: [...files],
+      path: file,
+      segments: segmentsOf(file).slice(depth),
+      hasFolder: own !== undefined,
+      ownFolder: uploader || own === undefined ? undefined : withoutTypedName(own, tag),
+    };
+  }
+
+  const byAccount = indexBy(known, ({ uploaders }) => uploaders.map(({ key }) => key));
+  const ofAccounts = Array.from(byAccount, ([key, files]) => {
+    const uploader = files[0]!.uploaders.find((one) => one.key === key);
+    return uploadOf(files, [key], uploader);
+  });
+
+  // Single files beside other students' files, or two for one task, may be from two namesakes.
+  const others = known.filter(({ uploaders }) => uploaders.length === 0);
+  const batches = [
+    ...indexBy(others, (file) => [
+      JSON.stringify([folderOf(file), keyOfName(file.tag), file.profile]),
+    ]).values(),
+  ];
+  const isWhole = (files: File[]): boolean =>
+    files.length === 1 || (withOneName.has(folderOf(files[0]!)) && !repeatsTask(files));
+  const pieces = new Map(
+    batches.map((files) => [files, isWhole(files) ? [files] : files.map((file) => [file])]),
+  );
+
+  // A mark may name a whole batch, if it was given before the classmates' files arrived.
+  const keys = keysOfWork([...new Set([...batches, ...[...pieces.values()].flat()])]);
+  const loose = [...pieces].flatMap(([batch, own]) =>
+    own.map((files) => uploadOf(files, [...new Set([...keys.get(files)!, ...keys.get(batch)!])])),
+  );
+
+  const uploads = [...ofAccounts, ...loose];
+  addDamagedFiles(loose, all);
+  addPaths(uploads);
+  return uploads.sort((one, other) => (idOfUpload(one) < idOfUpload(other) ? -1 : 1));
+}
+
+/** Unique among the uploads of one class table. */
+export const idOfUpload = ({ uploader, files }: Upload): string => uploader?.key ?? `file ${files[0]!.file}`;
+
+/** One student's zips are unpacked into `week-5-ann-lee` and `week-5-ann-lee 2`. Only an ID tells such folders apart. */
+function withoutTypedName(folder: string, typed: string): string | undefined {
+  const name = segmentsOf(folder).at(-1)!;
+  const hasTypedName = wordsOf(typed).every((word) => lettersOf(name).includes(word));
+  return hasTypedName ? name.match(/\d{3,}/g)?.join() : folder;
+}
+
+/**
+ * A key names the answers, and as little of their path as tells equal answers apart. The rest of the path differs
+ * between the page and the command line.
+ */
+function keysOfWork<Files extends readonly Placed[]>(all: readonly Files[]): Map<Files, string[]> {
+  const byAnswers = indexBy(all, (files) => {
+    const { tag, profile } = files[0]!;
+    const answers = files.map((file) => `${file.exercise} ${file.digest ?? file.sequence}`).sort();
+    return [`work ${digest(JSON.stringify([keyOfName(tag), answers, ...(profile ? [profile] : [])]))}`];
+  });
+
+  const found = new Map<Files, string[]>();
+  for (const [answers, equal] of byAnswers) {
+    const keysOf = (files: Files): string[] => {
+      const first = files.map(({ file }) => file).sort()[0]!;
+      const names = segmentsOf(first).map((name) => name.replace(/\.zip$/i, ''));
+      return names.map((_, start) => `${answers} ${names.slice(start).join('/')}`);
+    };
+    const owners = indexBy(equal, keysOf);
+
+    for (const files of equal) {
+      const keys = keysOf(files);
+      const unique = keys.filter((key) => owners.get(key)!.length === 1);
+
+      // A file's own name is only its task, so the key also has the zip or folder around it.
+      const shortest = unique.findLast((key) => key !== keys.at(-1)) ?? keys[0]!;
+      found.set(files, [...new Set([shortest, ...unique])]);
+    }
+  }
+  return found;
+}
+
+/** The part of a key that names the answers. An account's key has no other part. */
+export const withoutPath = (key: string): string => /^work \w+/.exec(key)?.[0] ?? key;
+
+function addPaths(uploads: readonly Upload[]): void {
+  const byFolder = indexBy(uploads, ({ files }) => files.flatMap(({ file }) => pathsAround(file)));
+
+  for (const upload of uploads) {
+    const folder = pathsAround(upload.path)[countSharedFolders(upload.files) - 1];
+    if (folder && byFolder.get(folder)!.length === 1) upload.path = folder;
+  }
+}
+
+/** A damaged file has no name in it. It belongs to the student who made everything else in its zip. */
+function addDamagedFiles<File extends Placed>(uploads: readonly Upload<File>[], all: readonly File[]): void {
+  const owners = indexBy(uploads, ({ files }) => files);
+  const byZip = indexBy(all, ({ file }) => /^.*\.zip(?=\/)/is.exec(file) ?? []);
+
+  for (const files of byZip.values()) {
+    const named = files.filter((file) => owners.has(file));
+    const isDownload = files.some(({ uploaders }) => uploaders.length > 0);
+    if (isDownload || typedIn(named).length !== 1) continue;
+
+    owners.get(named[0]!)![0]!.files.push(...files.filter(({ exercise }) => exercise === ''));
+  }
+}

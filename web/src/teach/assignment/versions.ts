@@ -1,0 +1,180 @@
+/** What becomes of a dropped assignment's file, by the rule in `grading/versions.ts`. */
+import { signal } from '@preact/signals';
+import { descendsFrom, joinedHistory, type Comparison } from '../../grading/versions';
+import {
+  bundledExercises,
+  type Budget,
+  type BundledExercise,
+} from '../../lessons/exercise/bundled-exercises';
+import { identityOf } from '../../share/assignment-id';
+import { idOfExercise, ownTexts, unknownCourseFields, type Course } from '../../share/course';
+import { courseFileOf } from '../../share/course-link';
+import { digest } from '../../share/digest';
+import { importOrNotify } from '../../state/browser/parts';
+import { fillInSalt, fittingSalt } from '../salts/salt-files';
+import { isBlank, isOtherSalt, knownSalts, saltOf } from '../salts/salts';
+import { noteStorable } from '../salts/secret-storage';
+import { assignmentInForm, browserVersionOf, openAssignment, switchTo, type Assignment } from './assignments';
+import { compareForms } from './compare-grading';
+import type { CourseFile } from './course-files';
+import { ownOf, version, type CourseForm, type OwnExercise } from './course-form';
+import type { FeedbackMessage } from './form-message';
+import { historyOf, versionOf } from './form-version';
+import { droppedCourse } from './graded-assignment';
+import { inUsualOrder, withBudget } from './set-up';
+
+export function formOf(course: Course, all: readonly BundledExercise[]): CourseForm {
+  const form = { exercises: [] as string[], budgets: {} as Record<string, Budget>, own: [] as OwnExercise[] };
+  for (const one of course.exercises) {
+    const id = idOfExercise(one);
+    const bundled = all.find((other) => other.id === id);
+    if ('id' in one) form.exercises.push(id);
+    else {
+      const { budget } = JSON.parse(one.text) as { budget?: Budget };
+      // A bundled exercise with a changed budget still counts as bundled.
+      if (budget && bundled && withBudget(bundled.text, budget) === one.text) {
+        form.exercises.push(id);
+        form.budgets[id] = budget;
+      } else form.own.push(...ownOf(one.text));
+    }
+  }
+  const { title, due = '', lessons, steps = [], points } = course;
+  return {
+    title,
+    due,
+    lessons,
+    steps,
+    points,
+    counts: course.counts,
+    earlier: course.earlier,
+    ...form,
+    ...(inUsualOrder(form.exercises, all).join() !== form.exercises.join() && { isOrdered: true }),
+    added: unknownCourseFields(course),
+  };
+}
+
+/** Compares an assignment's file with this browser's version. */
+export async function compareWithFile(
+  stored: Assignment | null,
+  file: Course,
+  salts = knownSalts(),
+): Promise<Comparison> {
+  if (stored === null) return 'same';
+  // After a reload, the salt's field may be empty although the assignment has one.
+  if (!isBlank(stored.salt) && isOtherSalt(file, stored.salt)) return 'different';
+
+  const all = await importOrNotify(bundledExercises);
+  return all ? compareForms(stored.form, formOf(file, all), all, salts) : 'unknown';
+}
+
+const contentOf = ({ file: _file, ...course }: CourseFile): Course => course;
+
+const digestOf = (file: CourseFile): string => digest(courseFileOf(contentOf(file)));
+
+/** A file that was dropped for grading, of an assignment that this browser does not store. */
+function droppedVersionOf(identity: string): Course | null {
+  const dropped = droppedCourse.peek();
+  return dropped?.file && identityOf(dropped) === identity ? dropped : null;
+}
+
+/** `first`: the page has no other version. `same`: both grade alike. `unclear`: only the teacher can choose. */
+export type Standing = 'first' | 'newer' | 'same' | 'declined' | 'unclear';
+
+export async function standingOf(file: CourseFile): Promise<Standing> {
+  const stored = browserVersionOf(identityOf(file));
+  const dropped = droppedVersionOf(identityOf(file));
+  if (!stored && !dropped) return 'first';
+  if (descendsFrom(file.history, stored ? historyOf(stored.form) : dropped!.history)) return 'newer';
+
+  const salts = [...knownSalts(), (await fittingSalt(file.key)) ?? ''];
+  const all = await bundledExercises().catch(() => []);
+  const isSame = stored
+    ? (await compareWithFile(stored, file, salts)) === 'same'
+    : dropped!.key === file.key &&
+      (await compareForms(formOf(dropped!, all), formOf(file, all), all, salts)) === 'same';
+
+  if (isSame) return 'same';
+  return stored?.form.version?.declined.includes(digestOf(file)) ? 'declined' : 'unclear';
+}
+
+/** Replaces this browser's version. If the two grade alike, the submissions for both stay known. */
+export async function openInForm(file: CourseFile, gradesAlike = false): Promise<FeedbackMessage | null> {
+  const all = await importOrNotify(bundledExercises);
+  if (all === null) return null;
+
+  const course = contentOf(file);
+  const identity = identityOf(course);
+  const earlier = browserVersionOf(identity)?.form.version ?? droppedVersionOf(identity);
+
+  // Undo has to restore both the assignment that was in the form, and the version that the file replaces.
+  const before = assignmentInForm();
+  openAssignment(identity);
+  const replaced = assignmentInForm();
+
+  // A file with a salt has its keys encrypted.
+  if (course.key !== undefined) noteStorable([...ownTexts(course), ...(course.earlier ?? [])]);
+
+  const known = course.key === undefined ? '' : saltOf(course);
+  const form: CourseForm = { ...formOf(course, all), identity };
+  form.version = versionOf(form, joinedHistory(course.history, gradesAlike ? earlier?.history : []));
+  if (!switchTo({ form, salt: known ?? '', shared: course })) return null;
+  if (droppedVersionOf(identity)) droppedCourse.value = null;
+
+  const isSaltKnown = known !== undefined || (await fillInSalt());
+  const salted = isSaltKnown ? '' : ' Drop its private file too, or enter the salt.';
+  return {
+    text: `“${course.title}” is open for editing.${salted}`,
+    good: true,
+    remedy: {
+      text: 'Undo',
+      press() {
+        switchTo(replaced);
+        switchTo(before);
+      },
+    },
+  };
+}
+
+/** Takes a file that grades like the version in use, whose assignment is in the form if this browser stores it. */
+export function addHistoryOf(file: Course): void {
+  const dropped = droppedCourse.peek();
+  if (dropped && droppedVersionOf(identityOf(file))) {
+    droppedCourse.value = { ...dropped, history: joinedHistory(dropped.history, file.history) };
+  } else if (file.history) {
+    const own = version.peek() ?? UNSAVED;
+    version.value = { ...own, history: joinedHistory(own.history, file.history) };
+  }
+}
+
+/** For a form that has no history yet. */
+const UNSAVED = { history: [], digest: '', declined: [] };
+
+export interface VersionQuestion {
+  file: CourseFile;
+  /** Whether the version in use descends from the file's. */
+  isOlder: boolean;
+  useFile(): Promise<void>;
+}
+
+/** The files that grade differently from the version in use. No totals are saved until the teacher has chosen. */
+export const versionQuestions = signal<readonly VersionQuestion[]>([]);
+
+export function askAbout(file: CourseFile, useFile: () => Promise<void>): void {
+  const stored = browserVersionOf(identityOf(file));
+  const inUse = stored ? historyOf(stored.form) : droppedVersionOf(identityOf(file))?.history;
+
+  const others = versionQuestions.peek().filter((one) => digestOf(one.file) !== digestOf(file));
+  versionQuestions.value = [...others, { file, isOlder: descendsFrom(inUse, file.history), useFile }];
+}
+
+export async function answer(question: VersionQuestion, usesFile: boolean): Promise<void> {
+  const identity = identityOf(question.file);
+  if (usesFile) {
+    await question.useFile();
+  } else if (browserVersionOf(identity)) {
+    openAssignment(identity);
+    const own = version.peek() ?? UNSAVED;
+    version.value = { ...own, declined: [...own.declined, digestOf(question.file)] };
+  }
+  versionQuestions.value = versionQuestions.peek().filter((one) => one !== question);
+}
