@@ -8,7 +8,7 @@ fn main() {
     write("recorded.rs", &recorded_scenarios());
 
     if env::var_os("CARGO_FEATURE_CHECK_EXERCISES").is_some() {
-        for file in ["tickets.rs", "votes.rs", "lease.rs", "jobs.rs"] {
+        for file in ["tickets.rs", "votes.rs", "lease.rs", "jobs.rs", "draw_once.rs", "save_everything.rs"] {
             write(file, &given_test(file));
         }
     }

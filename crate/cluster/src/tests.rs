@@ -2,6 +2,7 @@
 
 mod effects;
 mod faults;
+mod machines;
 mod scripts;
 mod tasks;
 

@@ -34,6 +34,6 @@ pub fn request_text(op: &Op) -> String {
                 if expect.is_empty() { NOT_SET.into() } else { format!("it is {}", label(expect)) };
             format!("cas {}={value} if {condition}", label(key))
         }
-        Op::OpenSession { .. } => op.to_string(),
+        Op::OpenSession { .. } | Op::Call { .. } => op.to_string(),
     }
 }

@@ -41,6 +41,8 @@ pub(crate) fn reply_text(op: &Op, reply: &Reply, by: NodeId, leader: Option<Node
     match (op, reply) {
         (Op::Get { .. }, Reply::Ok(Some(value))) if !value.is_empty() => label(value),
         (Op::Get { .. }, Reply::Ok(_)) => NOT_SET.into(),
+        // Only the test knows its machine's answer, which may be a refusal.
+        (Op::Call { .. }, Reply::Ok(_)) => "answered".into(),
         (_, Reply::Ok(_) | Reply::Opened(_)) => "ok".into(),
         (Op::CompareAndSet { key, expect, .. }, Reply::Fail) => {
             let key = if key.chars().count() > MAX_KEY_LETTERS { "the value".into() } else { label(key) };

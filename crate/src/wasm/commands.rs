@@ -52,7 +52,7 @@ impl CommandView {
         let (kind, value) = match op {
             Op::Put { value, .. } => (CommandKind::Put, Some(value.to_string())),
             Op::Get { .. } => (CommandKind::Get, None),
-            Op::Delete { .. } | Op::CompareAndSet { .. } | Op::OpenSession { .. } => {
+            Op::Delete { .. } | Op::CompareAndSet { .. } | Op::OpenSession { .. } | Op::Call { .. } => {
                 (CommandKind::Other, None)
             }
         };

@@ -26,8 +26,10 @@ macro_rules! answer {
     };
 }
 
+mod draw_once;
 mod jobs;
 mod lease;
+mod save_everything;
 mod tickets;
 mod votes;
 

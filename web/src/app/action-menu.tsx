@@ -5,7 +5,7 @@ import { actionText } from '../engine/words/describe-action';
 import type { ActionEffect } from '../engine/protocol/find-protocol';
 import { isSeen, showBottomPanel } from '../panels/view';
 import { effectsIn } from '../state/inquiries/action-effects';
-import { actions, changes, scenarioText } from '../state/run/run';
+import { actions, changes, scenarioText, hasOwnMachine } from '../state/run/run';
 import { ms, plural } from '../ui/format';
 import { Menu } from '../ui/menu';
 
@@ -29,7 +29,7 @@ export function ActionMenu({ goToAction, goToLink }: Props) {
   const list = first > 0 ? { title: `The last ${MAX_LISTED}`, items } : items;
   const link = { text: 'Go to the link’s moment', run: goToLink };
   const answers = !isSeen('history') && {
-    text: 'Show the answers in the history',
+    text: hasOwnMachine.value ? 'Show the answers in a table' : 'Show the answers in the history',
     run: () => showBottomPanel('history'),
   };
 

@@ -8,11 +8,18 @@ import { Caption, useVisibleLine } from '../stage/guide/caption';
 import { hidesAnswers, line } from '../stage/guide/narration';
 import { textOf } from '../stage/steps/sentence';
 import { guard } from '../state/run/limits';
-import { linkFailure } from '../state/run/linked-run';
+import { linkFailure, linkMachine } from '../state/run/linked-run';
 import { frame, playing } from '../state/run/run';
 import { question } from '../state/run/selection';
 import css from './failure-line.css?inline';
-import { failureWords, panicText, type Aside, type FailureWords, type Why } from './failure-words';
+import {
+  failureWords,
+  machineWords,
+  panicText,
+  type Aside,
+  type FailureWords,
+  type Why,
+} from './failure-words';
 import { isTrying, triedAdvice, tryAdvice } from './try-advice';
 
 adopt(css);
@@ -36,6 +43,7 @@ const only = (bold: string, rest: string): FailureWords => ({ headline: { bold, 
 
 function currentWords(): FailureWords | undefined {
   const [failure, advice] = [linkFailure.value!, triedAdvice.value!];
+  const finding = linkMachine.value?.finding;
 
   switch (phase.value) {
     case 'none':
@@ -47,6 +55,7 @@ function currentWords(): FailureWords | undefined {
     case 'violation':
       return failure.panic && only('', panicText(failure.panic));
     case 'failed':
+      if (finding) return machineWords(finding, failure);
       if (!failure.isLoading) return failureWords(failure, frame.value!);
       return failure.isAboutCall || failure.panic ? only('', '') : undefined;
   }
@@ -81,25 +90,37 @@ export function FailureLine({ children }: { children: ComponentChildren }) {
 
 function spokenOf({ headline, asides }: FailureWords): string {
   const first = headline ? [headline.bold, headline.rest] : [line.value && textOf(line.value)];
-  return [...first, ...asides.map(({ text }) => text)].filter(Boolean).join(' ');
+  const text = [...first, ...asides.map((aside) => aside.text)].filter(Boolean).join(' ');
+  return headline?.hasCode ? text.replaceAll('`', '') : text;
 }
 
 type HeadlineProps = NonNullable<FailureWords['headline']> & { children: ComponentChildren };
 
-function Headline({ bold, rest, why, children }: HeadlineProps) {
+function Headline({ bold, rest, why, hasCode, children }: HeadlineProps) {
   const element = useRef<HTMLParagraphElement>(null);
   useVisibleLine(element);
 
   return (
     <p ref={element} class="scene-caption failure-line" data-plays={false}>
       <span class="scene-words">
-        <b>{bold}</b> {rest}
+        <b>{hasCode ? withCode(bold) : bold}</b> {hasCode ? withCode(rest) : rest}
       </span>
       {why && <WhyButton why={why} label="Why is that?" />}
       {children}
     </p>
   );
 }
+
+const withCode = (sentence: string): ComponentChildren =>
+  sentence.split('`').map((part, nth) =>
+    nth % 2 === 0 ? (
+      part
+    ) : (
+      <code key={nth} translate={false}>
+        {part}
+      </code>
+    ),
+  );
 
 function SmallLine({ text, why }: Aside) {
   return (

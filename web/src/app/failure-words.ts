@@ -1,5 +1,6 @@
 /** What the page says at the moment of a link whose program has failed. */
 import type { AdviceView, FailedCallView } from '../engine/pkg/raft_playground';
+import type { MachineFinding } from '../engine/protocol/machine';
 import type { Frame } from '../engine/protocol/protocol';
 import { summaryOf } from '../stage/guide/summary';
 import { hasLastingWait, isLasting } from '../stage/steps/reach';
@@ -19,8 +20,8 @@ export interface Aside {
 }
 
 export interface FailureWords {
-  /** Without it, the usual sentence stays. */
-  headline?: { bold: string; rest: string; why?: Why };
+  /** Without it, the usual sentence stays. With `hasCode`, code stands between backticks. */
+  headline?: { bold: string; rest: string; why?: Why; hasCode?: boolean };
   asides: Aside[];
   advice?: AdviceView | undefined;
 }
@@ -44,6 +45,28 @@ export function failureWords(failure: LinkFailure, frame: Frame): FailureWords {
   if (panic) return { headline: panicHeadline(panic), asides: lineAfterPanic(failure) };
   return { asides: earlierLine(failure) };
 }
+
+/** The test's own state machine has failed. */
+export function machineWords(finding: MachineFinding, { panic, faults }: LinkFailure): FailureWords {
+  const asides: Aside[] = [];
+  if (faults?.firstAt !== undefined) asides.push({ text: withQuotes(faults.sentence) });
+
+  // A mismatch is the panic's whole message.
+  const hasPanicked = finding.answer === undefined && finding.state === undefined;
+  if (panic && hasPanicked) asides.push({ text: panicText(panic) });
+
+  if (!hasPanicked) {
+    const place = panic?.place ? `Found at ${panic.place}. ` : '';
+    const spare = finding.replica ? '' : 'The test tried this on a spare copy of your machine.';
+    if (place || spare) asides.push({ text: place + spare });
+  }
+
+  const headline = { bold: `${finding.title}:`, rest: finding.detail, hasCode: true };
+  return { headline, asides };
+}
+
+/** A sentence for a terminal has its code between backticks. */
+const withQuotes = (sentence: string): string => sentence.replaceAll(/`([^`]*)`/g, '“$1”');
 
 /** A wait such as `leader` has no story of its own, but the frame may show what is wrong with the cluster. */
 function waitWords(failure: LinkFailure, frame: Frame): FailureWords {
@@ -100,7 +123,7 @@ const whyOfSummary = (summary: Sentence): Why => summary.question ?? { about: 'l
 
 /** The sentence is written for a terminal. Its part before the first colon has the seed and the number of faults. */
 function faultsHeadline(sentence: string): { bold: string; rest: string } {
-  const text = sentence.replaceAll(/`([^`]*)`/g, '“$1”').replaceAll(' -> ', ' → ');
+  const text = withQuotes(sentence).replaceAll(' -> ', ' → ');
   const end = text.indexOf(': ');
   return end < 0 ? { bold: text, rest: '' } : { bold: text.slice(0, end + 1), rest: text.slice(end + 2) };
 }

@@ -3,7 +3,17 @@ import { replicaName } from '../engine/protocol/packed';
 import { hasCutLinks } from '../state/controls/broken';
 import { redo, stepBack, undo, jumpTo } from '../state/run/moment';
 import { importOrNotify } from '../state/browser/parts';
-import { act, actionsShown, can, frame, playback, step, toggle, transport } from '../state/run/run';
+import {
+  act,
+  actionsShown,
+  can,
+  frame,
+  hasOwnMachine,
+  playback,
+  step,
+  toggle,
+  transport,
+} from '../state/run/run';
 import { question, selected } from '../state/run/selection';
 import { neighbouringSpeed, singleKeys } from '../state/run/preferences';
 import { tool } from '../stage/input/tool';
@@ -170,6 +180,8 @@ function find(): void {
 }
 
 function enterRequest(): void {
+  if (hasOwnMachine.peek()) return;
+
   // The forms for students' programs may have no text field.
   focusRequestField(playback.peek() ? {} : { typed: '' });
 }

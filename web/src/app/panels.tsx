@@ -20,7 +20,7 @@ import {
   presenting,
 } from '../panels/view';
 import { showOnly, stageChoice } from '../stage/labels/layers';
-import { can, narration, onceRunning } from '../state/run/run';
+import { can, hasOwnMachine, narration, onceRunning } from '../state/run/run';
 import { canEditRegions, regionEditor } from '../state/places/region-editor';
 import { hasRunControls } from '../state/controls/run-controls';
 import { needsLogs } from '../state/controls/view-choice';
@@ -46,11 +46,12 @@ const PANELS: Record<SidePanel | BottomPanel, ComponentType> = {
   diagram: onDemand(() => import('../diagram/diagram').then((m) => m.Diagram)),
 };
 
+const Machine = onDemand(() => import('../panels/machine/machine').then((m) => m.Machine));
 const Settings = onDemand(() => import('../panels/settings/sheet').then((m) => m.SettingsSheet));
 const Regions = onDemand(() => import('../panels/regions/sheet').then((m) => m.RegionsSheet));
 
 export function panelNamed(name: SidePanel | BottomPanel) {
-  const Panel = PANELS[name];
+  const Panel = name === 'history' && hasOwnMachine.value ? Machine : PANELS[name];
   return <Panel key={name} />;
 }
 

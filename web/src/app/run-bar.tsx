@@ -15,6 +15,7 @@ import {
   type BottomPanel,
   type View,
   toggleSettings,
+  historyName,
 } from '../panels/view';
 import { Icon } from '../ui/icons';
 import { onDemand } from '../ui/on-demand';
@@ -67,7 +68,7 @@ export function viewGroups(phone: boolean) {
         // A phone has tabs for these.
         ...(phone ? [] : sidePanels),
         bottomPanelItem('Message diagram', 'diagram', '0'),
-        bottomPanelItem('Request history', 'history', 'Y'),
+        bottomPanelItem(historyName.value, 'history', 'Y'),
         can('act') && bottomPanelItem('Branches of this run', 'branches', 'B'),
         bottomPanelItem('Find a moment', 'find', 'F'),
         !phone && {

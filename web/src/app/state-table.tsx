@@ -36,7 +36,16 @@ import { REBUILDING } from '../stage/labels/cards';
 import { entry, stepBack } from '../state/run/moment';
 import { changedFrame } from '../state/run/paced-frame';
 import { memberOf, type Member } from '../state/controls/roles';
-import { frame, pauseFor, playback, settings, shownName, step, wallClock } from '../state/run/run';
+import {
+  frame,
+  hasOwnMachine,
+  pauseFor,
+  playback,
+  settings,
+  shownName,
+  step,
+  wallClock,
+} from '../state/run/run';
 import { useInquiry } from '../state/inquiries/use-inquiry';
 import { Dialog } from '../ui/dialog';
 import { count, ms } from '../ui/format';
@@ -62,7 +71,7 @@ export function StateDialog() {
           <button onClick={() => void stepBack()}>Step back</button>
           <button onClick={() => void step()}>Step</button>
         </div>
-        <Stores now={now} />
+        {!hasOwnMachine.value && <Stores now={now} />}
         <Replicas now={now} />
         {network.length > 0 && <Sentences title="Regions and links" of={network} />}
         <Logs now={now} />

@@ -28,7 +28,7 @@ import { tool } from '../stage/input/tool';
 import { changedFrame, clients } from '../state/run/paced-frame';
 import { clusterStatus, explainsState, visibleLines } from '../stage/guide/narration';
 import { captions } from '../state/controls/tour';
-import { act, can, playback, settings, notifyAboutMoment } from '../state/run/run';
+import { act, can, hasOwnMachine, playback, settings, notifyAboutMoment } from '../state/run/run';
 import { question } from '../state/run/selection';
 import { forbids } from '../state/controls/offers';
 import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
@@ -64,6 +64,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
   const status = useComputed(networkStatus).value;
   const whole = useComputed(() => !changedFrame.value || !hasCutLinks(changedFrame.value)).value;
   const limits = forbids.value;
+  const hasStore = !playback.value && !hasOwnMachine.value;
   const noPut = limits?.kinds('request');
   const { startsCommands, takesOrders } = playback.value?.presentation ?? {};
   const verb = takesOrders ? 'Propose' : 'Start';
@@ -101,8 +102,8 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
   ];
   return (
     <>
-      {playback.value ? null : <QuickRequests refusal={noPut} hasField={hasField} />}
-      {hasField && !playback.value && <ToolbarField />}
+      {hasStore && <QuickRequests refusal={noPut} hasField={hasField} />}
+      {hasField && hasStore && <ToolbarField />}
       {playback.value && can('request') && (
         <button
           aria-disabled={noPut !== undefined}
@@ -113,7 +114,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
           {startsCommands ? `${verb}…` : 'Put a key…'}
         </button>
       )}
-      {hasControls && <LoadMenu />}
+      {hasControls && hasStore && <LoadMenu />}
       {can('heal') && (
         <Menu
           name="Network"

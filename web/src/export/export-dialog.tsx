@@ -10,6 +10,7 @@ import { FilmForm } from './film-form';
 import { saveJournal, SHIVIZ_PATTERN } from './journal';
 import { saveStage } from './picture';
 import { doing, outcome, stop, work, ExportError } from './work';
+import { hasOwnMachine } from '../state/run/run';
 
 adopt(css);
 
@@ -30,9 +31,11 @@ export function ExportDialog() {
           <Row name="Message diagram" of={{ Open: () => open('diagram') }} busy={busy}>
             Shows each message as an arrow. Use the diagram’s buttons to save the visible part as SVG or PNG.
           </Row>
-          <Row name="Request history" of={{ Open: () => open('history') }} busy={busy}>
-            Shows client requests and responses. Save it the same way.
-          </Row>
+          {!hasOwnMachine.value && (
+            <Row name="Request history" of={{ Open: () => open('history') }} busy={busy}>
+              Shows client requests and responses. Save it the same way.
+            </Row>
+          )}
         </section>
         <section aria-label="The run, from its start to this moment">
           <h3>The run, from its start to this moment</h3>

@@ -6,8 +6,9 @@ import css from './answers.css?inline';
 import { AskWhy } from './inspector/parts';
 import { duration } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
+import { machineRecord } from '../state/run/linked-run';
 import { changedFrame } from '../state/run/paced-frame';
-import { shownName } from '../state/run/run';
+import { hasOwnMachine, shownName } from '../state/run/run';
 
 adopt(css);
 
@@ -33,7 +34,12 @@ const latest = computed(() => {
 });
 
 export function LatestAnswers() {
-  return <Answers of={latest.value} empty="No requests yet. Put a key to begin." />;
+  return (
+    <Answers
+      of={latest.value}
+      empty={`No requests yet.${hasOwnMachine.value ? '' : ' Put a key to begin.'}`}
+    />
+  );
 }
 
 export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {
@@ -62,6 +68,7 @@ export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {
 function Answer({ answer }: { answer: Frame['answers'][number] }) {
   const { client, number, op, outcome, result, value, from, asked, answered } = answer;
   const [look, icon] = OUTCOMES[outcome];
+  const ofMachine = outcome === 'ok' ? machineRecord.value?.answers.get(number) : undefined;
   const waitingSign = outcome === '' ? '…' : '';
   return (
     <li class={`answer ${look}`}>
@@ -73,7 +80,7 @@ function Answer({ answer }: { answer: Frame['answers'][number] }) {
       </span>
       <span class="took">{answered === null ? waitingSign : duration(answered - asked)}</span>
       <span class="said">
-        <b>{value === null ? result : 'ok'}</b>
+        <b>{value === null ? (ofMachine ?? result) : 'ok'}</b>
         <span class="value">{value === '' ? <i>not set</i> : <span translate={false}>{value}</span>}</span>
         <span class="who">
           {shownName(client)}

@@ -1,6 +1,6 @@
 /** The client panel: sends requests and shows the answers. */
 import { adopt } from '../adopt';
-import { can, playback } from '../state/run/run';
+import { can, hasOwnMachine, playback } from '../state/run/run';
 import { hasRunControls } from '../state/controls/run-controls';
 import { embedded } from '../state/browser/storage';
 import { openDialog } from '../ui/dialogs';
@@ -11,7 +11,7 @@ import { CommandField } from './command/field';
 import { WorkloadFields } from './controls/workload-fields';
 import { Orders } from './orders';
 import { ProgramForm } from './program-form';
-import { showBottomPanel } from './view';
+import { historyName, showBottomPanel } from './view';
 
 adopt(css);
 
@@ -27,7 +27,7 @@ export function ClientPanel() {
       <Workload />
       <div class="answers-head">
         <h2 class="eyebrow">Answers</h2>
-        {!embedded && !playback.value && (
+        {!embedded && !playback.value && !hasOwnMachine.value && (
           <button
             class="go"
             title="Compare all replicas' stores"
@@ -41,7 +41,7 @@ export function ClientPanel() {
           title="What each client did, and when (Y)"
           onClick={() => showBottomPanel('history')}
         >
-          Request history
+          {historyName.value}
         </button>
       </div>
       <LatestAnswers />
@@ -57,7 +57,7 @@ function Requests() {
 
 /** For lessons, stories and embeds, whose toolbar has no Load menu. */
 function Workload() {
-  if (hasRunControls.value || !can('tune')) return null;
+  if (hasRunControls.value || !can('tune') || hasOwnMachine.value) return null;
   return (
     <div class="workload">
       <h2 class="eyebrow">Workload</h2>

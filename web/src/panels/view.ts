@@ -6,6 +6,7 @@ import { embedded, writeStorage, readStorage, PANELS_KEY } from '../state/browse
 import { regionEditor } from '../state/places/region-editor';
 import { question, selected } from '../state/run/selection';
 import { showsMarkers } from '../state/controls/view-choice';
+import { hasOwnMachine } from '../state/run/run';
 
 export type SidePanel = 'inspector' | 'events' | 'client';
 
@@ -205,6 +206,9 @@ export interface Asked {
 
 /** A call of `focusRequestField` that the request field or a program's form has yet to handle. Both load later. */
 export const asked = signal<Asked | null>(null);
+
+/** A machine's table takes the history's place. */
+export const historyName = computed(() => (hasOwnMachine.value ? 'Your machine' : 'Request history'));
 
 /** Whether the toolbar has the request field. Otherwise the Client panel has it. */
 export const hasToolbarField = signal(false);

@@ -2,6 +2,7 @@
  * What went wrong in the program that made a link. It is the link's field `failure`, which changes nothing in the run,
  * so pages that do not know it open the link too. `crate/cluster/src/report/link.rs` writes the same JSON.
  */
+import { quotationOf, unlessInvalid } from './quotation';
 import { RUN_LIMITS, type SharedRun } from './shared-run';
 import { integerAt, objectAt, textAt, ValidationError } from './untrusted';
 
@@ -127,26 +128,5 @@ function panicOf(value: unknown): Panic {
   return panic;
 }
 
-/** The most characters that the page quotes. */
-const MAX_QUOTATION = 200;
-
 /** That is enough for four faults. */
 const MAX_SENTENCE = 1000;
-
-/** One short line, without characters that would hide or reorder the page's own words. */
-function quotationOf(value: unknown, limit = MAX_QUOTATION): string {
-  const text = textAt(value, 'text', RUN_LIMITS.bytes);
-  const line = text.replaceAll(/[\s\p{Cc}\p{Bidi_Control}]+/gu, ' ').trim();
-
-  const characters = Array.from(line);
-  return characters.length > limit ? `${characters.slice(0, limit).join('')}…` : line;
-}
-
-function unlessInvalid<T>(read: () => T): T | undefined {
-  try {
-    return read();
-  } catch (thrown) {
-    if (thrown instanceof ValidationError) return undefined;
-    throw thrown;
-  }
-}

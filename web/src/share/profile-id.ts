@@ -4,7 +4,8 @@
  */
 import { isRandomId } from './assignment-id';
 
-export const isProfileId = (value: unknown): value is string => typeof value === 'string' && isRandomId(value);
+export const isProfileId = (value: unknown): value is string =>
+  typeof value === 'string' && isRandomId(value);
 
 /** Undefined for a file of release 2.0 or earlier, or a damaged one. */
 export function profileIdIn(submitted: string): string | undefined {

@@ -37,6 +37,8 @@ export interface SharedRun extends FileExtras {
   revision?: number;
   /** What went wrong in the program that made the link. It stays unchecked here, and `failure.ts` reads it. */
   failure?: unknown;
+  /** What the test's own state machine has done. It stays unchecked here, and `machine.ts` reads it. */
+  machine?: unknown;
 }
 
 /** The position in the run. The hash verifies that the replay matches. */

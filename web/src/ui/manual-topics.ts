@@ -17,6 +17,7 @@ export const MANUAL_TOPICS = {
   replica: 'learn.html#you-are-the-replica',
   share: 'page.html#keep-and-share-a-run',
   history: 'histories.html',
+  machine: 'own-machine.html#see-the-failure',
   predicates: 'predicates.html',
   scenarios: 'scenarios.html',
   settings: 'scenarios.html#settings',

@@ -93,6 +93,16 @@ test('the guide’s programs are the ones that we test', () => {
   }
 });
 
+test('the guide’s machine is the one that we test, apart from its bug', () => {
+  const examples = read('web/docs/own-machine.md').matchAll(/^```rust\n(.*?)^```/gms);
+  const [machine, repair, ...tests] = Array.from(examples, (example) => example[1]!);
+  const repaired = machine!.replace(/fn restore.*?\}\n/s, repair!);
+
+  const withoutIndent = (code: string) => code.replaceAll(/^ +/gm, '');
+  const tested = withoutIndent(read('wasm-tests/tests/machine/bank.rs'));
+  expect(tested).toContain(withoutIndent([repaired, ...tests].join('\n')));
+});
+
 test('the manual’s Figure 8 is the one that we test', () => {
   const [script] = /^use playground_cluster::\{Builder.*?(?=#\[test\])/ms.exec(read('web/docs/rust.md'))!;
   expect(read('wasm-tests/tests/store/scripts.rs')).toContain(script);

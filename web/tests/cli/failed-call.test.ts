@@ -18,7 +18,9 @@ import { randomBelow, sampleSize, seeds } from '../unit/random';
 import { realCore } from '../unit/real-core';
 import { RequestAccount, type Place } from './request-account';
 
-const { Cluster, Unavailable } = (await import(new URL('raft-playground.mjs', BUILT).href)) as typeof Library;
+const { Cluster, Refused, Unavailable } = (await import(
+  new URL('raft-playground.mjs', BUILT).href
+)) as typeof Library;
 const loadCore = await realCore();
 
 interface Setting {
@@ -157,6 +159,15 @@ function repair(cluster: Library.Cluster): void {
   }
 }
 
+/** A random fault may come to nothing, such as the pause of a crashed replica. */
+function actIfPossible(cluster: Library.Cluster, action: Parameters<Library.Cluster['act']>[0]): void {
+  try {
+    cluster.act(action);
+  } catch (thrown) {
+    if (!(thrown instanceof Refused)) throw thrown;
+  }
+}
+
 /** One put, with faults before or during it, and perhaps a repair. */
 function randomProgram(seed: number) {
   const below = randomBelow(seed);
@@ -167,7 +178,7 @@ function randomProgram(seed: number) {
 
   return run({ seed, replicas, regions, asking }, async (setting) => {
     const { cluster, client } = setting;
-    const inject = () => randomFault(below, setting).forEach((action) => cluster.act(action));
+    const inject = () => randomFault(below, setting).forEach((action) => actIfPossible(cluster, action));
 
     for (let left = below(3); left > 0; left--) inject();
     await cluster.sleep(below(2) * below(300));

@@ -4,6 +4,7 @@ mod async_client;
 mod task;
 
 use std::cell::Cell;
+use std::marker::PhantomData;
 use std::panic::Location;
 use std::rc::Rc;
 
@@ -16,26 +17,38 @@ use crate::driver::{Driver, TIMEOUT_MS};
 use crate::errors::Unavailable;
 use crate::executor::WaitKind;
 use crate::failed_calls::{Call, FailedCall};
+use crate::faults::short_request_text;
+use crate::machine::{StateMachine, Store};
 use crate::panics::{ensure, fail, or_fail};
 
 pub use async_client::AsyncClient;
 pub use task::Task;
 
-/// A client of a cluster. Keys and values have 1 to 10,000 bytes, and a key that is not set is `None`.
+/// A client of a cluster. In the store, keys and values have 1 to 10,000 bytes, and a key that is not set is `None`.
 ///
 /// The plain calls wait for their answer, and panic if the cluster does not serve them in 10 s. The `start_` calls
 /// return at once, so their requests can race each other or a fault, and can take effect in any order. To race
 /// whole programs, such as two that increment a counter, use [`spawn`](Self::spawn).
-#[derive(Clone, Copy, Debug)]
-pub struct Client<'a> {
+#[derive(Debug)]
+pub struct Client<'a, M = Store> {
     driver: &'a Rc<Driver>,
     id: ClientId,
     to: Target,
+    machine: PhantomData<fn() -> M>,
 }
 
-impl<'a> Client<'a> {
+// Deriving these would ask the machine to be `Copy` too.
+impl<M> Copy for Client<'_, M> {}
+
+impl<M> Clone for Client<'_, M> {
+    fn clone(&self) -> Self {
+        *self
+    }
+}
+
+impl<'a, M> Client<'a, M> {
     pub(crate) fn new(driver: &'a Rc<Driver>, id: ClientId) -> Self {
-        Self { driver, id, to: Target::Leader }
+        Self { driver, id, to: Target::Leader, machine: PhantomData }
     }
 
     /// The same client, but it asks only this replica, once. By default, it looks for the leader and retries.
@@ -45,6 +58,47 @@ impl<'a> Client<'a> {
         Self { to: Target::Replica(self.driver.replica_named(replica)), ..self }
     }
 
+    /// The virtual time, which is the same for all clients.
+    #[track_caller]
+    pub fn now_ms(self) -> f64 {
+        self.driver.now_ms()
+    }
+
+    #[track_caller]
+    fn start<T>(self, op: Op, read: fn(&Served<'_>) -> Option<T>) -> Pending<'a, T> {
+        let Self { driver, id, to, .. } = self;
+        let description = match op.key() {
+            Some(key) => format!("{id}'s {} of {:?}", op.name(), key.as_str()),
+            None => format!("{id}'s call `{}`", short_request_text(&op)),
+        };
+
+        let request = or_fail(driver.act(Action::Request { client: id, to, op, way: None }));
+        Pending { driver, request, description, read, has_failed: Cell::new(false) }
+    }
+}
+
+impl<'a, M: StateMachine> Client<'a, M> {
+    /// Sends a command to your [`StateMachine`], and returns its answer.
+    #[track_caller]
+    pub fn call(self, command: M::Command) -> M::Answer {
+        self.start_call(command).served()
+    }
+
+    /// Sends a [`call`](Self::call).
+    #[track_caller]
+    pub fn start_call(self, command: M::Command) -> Pending<'a, M::Answer> {
+        let machines = self.driver.machines::<M>();
+
+        let pending = self.start(machines.add(command), |&Served { driver, request, .. }| {
+            let (op, entry) = driver.exchange(request, |exchange| (exchange.op.clone(), exchange.entry));
+            driver.machines::<M>().answer(&op, entry)
+        });
+        machines.note_request(pending.request);
+        pending
+    }
+}
+
+impl<'a> Client<'a, Store> {
     /// Reads a key.
     #[track_caller]
     pub fn get(self, key: &str) -> Option<String> {
@@ -72,22 +126,22 @@ impl<'a> Client<'a> {
     /// Sends a [`get`](Self::get).
     #[track_caller]
     pub fn start_get(self, key: &str) -> Pending<'a, Option<String>> {
-        self.start(Op::Get { key: key_text(key) }, |reply| match reply {
-            Reply::Ok(Some(value)) if !value.is_empty() => Some(value.to_string()),
-            _ => None,
+        self.start(Op::Get { key: key_text(key) }, |served| match served.reply {
+            Reply::Ok(Some(value)) if !value.is_empty() => Some(Some(value.to_string())),
+            _ => Some(None),
         })
     }
 
     /// Sends a [`put`](Self::put).
     #[track_caller]
     pub fn start_put(self, key: &str, value: &str) -> Pending<'a, ()> {
-        self.start(Op::Put { key: key_text(key), value: value_text("value", Some(value)) }, |_| ())
+        self.start(Op::Put { key: key_text(key), value: value_text("value", Some(value)) }, |_| Some(()))
     }
 
     /// Sends a [`delete`](Self::delete).
     #[track_caller]
     pub fn start_delete(self, key: &str) -> Pending<'a, ()> {
-        self.start(Op::Delete { key: key_text(key) }, |_| ())
+        self.start(Op::Delete { key: key_text(key) }, |_| Some(()))
     }
 
     /// Sends a [`compare_and_set`](Self::compare_and_set).
@@ -99,16 +153,7 @@ impl<'a> Client<'a> {
         value: Option<&str>,
     ) -> Pending<'a, bool> {
         let (key, expect, value) = (key_text(key), value_text("expect", expect), value_text("value", value));
-        self.start(Op::CompareAndSet { key, expect, value }, |reply| *reply != Reply::Fail)
-    }
-
-    #[track_caller]
-    fn start<T>(self, op: Op, read: fn(&Reply) -> T) -> Pending<'a, T> {
-        let Self { driver, id, to } = self;
-        let description = format!("{id}'s {} of {:?}", op.name(), op.key().map_or("", Text::as_str));
-
-        let request = or_fail(driver.act(Action::Request { client: id, to, op, way: None }));
-        Pending { driver, request, description, read, has_failed: Cell::new(false) }
+        self.start(Op::CompareAndSet { key, expect, value }, |served| Some(*served.reply != Reply::Fail))
     }
 }
 
@@ -130,6 +175,13 @@ fn limited_text(name: &str, text: &str) -> Text {
     let bytes = text.len();
     ensure!(bytes <= MAX_TEXT_BYTES, "{name}: {bytes} bytes are not allowed: at most {MAX_TEXT_BYTES}");
     text.into()
+}
+
+/// A request that the cluster has answered.
+struct Served<'a> {
+    driver: &'a Driver,
+    request: usize,
+    reply: &'a Reply,
 }
 
 /// A request that was sent. Dropping this does not cancel it: the client never gives up.
@@ -154,7 +206,8 @@ pub struct Pending<'a, T> {
     pub(crate) request: usize,
     /// For messages: `C1's put of "x"`.
     description: String,
-    read: fn(&Reply) -> T,
+    /// Gives the answer, if it is known.
+    read: fn(&Served<'_>) -> Option<T>,
     /// Whether the last wait for it failed.
     has_failed: Cell<bool>,
 }
@@ -188,7 +241,10 @@ impl<T> Pending<'_, T> {
         caller: &'static Location<'static>,
     ) -> Result<T, Unavailable> {
         let result = match reply {
-            Some(reply @ (Reply::Ok(_) | Reply::Fail)) => Ok((self.read)(&reply)),
+            Some(reply @ (Reply::Ok(_) | Reply::Fail)) => {
+                let served = Served { driver: self.driver, request: self.request, reply: &reply };
+                (self.read)(&served).ok_or(Unavailable::Unknown)
+            }
             Some(Reply::Redirect) => Err(Unavailable::Fail),
             _ => Err(Unavailable::Unknown),
         };

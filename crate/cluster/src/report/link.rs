@@ -1,7 +1,5 @@
 //! Writes version 3 of the links in `web/src/share/link.ts`, which every later page opens.
 
-use std::fmt::Display;
-
 use base64::prelude::{BASE64_URL_SAFE_NO_PAD, Engine};
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use playground_sim::json::{Json, written};
@@ -11,6 +9,9 @@ use crate::driver::{Driver, Moment};
 use crate::errors::Refused;
 use crate::failed_calls::{Call, FailedCall};
 use crate::panics::{Panic, place_of};
+
+use super::json::{number, object, text};
+use super::machine;
 
 // The page refuses more: see `RUN_LIMITS` and `MAX_FRAGMENT_LENGTH`.
 const MAX_ACTIONS: usize = 10_000;
@@ -24,6 +25,9 @@ const MAX_MESSAGE: usize = 400;
 
 /// How many failed calls a link keeps beside the last one.
 const MAX_EARLIER: usize = 20;
+
+/// How many of a machine's entries a link shows. If that makes it too long, it shows fewer.
+const MAX_ROWS: [usize; 3] = [200, 20, 2];
 
 pub(crate) fn of(driver: &Driver, panic: Option<&Panic>) -> Result<String, Refused> {
     let fragment =
@@ -60,8 +64,21 @@ fn fragment_of(driver: &Driver, panic: Option<&Panic>) -> Option<String> {
     ];
     keys.extend(failure_of(driver, panic).map(|failure| ("failure", failure)));
 
+    if scenario.len() > MAX_SCENARIO {
+        return None;
+    }
+
+    let Some(record) = driver.machine_record() else { return packed(keys) };
+    MAX_ROWS.into_iter().find_map(|max_rows| {
+        let machine = ("machine", machine::json(record, hash, max_rows));
+        packed([keys.clone(), vec![machine]].concat())
+    })
+}
+
+/// `None` if it is too long.
+fn packed(keys: Vec<(&'static str, Json)>) -> Option<String> {
     let json = written(&object(keys));
-    if scenario.len() > MAX_SCENARIO || json.len() > MAX_BYTES {
+    if json.len() > MAX_BYTES {
         return None;
     }
 
@@ -130,18 +147,6 @@ fn panic_json(driver: &Driver, panic: &Panic) -> Json {
         keys.push(("isOfProgram", Json::Flag(true)));
     }
     object(keys)
-}
-
-fn object(keys: impl IntoIterator<Item = (&'static str, Json)>) -> Json {
-    Json::Object(keys.into_iter().map(|(key, value)| (key.to_owned(), value)).collect())
-}
-
-fn text(value: impl Display) -> Json {
-    Json::Text(value.to_string())
-}
-
-fn number(value: u64) -> Json {
-    Json::Number(value.into())
 }
 
 #[cfg(test)]

@@ -4,10 +4,15 @@
 
 mod advice;
 pub(crate) mod harm;
+mod json;
 pub(crate) mod link;
+mod machine;
 pub(crate) mod shrink;
 
+use std::panic::Location;
+
 use crate::driver::Driver;
+use crate::machine::Finding;
 use crate::panics::{self, Caught, Panic, catch, place_of};
 
 /// Runs a test's body. If it fails, prints the report, and lets the panic go on.
@@ -19,17 +24,24 @@ pub(crate) fn reporting(driver: &Driver, body: impl FnMut()) {
         caught.resume();
     }
 
-    if let Some(panic) = unhandled_task(driver) {
-        panics::note_as_of_crate(&panic.message);
-        print(&report(driver, Some(&panic)));
-        panics::fail_with(panic.message);
+    if let Some(panic) = failure_at_end(driver) {
+        fail_with_report(driver, panic);
     }
 }
 
+/// Fails the test for a run that is over.
+#[track_caller]
+pub(crate) fn fail_with_report(driver: &Driver, panic: Panic) -> ! {
+    panics::note_as_of_crate(&panic.message);
+    print(&report(driver, Some(&panic)));
+    panics::fail_with(panic.message);
+}
+
 /// Runs a test's body, and returns its panic without printing it.
+#[track_caller]
 pub(crate) fn try_silently(driver: &Driver, body: impl FnMut()) -> Result<(), Panic> {
     match panics::silently(|| catch_to_the_end(driver, body)) {
-        Ok(()) => unhandled_task(driver).map_or(Ok(()), Err),
+        Ok(()) => failure_at_end(driver).map_or(Ok(()), Err),
         Err(caught) => {
             driver.executor.close_silently();
             Err(caught.panic.unwrap_or_default())
@@ -43,7 +55,15 @@ fn catch_to_the_end(driver: &Driver, mut body: impl FnMut()) -> Result<(), Caugh
     catch(|| {
         body();
         driver.executor.close();
+        driver.finish_machines();
     })
+}
+
+/// Why a test fails although its body has returned.
+#[track_caller]
+fn failure_at_end(driver: &Driver) -> Option<Panic> {
+    let Some(finding) = driver.machine_finding() else { return unhandled_task(driver) };
+    Some(Panic { message: finding.to_string(), place: Some(place_of(Location::caller())) })
 }
 
 /// A test that has returned still fails if it never looked at a task's result.
@@ -74,7 +94,11 @@ pub(crate) fn report(driver: &Driver, panic: Option<&Panic>) -> String {
         Err(refused) => format!("{failed} {refused}."),
     };
 
-    let mut paragraphs = advice::advice(driver, panic);
+    // A mismatch is the panic's own message.
+    let of_panic = driver.machine_finding().filter(Finding::is_panic).map(|finding| finding.to_string());
+
+    let mut paragraphs = Vec::from_iter(of_panic.as_deref());
+    paragraphs.extend(advice::advice(driver, panic));
     paragraphs.push(&whole_run);
     paragraphs.join("\n") + &shorter_run(driver).unwrap_or_default()
 }

@@ -56,7 +56,9 @@ fn last_to_take_effect(
     let is_done = |write: &Write| !write.in_session || is_done_in_session(case, write.index);
     let depends = |write: &Write| match write.op {
         Op::CompareAndSet { .. } => true,
-        Op::Put { .. } | Op::Delete { .. } | Op::Get { .. } | Op::OpenSession { .. } => false,
+        Op::Put { .. } | Op::Delete { .. } | Op::Get { .. } | Op::OpenSession { .. } | Op::Call { .. } => {
+            false
+        }
     };
     // Collect back to the last write that does not depend on an earlier one.
     let mut newest = Vec::new();
@@ -76,7 +78,9 @@ fn last_to_take_effect(
             Op::Put { value, .. } => value.clone(),
             Op::CompareAndSet { expect, value, .. } if expect.as_str() == found => value.clone(),
             Op::Delete { .. } => Text::from(""),
-            Op::CompareAndSet { .. } | Op::Get { .. } | Op::OpenSession { .. } => return last,
+            Op::CompareAndSet { .. } | Op::Get { .. } | Op::OpenSession { .. } | Op::Call { .. } => {
+                return last;
+            }
         };
         Some((write, made))
     })

@@ -71,7 +71,8 @@ pub(super) fn reasons(
             | Op::Put { .. }
             | Op::Delete { .. }
             | Op::CompareAndSet { .. }
-            | Op::OpenSession { .. },
+            | Op::OpenSession { .. }
+            | Op::Call { .. },
             _,
         ) => {}
     }
@@ -207,6 +208,6 @@ fn written(op: &Op) -> Option<&str> {
     match op {
         Op::Put { value, .. } | Op::CompareAndSet { value, .. } => Some(value.as_str()),
         Op::Delete { .. } => Some(""),
-        Op::Get { .. } | Op::OpenSession { .. } => None,
+        Op::Get { .. } | Op::OpenSession { .. } | Op::Call { .. } => None,
     }
 }

@@ -75,7 +75,7 @@ fn written<'a>(exchange: &'a Exchange, key: &Text) -> Option<&'a str> {
     match &*exchange.op {
         Op::Put { value, .. } | Op::CompareAndSet { value, .. } => Some(value),
         Op::Delete { .. } => Some(""),
-        Op::Get { .. } | Op::OpenSession { .. } => None,
+        Op::Get { .. } | Op::OpenSession { .. } | Op::Call { .. } => None,
     }
 }
 

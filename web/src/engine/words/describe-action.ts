@@ -22,6 +22,8 @@ export function actionText(action: Action, message?: string | null): string {
   switch (action.do) {
     case 'request':
       return requestText(action);
+    case 'call':
+      return sendingText(action, shorten(action.command));
 
     case 'crash':
       return `crash ${action.replica}${action.torn ? ' in the middle of a disk write' : ''}`;
@@ -155,8 +157,11 @@ function requestText({ client, to, op, key, value, expect }: ActionOf<'request'>
   let request = shorten(op === 'put' ? `put ${key}=${value || '""'}` : `${op} ${key}`);
   if (op === 'compare_and_set') request = casText({ key, value, expected: expect }, shorten);
 
-  return `${client} sends “${request}”${to && to !== 'leader' ? ` to ${to}` : ''}`;
+  return sendingText({ client, to }, request);
 }
+
+const sendingText = ({ client, to }: { client: string; to?: string }, request: string): string =>
+  `${client} sends “${request}”${to && to !== 'leader' ? ` to ${to}` : ''}`;
 
 const askedOf = ({ ask }: { ask?: string }, order: string): string =>
   ask ? `ask ${ask} to ${order}` : order;

@@ -10,7 +10,7 @@ import { ActivityCards, PracticeList } from './practice-list';
 
 const RUST_EXERCISES = {
   title: 'Test a cluster in Rust',
-  summary: 'Seven exercises, with cargo test or wasm-pack test.',
+  summary: 'Nine exercises, with cargo test or wasm-pack test.',
   address: manualAddress('rustExercises'),
 };
 

@@ -9,6 +9,7 @@ import { EntryCard } from './entry';
 import { MessageCard } from './message';
 import { ReplicaCard } from './replica';
 import css from './card.css?inline';
+import { can } from '../../state/run/run';
 
 adopt(css);
 
@@ -42,7 +43,9 @@ function ClientCard({ name }: { name: string }) {
     <>
       <CardHead what="Client">{name}</CardHead>
       <div class="actions">
-        <button onClick={() => focusRequestField({ client: name })}>Send a request…</button>
+        {can('request') && (
+          <button onClick={() => focusRequestField({ client: name })}>Send a request…</button>
+        )}
       </div>
       <h3>Answers</h3>
       <Answers of={answers} empty={`${name} has sent no requests yet.`} />

@@ -10,6 +10,7 @@ import { Membership } from './membership';
 import { replicaIndex } from '../cluster-status';
 import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/controls/host-offers';
 import { replicaOffers, replicaQuestions } from '../../state/controls/offers';
+import { hasOwnMachine, can } from '../../state/run/run';
 
 const ROLES: Record<ReplicaView['role'] | 'down', [string, IconName]> = {
   follower: ['Follower', 'follower'],
@@ -41,7 +42,7 @@ export function ReplicaCard({ name }: { name: string }) {
       </CardHead>
       <div class="actions">
         <Offers of={[...repairOffers(now, name), power, network, ...replicaQuestions(now, name)]} />
-        <button onClick={() => focusRequestField({ to: name })}>Send a request…</button>
+        {can('request') && <button onClick={() => focusRequestField({ to: name })}>Send a request…</button>}
       </div>
 
       {up ? null : (
@@ -73,7 +74,7 @@ function State({ view, up }: { view: ReplicaView; up: boolean }) {
     <>
       <Facts rows={[...view.host, ...(up ? memory(view) : []), ...disk(view)]} />
       {up && view.progress.length > 0 ? <Progress view={view} /> : null}
-      {up ? <Store view={view} /> : null}
+      {up && !hasOwnMachine.value ? <Store view={view} /> : null}
       {view.sessions.length > 0 ? <Sessions view={view} /> : null}
     </>
   );

@@ -1,11 +1,13 @@
-/** Opens a link whose program has failed. `app/failure-line.tsx` shows the result. */
+/** Opens a link whose program has failed, or has its own state machine. `app/failure-line.tsx` shows the result. */
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
+import type { MachineRecord } from '../../engine/protocol/machine';
 import { failureOf, type EarlierCall, type Failure } from '../../share/failure';
+import { machineOf } from '../../share/machine';
 import type { SharedRun } from '../../share/shared-run';
 import { embedded } from '../../state/browser/storage';
 import { inquire } from '../../state/inquiries/find';
-import { linkFailure, type LinkFailure, type Timeout } from '../../state/run/linked-run';
-import { runsSeen } from '../../state/run/run';
+import { linkFailure, linkMachine, type LinkFailure, type Timeout } from '../../state/run/linked-run';
+import { isFromMachine, runsSeen } from '../../state/run/run';
 import { showBottomPanel } from '../view';
 
 /** A test may expect a timeout, and then panic for another reason. If it needs faults to fail, those are the news. */
@@ -16,14 +18,34 @@ const isAboutCall = ({ call, panic, faults }: Failure): boolean =>
 export function withoutHistory(run: SharedRun): SharedRun {
   const failure = failureOf(run);
   if (!failure || !isAboutCall(failure) || run.view.foot !== 'history') return run;
+  if (machineOf(run)?.finding) return run;
 
   const { foot: _foot, ...view } = run.view;
   return { ...run, view };
 }
 
-/** A phone keeps the history closed for other links. Here the fault is in the past, so only the history shows it. */
+/** The run must be open. */
+export function noteMachine(run: SharedRun): void {
+  isFromMachine.value = run.machine !== undefined;
+
+  const record = machineOf(run);
+  linkMachine.value = record && { ...record, answers: answersOf(record) };
+}
+
+function answersOf({ entries }: MachineRecord): Map<number, string> {
+  const answers = new Map<number, string>();
+  for (const { request, answer } of entries) {
+    // Without sessions, a call can be executed twice, and the link does not say which answer has arrived.
+    const isOnly = entries.every((other) => other.request !== request || other.answer === answer);
+    if (answer !== undefined && isOnly) answers.set(request, answer);
+  }
+  return answers;
+}
+
+/** A phone keeps the history closed for other links. Here the cause is in the past, so only the history shows it. */
 export function showFaults(run: SharedRun): void {
-  if (failureOf(run)?.faults && run.view.foot === 'history' && !embedded) showBottomPanel('history');
+  const isCauseInPast = failureOf(run)?.faults !== undefined || run.machine !== undefined;
+  if (isCauseInPast && run.view.foot === 'history' && !embedded) showBottomPanel('history');
 }
 
 /** The run must be at the link's moment. */

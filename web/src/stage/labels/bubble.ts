@@ -49,6 +49,15 @@ const SHORT_OUTCOMES = { fail: 'failed', redirect: 'redirected', expired: 'expir
 
 type Row = RequestRow & { hasTimedOut?: boolean };
 
+/** The core knows only that a call was answered. */
+export function withAnswers(facts: ClientFacts, answers?: ReadonlyMap<number, string>): ClientFacts {
+  if (!answers) return facts;
+
+  const answered = (row: RequestRow): RequestRow =>
+    row.outcome === 'ok' ? { ...row, result: answers.get(row.number ?? -1) ?? row.result } : row;
+  return { ...facts, current: answered(facts.current), recent: facts.recent?.map(answered) ?? [] };
+}
+
 /** Marks the requests for which a link's program has stopped waiting. */
 export function withTimeouts(facts: ClientFacts, timedOut: readonly number[] = []): ClientFacts {
   if (timedOut.length === 0) return facts;
@@ -151,7 +160,7 @@ export function* drawBubbles({ recent, current }: BubbleLook, mayBeTall: boolean
 
 /** The operation's name above its sign, and these lines of its result. */
 function narrow(row: BubbleRow, result: string[]): Drawing {
-  const [name = ''] = row.request.split(' ');
+  const [name = ''] = row.request.split(/[ (]/);
   const shapes = [
     textAt(0, 0, name, REQUEST, 'ink'),
     ...resultShapes(row, [], 0, 1),

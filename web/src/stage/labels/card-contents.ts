@@ -13,7 +13,7 @@ import {
   voteOf,
 } from '../../engine/protocol/packed';
 import { ROLE } from '../../engine/protocol/protocol';
-import { bubbleLook, spokenRow, withTimeouts, type BubbleLook } from './bubble';
+import { bubbleLook, spokenRow, withAnswers, withTimeouts, type BubbleLook } from './bubble';
 import { type NoteLook, type StoreLook } from './cards';
 import {
   copies,
@@ -85,7 +85,9 @@ export function cardContents(
     cards.push({ kind: 'note', owner: row, look: look ?? full, sentence, isWrong: false, isUnseen: !look });
   }
   for (const client of facts.clients)
-    cards.push(clientCard(withTimeouts(client, options.timedOut), room, options));
+    cards.push(
+      clientCard(withTimeouts(withAnswers(client, options.answers), options.timedOut), room, options),
+    );
   // Last, since a side's label has the most places to choose from.
   for (const { members, up, counted, verdict, share, source, tone } of sideLabels(frame, options)) {
     const count = source ? [share, source] : [share];

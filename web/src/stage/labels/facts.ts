@@ -43,6 +43,8 @@ export interface FactOptions {
   hidesEarlierRequests?: boolean;
   /** The numbers of the requests for which a link's program has stopped waiting. */
   timedOut?: readonly number[];
+  /** What a test's own state machine has answered, by the number of the request. */
+  answers?: ReadonlyMap<number, string> | undefined;
   fullSeats?: FullSeats | undefined;
 }
 

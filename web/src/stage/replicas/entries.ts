@@ -7,13 +7,22 @@ import type { Stub } from '../scene/scene';
 /** No tile has room for more, and a value may have thousands of characters. */
 const MAX_LETTERS = 60;
 
+/** The command of a test's own state machine: `Job("web")` or `Pay { to: "ann", amount: 5 }`. */
+const RUST_VALUE = /^[A-Z]\w*(?:\(| \{ ).*/;
+
+/** "Job web", "Pay ann 5". */
+const onlyValues = (command: string): string =>
+  command
+    .replace(/\w+: |[",(){}]/g, ' ')
+    .replace(/ +/g, ' ')
+    .trim();
+
 /** "put color=red" as "color=red". A membership change gets a name that fits; the entry's tip has all of it. */
 export const commandOf = (text: string): string =>
   text
-    .replace(
-      /^configuration |^open a (?=session$)|^(?:put|cas) (?=[^=]*=)| \(session \d+, command \d+\)$/g,
-      '',
-    )
+    .replace(/ \(session \d+, command \d+\)$/, '')
+    .replace(RUST_VALUE, onlyValues)
+    .replace(/^configuration |^open a (?=session$)|^(?:put|cas) (?=[^=]*=)/, '')
     .replace(/^joint \W.*/, 'joint config')
     .replace(/^add (?=learner )/, '')
     .replace(/^only (?=S\d)/, 'voters ')

@@ -3,7 +3,7 @@
 import { computed, effect, signal } from '@preact/signals';
 import { FLIGHT, type Frame } from '../../engine/protocol/protocol';
 import { endsAtQuestions, held, lessonHides } from '../../state/run/limits';
-import { timedOutRequests } from '../../state/run/linked-run';
+import { machineRecord, timedOutRequests } from '../../state/run/linked-run';
 import { changedFrame, slowFrame } from '../../state/run/paced-frame';
 import { rulesOff } from '../../state/controls/rules-off';
 import { playback, playing, settings, speed } from '../../state/run/run';
@@ -47,6 +47,7 @@ export const logOptions = computed((): FactOptions => {
     // An open question may ask what an earlier request returned.
     hidesEarlierRequests: awaitsPrediction.value || lessonHides.value !== null,
     timedOut: timedOutRequests.value,
+    answers: machineRecord.value?.answers,
     showsMarkers: showsMarkers.value && wantedView.value === 'table',
   };
 });

@@ -67,7 +67,9 @@ export function markHasPrograms(id: string): void {
 
 /** Everyone who has a name or some work. A list of assignments or a profile's ID alone is no work. */
 export function allStudents(): string[] {
-  const ids = workKeys().flatMap((key) => /^raft-playground\.student (\w+) (?!listed |profile-id$)/.exec(key)?.[1] ?? []);
+  const ids = workKeys().flatMap(
+    (key) => /^raft-playground\.student (\w+) (?!listed |profile-id$)/.exec(key)?.[1] ?? [],
+  );
   if (nameOfStudent(FIRST_STUDENT) !== '') ids.push(FIRST_STUDENT);
   if (hasLearnedAnything(progressHeir())) ids.push(progressHeir());
   return [...new Set(ids)];

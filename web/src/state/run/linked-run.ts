@@ -2,8 +2,9 @@
 import { computed, signal } from '@preact/signals';
 import type { Moment } from '../../engine/run/branches';
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
+import type { MachineRecord } from '../../engine/protocol/machine';
 import type { Stamped } from '../../engine/protocol/protocol';
-import { actions, changes, frame, isReopening, runsSeen } from './run';
+import { actions, changes, frame, isFromMachine, isReopening, runsSeen } from './run';
 
 export interface LinkedRun {
   actions: Stamped[];
@@ -79,9 +80,19 @@ export const timedOutRequests = computed(() =>
   linkTimeouts.value.slice(0, timeoutsSoFar.value).map(({ request }) => request),
 );
 
+/** What the link's test has recorded of its machine, with the answer to each request. */
+export const linkMachine = signal<(MachineRecord & { answers: ReadonlyMap<number, string> }) | null>(null);
+
+/** The page cannot run that machine, so the record holds only while the run is the test's. */
+export const machineRecord = computed(() => (isLinkUnchanged.value ? linkMachine.value : null));
+
 runsSeen.subscribe(() => {
   linkFailure.value = null;
-  if (!isReopening.peek()) linkedRun.value = null;
+  linkMachine.value = null;
+  if (isReopening.peek()) return;
+
+  linkedRun.value = null;
+  isFromMachine.value = false;
 });
 
 /** The moment at which a link has arrived. The reader has seen nothing of what led there. */

@@ -82,9 +82,17 @@ let engine: Engine | null = null;
 /** The playback on the stage; null while our own replicas run. Opening a scenario ends it. */
 export const playback = signal<Player | null>(null);
 
+/** Whether the run has come from a link of a test with its own state machine. */
+export const isFromMachine = signal(false);
+
+/** Such a run has no store. A saved scenario shows that only by its calls. */
+export const hasOwnMachine = computed(
+  () => isFromMachine.value || actions.value.some(({ action }) => action.do === 'call'),
+);
+
 /** Whether the run on the stage offers this. Controls hide if it does not. */
 export const can = (ability: Action['do'] | 'act' | 'explain' | 'share' | 'export'): boolean =>
-  playback.value?.can(ability) ?? true;
+  playback.value?.can(ability) ?? !(ability === 'request' && hasOwnMachine.value);
 
 /** The display name of "S1" or "C1", cut to `most` characters: the members of a playback have names of their own. */
 export const shownName = (key: string, most = Infinity): string => playback.value?.nameOf(key, most) ?? key;

@@ -20,8 +20,11 @@ pub fn write(entry: &Entry, book: &AddressBook) -> Json {
             write_configuration(fields.text("op", "configuration"), **configuration, book)
         }
         Payload::Command(bytes) => match Command::decode(bytes) {
+            // Real replicas know no calls.
+            Ok(Command { op: Op::Call { .. }, .. }) | Err(_) => {
+                fields.text("op", "unknown").bytes("data", bytes)
+            }
             Ok(command) => write_command(fields, &command),
-            Err(_) => fields.text("op", "unknown").bytes("data", bytes),
         },
     };
     fields.close()

@@ -121,8 +121,12 @@ arguments! {
     /// What a client asks for.
     Op: playground_raft::op_names_type!(), r##""$ref": "#/$defs/op""##, r#""compare_and_set""#;
 
-    /// A key or a value of the store.
-    Text: "string", r#""type": "string", "maxLength": 10000"#, r#""x""#;
+    /// A key, a value or a command.
+    Text: "string", r#""type": "string", "maxLength": 10000"#, r#""x""#
+        => crate::kv::Text = |item, _| limits::stored(item);
+
+    CallNumber: "number", r#""type": "integer", "minimum": 0"#, "2"
+        => u32 = |item, _| Ok(item.whole(0, u32::MAX.into())? as u32);
 
     /// How a get is answered.
     Way: "ReadWay", r#""enum": ["log", "read_index", "lease"]"#, r#""lease""#;

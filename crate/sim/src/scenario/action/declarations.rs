@@ -21,6 +21,7 @@
 //! Then `RECORD=1 cargo test --lib reference` writes the reference, the schemas and the page's list.
 
 use crate::json::BadInput;
+use crate::kv::Op;
 use crate::raft::Change::{AddLearner, AddVoter, Configure, Remove, Replace};
 use crate::raft::Micros;
 use crate::scenario::FaultTarget::{Follower, Leader};
@@ -86,6 +87,11 @@ declare! {
         for PerReplica(11, "Heal the network");
         (Some(links),) = Heal(links);
         (None,) = HealAll;
+
+    /// a client of a Rust test sends a command to [its own state machine](own-machine.md). The test writes this action
+    /// into its links. `id` is the command's number in that test, and `command` is its text
+    call { client: Client, to: Target, id: CallNumber, command: Text }
+        (client, to, id, command) = Request { client, to, op: Op::Call { id, command }, way: None };
 
     /// a client sends a request to a replica, or to the one that it believes to be the `"leader"`. `op` is "get",
     /// "put" with `value`, "delete", or "compare_and_set" with `expect` and `value`. `read` overrides `raft.reads`

@@ -1,7 +1,7 @@
 //! Writes the values of an action's keys, and says which replicas they name.
 
 use crate::json::{Record, list, millis, plain, written};
-use crate::kv::Op;
+use crate::kv::{Op, Text};
 use crate::raft::{LogIndex, Micros, NodeId, NodeSet, ReadWay};
 use crate::scenario::settings::tuning_sections;
 use crate::scenario::{
@@ -89,6 +89,12 @@ impl Value for NodeId {
     }
 }
 
+impl Value for Text {
+    fn write(&self, key: &str, record: &mut Record) {
+        record.text(key, self);
+    }
+}
+
 impl Value for NodeSet {
     fn write(&self, key: &str, record: &mut Record) {
         record.field(key, &set(*self));
@@ -160,6 +166,7 @@ macro_rules! values {
 values! {
     bool: is_on => is_on;
     u64: number => number;
+    u32: number => u64::from(*number);
     usize: number => *number as u64;
     MessageId: id => id.0;
     LogIndex: index => index.0;

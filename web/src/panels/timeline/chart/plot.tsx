@@ -17,6 +17,7 @@ import { trackDuration } from '../line';
 import { raftName } from '../../settings/raft-choice';
 import { dotsPath, nearestDot, NO_ANSWER_Y, PLOT_HEIGHT, scaleFor, type Scale } from './geometry';
 import { explainOutage, selectedRequest } from './selection';
+import { hasOwnMachine } from '../../../state/run/run';
 
 /** The three kinds of dot differ in shape, so that they need no color. */
 const SHAPES = {
@@ -222,14 +223,15 @@ function Playhead({ scale }: { scale: Scale }) {
 }
 
 function Legend({ raft }: Pick<Measurement, 'raft'>) {
+  const kinds: DotKind[] = hasOwnMachine.value ? ['put'] : ['put', 'get'];
   return (
     <div class="client-legend" aria-hidden="true">
-      {(['put', 'get'] as const).map((kind) => (
+      {kinds.map((kind) => (
         <span key={kind}>
           <svg width={12} height={12} viewBox="0 0 8 8">
             <path class={`dots-${kind}`} d={`M4 4${SHAPES[kind]}`} />
           </svg>
-          {kind}
+          {hasOwnMachine.value ? 'call' : kind}
         </span>
       ))}
       <p>Select a request to see where its time went.</p>

@@ -12,6 +12,7 @@ import {
 import { count } from '../../../ui/format';
 import { FigureList } from '../figure-list';
 import { explainOutage, selectedRequest } from './selection';
+import { hasOwnMachine } from '../../../state/run/run';
 
 const MAX_ROWS = 50;
 const MAX_REQUESTS = 5;
@@ -37,10 +38,11 @@ export function TextForm({ measured, dots }: { measured: Measurement; dots: Requ
   const slowest = answered
     .toSorted((one, other) => other.latency_ms! - one.latency_ms!)
     .slice(0, MAX_REQUESTS);
+  const writeName = hasOwnMachine.value ? 'Call' : 'Put';
   const requests = slowest.map((dot) => (
     <li key={dot.number}>
       <button class="go" onClick={() => (selectedRequest.value = dot.number)}>
-        {dot.is_get ? 'Get' : 'Put'} at {millis(dot.asked_ms)} took {millis(dot.latency_ms!)}
+        {dot.is_get ? 'Get' : writeName} at {millis(dot.asked_ms)} took {millis(dot.latency_ms!)}
       </button>
     </li>
   ));

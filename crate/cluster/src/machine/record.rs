@@ -1,0 +1,149 @@
+//! What a run's machine has done, as texts for the report and the link.
+//!
+//! Nothing here is borrowed while the test's own code runs, because a panic in wasm32 does not unwind.
+
+use std::cell::RefCell;
+use std::fmt::Debug;
+use std::rc::Rc;
+
+use playground_raft::kv::Text;
+use playground_raft::raft::LogIndex;
+
+use super::debug_text::{Start, Value};
+use super::log::{Compared, Mismatch, Running};
+use super::shorten::{MAX_LETTERS, shortened};
+use super::words::{self, Finding};
+
+/// An executed command.
+struct Entry {
+    index: LogIndex,
+    request: usize,
+    command: Text,
+    /// The first machine's answer and state, unless it has panicked.
+    result: Option<(Start, Start)>,
+}
+
+/// What a link shows of the entries.
+pub(crate) struct Table {
+    pub(crate) rows: Vec<Row>,
+    /// How many commands it leaves out.
+    pub(crate) before: usize,
+    pub(crate) after: usize,
+}
+
+pub(crate) struct Row {
+    pub(crate) index: LogIndex,
+    /// The call's place in the clients' history.
+    pub(crate) request: usize,
+    pub(crate) command: Text,
+    pub(crate) answer: Option<String>,
+    pub(crate) state: Option<String>,
+}
+
+#[derive(Default)]
+pub(crate) struct Record {
+    entries: RefCell<Vec<Entry>>,
+    pub(super) running: Running,
+    mismatch: RefCell<Option<Rc<Mismatch>>>,
+}
+
+impl Record {
+    pub(super) fn add_entry(&self, index: LogIndex, request: usize, command: Text) {
+        self.entries.borrow_mut().push(Entry { index, request, command, result: None });
+    }
+
+    pub(super) fn add_result(&self, answer: &impl Debug, state: &impl Debug) {
+        let result = (Start::of(answer), Start::of(state));
+        if let Some(last) = self.entries.borrow_mut().last_mut() {
+            last.result = Some(result);
+        }
+    }
+
+    pub(super) fn add_mismatch(&self, mismatch: Box<Mismatch>) {
+        self.mismatch.replace(Some(mismatch.into()));
+    }
+
+    /// Whether machines have differed, or one has panicked.
+    pub(crate) fn has_failed(&self) -> bool {
+        self.running.get().is_some() || self.mismatch.borrow().is_some()
+    }
+
+    pub(crate) fn finding(&self) -> Option<Finding> {
+        if let Some(mismatch) = &*self.mismatch.borrow() {
+            return Some(words::of_mismatch(mismatch, self));
+        }
+
+        let (method, progress) = self.running.get()?;
+        Some(words::of_panic(method, progress, self))
+    }
+
+    /// The state after this many commands, unless it was too long to keep.
+    pub(super) fn whole_state(&self, count: usize) -> Option<Value> {
+        self.with_entry(count, |entry| entry.result.as_ref()?.1.whole())?
+    }
+
+    /// Whether any machine has applied this many commands.
+    pub(super) fn has_result(&self, count: usize) -> bool {
+        self.with_entry(count, |entry| entry.result.is_some()) == Some(true)
+    }
+
+    /// The entry with the last of this many commands.
+    pub(super) fn command(&self, count: usize) -> Option<(LogIndex, Text)> {
+        self.with_entry(count, |entry| (entry.index, entry.command.clone()))
+    }
+
+    fn with_entry<T>(&self, count: usize, read: impl FnOnce(&Entry) -> T) -> Option<T> {
+        self.entries.borrow().get(count.checked_sub(1)?).map(read)
+    }
+
+    /// The last rows, or earlier ones if that is where the machine has failed.
+    pub(crate) fn table(&self, limit: usize) -> Table {
+        let entries = self.entries.borrow();
+        let mismatch = self.mismatch.borrow();
+
+        let failed = mismatch.as_ref().map(|mismatch| mismatch.progress);
+        let failed = failed.or_else(|| Some(self.running.get()?.1));
+        let end = failed.map_or(entries.len(), |failed| (failed.applied + limit / 2).max(limit));
+        let end = end.min(entries.len());
+        let start = end.saturating_sub(limit);
+
+        let mut rows = Vec::new();
+        let mut state_before = None;
+
+        if let Some(mismatch) = mismatch.as_ref().filter(|one| one.progress.applied == 0) {
+            let command = "(a new machine)".into();
+            let mut row = Row { index: LogIndex::ZERO, request: 0, command, answer: None, state: None };
+            row.show_expected(mismatch);
+            rows.push(row);
+        }
+
+        for position in start..end {
+            let Entry { index, request, command, result } = &entries[position];
+            let mut row =
+                Row { index: *index, request: *request, command: command.clone(), answer: None, state: None };
+
+            if let Some((answer, state)) = result {
+                let state = state.value();
+                row.answer = Some(shortened(&answer.value(), None, MAX_LETTERS));
+                row.state = Some(shortened(&state, state_before.as_ref(), MAX_LETTERS));
+                state_before = Some(state);
+            }
+            if let Some(mismatch) = mismatch.as_ref().filter(|one| one.progress.applied == position + 1) {
+                row.show_expected(mismatch);
+            }
+            rows.push(row);
+        }
+        Table { before: start, after: entries.len() - end, rows }
+    }
+}
+
+impl Row {
+    /// The row that differs stands below this one, so both must show the same parts.
+    fn show_expected(&mut self, mismatch: &Mismatch) {
+        let expected = Some(shortened(&mismatch.expected, Some(&mismatch.found), MAX_LETTERS));
+        match mismatch.compared {
+            Compared::Answers => self.answer = expected,
+            Compared::States => self.state = expected,
+        }
+    }
+}
