@@ -41,4 +41,5 @@ pub use plan::{CompareOptions, Comparison};
 pub use rafts::ModeledRaft;
 pub use repeat::ComparedRun;
 pub use summary::summarize;
+#[cfg(target_arch = "wasm32")]
 pub use timing::default_end;

@@ -106,9 +106,8 @@ fn put_in_order(events: &mut [Event<'_>], reading: Reading) {
     let ordered_client = if reading == Reading::Overlapping { client_with_order(events) } else { None };
 
     events.sort_by_cached_key(|&Event { operation, client, is_answer, place, .. }| match reading {
-        Reading::InOrder => (0, place, operation, is_answer),
         Reading::Reversed if place == Place::Within => (0, place, usize::MAX - operation, is_answer),
-        Reading::Reversed => (0, place, operation, is_answer),
+        Reading::InOrder | Reading::Reversed => (0, place, operation, is_answer),
 
         // That client's events lie between everybody else's invocations and answers.
         Reading::Overlapping if Some(client) == ordered_client => (1, place, 0, is_answer),
@@ -230,7 +229,7 @@ mod tests {
                     Linearizable => assert!(has_order(&all, false, &possible), "{operations:?}"),
                     NotLinearizable => assert!(!has_order(&all, false, &certain), "{operations:?}"),
                     Unknown => {
-                        assert!(!strict_readings(&History { operations: operations.to_vec() }).is_empty())
+                        assert!(!strict_readings(&History { operations: operations.to_vec() }).is_empty());
                     }
                 }
             }

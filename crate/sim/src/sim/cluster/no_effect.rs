@@ -3,6 +3,7 @@
 
 use crate::raft::{Event, NodeId, Role};
 use crate::scenario::{Action, ClusterAction, CourseEvent, FaultKind, HostFault, Order};
+use crate::sim::replica::Replica;
 use crate::trace::narrate::describe;
 use crate::trace::record::{Record, What};
 
@@ -55,7 +56,7 @@ impl Cluster {
                 Some(format!("{id} is down, so it cannot take over"))
             }
             Action::AlignTimers | Action::SpreadTimers
-                if !self.replicas.iter().any(|replica| replica.awaits_election()) =>
+                if !self.replicas.iter().any(Replica::awaits_election) =>
             {
                 Some("no election timer is running".into())
             }
