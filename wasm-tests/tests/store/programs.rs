@@ -151,3 +151,18 @@ fn a_get_and_a_put_lose_an_update_although_the_store_is_linearizable() {
         cluster.assert_linearizable();
     });
 }
+
+#[track_caller]
+fn read_count(client: AsyncClient<'_>) -> impl Future<Output = Result<u32, Unavailable>> {
+    let answer = client.get("count");
+    async move { Ok(answer.await?.map_or(0, |text| text.parse().unwrap())) }
+}
+
+#[test]
+#[should_panic(expected = "`get count` (wasm-tests")]
+fn a_helper_can_send_its_request_before_its_async_block() {
+    Cluster::test(|cluster| {
+        let [ann] = cluster.clients();
+        ann.spawn(async |client| while read_count(client).await != Ok(1) {}).finish_within_ms(500);
+    });
+}

@@ -28,7 +28,7 @@ test('the sentence names the cause, and the table has the row that differs', asy
 });
 
 test('nothing speaks of keys or of a store', async ({ visit }) => {
-  const she = await visit({ at: storedLink('machine-old-state'), panels: 'client,inspector,events' });
+  const she = await visit({ at: storedLink('machine-old-state'), panels: 'client inspector events time' });
   await reads(she, /^restore keeps/);
   await she.replica('S3').click();
   await expect.poll(() => she.answers()).toContainEqual(expect.stringMatching(/Deposit\("bob", 7\).*7/s));
