@@ -73,6 +73,19 @@ test.for(CARDS)(
   },
 );
 
+test('a private copy has a salt, even if a reload has lost the one that was never stored', async ({
+  open,
+}) => {
+  const page = await open({ at: '#teach', asksToStore: true });
+  await page.getByRole('button', { name: 'Make a private copy…' }).first().click();
+  await page.getByRole('button', { name: 'Store them' }).waitFor();
+  await page.reload();
+  await press(page, 'Store them');
+
+  const file = await saved(page, () => press(page, 'Save file'));
+  expect((readCourseFile(await readFile(file, 'utf8')) as Course).key).toHaveLength(64);
+});
+
 test('a ready homework and its private copy are each graded with their own salt', async ({ open }) => {
   const page = await open({ at: '#teach' });
   const copy = await copyOf(page, 'Part 2');

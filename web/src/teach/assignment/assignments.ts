@@ -6,6 +6,7 @@ import { notify } from '../../state/browser/notices';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { canStore } from '../../state/browser/storage';
 import {
+  counts,
   fillIn,
   formNow,
   identity,
@@ -19,7 +20,7 @@ import {
 } from './course-form';
 import { noteStorable, readSecret, secretKeys, writeSecret } from '../salts/secret-storage';
 import { freshSalt, isBlank, publishedSalts, formSalt, saltKeyOf, storedSpelling } from '../salts/salts';
-import { forgetDismissed, rememberShared, sharedVersion } from '../salts/shared-version';
+import { forgetDismissed, lastSharedVersion, rememberShared, sharedVersion } from '../salts/shared-version';
 
 const PREFIX = 'raft-playground.created-assignment ';
 
@@ -40,12 +41,24 @@ export function knownIdentity(): string | undefined {
   return identityOf({ title: title.value.trim(), key });
 }
 
-/** Whether the assignment has a salt, or will get one when it is first shared. */
-export const hasSalt = computed(() => !isBlank(formSalt.value) || knownIdentity() === undefined);
+/** Whether the assignment is meant to have a salt, and no student has it yet. */
+function isNew(): boolean {
+  const id = knownIdentity();
+  if (id === undefined) return true;
 
-/** A new assignment gets its salt with its identity. Until then, the salt must not apply to any grading. */
+  // The releases before `counts` could share an assignment without a salt, and did not always note that.
+  return counts.value !== undefined && sharedVersion.value === null && lastSharedVersion(id) === null;
+}
+
+/** Whether the assignment has a salt, or will get one when it is first shared. */
+export const hasSalt = computed(() => !isBlank(formSalt.value) || isNew());
+
+/**
+ * A new assignment gets its salt with its identity. Until then, the salt must not apply to any grading. If a reload has
+ * lost a salt that was never stored or shared, the assignment gets another.
+ */
 export function ensureIdentity(): string {
-  if (knownIdentity() === undefined && isBlank(formSalt.value)) formSalt.value = freshSalt();
+  if (isNew() && isBlank(formSalt.value)) formSalt.value = freshSalt();
 
   identity.value = knownIdentity() ?? randomId();
   return identity.value;

@@ -81,7 +81,7 @@ test('in another browser, a new salt is refused until the old one is known', asy
 
 test('a shared assignment gets a salt only if the teacher agrees', async () => {
   const teacher = await newTeacher();
-  teacher.identity.value = 'shared-earlier';
+  teacher.fillIn(teacher.parseForm({ identity: 'shared-earlier' }));
   teacher.rememberShared(await teacher.courseSetUp());
   await teacher.addOwn('task', sealed({}, ''));
 
