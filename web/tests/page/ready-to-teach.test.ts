@@ -152,6 +152,20 @@ test('old points for a missing task are only offered, unless they come from a fi
   await expect.poll(totals(page)).toEqual(['–']);
   await press(page, 'Ann');
   await expect.poll(totals(page)).toEqual(['30']);
+
+  // A student who repeats the course has the same account.
+  const uploader = 'Canvas 103 leeann';
+  await press(page, 'Clear');
+  await drop(page, { 'b.marks.json': marksFileOf([{ kind: 'missing', ...mark, uploader, at: at + 2 }]) });
+  await page.getByText('Read 1 mark from your file').waitFor();
+  await page.reload();
+  await drop(page, { 'all.zip': zipOf({ 'leeann_103_9001_ann.zip': answeredAfter(365)['ann.zip'] }) });
+  for (const left of [2, 1]) {
+    await page.getByText(`Whose is this? (${left})`).waitFor();
+    await expect.poll(totals(page)).toEqual(['–']);
+    await page.getByRole('button', { name: 'Somebody else' }).first().click();
+  }
+  await expect.poll(totals(page)).toEqual(['20']);
 });
 
 test('the lecture’s box lists its own tasks, and a private copy keeps its order', async ({ open }) => {

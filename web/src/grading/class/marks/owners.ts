@@ -82,6 +82,15 @@ function hasAnswer({ files }: Student, mark: OwnMark): boolean {
   return ids.some((id) => keyOfAnswer(id) === keyOfAnswer(mark));
 }
 
+/** Whether the teacher has said that the mark is not this student's. */
+const isExcluded = (student: Student, { notFor = [] }: OwnMark): boolean =>
+  uploadKeysOf(student).some((key) => notFor.includes(key));
+
+interface Owners {
+  students: Student[];
+  isSure: boolean;
+}
+
 function ownerFinder(
   marks: readonly OwnMark[],
   { students, personOf, hasListedNamesake }: Class<Placed>,
@@ -105,17 +114,18 @@ function ownerFinder(
     return lookUp(byWork, mark.kind === 'written' ? sharedWorkOf(files) : files);
   }
 
-  /** A ready homework has the same identity every year. */
-  function isFromAnotherYear(mark: OwnMark, { files }: Student): boolean {
-    const ready = files.filter(({ made_for }) => made_for && readyHomeworkNamed(made_for));
+  /** A ready homework has the same identity every year, and a student who repeats the course keeps her account. */
+  function isFromAnotherYear(mark: OwnMark, student: Student): boolean {
+    const isConfirmed = uploadKeysOf(student).some((key) => key === mark.givenTo);
+    if (mark.kind !== 'missing' || isConfirmed) return false;
+
+    const ready = student.files.filter(({ made_for }) => made_for && readyHomeworkNamed(made_for));
     const dates = ready.flatMap((file) => startedAt?.(file, mark) ?? []);
     return dates.length > 0 && dates.every((date) => date - mark.at > MAX_AGE_MS);
   }
 
   /** Takes the only student who has the mark's name. */
   function isNameEnough(mark: OwnMark, student: Student): boolean {
-    if (mark.kind === 'missing' && isFromAnotherYear(mark, student)) return false;
-
     // Up to version 4, a mark named no upload. Other marks may still show that two accounts have this name.
     const { upload } = mark;
     if (upload === undefined) {
@@ -128,7 +138,7 @@ function ownerFinder(
     return uploadKeysOf(student).some((key) => withoutPath(key) === withoutPath(upload));
   }
 
-  return (mark: OwnMark): { students: Student[]; isSure: boolean } => {
+  function byEvidence(mark: OwnMark): Owners {
     for (const key of [mark.givenTo, mark.upload, mark.uploader].filter((one) => one !== undefined)) {
       const owners = byKey.get(key) ?? [];
       if (areOne(owners)) return { students: withTeam(owners, key, mark), isSure: true };
@@ -138,7 +148,7 @@ function ownerFinder(
     const person = personOf(mark.upload);
     const peopleIn = (student: Student) => uploadKeysOf(student).flatMap((key) => personOf(key) ?? []);
     const isRuledOut = (student: Student): boolean =>
-      uploadKeysOf(student).some((key) => mark.notFor?.includes(key)) ||
+      isExcluded(student, mark) ||
       (mark.uploader !== undefined && student.submitters.some(({ uploader }) => uploader)) ||
       (person !== undefined && peopleIn(student).length > 0 && !peopleIn(student).includes(person));
     const named = lookUp(byName, [keyOfAuthor(mark.assignment, mark.name)]).filter((one) => !isRuledOut(one));
@@ -154,6 +164,14 @@ function ownerFinder(
     const fitting = mark.upload === undefined && withAnswer.length > 0 ? withAnswer : named;
     if (areOne(fitting) && isNameEnough(mark, fitting[0]!)) return { students: fitting, isSure: true };
     return { students: withAnswer, isSure: false };
+  }
+
+  return (mark: OwnMark): Owners => {
+    const found = byEvidence(mark);
+    if (!found.students.some((student) => isFromAnotherYear(mark, student))) return found;
+
+    const possible = found.students.filter((one) => hasAnswer(one, mark) && !isExcluded(one, mark));
+    return { students: possible, isSure: false };
   };
 }
 
