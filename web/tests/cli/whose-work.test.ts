@@ -183,6 +183,13 @@ test.for(WEEKS)('laws 1 to 8 and 10 hold with $kind (seed $seed)', async ({ trou
   const later = await Teacher.of({ ...week, zips: zips.map(({ zip }) => zip) }, saved);
   expect(outcomesOf(await later.sees()), '7: in another order').toEqual(outcomesOf(settled));
 
+  // Nothing but a profile shows that a namesake's second zip is hers.
+  if (!week.isOnMoodle && week.zips.every(({ profile }) => profile)) {
+    const late = week.zips.map((zip) => ({ ...zip, path: zip.path.replace('class/', 'late/') }));
+    const seen = await (await Teacher.of({ ...week, zips: [...week.zips, ...late] }, saved)).sees();
+    expect(totalsOf(seen, listed), '7: sent again').toEqual(totalsOf(settled, listed));
+  }
+
   const totals = week.list === 'none' ? settled.map(({ total }) => total) : totalsOf(settled, listed);
   const merged = await mergedTotals(week, teacher.marks);
   expect(merged.sort(), '7: in shards').toEqual(totals.map((total) => String(total ?? '')).sort());

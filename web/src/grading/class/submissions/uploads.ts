@@ -79,11 +79,14 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
     [...byFolder].flatMap(([folder, files]) => (typedIn(files).length === 1 ? [folder] : [])),
   );
 
-  function uploadOf(files: File[], keys: string[], uploader?: Uploader): Upload<File> {
-    const { file, tag } = files[0]!;
-    const own = pathsAround(file)
+  const ownFolderOf = ({ file }: Placed): string | undefined =>
+    pathsAround(file)
       .slice(depth)
       .find((folder) => !isZipName(folder) && withOneName.has(folder));
+
+  function uploadOf(files: File[], keys: string[], uploader?: Uploader): Upload<File> {
+    const { file, tag } = files[0]!;
+    const own = ownFolderOf(files[0]!);
 
     return {
       keys,
@@ -116,8 +119,12 @@ export function uploadsOf<File extends Placed>(all: readonly File[]): Upload<Fil
     batches.map((files) => [files, isWhole(files) ? [files] : files.map((file) => [file])]),
   );
 
+  // In a student's own folder, equal answers from one profile may be a classmate's copy.
+  const showsSender = (file: Placed): boolean =>
+    file.profile !== undefined && ownFolderOf(file) === undefined;
+
   // A mark may name a whole batch, if it was given before the classmates' files arrived.
-  const keys = keysOfWork([...new Set([...batches, ...[...pieces.values()].flat()])]);
+  const keys = keysOfWork([...new Set([...batches, ...[...pieces.values()].flat()])], showsSender);
   const loose = [...pieces].flatMap(([batch, own]) =>
     own.map((files) => uploadOf(files, [...new Set([...keys.get(files)!, ...keys.get(batch)!])])),
   );
@@ -140,9 +147,12 @@ function withoutTypedName(folder: string, typed: string): string | undefined {
 
 /**
  * A key names the answers, and as little of their path as tells equal answers apart. The rest of the path differs
- * between the page and the command line.
+ * between the page and the command line. A zip that one student sent again also keeps the key that it had alone.
  */
-function keysOfWork<Files extends readonly Placed[]>(all: readonly Files[]): Map<Files, string[]> {
+function keysOfWork<Files extends readonly Placed[]>(
+  all: readonly Files[],
+  showsSender: (file: Placed) => boolean,
+): Map<Files, string[]> {
   const byAnswers = indexBy(all, (files) => {
     const { tag, profile } = files[0]!;
     const answers = files.map((file) => `${file.exercise} ${file.digest ?? file.sequence}`).sort();
@@ -157,6 +167,7 @@ function keysOfWork<Files extends readonly Placed[]>(all: readonly Files[]): Map
       return names.map((_, start) => `${answers} ${names.slice(start).join('/')}`);
     };
     const owners = indexBy(equal, keysOf);
+    const areFromOneSender = equal.every((files) => showsSender(files[0]!));
 
     for (const files of equal) {
       const keys = keysOf(files);
@@ -164,7 +175,7 @@ function keysOfWork<Files extends readonly Placed[]>(all: readonly Files[]): Map
 
       // A file's own name is only its task, so the key also has the zip or folder around it.
       const shortest = unique.findLast((key) => key !== keys.at(-1)) ?? keys[0]!;
-      found.set(files, [...new Set([shortest, ...unique])]);
+      found.set(files, [...new Set([shortest, ...(areFromOneSender ? keys : unique)])]);
     }
   }
   return found;
