@@ -246,6 +246,14 @@ describe('the gradebook', () => {
     expect(rosterOf(list).entries).toHaveLength(1);
   });
 
+  test('has no row of averages as a student, but has one who is called Max Marks', () => {
+    const list = (grade: string) => `ID,Name,Week 5 (out of 10)\n4113,Max Marks,${grade}\n,Class average,7\n`;
+    expect(filledIn(list(''), [puzzles('a', 'Max Marks', 0.8)])).toMatchObject({
+      text: list('8'),
+      warnings: [],
+    });
+  });
+
   test('from Moodle may have a maximum without decimals, names each 0, and takes no points for a scale', () => {
     const worksheet = (maximum: string, grade = '') =>
       `ID,Name,Status,Bewertung,Bestwertung,Änderbar,Geändert\nTeilnehmer/in9,Bob S,x,${grade},${maximum},Ja,-\n`;

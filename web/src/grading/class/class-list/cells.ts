@@ -25,11 +25,23 @@ export const isPointsRow = (row: readonly string[]): boolean =>
 const MAXIMUM_LABEL =
   /^(pointspossible|(possible|total|available|max(imum)?)(points|score|marks?|grade)|maximum|outof|max(imale)?punkt(e|zahl)|满分)$/;
 
-/** A row such as "Max points", which has each column's maximum and is no student. */
-export function isMaximumRow(row: Cells): boolean {
-  const label = row.find((cell) => /\p{L}/u.test(cell)) ?? '';
-  return isPointsRow(row) || MAXIMUM_LABEL.test(headingOf(label));
+const SUMMARY_LABEL =
+  /^((class|section)?(average|median)|classmean|totals?|durchschnitt|mittelwert|平均分?|合计)$/;
+
+/** The row's first text. Empty if the row has an ID, because a student may be called Max Marks. */
+function labelOfRow(row: Cells): string {
+  const first = row.findIndex((cell) => /\p{L}/u.test(cell));
+  const hasId = row.some((cell, column) =>
+    (column < first ? /\d{3}/ : /^[a-z]*\d{5,}$|@/i).test(cell.trim()),
+  );
+  return hasId ? '' : headingOf(row[first] ?? '');
 }
+
+/** A row such as "Max points", which has each column's maximum and is no student. */
+export const isMaximumRow = (row: Cells): boolean => isPointsRow(row) || MAXIMUM_LABEL.test(labelOfRow(row));
+
+/** A row such as "Class average", which is no student either. */
+export const isSummaryRow = (row: Cells): boolean => SUMMARY_LABEL.test(labelOfRow(row));
 
 /** NaN for a cell without a number. A platform may put a unit after it, as in "85 %". */
 export const numberInCell = (cell = ''): number => numberIn(cell.replace(/[\s%\p{L}]+$/u, '')) ?? Number.NaN;

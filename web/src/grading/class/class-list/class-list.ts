@@ -8,7 +8,7 @@ import { parseRows } from '../../csv-rows';
 import { shareAWord, tidy, wordsOf, type Person } from '../names/names';
 import { formatOf, type Table } from './formats';
 import { PLATFORMS, type PlatformName } from '../submissions/platforms';
-import { idIn, isEmptyRow, isMaximumRow, textIn, TOP_ROWS, type Cells } from './cells';
+import { idIn, isEmptyRow, isMaximumRow, isSummaryRow, textIn, TOP_ROWS, type Cells } from './cells';
 import { columnsLike, headerIn, layoutOf, type Clues, type ColumnChoice, type Layout } from './layout';
 import { idsInCell, nameIn, type NamedRow } from './row-index';
 
@@ -237,7 +237,7 @@ export function classListIn(file: ListFile, clues: Clues, choice?: ColumnChoice)
   const all: ListEntry[] = [];
   for (const [row, cells] of rows.entries()) {
     const person = people.get(cells);
-    if (!person || isMaximumRow(cells) || cells.join() === head.join()) continue;
+    if (!person || isMaximumRow(cells) || isSummaryRow(cells) || cells.join() === head.join()) continue;
     if (header >= 0 && !isEmptyRow(cells.slice(head.length))) {
       const message = `it has ${cells.length} cells, but the header has ${head.length}. Put quotation marks around text that contains “${delimiter}”`;
       return { place: `row ${row + 1}`, message };
