@@ -1,5 +1,5 @@
 /** `--feedback`: a text file for each student, with the same words as the page's feedback. */
-import { mkdir, readdir } from 'node:fs/promises';
+import { mkdir, readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { coreCalls } from '../../src/engine/jobs/core-calls';
 import { course_key, list_exercises, unseal_keys } from '../../src/engine/pkg/raft_playground.js';
@@ -12,20 +12,24 @@ import { nameOf, nameOfStep } from '../../src/share/course';
 import { generatedSetOf } from '../../src/share/generated-set';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { loadCore } from '../core';
-import { checkReplaceable, writeText, writing } from '../files';
-import { plain } from '../output';
+import { checkReplaceable, writeOutput, writeText, writing } from '../files';
+import { plain, warn } from '../output';
 import { Failure } from '../status';
 import { feedbackText } from './feedback-text';
 
 const MAX_NAME_LENGTH = 60;
 
+const ENDING = '.feedback.txt';
+
+async function feedbackFilesIn(folder: string): Promise<string[]> {
+  return (await writing(folder, readdir(folder))).filter((name) => name.endsWith(ENDING));
+}
+
 /** Fails before any grading if the teacher has edited a feedback file in the folder. */
 export async function createFeedbackFolder(folder: string): Promise<void> {
   await writing(folder, mkdir(folder, { recursive: true }));
 
-  for (const name of await writing(folder, readdir(folder))) {
-    if (name.endsWith('.feedback.txt')) checkReplaceable(join(folder, name));
-  }
+  for (const name of await feedbackFilesIn(folder)) checkReplaceable(join(folder, name));
 }
 
 const coreInThisThread: Core = {
@@ -88,10 +92,30 @@ export async function writeFeedback(
   const taken = new Set<string>();
   for (const student of sheet.students.filter(getsFeedback)) {
     const stem = wordsOf(feedbackNameOf(student)).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
-    let name = stem;
-    for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}`;
+    let name = stem + ENDING;
+    for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}${ENDING}`;
     taken.add(name);
 
-    await writeText(join(folder, `${name}.feedback.txt`), feedbackText(await feedbackFor(student)));
+    await writeText(join(folder, name), feedbackText(await feedbackFor(student)));
   }
+
+  await setAsideOthers(folder, taken);
+}
+
+/** After a match has changed, a file from an earlier run may have a classmate's work under this student's name. */
+async function setAsideOthers(folder: string, written: ReadonlySet<string>): Promise<void> {
+  // macOS may list a name with its accents decomposed.
+  const current = new Set(Array.from(written, (name) => name.normalize()));
+  const others = (await feedbackFilesIn(folder)).filter((name) => !current.has(name.normalize()));
+  if (others.length === 0) return;
+
+  const earlier = join(folder, 'earlier');
+  await writing(earlier, mkdir(earlier, { recursive: true }));
+  for (const name of others) {
+    const path = join(folder, name);
+    checkReplaceable(path);
+    writeOutput(join(earlier, name), await writing(path, readFile(path)));
+    await writing(path, rm(path));
+  }
+  warn(plain(`Feedback files that are not from this run: ${others.length}. They are now in ${earlier}`));
 }

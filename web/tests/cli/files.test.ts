@@ -15,7 +15,10 @@ import { skipWithout } from '../system';
 
 inEmptyFolders();
 
-const solved = (file: string): string => `${JSON.stringify({ ...unjudged(file, ''), verdict: 'solved' })}\n`;
+const solved = (file: string, more: object = {}): string =>
+  `${JSON.stringify({ ...unjudged(file, ''), verdict: 'solved', ...more })}\n`;
+
+const solvedBy = (tag: string): string => solved(`${tag}.json`, { tag, exercise: 'two-leaders', score: 1 });
 
 describe('an output', () => {
   test.each([
@@ -79,7 +82,7 @@ describe('an output', () => {
 
   test('of feedback is written again, unless the teacher has edited a file', async () => {
     const line = 'merge a.jsonl --grades grades.csv --feedback notes';
-    write({ 'a.jsonl': solved('ada.json'), 'notes/plan.txt': 'mine' });
+    write({ 'a.jsonl': solvedBy('Ada'), 'notes/plan.txt': 'mine' });
     await cli(line);
     expect((await cli(line)).stderr).not.toContain('overwrite');
 
@@ -88,6 +91,16 @@ describe('an output', () => {
     rmSync('grades.csv');
     expect(await cli(line)).toMatchObject({ status: 2, stderr: expect.stringContaining(name) as string });
     expect([readFileSync(`notes/${name}`, 'utf8'), existsSync('grades.csv')]).toEqual(['Well done!', false]);
+  });
+
+  test('of feedback does not stay under a student’s name after the work has gone to another', async () => {
+    const line = 'merge a.jsonl --roster list.csv --grades grades.csv --feedback notes --match Al.json=';
+    write({ 'a.jsonl': solvedBy('Al'), 'list.csv': 'Name\nAlan\nAlex\n' });
+    await cli(`${line}Alan`);
+    expect((await cli(`${line}Alex`)).stderr).toContain('not from this run: 1');
+
+    expect(readdirSync('notes').sort()).toEqual(['alex.feedback.txt', 'earlier']);
+    expect(readdirSync('notes/earlier')).toEqual(['alan.feedback.txt']);
   });
 
   test('replaces an earlier one that was moved, but not one that was edited', async () => {
