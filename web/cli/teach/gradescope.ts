@@ -1,5 +1,6 @@
-import { chmod, mkdir, readdir, readFile, writeFile } from 'node:fs/promises';
+import { chmod, mkdir, readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { glob } from 'tinyglobby';
 import { isBadInput } from '../../src/engine/core/core';
 import {
   assigned_cases,
@@ -32,7 +33,7 @@ import { command } from '../command';
 import { hidden, input, inputs, list, output, value } from '../options';
 import { loadCore } from '../core';
 import { exercises, titlesOf } from './exercises';
-import { readText, writeOutput, writeText, writing } from '../files';
+import { checkReplaceable, readText, writeOutput, writeText, writing } from '../files';
 import { filesIn, textOf, skippedNote, type Read } from './hand-ins';
 import { homeworkOf } from './homework';
 import { print, warn } from '../output';
@@ -137,12 +138,18 @@ function isGeneratedSet(id: string): boolean {
   }
 }
 
+/** The whole folder gets uploaded, so it may hold only an earlier autograder that nobody has changed. */
 async function unpacked(target: string, files: AutograderFiles): Promise<void> {
   await mkdir(target, { recursive: true });
-  if ((await readdir(target)).length > 0) throw new Failure(`${target} is not empty: name a new folder`);
+
+  const present = await glob('**', { cwd: target, dot: true });
+  if (present.some((name) => !files.has(name)))
+    throw new Failure(`${target} has other files than the autograder's: name a new folder`);
+  for (const name of present) checkReplaceable(join(target, name));
+
   for (const [name, bytes] of files) {
     await mkdir(dirname(join(target, name)), { recursive: true });
-    await writeFile(join(target, name), bytes);
+    writeOutput(join(target, name), bytes);
     if (isExecutable(name)) await chmod(join(target, name), 0o755);
   }
 }

@@ -128,3 +128,13 @@ test('the autograder leaves written points out of its score and its maximum', as
     });
   }
 });
+
+test('the autograder’s folder is written again, unless it has a file of the teacher', async () => {
+  const writes = () =>
+    spawnSync(process.execPath, [CLI, 'gradescope', at('again'), ...assignment()], { encoding: 'utf8' });
+  expect([writes().status, writes().status]).toEqual([0, 0]);
+
+  await writeFile(at('again/setup.sh'), 'mine');
+  expect(writes().stderr).toContain('will not overwrite');
+  expect(await readFile(at('again/setup.sh'), 'utf8')).toBe('mine');
+});
