@@ -328,6 +328,13 @@ describe('the file', () => {
     expect(again).toMatchObject({ profile: (first as { profile: string }).profile });
   });
 
+  test('with a profile’s ID opens, and keeps that ID', async () => {
+    const file = storedText('raft-progress-profile.json');
+    const page = await openLearn();
+    await page.open(file);
+    expect(await page.save()).toContain(/"profile":"\w{16}"/.exec(file)![0]);
+  });
+
   test('of release 2.0 opens', async () => {
     const page = await openLearn();
     await page.open(storedText('raft-progress-2.0.json'));

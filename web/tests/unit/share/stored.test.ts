@@ -10,6 +10,7 @@ import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-pro
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { Queue } from '../../../src/engine/run/queue';
+import { readMarksFile } from '../../../src/grading/class/marks/marks-file';
 import { ownTexts, type Course } from '../../../src/share/course';
 import {
   courseFileOf,
@@ -200,7 +201,7 @@ test('a private file has the assignment and its salt', () => {
   expect(readCourseAndSalt(stored('week-5-2.0.private.json'))).toEqual({ course, salt: 'between us' });
 });
 
-type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10';
+type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10' | 'teacher-history';
 
 /** That person's localStorage. */
 const storedBy = (whose: Owner): [string, string][] =>
@@ -255,6 +256,21 @@ describe('browser storage', () => {
     expect(withVersions(courseFileOf((await setUp.courseSetUp())!))).toEqual(
       withVersions(stored('week-5.course.json')),
     );
+  });
+
+  test('restores an assignment’s history, the teacher’s choice of a version, and her marks', async () => {
+    comesBack('teacher-history');
+    const file = (name: string) => good(readCourseAndSalt(stored(`classes/marks-5/${name}`))).course;
+    const { standingOf } = await import('../../../src/teach/assignment/versions');
+    expect(await standingOf({ ...file('older.json'), file: 'older.json' })).toBe('declined');
+
+    const { setUp } = await pageOfTeacher();
+    expect((await setUp.courseSetUp())!.history).toEqual(file('assignment.json').history);
+
+    const { marks } = await import('../../../src/teach/submissions/stored-marks');
+    const inFile = good(readMarksFile(stored('classes/marks-5/marks.json')));
+    const expected = inFile.map((mark) => ({ ...mark, isInFile: true }));
+    expect(new Set(marks.value.values())).toEqual(new Set(expected));
   });
 
   test('restores what is left after a missed question, puzzle and case', async () => {
