@@ -106,7 +106,7 @@ test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {
 });
 
 test('exercise 1: the run continues only after the prediction, then shows the result', async ({ visit }) => {
-  // In tests, the page's random draws are 0, 1, 2.
+  // In tests, the page's random draws are 0, 1, 2. The first submission takes one for the profile's ID.
   const she = await visit();
   const card = exercise(she);
   await chooses(she, 'Who wins?');
@@ -143,8 +143,8 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await card.getByRole('button', { name: 'Start over' }).click();
   await card.getByRole('button', { name: 'Clear your work?' }).click();
   await expect.poll(() => she.clock()).toBe(300);
-  await card.getByLabel('Who leads at 4000 ms?').selectOption('S3');
-  await card.getByLabel('In which term?').fill('3');
+  await card.getByLabel('Who leads at 4000 ms?').selectOption('S2');
+  await card.getByLabel('In which term?').fill('4');
   await card.getByLabel("last index of S5's log").fill('3');
   const save = card.getByRole('button', { name: 'Save submission' });
   await expect

@@ -54,6 +54,9 @@ async function writeCode(tab: EditorTab, text: string, passes: boolean): Promise
     tab.storePassedCode(tab.codeTaskOf({ id: step.id }, editor.openWork.value!.owner), editor.draft.value!);
 }
 
+/** Continuing a submission gives its profile's ID to all of that student's files. */
+const withoutProfile = (text: string): string => text.replace(/,"profile":"\w+"/, '');
+
 /** One student's work on one assignment, as saved on one computer. */
 interface Saved {
   name: string;
@@ -160,7 +163,7 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
       for (const other of here) {
         await sitDown(computer.tab, other.name, other.assignment);
         const zip = await computer.tab.save();
-        const files = zip ? textsIn(zip) : [];
+        const files = zip ? textsIn(zip).map(withoutProfile) : [];
         const when = `step ${step}: ${move} by ${seat.label} in the ${seat.place}, for ${other.label}`;
 
         if (other.label !== changed) expect(files, when).toEqual(other.files);

@@ -34,7 +34,9 @@ test('a streamed zip, with sizes after the data, is read', async () => {
 test('the numbers of Zip64 are read', async () => {
   const extra = Buffer.alloc(8);
   extra.writeBigUInt64LE(4n);
-  const zip = stating(0xffffffff, zipOf({ a: 'wide' }, { extra: { 1: extra } }));
+  const zip = stating(0xffffffff, zipOf({ a: 'wide' }, { extra: { 99: extra } }));
+  // The library refuses to write a field with the ID of Zip64. The field follows the one letter of the name.
+  zip.writeUInt16LE(1, directoryAt(zip) + 46 + 1);
   const [body, end] = [zip.subarray(0, -22), Buffer.from(zip.subarray(-22))];
   const [record, locator] = [Buffer.alloc(56), Buffer.alloc(20)];
   record.write('PK\x06\x06');
