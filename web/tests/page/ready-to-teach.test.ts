@@ -83,7 +83,8 @@ test('a private copy has a salt, even if a reload has lost the one that was neve
   await press(page, 'Store them');
 
   const file = await saved(page, () => press(page, 'Save file'));
-  expect((readCourseFile(await readFile(file, 'utf8')) as Course).key).toHaveLength(64);
+  const copy = readCourseFile(await readFile(file, 'utf8')) as Course;
+  expect(copy.key).toHaveLength(64);
 });
 
 test('a ready homework and its private copy are each graded with their own salt', async ({ open }) => {
