@@ -15,9 +15,13 @@ beforeAll(async () => void (await realCore())());
 
 const MARKUP = '<img src=x> & <b>behind</b>';
 
+/** Only a profile's ID shows that a changed file is from the same student. */
+const withProfile = (file: string): string =>
+  JSON.stringify({ ...(JSON.parse(file) as object), profile: 'b'.repeat(16) });
+
 const classFiles = (bensText = 'No idea.') => ({
   'ana.json': submission({ ...RIGHT, why: MARKUP }),
-  'ben.json': submission({ ...RIGHT, why: bensText }, { tag: 'Ben' }),
+  'ben.json': withProfile(submission({ ...RIGHT, why: bensText }, { tag: 'Ben' })),
   'cy.json': submission(RIGHT, { tag: 'Cy' }),
 });
 
@@ -184,7 +188,7 @@ test('a class list is decoded, confirmed, matched by hand and saved', async ({ o
   await drop(page, { 'class.xlsx': workbookOf({ 'Class B': [['Name'], ['Ulla Berg']], 'Class A': rows }) });
   await page.getByText(/sheet “Class A”.*C1 to C3.*cell C1/).waitFor();
   await page.getByLabel('Worksheet').selectOption('Class B');
-  await page.getByText(/sheet “Class B”.*B1 to B2.*cell B1/).waitFor();
+  await page.getByText(/0 of 1 student graded/).waitFor();
   await expectAccessible();
   await page.getByLabel('Worksheet').selectOption('Class A');
   const fromWorkbook = await gradebook();
