@@ -223,7 +223,8 @@ test('outside an assignment, a prediction needs no name', async ({ visit }) => {
   await card.getByLabel('Who leads at 4000 ms?').selectOption('S2');
   await expect.poll(() => card.getByLabel('Name or ID').count()).toBe(0);
 
-  await card.getByLabel('In which term?').fill('99');
+  await card.getByLabel('In which term?').fill('1,165');
+  await card.getByText(/^This counts as 1165/).waitFor();
   await card.getByLabel("last index of S5's log").fill('3');
   await card.getByRole('button', { name: 'Continue the run' }).click();
   await she.setSpeed('100');

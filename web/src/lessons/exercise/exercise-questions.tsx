@@ -2,11 +2,12 @@
 import { useComputed } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { replicaNames } from '../../engine/protocol/packed';
+import { readingOf } from '../../share/typed-number';
 import { isFocusFree } from '../../ui/focus';
 import { Select } from '../../ui/select';
 import { frame } from '../../state/run/run';
 import type { CurrentExercise } from '../state/current';
-import { answerError, answers, isAnswered, revealed, TEXT } from './kinds/predict';
+import { answerError, answers, isAnswered, NUMBER, revealed, TEXT } from './kinds/predict';
 import { reveal } from './open';
 import { scenarioOf } from './scenario';
 import { judgement } from './verdict';
@@ -69,6 +70,7 @@ function Answer({ id, says, kind, exercise }: Question & { exercise: CurrentExer
     return <Select label={says} value={value} options={[['', '–'], ...options]} set={set} />;
   }
   const wrong = answerError({ id, kind });
+  const reading = kind === NUMBER && wrong === null ? readingOf(value) : null;
   return (
     <label class="field">
       <span class="label">{says}</span>
@@ -76,7 +78,7 @@ function Answer({ id, says, kind, exercise }: Question & { exercise: CurrentExer
         type="text"
         aria-invalid={wrong !== null}
         autoComplete="off"
-        inputMode={kind === 'a number' ? 'numeric' : 'text'}
+        inputMode={kind === NUMBER ? 'numeric' : 'text'}
         placeholder={kind === TEXT ? 'text, or leave empty' : kind}
         value={value}
         readOnly={revealed.value}
@@ -87,6 +89,11 @@ function Answer({ id, says, kind, exercise }: Question & { exercise: CurrentExer
           {wrong}
         </span>
       ) : null}
+      {reading && (
+        <span class="quiet-text" role="status">
+          {reading}
+        </span>
+      )}
     </label>
   );
 }

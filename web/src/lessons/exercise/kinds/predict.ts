@@ -13,7 +13,7 @@ export const revealed = signal(false);
 /** The only kind of answer that may be empty. */
 export const TEXT = 'a text';
 
-const NUMBER = 'a number';
+export const NUMBER = 'a number';
 
 type Asked = Pick<NonNullable<OpenExercise['predict']>['questions'][number], 'id' | 'kind'>;
 
