@@ -215,6 +215,12 @@ test('the built module checks a history in Node', async () => {
   const report: LinearizabilityReport = checkLinearizable(stale, { model: 'register' });
   expect(report.keys[0]?.misplaced).toEqual([2]);
   expect(() => checkLinearizable({} as History)).toThrow(/^history: /);
+
+  const failed = JSON.stringify({ operations: [{ ...put, outcome: 'fail' }] });
+  expect(checkLinearizable(failed)).toMatchObject({
+    verdict: 'unknown',
+    doubt: expect.stringContaining('no operation has succeeded') as string,
+  });
 });
 
 const WRITE = '0 :invoke :write 4\n0 :ok :write 4\n';

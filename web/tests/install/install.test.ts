@@ -256,7 +256,7 @@ describe('the npm package', () => {
       'nodenext',
       'main.mts',
     ]);
-    expect(await run('node', ['main.mjs'])).toBe('leader linearizable\n');
+    expect(await run('node', ['main.mjs'])).toBe('leader unknown\n');
   });
 });
 
