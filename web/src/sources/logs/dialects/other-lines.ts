@@ -4,7 +4,14 @@ import { LONGEST_LINE } from './recent-lines';
 import { isWarning } from './servers';
 
 /** What people search for when their cluster has no leader. */
-const SEARCHED = /raft|leader|\belect|vot(?:e|ing)|\bterm\b|candidate|follower|\bbecame\b|heartbeat/i;
+const SEARCHED = new RegExp(
+  [
+    'raft|leader|elect|vot(?:e|ing)|term|candidate|follower|became|heartbeat|quorum',
+    'cluster|member|peer|etcdserver|serf',
+    'start|error|warn|fail|timeout',
+  ].join('|'),
+  'i',
+);
 
 /** Whether such a search, also for warnings and errors, would have dropped this line. */
 export function isOtherLine(raw: string): boolean {

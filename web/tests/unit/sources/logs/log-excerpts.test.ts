@@ -89,9 +89,11 @@ test('a paste that ends within the vote requests does not show the size of the c
     statements,
     isFailure,
   } = await excerpt(
-    zap(
-      ...[B, C].map((peer) => probe('09:10:00', peer, `dial tcp: ${REFUSED}`)),
-      ...campaign('09:10:02', 3, B, C),
+    unfiltered(
+      zap(
+        ...[B, C].map((peer) => probe('09:10:00', peer, `dial tcp: ${REFUSED}`)),
+        ...campaign('09:10:02', 3, B, C),
+      ),
     ),
   );
   expect(found!.lacks).toEqual(['membership']);
@@ -311,7 +313,7 @@ describe('a verdict', () => {
   test.each(ofProducts)('on %s needs the lines that grep removes', async (name) => {
     expect(await lacksOf(sample(name))).not.toContain('context');
 
-    for (const pattern of [/raft/, /raft|leader|elect|warn/i]) {
+    for (const pattern of [/raft/, /raft|leader|elect|term|cluster|member|start|warn|fail/i]) {
       const filtered = sample(name).map((log) => grep(log, pattern));
       const lacks = await lacksOf(filtered).catch(() => ['any line about Raft']);
       expect(lacks, String(pattern)).not.toEqual([]);
@@ -351,7 +353,7 @@ describe('a verdict', () => {
   test('needs all vote requests of an election, and a list that is whole', async () => {
     const refusals = [B, C].map((peer) => probe('08:00:00', peer, `dial tcp: ${REFUSED}`));
     const twice = [...campaign('08:00:01', 3, B, C), ...campaign('08:00:03', 4, B)];
-    expect(await lacksOf([zap(...refusals, ...twice)])).toEqual([]);
+    expect(await lacksOf([unfiltered(zap(...refusals, ...twice))])).toEqual([]);
     const cutShort = consul(
       '08:00:00 initial configuration: index=1 servers="[{Suffrage:Voter ID:a Address:10.0.0.1:8300} {Suffr',
       '08:00:00 entering follower state: follower="Node at 10.0.0.1:8300 [Follower]" leader=',
