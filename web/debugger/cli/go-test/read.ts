@@ -53,6 +53,7 @@ const FOLDER_RESULT = objectOf({
   code: optional(TEXT),
   testCode: optional(TEXT),
   go: optional(TEXT),
+  notRun: optional(listOf(TEXT)),
   tests: listOf(
     objectOf({
       name: TEXT,

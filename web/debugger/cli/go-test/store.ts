@@ -1,7 +1,7 @@
 /** Keeps logs in the user's cache, so that no file in their repository changes. */
-import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
-import { why, writeOutput } from '../../../cli/files';
+import { checkReplaceable, why, writeOutput } from '../../../cli/files';
 import { harmless, warn } from '../../../cli/output';
 import { inRecord, nameFor } from '../record/folder-record';
 import { removeSync } from '../../../cli/remove';
@@ -18,13 +18,13 @@ const filesBeside = (log: string): string => log.replace(/\.log$/, '.files');
 
 export class Logs {
   readonly #folder: string;
-  readonly #write: (path: string, text: string) => void;
+  readonly #isChosen: boolean;
   #hasWarned = false;
 
   /** `chosen` is the folder of `--logs`, from which nothing old is deleted. */
   constructor(tested: string, chosen: string | undefined) {
     this.#folder = chosen === undefined ? inRecord(tested) : join(chosen, nameFor(tested));
-    this.#write = chosen === undefined ? replaceFile : writeOutput;
+    this.#isChosen = chosen !== undefined;
     if (chosen === undefined) deleteOldLogs(this.#folder);
   }
 
@@ -37,14 +37,17 @@ export class Logs {
     if (written?.contents.size) text = text.replaceAll(SCRATCH + sep, () => files + sep);
     if (written?.leftOut)
       text += `\nFiles that were too many, too large or unreadable to keep: ${written.leftOut}\n`;
+
+    const write = this.#isChosen ? writeOutput : replaceFile;
     try {
+      if (this.#isChosen) checkRemovable(files);
       mkdirSync(this.#folder, { recursive: true });
-      this.#write(log, harmless(text));
+      write(log, harmless(text));
       saved.log = log;
       removeSync(files);
       for (const [path, content] of written?.contents ?? []) {
         mkdirSync(dirname(join(files, path)), { recursive: true });
-        writeFileSync(join(files, path), content);
+        write(join(files, path), content);
         saved.files = files;
       }
     } catch (failure) {
@@ -58,6 +61,13 @@ export class Logs {
   delete(log: string | undefined): void {
     if (log !== undefined) deleteLog(log);
   }
+}
+
+/** Fails if the user has changed or added a file in this folder. */
+function checkRemovable(folder: string): void {
+  if (!existsSync(folder)) return;
+  for (const path of readdirSync(folder, { recursive: true, encoding: 'utf8' }))
+    checkReplaceable(join(folder, path));
 }
 
 function deleteLog(log: string): void {

@@ -81,9 +81,9 @@ export interface SimulatedPackage {
   /** The files that have changed, by name. */
   edited: Record<string, string>;
   tests: PlacedName[];
-  /** The switches that were turned on. */
   /** The examples and fuzz tests that `go test` would run too. */
   notRun: string[];
+  /** The switches that were turned on. */
   debugSwitches: PlacedName[];
   /** The assignments to package-level variables outside `init` and the tests. */
   writtenGlobals: PlacedName[];
