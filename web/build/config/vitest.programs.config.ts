@@ -1,9 +1,11 @@
 import { defineConfig } from 'vitest/config';
+import { TEST_ENV } from './test-env.ts';
 
 /** Students' programs in virtual time. Hand-ins need Node 25 or later, which `cargo xtask test programs` brings. */
 export default defineConfig({
   test: {
     include: ['debugger/tests/programs/*.test.ts'],
+    env: TEST_ENV,
     // Each worker takes the next file when it is free, and keeps one Python interpreter for all its files.
     maxWorkers: 2,
     isolate: false,

@@ -13,7 +13,7 @@ function failOnce(call: 'fsyncSync' | 'renameSync', code: string): void {
 }
 
 test('a full disk leaves the earlier file, and nothing else', async () => {
-  write({ 'grades.csv': 'earlier' });
+  await writeText('grades.csv', 'earlier');
   failOnce('fsyncSync', 'ENOSPC');
 
   await expect(writeText('grades.csv', 'later')).rejects.toThrow('cannot write grades.csv: ENOSPC');
