@@ -56,7 +56,9 @@ async function inChromium(bytes: Uint8Array, load: number[]): Promise<void> {
     await session.send('Performance.enable');
     const processorTime = async () => {
       const { metrics } = await session.send('Performance.getMetrics');
-      return metrics.find(({ name }) => name === 'ProcessTime')!.value;
+
+      // The metric for the whole process advances only every 10 ms.
+      return metrics.find(({ name }) => name === 'ThreadTime')!.value;
     };
 
     const side = await page.evaluateHandle(prepare, [bytes, [...WARM_UPS, load]] as const);
