@@ -180,16 +180,18 @@ export async function openSources(inputs: readonly Input[], check: Check): Promi
   const notes: string[] = [];
   const contents: (Content & { name: string })[] = [];
   const wrong = await readEach(inputs, async (input) => {
-    let isDamaged = false;
-    const [start, pieces] = await peeked(textOf(input, () => (isDamaged = true)));
+    const file = { isDamaged: false };
+    const [start, pieces] = await peeked(textOf(input, () => (file.isDamaged = true)));
     const source = SOURCES.find(({ recognises }) => recognises(start));
     if (!source)
-      return scanLog(scan, input.name, pieces).finally(() => isDamaged && noteDamage(input, scan, notes));
+      return scanLog(scan, input.name, pieces).finally(
+        () => file.isDamaged && noteDamage(input, scan, notes),
+      );
 
     let text = '';
     for await (const piece of pieces)
       if ((text += piece).length > source.largest) throw new Unreadable(tooLarge(source.largest));
-    if (isDamaged) throw new Unreadable('it is damaged or truncated');
+    if (file.isDamaged) throw new Unreadable('it is damaged or truncated');
     contents.push({ name: input.name, ...(await source.read(input.name, text, check)) });
   });
   const bands = contents.flatMap((content) => ('bands' in content ? content.bands : []));

@@ -20,7 +20,7 @@ const WARM_UPS = [
 ];
 
 /** Runs all loads but the last, and prepares that one. Chromium gets this function as text, so it must stand alone. */
-async function prepare([bytes, loads]: readonly [Uint8Array, number[][]]): Promise<Side> {
+async function prepare({ bytes, loads }: { bytes: ArrayLike<number>; loads: number[][] }): Promise<Side> {
   const { instance } = await WebAssembly.instantiate(new Uint8Array(bytes));
   const side = instance.exports as unknown as Side;
   side.main(0, 0);
@@ -34,7 +34,7 @@ async function prepare([bytes, loads]: readonly [Uint8Array, number[][]]): Promi
 }
 
 async function inNode(bytes: Uint8Array, load: number[]): Promise<void> {
-  const side = await prepare([bytes, [...WARM_UPS, load]]);
+  const side = await prepare({ bytes, loads: [...WARM_UPS, load] });
 
   const before = process.cpuUsage();
   side.apply_all();
@@ -61,7 +61,7 @@ async function inChromium(bytes: Uint8Array, load: number[]): Promise<void> {
       return metrics.find(({ name }) => name === 'ThreadTime')!.value;
     };
 
-    const side = await page.evaluateHandle(prepare, [bytes, [...WARM_UPS, load]] as const);
+    const side = await page.evaluateHandle(prepare, { bytes, loads: [...WARM_UPS, load] });
     const before = await processorTime();
     await side.evaluate((side) => side.apply_all());
     const seconds = (await processorTime()) - before;
@@ -76,7 +76,7 @@ const [job, file = '', ...numbers] = process.argv.slice(2);
 const bytes = new Uint8Array(await readFile(file));
 
 if (job === 'profile') {
-  const side = await prepare([bytes, WARM_UPS]);
+  const side = await prepare({ bytes, loads: WARM_UPS });
   side.apply_all();
   printCounters(side);
 } else if (job === 'chromium') {

@@ -63,7 +63,7 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
     { client: 0, current: { op: 'Start v1', outcome: '', result: 'waiting' } },
   ]);
   for (const { log, commitIndex } of standings)
-    expect([log.map(({ text }) => text), commitIndex]).toEqual([['v1', 'v2', 'v3', 'v4', 'v5'], 5]);
+    expect([log.map((entry) => entry?.text), commitIndex]).toEqual([['v1', 'v2', 'v3', 'v4', 'v5'], 5]);
 });
 
 test('a peer that does not lead refuses a command, and each command is given once', async () => {

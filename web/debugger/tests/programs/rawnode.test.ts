@@ -184,7 +184,7 @@ test('on the stage, a member is added and takes over, and the run is the same ea
   const standings = tape.standingsAt(3e6);
   expect(standings.map(({ membership }) => membership)).toEqual(['none', 'voter', 'voter', 'voter', 'none']);
   expect(standings[3]).toMatchObject({ role: 'leader' });
-  expect(standings[3]!.log.map(({ text }) => text)).toEqual(
+  expect(standings[3]!.log.map((entry) => entry?.text)).toEqual(
     expect.arrayContaining(['c1', 'add 4', 'remove 1']),
   );
   // A new node has nothing until its snapshot comes, and the founders begin with one.

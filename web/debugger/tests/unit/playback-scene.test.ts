@@ -29,8 +29,8 @@ function checkTrays(tape: Tape, now: number): boolean {
 
   for (const [row, { term, log, length, commitIndex = 0 }] of tape.standingsAt(now).entries()) {
     const told = log.slice(0, length).map((entry, nth) => ({
-      term: entry.term,
-      command: commandOf(entryText(entry.text)) || undefined,
+      term: entry!.term,
+      command: commandOf(entryText(entry!.text)) || undefined,
       state: nth < commitIndex ? 'committed' : 'pending',
     }));
     const shown = replicas[row]!;
@@ -58,7 +58,7 @@ function checkFlights(tape: Tape, now: number): number {
     if (cargo.kind === 'entries') {
       const previous = rpc.previous![0];
       const sent = log.slice(previous, previous + Math.min(3, rpc.entries!));
-      const tiles = sent.map(({ term, text }) => ({ term, command: commandOf(entryText(text)) }));
+      const tiles = sent.map((entry) => ({ term: entry!.term, command: commandOf(entryText(entry!.text)) }));
       expect(cargo).toMatchObject({ first: previous + 1, count: rpc.entries, tiles });
     }
     if (cargo.kind === 'vote-request')

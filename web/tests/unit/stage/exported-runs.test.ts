@@ -96,7 +96,7 @@ test('entries that a playback repeats or removes copy no log, and a changed one 
   const texts = standings.map(({ log, length }) =>
     log
       .slice(0, length)
-      .map(({ text }) => text)
+      .map((entry) => entry?.text)
       .join(' '),
   );
   expect(texts).toEqual(['x y', 'x y z', 'x', 'x y', 'x y other']);
