@@ -33,8 +33,13 @@ import { question } from '../state/run/selection';
 import { forbids } from '../state/controls/offers';
 import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
 import { Orders } from '../panels/orders';
-import { CommandField } from '../panels/command/field';
 
+/** The introduction has no field. Meanwhile, an empty box keeps the menus in their places. */
+const CommandField = onDemand(
+  () => import('../panels/command/field').then((m) => m.CommandField),
+  importOrNotify,
+  () => <div class="command compact" />,
+);
 const LoadForm = onDemand<MenuFormProps>(
   () => import('../panels/controls/load').then((m) => m.LoadForm),
   importOrNotify,

@@ -11,7 +11,7 @@ import { FigureList } from './figure-list';
 import { nameOf } from './parts';
 import { useGlance } from './preview';
 import { Ring } from './ring';
-import { firstDifference } from './scale';
+import { firstDifference } from './words';
 
 interface Props {
   /** The current branch. */

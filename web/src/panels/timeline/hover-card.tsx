@@ -4,7 +4,7 @@ import type { BranchView } from '../../engine/protocol/protocol';
 import { ms } from '../../ui/format';
 import { frame, wallClock } from '../../state/run/run';
 import { Preview } from './preview';
-import { nearest } from './scale';
+import { nearest } from './words';
 
 /** The max distance from the pointer to a mark, in pixels. */
 const NEAR = 5;

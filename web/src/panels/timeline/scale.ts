@@ -1,5 +1,4 @@
 /** Converts between times and positions on a time line. */
-import { actionText } from '../../engine/words/describe-action';
 import type { CaptionMoment } from '../../engine/protocol/find-protocol';
 import type { Action, BranchView } from '../../engine/protocol/protocol';
 import { LEADERSHIP, MARK, MARKED } from '../../engine/protocol/marks';
@@ -76,7 +75,8 @@ const MARK_STYLES: readonly MarkStyle[] = [
   },
 ];
 
-const styleOf = (what: number): MarkStyle | undefined => MARK_STYLES.find((shown) => shown.what === what);
+export const styleOf = (what: number): MarkStyle | undefined =>
+  MARK_STYLES.find((shown) => shown.what === what);
 
 /** The paths of all marks, in drawing order. */
 export function drawMarks(marks: Float64Array, all: number, width: number, height: number): Drawn[] {
@@ -185,50 +185,6 @@ export function drawCaptions(
 ): string {
   const known = captions.flatMap(({ at }) => (at === null || at > all ? [] : Math.round((at / all) * width)));
   return [...new Set(known)].map((x) => `M${x - 5} ${height - 11}h10v6h-4l-3 3v-3h-3z`).join('');
-}
-
-/** Describes the nearest mark, action or caption within `within` µs. */
-export function nearest(
-  branch: BranchView,
-  at: number,
-  within: number,
-  captions: readonly CaptionMoment[] = [],
-): string | null {
-  const found: { far: number; name: string }[] = [];
-  const { marks, actions } = branch;
-  for (let mark = 0; mark < marks.length; mark += MARK.STRIDE) {
-    const [what, from, until] = [marks[mark]!, marks[mark + MARK.AT]!, marks[mark + MARK.UNTIL]!];
-    // Inside a stall, other marks take priority.
-    const far = at < from ? from - at : at > until ? at - until : what === MARKED.STALL ? within : 0;
-    const term = marks[mark + MARK.TERM];
-    found.push({ far, name: `${styleOf(what)?.name ?? ''}${term ? ` for term ${term}` : ''}` });
-  }
-  for (const { at: done, action } of actions) {
-    found.push({ far: Math.abs(done - at), name: `you: ${actionText(action)}` });
-  }
-  for (const caption of captions) {
-    if (caption.at !== null) found.push({ far: Math.abs(caption.at - at), name: caption.text });
-  }
-  const near = found.filter(({ far }) => far <= within);
-  return near.toSorted((one, other) => one.far - other.far)[0]?.name ?? null;
-}
-
-export function firstDifference(
-  one: BranchView,
-  other: BranchView,
-): { at: number; one: string | null; other: string | null } | null {
-  const most = Math.max(one.actions.length, other.actions.length);
-  for (let nth = 0; nth < most; nth++) {
-    const [a, b] = [one.actions[nth], other.actions[nth]];
-    if (JSON.stringify(a) === JSON.stringify(b)) continue;
-    const at = Math.min(a?.at ?? Infinity, b?.at ?? Infinity);
-    return {
-      at,
-      one: a?.at === at ? actionText(a.action) : null,
-      other: b?.at === at ? actionText(b.action) : null,
-    };
-  }
-  return null;
 }
 
 /** The time under the pointer, at most `end`. */

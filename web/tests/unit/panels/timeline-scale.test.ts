@@ -8,11 +8,10 @@ import {
   drawMarks,
   legendMarks,
   marksWithLaterActions,
-  firstDifference,
-  nearest,
   termBands,
   lineDuration,
 } from '../../../src/panels/timeline/scale';
+import { firstDifference, nearest } from '../../../src/panels/timeline/words';
 
 const branch = (parts: Partial<BranchView>): BranchView => ({
   number: 0,
