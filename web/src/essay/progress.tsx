@@ -56,13 +56,8 @@ function trackChapter(chapter: ChapterTasks, course: ChapterTasks[], players: Pl
     mountCountedQuestion(document.getElementById(`question-${id}`)!.parentElement!, { id, record, lack });
 
     const player = players.find(({ text }) => text.prediction?.id === id);
-    let hasGuessed = false;
     player?.guess.subscribe((nth) => {
-      if (nth === null) return;
-
-      // A reader who has just earned a prediction may try its other choices.
-      if (!hasGuessed || lack() !== undefined) record(player.text.prediction!.choices[nth]!.isRight);
-      hasGuessed = true;
+      if (nth !== null) record(player.text.prediction!.choices[nth]!.isRight);
     });
   }
 

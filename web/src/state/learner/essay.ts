@@ -75,10 +75,13 @@ export function choicesToShow<Choice>(id: string, choices: Choice[]): Choice[] {
 
 /** Each miss asks for one more right answer in a row. Otherwise, trying each choice in turn would earn any question. */
 export function recordAnswer(id: string, isRight: boolean): void {
+  // Trying the other choices afterward costs nothing.
+  if (isAnsweredRight(id)) return;
+
   const before = attemptsAt(id);
   const after = isRight ? { ...before, streak: before.streak + 1 } : { misses: before.misses + 1, streak: 0 };
 
-  const right = storedList('right').filter((other) => other !== id);
+  const right = storedList('right');
   if (after.streak > after.misses) right.push(id);
 
   const missed = storedAttempts();

@@ -234,7 +234,7 @@ class Learner {
 
     if (kind === 'question') {
       recordAnswer(id, isRight);
-      this.#note(id, isRight);
+      if (!this.#hasPassed(id)) this.#note(id, isRight);
     } else if (kind === 'challenge') {
       markWon(id, !isRight);
       if (isRight) this.#note(id, true);
