@@ -202,7 +202,7 @@ test('a reload keeps a deleted branch deleted, and a rewound branch at its lengt
   await she.loadsAgain();
   await expectRun(she, hash, 1);
   await she.standsStill();
-  expect(await branchesInHistory()).toEqual([300_000]);
+  await expect.poll(branchesInHistory).toEqual([300_000]);
 
   for (const replica of ['S3', 'S4']) {
     await she.page.keyboard.press(',');

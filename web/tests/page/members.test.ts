@@ -118,7 +118,9 @@ test('the dialog and the details show a pending removal, and the next Add keeps 
   await dialog(she).waitFor({ state: 'detached' });
   await she.setSpeed('1');
   await waits(she, 600);
-  expect(await stateTable(she)).toContain('Membership voter voter not a member voter voter voter voter');
+  await expect
+    .poll(() => stateTable(she))
+    .toContain('Membership voter voter not a member voter voter voter voter');
 });
 
 test('the dialog stays open when a follower refuses, and says why', async ({ visit }) => {

@@ -335,7 +335,7 @@ export class RunHistory {
       const isSameAsStage = !kept.run && !link && !hadActivity && this.#stage.link === '';
 
       await this.#page.uncover(isNewEntry);
-      if (isOnStage || isSameAsStage || cancel.aborted) return;
+      if (isOnStage || isSameAsStage) return;
 
       await this.#open(kept, { run: kept.run, link }, { cancel, reason: isNewEntry ? 'new' : 'return' });
     });
@@ -368,6 +368,8 @@ export class RunHistory {
   }
 
   async #open(kept: KeptRun, from: Pick<KeptRun, 'run' | 'link'>, how: Opening): Promise<void> {
+    if (how.cancel.aborted) return;
+
     // `replace` looks for it there.
     this.#left.set(kept.id, kept);
     await this.#page.openRun({ id: kept.id, run: from.run, link: from.link }, how);
