@@ -7,12 +7,13 @@ import { readProgramFile } from '../share/shared-program';
 import { assignmentKey, course, COURSE_KEY, storedAssignments, storedCourse } from '../site/assignment';
 import { activities } from '../state/learner/learning';
 import { notify, notifyError, ScopedNotices } from '../state/browser/notices';
-import { objectIn, readWork, writeWork } from '../state/browser/saved-work';
-import { allStudents, listedKey } from '../state/learner/student';
+import { objectIn, readWork, workKeys, writeWork } from '../state/browser/saved-work';
+import { listedKey, readLearnerKey } from '../state/learner/student';
 import { rememberStep } from '../state/learner/step-titles';
 import { openDialog } from '../ui/dialogs';
 import { identityOf, isDerived } from '../share/assignment-id';
 import { embedded, writeStorage } from '../state/browser/storage';
+import type { StoredKey } from '../state/browser/stored-keys';
 
 export { course };
 
@@ -22,7 +23,7 @@ export function addToList(assignment: Course): void {
   markListed(listedKey(identityOf(assignment)));
 }
 
-function markListed(key: string): void {
+function markListed(key: StoredKey): void {
   if (readWork(key) === null) writeWork(key, 'yes', { asksBeforeClosing: false });
 }
 
@@ -96,7 +97,9 @@ export function forgetCourse(assignment: Course): void {
   stopReopening(assignment);
   writeWork(listedKey(identity), null);
 
-  const isStillListed = allStudents().some((id) => readWork(listedKey(identity, id)) !== null);
+  const isStillListed = workKeys().some(
+    (key) => readLearnerKey(key)?.name === `listed ${identity}` && readWork(key) !== null,
+  );
   if (!isStillListed) writeWork(assignmentKey(identity), null);
 
   const undo = { text: 'Undo', press: () => addToList(assignment) };
@@ -123,7 +126,7 @@ function withKnownIdentity(read: Course): Course {
   const identity = identityOf(read);
   if (!isDerived(identity)) return read;
 
-  const aliasKey = `raft-playground.same-assignment ${identity}`;
+  const aliasKey = `raft-playground.same-assignment ${identity}` as const;
   const alias = readWork(aliasKey);
   if (alias !== null) return alias === identity ? read : { ...read, identity: alias };
 

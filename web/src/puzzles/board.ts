@@ -2,9 +2,10 @@
 import { batch, signal } from '@preact/signals';
 import type { BadInput } from '../engine/protocol/protocol';
 import type { Topic } from '../share/puzzle-link';
+import { onAnotherStudent, student } from '../state/learner/student';
 import { FIRST_EXAMPLE, type Example } from './examples';
 import { readLogs, readNotes, refusalText, Searcher, writeLogs } from './solver';
-import { storeDrawing, lastDrawing } from './stored-logs';
+import { storeDrawing, storedDrawings } from './stored-logs';
 import type { Puzzle, PuzzleAnswers } from './types';
 
 const MAX_UNDO_STEPS = 200;
@@ -79,29 +80,65 @@ export async function typeLogs(text: string): Promise<void> {
   readerNotes.value = notes;
   if ('refused' in read || JSON.stringify(read.answer) === JSON.stringify(drawn.peek())) return;
   remember();
-  show(read.answer, true);
+  show(read.answer, 'typed');
 }
 
-/** Shows the logs of the last visit, unless there are logs already. */
+/** The stored drawings as this module last read or wrote them. Null before the first. */
+let known: string | null = null;
+
+/** Shows her last logs, unless they are there already. Undo leads to those that she drew in other browsers. */
 export async function drawFirst(): Promise<void> {
-  if (drawn.peek() !== null) return;
-  const before = lastDrawing();
-  if (before === null || (await drawText(before)) !== null) await drawExample(FIRST_EXAMPLE);
+  const texts = storedDrawings();
+  if (drawn.peek() !== null && texts.join() === known) return;
+
+  const change = ++changes;
+  const read = async (text: string): Promise<Puzzle[]> => {
+    const logs = await readLogs(text);
+    return 'answer' in logs ? [logs.answer] : [];
+  };
+  const stored = (await Promise.all(texts.map(read))).flat();
+  const [latest, ...others] = stored.length > 0 ? stored : await read(FIRST_EXAMPLE.lines.join('\n'));
+  if (change !== changes || !latest) return;
+
+  known = texts.join();
+  batch(() => {
+    earlier.value = others.reverse();
+    if (stored.length === 0) topic.value = FIRST_EXAMPLE.topic;
+    show(latest, 'restored');
+  });
 }
+
+onAnotherStudent(() => {
+  const wasShown = drawn.peek() !== null;
+  changes += 1;
+  searcher.cancel();
+
+  batch(() => {
+    drawn.value = solved.value = null;
+    earlier.value = readerNotes.value = [];
+    typed.value = { text: '', error: null };
+  });
+  if (wasShown) void drawFirst();
+});
 
 function remember(): void {
   const now = drawn.peek();
   if (now !== null) earlier.value = [...earlier.peek(), now].slice(-MAX_UNDO_STEPS);
 }
 
-function show(puzzle: Puzzle, isTyped = false): void {
-  const change = ++changes;
+function show(puzzle: Puzzle, how: 'drawn' | 'typed' | 'restored' = 'drawn'): void {
+  const [change, author, isTyped] = [++changes, student.peek(), how === 'typed'];
   drawn.value = puzzle;
   if (!isTyped) readerNotes.value = [];
   void solve();
   void writeLogs(puzzle).then((written) => {
-    if ('refused' in written) return;
-    storeDrawing(written.answer);
+    if ('refused' in written || author !== student.peek()) return;
+
+    // The first example is not her work.
+    if (how !== 'restored') {
+      storeDrawing(written.answer);
+      known = storedDrawings().join();
+    }
     if (!isTyped && change === changes) typed.value = { text: written.answer.trimEnd(), error: null };
   });
 }

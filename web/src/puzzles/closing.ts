@@ -86,9 +86,9 @@ const stored = (): Record<string, unknown> => objectIn(readProgress(STORED_AS));
 const storedFor = (chapter: string) => (stored()[chapter] ?? {}) as Record<string, unknown>;
 
 /** One kind for each right answer that the chapter still needs. */
-function kindsLeftIn(chapter: string): string[] {
+function kindsLeftIn(chapter: string, progress: unknown = storedFor(chapter)): string[] {
   const all = kindsOf(chapter);
-  const { kinds, needed } = storedFor(chapter);
+  const { kinds, needed } = (progress ?? {}) as Record<string, unknown>;
   if (Array.isArray(kinds) && kinds.every((kind: string) => all.includes(kind))) return kinds as string[];
 
   const isCount = Number.isInteger(needed) && Number(needed) >= 0 && Number(needed) <= MAX_NEEDED_IN_1_5;
@@ -147,6 +147,19 @@ export function recordPuzzle(chapter: string, kind: string, answer: PuzzleAnswer
   const kinds = isRight ? left.filter((_, nth) => nth !== left.indexOf(kind)) : [...kindsOf(chapter), kind];
   const progress = { kinds, needed: kinds.length, lastAnswer: isRight ? keyOf(answer) : null };
   writeProgress(STORED_AS, JSON.stringify({ ...stored(), [chapter]: progress }));
+}
+
+/** Joins a chapter's progress in two browsers. A kind that is solved in either is solved. */
+export function joinClosingPuzzles(chapter: string, ours: unknown, theirs: unknown): unknown {
+  if (ours === undefined || !Object.hasOwn(CLOSING_PUZZLES, chapter)) return ours ?? theirs;
+
+  const [ourKinds, theirKinds] = [kindsLeftIn(chapter, ours), [...kindsLeftIn(chapter, theirs)]];
+  const kinds = ourKinds.filter((kind) => {
+    const index = theirKinds.indexOf(kind);
+    if (index >= 0) theirKinds.splice(index, 1);
+    return index >= 0;
+  });
+  return kinds.length === ourKinds.length ? ours : { ...(ours as object), kinds, needed: kinds.length };
 }
 
 export const resetClosingPuzzles = (): void => noteProgress(STORED_AS, null);

@@ -1,5 +1,6 @@
 /** A game of "Repair these logs". The page keeps the moves, and the core judges them. */
 import { signal } from '@preact/signals';
+import { onAnotherStudent } from '../state/learner/student';
 import { notify, notifyError } from '../state/browser/notices';
 import { highestTerm } from '../share/puzzle-words';
 import { playMoves, Searcher } from './solver';
@@ -24,6 +25,8 @@ export interface Game {
 }
 
 export const game = signal<Game | null>(null);
+
+onAnotherStudent(() => (game.value = null));
 
 export async function startGame(start: Puzzle, role: Role): Promise<void> {
   const turn = await turnAfter(start, role, []);

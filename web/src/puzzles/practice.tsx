@@ -3,6 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { ActivityFrame } from '../site/frame';
 import { notifyError } from '../state/browser/notices';
+import { onAnotherStudent } from '../state/learner/student';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { absorbSecondClick } from '../ui/second-click';
@@ -25,6 +26,8 @@ interface Round {
 }
 
 const round = signal<Round | null>(null);
+
+onAnotherStudent(() => (round.value = null));
 
 export const practicedPuzzle = (): PuzzleSpec | undefined => round.value?.spec;
 

@@ -1,10 +1,13 @@
 /** How many practice puzzles the learner has tried and solved. It is stored only in the browser. */
 import { objectIn } from '../state/browser/saved-work';
 import { readProgress, writeProgress } from '../state/learner/progress';
-import { DIFFICULTIES, type DifficultyId, type QuestionId } from '../share/puzzle-questions';
+import { DIFFICULTIES, QUESTIONS, type DifficultyId, type QuestionId } from '../share/puzzle-questions';
 import type { PuzzleSpec } from './types';
 
-/** Holds an object such as `{"winners easy": {"tried": 4, "solved": 3}, "seen": ["2 winners easy 7"]}`. */
+/**
+ * Holds an object such as `{"winners easy": {"tried": 4, "solved": 3}, "seen": ["2 winners easy 7"], "right": […]}`.
+ * Release 2.0 stored no list `right`, so the counts may be higher than the lists.
+ */
 const STORED_AS = 'practice';
 
 /** How many puzzles are remembered as seen. */
@@ -37,15 +40,71 @@ export function recordAttempt(
   isSolved: boolean,
 ): boolean {
   const all = stored();
-  const seen: unknown[] = Array.isArray(all['seen']) ? all['seen'] : [];
+  const [seen, right] = [listIn(all['seen']), rightIn(all)];
   const puzzle = `${version} ${question} ${difficulty} ${seed}`;
-  if (seen.includes(puzzle)) return false;
+  if (seen.includes(puzzle) || right.includes(puzzle)) return false;
 
   const { tried, solved } = tallyOf(question, difficulty);
   all[`${question} ${difficulty}`] = { tried: tried + 1, solved: isSolved ? solved + 1 : solved };
   all['seen'] = [...seen, puzzle].slice(-MAX_SEEN);
+  all['right'] = isSolved ? [...right, puzzle] : right;
   writeProgress(STORED_AS, JSON.stringify(all));
   return true;
+}
+
+type Practice = Record<string, unknown>;
+
+const listIn = (value: unknown): string[] =>
+  Array.isArray(value) ? value.filter((one) => typeof one === 'string') : [];
+
+/** "winners easy" for "2 winners easy 7". */
+const kindOf = (puzzle: string): string => puzzle.split(' ').slice(1, 3).join(' ');
+
+/** Where every attempt was right, the puzzles that were seen are also those that were solved. */
+function rightIn(all: Practice): string[] {
+  const solved = listIn(all['seen']).filter((puzzle) => {
+    const tally = tallyIn(all[kindOf(puzzle)]);
+    return tally.solved > 0 && tally.solved === tally.tried;
+  });
+  return [...new Set([...listIn(all['right']), ...solved])];
+}
+
+/** Each side's count grows by the puzzles that only the other side knows. The higher result holds. */
+export function joinPractice(ours: Practice, theirs: Practice): Practice {
+  const [our, their] = [ours, theirs].map((all) => {
+    const right = rightIn(all);
+    return { all, right, seen: new Set([...listIn(all['seen']), ...right]) };
+  }) as [Side, Side];
+  const right = [...new Set([...our.right, ...their.right])];
+  const joined: Practice = { ...theirs, ...ours, seen: [...new Set([...our.seen, ...their.seen])], right };
+
+  for (const [question] of QUESTIONS) {
+    for (const [difficulty] of DIFFICULTIES) {
+      const kind = `${question} ${difficulty}`;
+      if (!(kind in joined)) continue;
+
+      const [one, other] = [grownBy(our, their, kind), grownBy(their, our, kind)];
+      const known = right.filter((puzzle) => kindOf(puzzle) === kind).length;
+      const solved = Math.max(one.solved, other.solved, known);
+      joined[kind] = { tried: Math.max(one.tried, other.tried, solved), solved };
+    }
+  }
+  return joined;
+}
+
+interface Side {
+  all: Practice;
+  right: string[];
+  seen: Set<string>;
+}
+
+function grownBy(side: Side, other: Side, kind: string): Tally {
+  const isNew = (puzzle: string): boolean => kindOf(puzzle) === kind && !side.seen.has(puzzle);
+  const { tried, solved } = tallyIn(side.all[kind]);
+  return {
+    tried: tried + [...other.seen].filter(isNew).length,
+    solved: solved + other.right.filter(isNew).length,
+  };
 }
 
 const REPAIRED = 'repaired-logs';

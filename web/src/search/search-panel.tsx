@@ -7,6 +7,8 @@ import type { SourceLocation } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
 import { writeStorage, readStorage } from '../state/browser/storage';
+import type { StoredKey } from '../state/browser/stored-keys';
+import { learnerKey, onAnotherStudent } from '../state/learner/student';
 import { goTo } from '../state/run/moment';
 import { pauseFor } from '../state/run/run';
 import { Pool, type Closable } from '../workers/pool';
@@ -79,15 +81,18 @@ export class SearchPanel<Worker extends Closable, Found extends Report> {
   constructor(subject: Subject<Worker, Found>) {
     this.subject = subject;
     this.tests.value = this.#stored();
+    onAnotherStudent(() => (this.tests.value = this.#stored()));
   }
 
-  get #key(): string {
-    return `raft-playground.${this.subject.name}-faults`;
+  get #key(): StoredKey {
+    return this.subject.name === 'program' ? learnerKey('saved-tests') : 'raft-playground.scenario-faults';
   }
 
   #stored(): Found[] {
+    // Up to release 2.0, everyone shared the tests of programs.
+    const text = readStorage(this.#key) ?? readStorage(`raft-playground.${this.subject.name}-faults`);
     try {
-      return (JSON.parse(readStorage(this.#key) ?? '') as Found[]).filter(
+      return (JSON.parse(text ?? '') as Found[]).filter(
         (one) => typeof one.fault.text === 'string' && Array.isArray(one.actions),
       );
     } catch {

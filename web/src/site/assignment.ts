@@ -9,7 +9,7 @@ import { listedKey } from '../state/learner/student';
 /** In `localStorage`, the assignment that a new tab opens. In `sessionStorage`, the identity of this tab's. */
 export const COURSE_KEY = 'raft-playground.course';
 
-export const assignmentKey = (identity: string): string => `raft-playground.assignment ${identity}`;
+export const assignmentKey = (identity: string) => `raft-playground.assignment ${identity}` as const;
 
 export const course = signal<Course | null>(courseOfTab());
 
@@ -24,7 +24,7 @@ function courseOfTab(): Course | null {
   return own ?? storedCourse();
 }
 
-export function storedCourse(key = COURSE_KEY): Course | null {
+export function storedCourse(key: string = COURSE_KEY): Course | null {
   const read = readCourse(readWork(key) ?? '', 'course');
   return 'place' in read ? null : read;
 }

@@ -10,7 +10,7 @@ export const lastActivity = (): string | null => readProgress(LAST_ACTIVITY);
 export const setLastActivity = (key: ActivityKey | null): void => noteProgress(LAST_ACTIVITY, key);
 
 // One key for each question, so that two tabs cannot overwrite each other.
-const answeredName = (id: string): string => `what-if-answered ${id}`;
+const answeredName = (id: string) => `what-if-answered ${id}` as const;
 
 export const wasAnswered = (id: string): boolean => readProgress(answeredName(id)) !== null;
 

@@ -38,6 +38,6 @@ export function passDroppedProgress(addressOfLearn: string): void {
 /** The text is null if the file was unreadable, or too large for the tab's storage. */
 export function takePassedProgress(): { name: string; text: string | null } | null {
   const [name, text] = [NAME_KEY, TEXT_KEY].map((key) => readStorage(key, 'sessionStorage'));
-  for (const key of [NAME_KEY, TEXT_KEY]) writeStorage(key, null, 'sessionStorage');
+  for (const key of [NAME_KEY, TEXT_KEY] as const) writeStorage(key, null, 'sessionStorage');
   return name ? { name, text: text ?? null } : null;
 }

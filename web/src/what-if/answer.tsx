@@ -3,6 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { WhatIfAnswer, WhatIfGame, WhatIfVerdict, WhatIfWarning } from '../engine/pkg/raft_playground';
 import { importOrNotify } from '../state/browser/parts';
+import { onAnotherStudent } from '../state/learner/student';
 import { Segments } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { Player } from './figure/player';
@@ -16,6 +17,8 @@ import { choiceOf } from './verdicts';
 /** By change, so that coming back from the stage or the rules repeats no search and loses no moves. */
 const answers = new Map<string, { answer: WhatIfAnswer; effort: number }>();
 const attempts = new Map<string, WhatIfGame>();
+
+onAnotherStudent(() => attempts.clear());
 
 interface Props {
   change: string;

@@ -3,14 +3,17 @@ import { signal } from '@preact/signals';
 import type { WhatIfVerdict } from '../engine/pkg/raft_playground';
 import { markAnswered } from '../site/position';
 import { writeStorage, readStorage } from '../state/browser/storage';
+import { learnerKey, onAnotherStudent } from '../state/learner/student';
 import { CHOICES } from './verdicts';
 
 export type Prediction = WhatIfVerdict | 'skipped';
 
 /** Holds `ID=PREDICTION` for each question, as in a query string. */
-const STORAGE_KEY = 'raft-playground.predictions';
+const read = (): string => readStorage(learnerKey('predictions'), 'sessionStorage') ?? '';
 
-const stored = signal(readStorage(STORAGE_KEY, 'sessionStorage') ?? '');
+const stored = signal(read());
+
+onAnotherStudent(() => (stored.value = read()));
 
 export function predictionOf(id: string): Prediction | undefined {
   const found = new URLSearchParams(stored.value).get(id);
@@ -23,6 +26,6 @@ export function predict(id: string, prediction: Prediction | null): void {
   if (prediction === null) all.delete(id);
   else all.set(id, prediction);
   stored.value = all.toString();
-  writeStorage(STORAGE_KEY, stored.peek(), 'sessionStorage');
+  writeStorage(learnerKey('predictions'), stored.peek(), 'sessionStorage');
   if (prediction !== null) markAnswered(id);
 }

@@ -3,6 +3,7 @@ import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { adopt } from '../adopt';
 import type { WhatIfPlace } from '../share/what-if-link';
 import { DESTINATIONS } from '../site/destinations';
+import { onAnotherStudent } from '../state/learner/student';
 import { Icon } from '../ui/icons';
 import { ChallengePage, ChangePage, QuestionPage, SwitchPage } from './pages';
 import { loadCatalog, useModel, type Catalog } from './model';
@@ -38,6 +39,8 @@ interface Props {
 
 /** The user's own change, which waits while they look at the questions. */
 let draft = '';
+
+onAnotherStudent(() => (draft = ''));
 
 function Views({ catalog, shown }: Props) {
   const root = useRef<HTMLDivElement>(null);

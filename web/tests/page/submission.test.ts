@@ -122,13 +122,6 @@ test('after an answer changes, the page says to save again, and then to submit t
   await list.getByText(reminder).waitFor();
   await save();
 
-  await list.getByRole('button', { name: 'Not you?' }).click();
-  const selection = () =>
-    list
-      .getByLabel('Name or ID')
-      .evaluate((field: HTMLInputElement) => [field.selectionStart, field.selectionEnd]);
-  await expect.poll(selection).toEqual([0, 'Ann'.length]);
-
   await list.getByLabel('Name or ID').fill('Anne');
   await page.keyboard.press('Tab');
   await list.getByRole('button', { name: 'Correct my name' }).click();

@@ -1,8 +1,10 @@
 import { vi } from 'vitest';
 
 /** Replaces a browser storage with a map, and returns the map. */
-export function stubStorage(where: 'localStorage' | 'sessionStorage'): Map<string, string> {
-  const stored = new Map<string, string>();
+export function stubStorage(
+  where: 'localStorage' | 'sessionStorage',
+  stored = new Map<string, string>(),
+): Map<string, string> {
   vi.stubGlobal(where, {
     get length() {
       return stored.size;

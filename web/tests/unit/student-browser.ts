@@ -169,6 +169,8 @@ async function loadTab() {
     async drop(zip: Uint8Array, side?: 'browser' | 'file'): Promise<string[]> {
       const record = strFromU8(unzipSync(zip)[RECORD_FILE]!);
       await modules.continueFrom(textsIn(zip).map((text) => ({ text, record })));
+      // She has worked in both browsers.
+      await modules.authorQuestion.value?.reply(true);
 
       const owner = modules.ownerIn(modules.course.value);
       const titles = modules.differencesOf(owner).map(({ title }) => title);

@@ -80,7 +80,8 @@ test('each student has their own programs and list of assignments, and can remov
   tab.enterName('Inés Roy');
   expect(titles()).toEqual(['Quiz', 'Week 2']);
 
-  const { allStudents, nameOfStudent } = await import('../../../src/state/learner/student');
+  const { allStudents } = await import('../../../src/lessons/answers/stored-work');
+  const { nameOfStudent } = await import('../../../src/state/learner/student');
   expect(allStudents().map(nameOfStudent).sort()).toEqual(['', 'Inés Roy']);
 });
 

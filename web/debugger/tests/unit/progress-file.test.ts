@@ -4,10 +4,18 @@ import { describe, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { STEPS } from '../../../src/grading/steps';
+import type { SavedProgress } from '../../../src/lessons/progress-file/format';
 import type { Course } from '../../../src/share/course';
 import { isJudged } from '../../../src/share/hand-in-files';
 import { programFile, UNPLAYED } from '../../../src/share/shared-program';
+import {
+  ROWS,
+  type LearnerName,
+  type LearnerRow,
+  type RowsLike,
+} from '../../../src/state/browser/stored-keys';
 import { randomBelow, seeds } from '../../../tests/unit/random';
+import { stubStorage } from '../../../tests/unit/stored';
 import {
   COURSE,
   LOSES_DATA,
@@ -38,6 +46,7 @@ async function openLearn(stored: Record<string, string> = {}) {
   tab.leaveCourse();
 
   const learn = {
+    ...(await import('../../../src/lessons/answers/stored-work')),
     ...(await import('../../../src/lessons/path/chapter-progress')),
     ...(await import('../../../src/lessons/path/code-steps')),
     ...(await import('../../../src/lessons/path/path-progress')),
@@ -46,6 +55,7 @@ async function openLearn(stored: Record<string, string> = {}) {
     ...(await import('../../../src/lessons/state/progress')),
     ...(await import('../../../src/puzzles/closing')),
     ...(await import('../../../src/puzzles/progress')),
+    ...(await import('../../../src/puzzles/stored-logs')),
     ...(await import('../../../src/replica/branches')),
     ...(await import('../../../src/replica/progress')),
     ...(await import('../../../src/site/catalog')),
@@ -250,12 +260,203 @@ test.for(SEEDS)('a file lowers nothing, and its second opening changes nothing: 
   const desktop = await browserWithWork();
   const before = await achievementsOf(desktop);
   await desktop.open(file);
+  await desktop.tab.authorQuestion.value!.reply(true);
   const [after, once] = [await achievementsOf(desktop), await desktop.everything()];
   expect(after).toEqual(expect.arrayContaining([...before, ...inFile]));
 
   await desktop.open(file);
   const twice = await desktop.everything();
   expect(twice).toEqual(once);
+});
+
+/** For each row that is a learner's: a text that holds one piece of work, and how to tell that it is still there. */
+type Sample = (piece: string) => { name?: string; text: string; isIn?(stored: string): boolean };
+
+const plain: Sample = (piece) => ({ text: piece });
+const ownName: Sample = (piece) => ({ name: piece, text: 'yes', isIn: () => true });
+const json =
+  (value: (piece: string) => object, name?: (piece: string) => string): Sample =>
+  (piece) => ({ text: JSON.stringify(value(piece)), ...(name && { name: name(piece) }) });
+
+/** Such a row has one value, and either browser's will do. */
+const anyValue: Sample = (piece) => ({ text: piece, isIn: () => true });
+
+const answer = (piece: string) => ({ answer: { text: JSON.stringify({ hand_in: 1, piece }), score: 1 } });
+
+const SAMPLES: Record<RowsLike<{ of: 'learner' }>, Sample | null> = {
+  essay: json((piece) => ({ right: [piece] })),
+  'chapter-marks': json((piece) => ({ [piece]: true })),
+  'earlier-marks': json((piece) => ({ chapters: [piece] })),
+  'last-activity': anyValue,
+  'closing-puzzles': json((piece) => ({ [piece]: { kinds: [], needed: 0 } })),
+  replica: json((piece) => ({ [`taught ${piece}`]: true })),
+  practice: json((piece) => ({ right: [`2 safe easy ${piece}`] })),
+  'repaired-logs': anyValue,
+  'drawn-logs': plain,
+  'what-if-answered ': ownName,
+  predictions: plain,
+  lessons: json((piece) => ({ [piece]: [0] })),
+  'task-answer ': json(answer, (piece) => `${piece} `),
+  'task-draft ': json(
+    (piece) => ({ piece }),
+    (piece) => `${piece} `,
+  ),
+  'saved-file ': ownName,
+  'has-programs': plain,
+  'steps-solved': plain,
+  'copied-code ': ownName,
+  'saved-tests': plain,
+  'answer ': json(
+    (piece) => answer(piece).answer,
+    (piece) => `${piece} `,
+  ),
+  'step-passed ': ownName,
+
+  // The law writes these through the page: a name, a file, an assignment, a program and its checks.
+  tag: null,
+  'profile-id': null,
+  'joined-profiles': null,
+  'listed ': null,
+  programs: null,
+  'program-results': null,
+  'known-bugs': null,
+
+  // The editor moves these into `programs` when it loads, which `stored-code.test.ts` checks.
+  'unsaved.': null,
+  program: null,
+  'earlier-programs': null,
+  'step.': null,
+};
+
+/** The page itself changes these when a person sits down or opens a file. */
+const IN_USE = ['version', 'current-student', 'progress-heir', 'course', 'language', 'open-program'];
+
+/** A text in every other row. None of them may travel, or go with a learner's work. */
+const NOT_LEARNERS = Object.fromEntries(
+  Object.entries(ROWS)
+    .filter(([name, { of }]) => of !== 'learner' && !IN_USE.includes(name))
+    .map(([name]) => [`raft-playground.${name}`, 'STAYS']),
+);
+
+test.for(SEEDS)('two people keep all their work in every row, and only theirs: seed %i', async (seed) => {
+  const below = randomBelow(seed);
+  const browsers = [await openLearn(NOT_LEARNERS), await openLearn()];
+  const sessions = browsers.map(() => new Map<string, string>());
+  let session = sessions[0]!;
+  const { joinedText } = await import('../../../src/lessons/progress-file/joins');
+
+  /** Each piece names its author, so a leak is a text with the other's mark. */
+  const markOf = (name: string): string => name.split(' ')[0]!.toLowerCase();
+  const done: {
+    person: string;
+    piece: string;
+    row: LearnerRow;
+    name: LearnerName;
+    sample: ReturnType<Sample>;
+  }[] = [];
+  const programs: { person: string; piece: string }[] = [];
+  const files: string[] = [];
+
+  function at(nth: number, person: string): Page {
+    const page = browsers[nth]!;
+    page.browser.use();
+    session = stubStorage('sessionStorage', sessions[nth]);
+    sitDown(page, person);
+    return page;
+  }
+
+  async function open(page: Page, file: string): Promise<void> {
+    await page.open(file);
+    await page.tab.authorQuestion.value?.reply(true);
+
+    const once = await page.everything();
+    await page.open(file);
+    expect(page.tab.authorQuestion.value).toBeNull();
+    expect(await page.everything()).toEqual(once);
+  }
+
+  function workIn(rowName: keyof typeof SAMPLES, { tab, learn }: Page, person: string): void {
+    const piece = `${markOf(person)}${done.length}x`;
+    const sample = SAMPLES[rowName]?.(piece);
+    if (!sample) return;
+
+    const row: LearnerRow = ROWS[rowName];
+    const name = (rowName + (sample.name ?? '')) as LearnerName;
+    const key = learn.learnerKey(name);
+    done.push({ person, piece, row, name, sample });
+
+    // As the page does, this adds to what the row has.
+    const join = row.travels === 'field' ? undefined : row.travels;
+    if (row.isOfTab) session.set(key, sample.text);
+    else tab.writeWork(key, join ? joinedText(join, tab.readWork(key), sample.text) : sample.text);
+  }
+
+  const rows = Object.keys(SAMPLES) as (keyof typeof SAMPLES)[];
+  for (const [turn, row] of [...rows, ...rows, ...rows].entries()) {
+    const person = NAMES[below(2)]!;
+    const page = at(below(2), person);
+    workIn(row, page, person);
+
+    const move = below(12);
+    if (move === 0) files.push(await page.save());
+    if (move === 1 && files.length > 0) await open(page, files[below(files.length)]!);
+    if (move === 2) {
+      const piece = `${markOf(person)}-code${turn}x`;
+      page.tab.editor.add({ ...UNPLAYED, typed: true, main: 'a.js', files: { 'a.js': `// ${piece}` } }, true);
+      await page.tab.editor.flush();
+      page.tab.addToList({ ...COURSE, identity: piece, title: piece, steps: [] });
+      page.tab.writeWork('raft-playground.known-bugs', piece);
+      page.tab.writeWork('raft-playground.program-results', piece);
+      programs.push({ person, piece });
+    }
+  }
+
+  for (const person of NAMES) {
+    for (const from of [0, 1]) {
+      const file = await at(from, person).save();
+      await open(at(1 - from, NAMES[below(2)]!), file);
+    }
+  }
+
+  for (const nth of [0, 1]) {
+    for (const [person, other] of [NAMES, NAMES.toReversed()] as [string, string][]) {
+      const page = at(nth, person);
+      const read = ({ name, row }: (typeof done)[number]) => {
+        const key = page.learn.learnerKey(name);
+        return row.isOfTab ? (session.get(key) ?? null) : page.tab.readWork(key);
+      };
+
+      for (const one of done.filter((work) => work.person === person && work.row.travels)) {
+        const stored = read(one);
+        expect(stored !== null && (one.sample.isIn?.(stored) ?? stored.includes(one.piece)), one.name).toBe(
+          true,
+        );
+      }
+      for (const one of done) expect(read(one) ?? '', one.name).not.toContain(markOf(other));
+
+      const file = await page.save();
+      const { programs: code, assignments } = page.learn.readProgressFile(file) as SavedProgress;
+      const pieces = programs.filter((one) => one.person === person).map(({ piece }) => piece);
+      expect(code.map((one) => /\w+-code\d+x/.exec(one.file)![0]).sort()).toEqual(pieces.sort());
+      expect(assignments.map(({ title }) => title).sort()).toEqual(pieces);
+      expect(file.toLowerCase()).not.toContain(markOf(other));
+      expect(file).not.toContain('STAYS');
+    }
+  }
+
+  const [leaving, staying] = NAMES as [string, string];
+  const before = await at(0, staying).save();
+  const page = at(0, leaving);
+  const tabKey = page.learn.learnerKey('predictions');
+  expect(await page.tab.removeStudent()).toBe(true);
+
+  // An assignment's text is the teacher's, and not her work.
+  const { storage, code } = await page.everything();
+  const left = [...storage].filter(([key]) => !/^raft-playground\.(assignment |course$)/.test(key));
+  expect(JSON.stringify([left, code]).toLowerCase()).not.toContain(markOf(leaving));
+  expect(session.has(tabKey)).toBe(false);
+  expect(Object.fromEntries(storage)).toMatchObject(NOT_LEARNERS);
+  expect(await at(0, staying).save()).toBe(before);
 });
 
 describe('people', () => {
@@ -301,11 +502,109 @@ describe('people', () => {
     const library = await openLearn();
     finishFirstChapter(library);
     await library.open(file);
-    await library.tab.unnamedWorkQuestion.value!.reply(false);
+    await library.tab.authorQuestion.value!.reply(false);
     expect([library.tab.studentName.value, chaptersDone(library)]).toEqual(['Dana Fox', 0]);
 
     library.tab.continueAs(library.learn.allStudents().find((id) => id !== library.learn.student.value)!);
     expect(chaptersDone(library)).toBe(1);
+  });
+
+  test('a new name raises a question if the last person has only code', async () => {
+    const page = await openLearn();
+    await writeCode(page, '// Ann’s code');
+    sitDown(page, 'Ann');
+    sitDown(page, 'Bob');
+    expect((await learnPageOf(page)).code.draft).toBeUndefined();
+
+    sitDown(page, 'Ann');
+    expect(JSON.stringify((await learnPageOf(page)).code.draft)).toContain('Ann’s code');
+  });
+
+  test.for([
+    ['', true],
+    ['', false],
+    ['Ann', true],
+    ['Ann', false],
+  ] as const)('another profile’s file named “%s” asks once, with the answer %s', async ([name, isSame]) => {
+    const laptop = await openLearn();
+    sitDown(laptop, name);
+    laptop.learn.recordRepair();
+    const file = await laptop.save();
+
+    const library = await openLearn();
+    sitDown(library, name);
+    finishFirstChapter(library);
+    await library.open(file);
+    await library.tab.authorQuestion.value!.reply(isSame);
+
+    library.tab.continueAs(library.learn.FIRST_STUDENT);
+    await library.open(file);
+    expect(library.tab.authorQuestion.value).toBeNull();
+    expect(library.learn.allStudents()).toHaveLength(isSame ? 1 : 2);
+    expect([library.learn.hasRepairedLogs(), chaptersDone(library)]).toEqual([true, isSame ? 1 : 0]);
+  });
+
+  test('two files of one person that open at the same moment make one person', async () => {
+    const laptop = await openLearn();
+    sitDown(laptop, 'Ann');
+    const files = [await laptop.save()];
+    finishFirstChapter(laptop);
+    files.push(await laptop.save());
+
+    const library = await openLearn();
+    const { authorOf } = await import('../../../src/lessons/progress-file/author');
+    const authors = files.map((file) =>
+      authorOf(library.learn.readProgressFile(file) as SavedProgress, () => false),
+    );
+    expect(authors[0]).toEqual(authors[1]);
+
+    await Promise.all(files.map(library.open));
+    expect([library.learn.allStudents().length, chaptersDone(library)]).toEqual([1, 1]);
+  });
+
+  test('counts without their puzzles never get lower, and grow by the puzzles that are known', async () => {
+    const { learn } = await openLearn();
+    const seen = (...seeds: number[]) => seeds.map((seed) => `2 winners easy ${seed}`);
+    const solved = (ours: object, theirs: object) =>
+      learn.joinPractice({ ...ours }, { ...theirs })['winners easy'];
+
+    const allRight = { 'winners easy': { tried: 2, solved: 2 }, seen: seen(1, 2) };
+    const someRight = { 'winners easy': { tried: 5, solved: 3 }, seen: seen(3, 4, 5, 6, 7) };
+    expect(solved(allRight, { ...allRight, seen: seen(3, 4) })).toEqual({ tried: 4, solved: 4 });
+    expect(solved(allRight, someRight)).toEqual({ tried: 7, solved: 5 });
+    expect(solved(someRight, { 'winners easy': { tried: 9, solved: 8 } })).toMatchObject({ solved: 8 });
+  });
+
+  test('a kind of closing puzzle that is solved in either browser is solved', async () => {
+    const { learn } = await openLearn();
+    const left = (...kinds: string[]) => ({ kinds, needed: kinds.length });
+
+    const joined = learn.joinClosingPuzzles(
+      'log',
+      left('possible', 'log-matching'),
+      left('possible', 'terms-decrease'),
+    );
+    expect(joined).toEqual(left('possible'));
+  });
+
+  test('looking at the drawing from a file keeps this browser’s', async () => {
+    const laptop = await openLearn();
+    laptop.learn.storeDrawing('S1: [1]');
+    const file = await laptop.save();
+
+    const desktop = await openLearn();
+    desktop.learn.storeDrawing('S1: [2]');
+    await desktop.open(file);
+    await desktop.tab.authorQuestion.value!.reply(true);
+
+    desktop.learn.storeDrawing('S1: [1]');
+    expect(desktop.learn.storedDrawings()).toEqual(['S1: [1]', 'S1: [2]']);
+  });
+
+  test('an earned prediction stays earned', async () => {
+    const { learn } = await openLearn();
+    for (const isRight of [true, false]) learn.recordAnswer('copies.1', isRight);
+    expect(learn.isAnsweredRight('copies.1')).toBe(true);
   });
 });
 
@@ -350,6 +649,19 @@ describe('the file', () => {
     await other.open(file);
     const after = await learnPageOf(other);
     expect(after.assignments).toEqual(before.assignments);
+
+    const answers = before.assignments[0]!.answers.filter(([, text]) => text !== undefined).length;
+    const passedCode = before.assignments[0]!.code.passed ? 1 : 0;
+    expect(other.lastNotice()).toContain(` ${answers + passedCode} answers`);
+  });
+
+  test('is refused if one of its texts is nested too deeply', async () => {
+    const page = await openLearn();
+    const saved = page.learn.readProgressFile(await fileWithWork()) as SavedProgress;
+    const essay = `{"read":${'['.repeat(100_000)}${']'.repeat(100_000)}}`;
+
+    await page.open(page.learn.progressFileOf({ ...saved, work: { essay } }));
+    expect(page.lastNotice()).toContain('nested too deeply');
   });
 
   test('has nothing of a teacher’s, and is no submission', async () => {

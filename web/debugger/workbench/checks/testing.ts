@@ -7,6 +7,7 @@ import type { ShownFinding } from '../../runtimes/service';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { bundledTests, runsOf, type CourseTest } from '../../../src/state/controls/grader';
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
+import { onAnotherStudent, student } from '../../../src/state/learner/student';
 import { pauseFor } from '../../../src/state/run/run';
 import { headingOf } from '../../../src/grading/report';
 import { NOTHING, withReport, type Finding, type Tally } from '../../../src/grading/tally';
@@ -29,6 +30,8 @@ interface Results {
   /** What was tested. */
   code: string;
   byTest: [name: string, result: Result][];
+  /** Who has run the tests. Release 2.0 did not note that. */
+  student?: string;
 }
 
 const STORAGE_KEY = 'raft-playground.program-results';
@@ -40,6 +43,11 @@ const codeOf = ({ main, files, amongOurs }: SharedProgram): string =>
   JSON.stringify([main, files, amongOurs]);
 
 const all = signal(stored());
+
+onAnotherStudent(() => {
+  cancel();
+  all.value = stored();
+});
 
 export const results = computed(() => new Map(all.value?.byTest));
 export const areOutdated = computed(
@@ -72,7 +80,8 @@ function stored(): Results | null {
     const read = JSON.parse(readStorage(STORAGE_KEY) ?? '') as Partial<Results>;
     const isWhole =
       read.version === 1 && read.byTest?.every(([, { tally }]) => Array.isArray(tally.findings));
-    return isWhole ? (read as Results) : null;
+    const isHers = (read.student ?? student.peek()) === student.peek();
+    return isWhole && isHers ? (read as Results) : null;
   } catch {
     return null;
   }
@@ -94,7 +103,7 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
   for (const { name } of tests) byTest.delete(name);
   const count = { done: 0, all: tests.length * seeds };
   const show = (): void => {
-    all.value = { version: 1, code: codeOf(program), byTest: [...byTest] };
+    all.value = { version: 1, code: codeOf(program), byTest: [...byTest], student: student.peek() };
     writeStorage(STORAGE_KEY, JSON.stringify(all.peek()));
     progress.value = { ...count };
   };

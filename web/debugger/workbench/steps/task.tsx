@@ -1,6 +1,5 @@
 /** The parts of the workbench that only a step has: its task, and the form that hands it in. */
-import { useSignal } from '@preact/signals';
-import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
+import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
 import { languageOf } from '../../../src/files/program';
@@ -14,8 +13,8 @@ import {
 } from '../../../src/lessons/answers/saved-files';
 import { UPLOAD_RULE } from '../../../src/lessons/answers/upload-rule';
 import { profileIdOf } from '../../../src/lessons/answers/profile-id';
-import { MAX_TAG_LENGTH, studentName } from '../../../src/lessons/state/current';
-import { NameQuestion } from '../../../src/lessons/assignment/name-question';
+import { studentName } from '../../../src/lessons/state/current';
+import { focusField, NameField } from '../../../src/lessons/assignment/name-field';
 import '../../../src/lessons/assignment/watch-submission';
 import { Prose } from '../../../src/lessons/card/prose';
 import { course } from '../../../src/panels/course';
@@ -144,20 +143,12 @@ function saveStep(step: Step, name: string): void {
 }
 
 export function HandIn({ step, close }: { step: Step; close(): void }) {
-  const field = useRef<HTMLInputElement>(null);
-  useLayoutEffect(() => field.current?.focus(), []);
+  useLayoutEffect(() => focusField('step-name'), []);
   const assignment = assignmentOf(step);
-  const typed = useSignal<string | null>(null);
   const author = student.value;
-
-  function takeName(): void {
-    if (typed.value !== null) enterName(typed.value.trim());
-    typed.value = null;
-  }
 
   const save = (event: Event): void => {
     event.preventDefault();
-    takeName();
     if (pendingName.peek() !== null || student.peek() !== author) return;
 
     const name = studentName.peek().trim();
@@ -167,22 +158,12 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
   };
   return (
     <form class="bench-row step-hand-in" onSubmit={save}>
-      <input
-        ref={field}
-        id="step-name"
-        type="text"
-        aria-label="Name or ID"
-        placeholder="Name or ID"
-        maxLength={MAX_TAG_LENGTH}
-        value={typed.value ?? pendingName.value ?? studentName.value}
-        onInput={(e) => (typed.value = e.currentTarget.value)}
-        onChange={takeName}
-      />
-      <button type="submit">Save submission</button>
-      <button type="button" class="quiet" onClick={close}>
-        Close
-      </button>
-      <NameQuestion field="step-name" />
+      <NameField id="step-name" isCompact take={enterName}>
+        <button type="submit">Save submission</button>
+        <button type="button" class="quiet" onClick={close}>
+          Close
+        </button>
+      </NameField>
     </form>
   );
 }

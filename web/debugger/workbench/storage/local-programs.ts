@@ -1,4 +1,5 @@
 /** Programs in `localStorage`: those that release 0.1 kept there, and backups of edits that a closing tab had not stored. */
+import type { StoredKey } from '../../../src/state/browser/stored-keys';
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 import { isRecord, type WorkRecord } from '../../../src/state/learner/program-records';
 
@@ -7,10 +8,10 @@ const OLD_EARLIER = 'raft-playground.earlier-programs';
 const OLD_STEP = 'raft-playground.step.';
 const BACKUP = 'raft-playground.unsaved.';
 
-function storedNames(prefix: string): string[] {
+function storedNames(prefix: typeof OLD_STEP | typeof BACKUP): StoredKey[] {
   try {
     const names = Array.from({ length: localStorage.length }, (_, nth) => localStorage.key(nth) ?? '');
-    return names.filter((name) => name.startsWith(prefix)).sort();
+    return names.filter((name): name is StoredKey => name.startsWith(prefix)).sort();
   } catch {
     return [];
   }
@@ -27,7 +28,7 @@ export interface OldProgram {
 
 /** The programs of release 0.1, the latest first, and a function to call once the database has them all. */
 export function oldPrograms(): { programs: OldProgram[]; remove(): void } {
-  const texts = [...storedNames(OLD_STEP), OLD_OPEN, OLD_EARLIER].flatMap((name) => {
+  const texts = [...storedNames(OLD_STEP), ...([OLD_OPEN, OLD_EARLIER] as const)].flatMap((name) => {
     const text = readStorage(name);
     return text === null ? [] : [{ name, text }];
   });
@@ -57,14 +58,14 @@ export interface Backup extends WorkRecord {
 }
 
 /** Returns the name that it is kept under, or null if the browser refuses. */
-export function storeBackup(backup: Backup): string | null {
-  const name = `${BACKUP}${backup.writer}.${backup.id}`;
+export function storeBackup(backup: Backup): StoredKey | null {
+  const name = `${BACKUP}${backup.writer}.${backup.id}` as const;
   const text = JSON.stringify(backup);
   writeStorage(name, text);
   return readStorage(name) === text ? name : null;
 }
 
-export function backups(): { name: string; backup: Backup }[] {
+export function backups(): { name: StoredKey; backup: Backup }[] {
   return storedNames(BACKUP).flatMap((name) => {
     try {
       const read = JSON.parse(readStorage(name) ?? '') as Partial<Backup>;

@@ -1,8 +1,10 @@
 /** What the workbench shows of storage: the list of the user's programs, and a warning if the browser refuses them. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { readProgramFile } from '../../../src/share/shared-program';
-import { readStep } from '../../../src/grading/steps';
+import { isSameJson } from '../../../src/lessons/answers/same-json';
+import { answerOf } from '../../../src/lessons/answers/store';
+import { readCodeHandIn, readProgramFile } from '../../../src/share/shared-program';
+import { readStep, type Step } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
 import { plural } from '../../../src/ui/format';
@@ -76,6 +78,15 @@ const Rows = ({ of }: { of: Work[] }) =>
     </ul>
   );
 
+/** Whether this is the very code that has passed. A file may have brought a second version. */
+function hasPassed({ owner, program }: Work, { id, title }: Step): boolean {
+  const isBundled = typeof program.value!.step === 'string';
+  const answer = answerOf({ kind: 'code', owner, id, ...(!isBundled && { title }) });
+
+  const passed = answer?.score === 1 ? readCodeHandIn(answer.text) : null;
+  return passed !== null && 'files' in passed && isSameJson(passed.files, program.value!.files);
+}
+
 function describe(work: Work): { name: string; about: string } {
   const program = work.program.value;
   if (!program) {
@@ -87,6 +98,7 @@ function describe(work: Work): { name: string; about: string } {
   const lines = Object.values(files).reduce((sum, text) => sum + text.trimEnd().split('\n').length, 0);
   const about = [
     ...(ofStep && 'title' in ofStep ? [ofStep.title] : []),
+    ...(ofStep && 'title' in ofStep && hasPassed(work, ofStep) ? ['passed the check'] : []),
     plural(lines, 'line'),
     work.isDirty.value && refusal.value !== null ? 'not stored' : DATE.format(work.changedAt),
   ];

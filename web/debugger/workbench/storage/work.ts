@@ -1,5 +1,6 @@
 /** A piece of work: one program in memory, and how it differs from its record in the database. */
 import { signal, type Signal } from '@preact/signals';
+import type { StoredKey } from '../../../src/state/browser/stored-keys';
 import type { Program } from '../../../src/files/program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { firstTitleOf } from '../../../src/state/learner/step-titles';
@@ -49,7 +50,7 @@ export class Work {
   /** Whether its code has changes that exist only in this tab's memory. */
   readonly isOnlyCopy = signal(false);
   /** The names of its backups in `localStorage`. */
-  readonly backups = new Set<string>();
+  readonly backups = new Set<StoredKey>();
   #read: string;
 
   constructor({ id, file, isOwn, changedAt, writer, owner }: WorkRecord, base: string | null) {

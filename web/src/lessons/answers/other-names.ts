@@ -31,7 +31,7 @@ export function otherNamesIn(course: Course, tag: string): string[] {
 
 /** A key ends with the student's name. */
 function studentsOf(unnamed: Answerable, keys: readonly string[]): string[] {
-  const prefixes = [answerKey(unnamed)];
+  const prefixes: string[] = [answerKey(unnamed)];
   if (isHeir(unnamed.owner))
     prefixes.push(answerKey({ ...unnamed, owner: ORIGINAL_OWNER }), legacyKey(unnamed));
 

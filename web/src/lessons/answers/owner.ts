@@ -5,7 +5,8 @@
 import { identityOf, isDerived } from '../../share/assignment-id';
 import { idsOfTasks, type Course } from '../../share/course';
 import { course } from '../../site/assignment';
-import { FIRST_STUDENT, prefixOfStudent, student, studentKey, type Owner } from '../../state/learner/student';
+import type { LearnerKey, LearnerName } from '../../state/browser/stored-keys';
+import { FIRST_STUDENT, learnerKey, student, type Owner } from '../../state/learner/student';
 
 export type { Owner };
 
@@ -26,11 +27,8 @@ export function ownerOfTask(id: string): Owner {
   return ownerIn(open && idsOfTasks(open).includes(id) ? open : null);
 }
 
-export function keyOfOwner(owner: Owner, name: string): string {
-  const assignment = assignmentOf(owner);
-  if (assignment === '') return studentKey(name, studentOf(owner));
-  return `${prefixOfStudent(studentOf(owner))}in ${assignment} ${name}`;
-}
+export const keyOfOwner = (owner: Owner, name: LearnerName): LearnerKey =>
+  learnerKey(name, studentOf(owner), assignmentOf(owner));
 
 /** Earlier releases did not note which assignment an answer was for, so it is offered to all that they could make. */
 export const isHeir = (owner: Owner): boolean =>

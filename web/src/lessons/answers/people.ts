@@ -2,55 +2,77 @@
 import { batch, signal } from '@preact/signals';
 import { programs } from '../../panels/programs';
 import { randomId } from '../../share/assignment-id';
-import { course } from '../../site/assignment';
-import { workKeys, writeWork } from '../../state/browser/saved-work';
+import { writeWork } from '../../state/browser/saved-work';
+import { writeStorage } from '../../state/browser/storage';
+import { ROWS, type LearnerName, type LearnerRow } from '../../state/browser/stored-keys';
+import { readAll } from '../../state/learner/program-records';
 import {
-  allStudents,
-  hasLearnedAnything,
+  learnerKey,
+  markHasPrograms,
   nameOfStudent,
-  prefixOfStudent,
   renameStudent,
   student,
   switchStudent,
   studentName,
 } from '../../state/learner/student';
-import { storedKeysOf } from './stored-work';
+import { openDialog } from '../../ui/dialogs';
+import { ORIGINAL_OWNER, studentOf } from './owner';
+import { allLearnerKeys, allStudents, storedKeysOf } from './stored-work';
 import { isSameTag } from './task';
 
 /** A new name that waits for the student to say what it means. */
 export const pendingName = signal<string | null>(null);
 
-interface UnnamedWorkQuestion {
-  name: string;
-  /** Set if the file's work has no name. Otherwise, it is the work in this browser. */
-  isOfFile?: boolean;
+interface AuthorQuestion {
+  /** The names in the file and in this browser. Either or both may be empty. */
+  inFile: string;
+  here: string;
   reply(isSame: boolean): Promise<void>;
 }
 
-/** Asks whether some work without a name is by this student. A dropped file raises the question. */
-export const unnamedWorkQuestion = signal<UnnamedWorkQuestion | null>(null);
+/** Asks whether a dropped file and some work in this browser are by the same person. */
+export const authorQuestion = signal<AuthorQuestion | null>(null);
+
+export type Author =
+  | { is: 'known'; id: string }
+  /** The file may be by this student, or by someone else. */
+  | { is: 'unclear'; id: string };
+
+interface Afterward {
+  answered(isSame: boolean): Promise<void>;
+  /** The student has got another name meanwhile, so the answer was about someone else. */
+  again(): Promise<void>;
+}
+
+/** Asks whether a file with the name `inFile` is by the student with this ID. */
+export function askAboutAuthor(inFile: string, id: string, afterward: Afterward): void {
+  const here = nameOfStudent(id);
+
+  function reply(isSame: boolean): Promise<void> {
+    authorQuestion.value = null;
+    return nameOfStudent(id) === here ? afterward.answered(isSame) : afterward.again();
+  }
+
+  openDialog.value = 'lessons';
+  authorQuestion.value = { inFile, here, reply };
+}
 
 student.subscribe(() => {
   pendingName.value = null;
-  unnamedWorkQuestion.value = null;
+  authorQuestion.value = null;
 });
 
-export function studentNamed(name: string): string | undefined {
-  if (name === '') return undefined;
-  return [student.peek(), ...allStudents()].find((id) => isSameTag(nameOfStudent(id), name));
+/** The current student comes first. */
+export function studentsNamed(name: string): string[] {
+  if (name === '') return [];
+  return [...new Set([student.peek(), ...allStudents()])].filter((id) => isSameTag(nameOfStudent(id), name));
 }
+
+export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
 /** Whether this may be someone else, who must not get the current student's work. */
-export function mayBeAnotherPerson(name: string): boolean {
-  if (studentName.peek().trim() === '' || studentNamed(name) !== undefined) return false;
-  return course.peek() !== null || hasRecords() || hasLearnedAnything();
-}
-
-/** Whether the current student has begun any assignment. */
-export function hasRecords(): boolean {
-  const records = `${prefixOfStudent(student.peek())}in `;
-  return workKeys().some((key) => key.startsWith(records));
-}
+export const mayBeAnotherPerson = (name: string): boolean =>
+  studentName.peek().trim() !== '' && studentNamed(name) === undefined;
 
 export function enterName(name: string): void {
   if (mayBeAnotherPerson(name)) pendingName.value = name;
@@ -62,11 +84,14 @@ export function acceptName(name: string): void {
   continueAs(studentNamed(name) ?? student.peek(), name);
 }
 
+/** Starts empty, even if someone else has this name. */
 export function addStudent(name: string): void {
-  continueAs(studentNamed(name) ?? randomId(), name);
+  continueAs(randomId(), name);
 }
 
 export function continueAs(id: string, name = nameOfStudent(id)): void {
+  if (id !== student.peek() && studentName.peek() === '') void noteProgramsOf(student.peek());
+
   batch(() => {
     renameStudent(name, id);
     if (id !== student.peek()) switchStudent(id);
@@ -74,18 +99,27 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
   });
 }
 
+/** Earlier releases left no sign of the first student's programs, and she must be able to return to them. */
+async function noteProgramsOf(id: string): Promise<void> {
+  const records = await readAll().catch(() => []);
+  if (records.some(({ isOwn, owner = ORIGINAL_OWNER }) => isOwn && studentOf(owner) === id))
+    markHasPrograms(id);
+}
+
 /** Deletes the student's name, answers, drafts, programs and progress. False if some code is left. */
 export async function removeStudent(): Promise<boolean> {
   const id = student.peek();
   if (!(await (await programs())?.removeCodeOf(id))) return false;
 
-  const keys = [...storedKeysOf(id), ...workKeys().filter((key) => LAST_CHECK_KEY.test(key))];
+  for (const [name, row] of Object.entries(ROWS)) {
+    if ((row as LearnerRow).isOfTab)
+      writeStorage(learnerKey(name as LearnerName, id), null, 'sessionStorage');
+  }
+
+  const keys = [...storedKeysOf(id), ...allLearnerKeys().filter(({ row }) => row.home === 'check')];
   batch(() => {
-    for (const key of keys) writeWork(key, null);
+    for (const { key } of keys) writeWork(key, null);
     if (student.peek() === id) switchStudent(randomId());
   });
   return true;
 }
-
-/** The results of the last test run and search quote the program. Whoever ran them can run them again. */
-const LAST_CHECK_KEY = /^raft-playground\.(program-results|known-bugs)$/;

@@ -5,9 +5,10 @@
 import { randomId } from '../../share/assignment-id';
 import { isProfileId } from '../../share/profile-id';
 import { readWork, writeWork } from '../../state/browser/saved-work';
-import { prefixOfStudent, student } from '../../state/learner/student';
+import { learnerKey, student } from '../../state/learner/student';
 
-const profileIdKey = (id: string): string => `${prefixOfStudent(id)}profile-id`;
+const profileIdKey = (id: string) => learnerKey('profile-id', id);
+const joinedKey = (id: string) => learnerKey('joined-profiles', id);
 
 /** Undefined until the student has saved or opened a file. */
 export function storedProfileId(id = student.peek()): string | undefined {
@@ -15,7 +16,24 @@ export function storedProfileId(id = student.peek()): string | undefined {
   return isProfileId(stored) ? stored : undefined;
 }
 
+/** Her own ID, and those of the other profiles whose work she has joined with hers. */
+export function profileIdsOf(id: string): string[] {
+  const joined = readWork(joinedKey(id))?.split(' ') ?? [];
+  return [storedProfileId(id) ?? '', ...joined].filter((one) => one !== '');
+}
+
+/** From now on, a file with this ID is hers without a question. */
+export function joinProfile(profileId: string, id: string): void {
+  const joined = readWork(joinedKey(id))?.split(' ') ?? [];
+  if (!joined.includes(profileId))
+    writeWork(joinedKey(id), [...joined, profileId].join(' '), { asksBeforeClosing: false });
+}
+
 export function setProfileId(profileId: string, id = student.peek()): void {
+  // Her earlier files stay hers.
+  const before = storedProfileId(id);
+  if (before !== undefined && before !== profileId) joinProfile(before, id);
+
   writeWork(profileIdKey(id), profileId, { asksBeforeClosing: false });
 }
 

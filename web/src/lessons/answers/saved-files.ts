@@ -2,7 +2,7 @@
 import { computed, signal, untracked } from '@preact/signals';
 import { dismiss, notices, notify } from '../../state/browser/notices';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
-import { prefixOfStudent, student, studentName } from '../../state/learner/student';
+import { learnerKey, studentName } from '../../state/learner/student';
 
 export const SAVE_AGAIN = 'The saved file lacks your latest change, so save your submission again.';
 
@@ -17,7 +17,7 @@ interface SavedContent {
   digests: Record<string, unknown>;
 }
 
-const contentKey = (key: string): string => `${prefixOfStudent(student.value)}saved-file ${key}`;
+const contentKey = (key: string) => learnerKey(`saved-file ${key}`);
 
 export function noteSavedFile(key: string, digests: Record<string, string | null>): void {
   const content: SavedContent = { name: studentName.peek().trim(), digests };

@@ -69,7 +69,7 @@ export function withLatestGiven(answer: Answer, others: readonly Answer[]): Answ
 }
 
 /** Like a draft's key, it ends in an empty name. It has no version, so the text outlasts the teacher's edits. */
-const overlongKey = ({ owner, exercise }: Answerable): string =>
+const overlongKey = ({ owner, exercise }: Answerable) =>
   keyOfOwner(owner, `task-draft overlong-${nameOf(exercise)?.id} `);
 
 /** Texts that are past the limit. They stay in the browser until the student has shortened them. */

@@ -1,49 +1,38 @@
-/** Which keys of the browser's storage are one student's. A name is a key without the part that says whose it is. */
+/** Which keys of the browser's storage are one student's. */
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
-import {
-  FIRST_STUDENT,
-  isProgressName,
-  nameOfStudent,
-  prefixOfStudent,
-  progressKey,
-  SITE,
-  studentKey,
-} from '../../state/learner/student';
+import { FIRST_STUDENT, nameOfStudent, readLearnerKey, student } from '../../state/learner/student';
 import { answerIn, nameIn } from './store';
 import { isSameTag } from './task';
 
-/** The key under which the student's page looks for this name. */
-export function keyOfName(name: string, id: string): string {
-  if (isProgressName(name)) return progressKey(name, id);
-  return name.startsWith('in ') ? prefixOfStudent(id) + name : studentKey(name, id);
-}
+type Stored = NonNullable<ReturnType<typeof readLearnerKey>>;
+
+export const allLearnerKeys = (): Stored[] => workKeys().flatMap((key) => readLearnerKey(key) ?? []);
 
 /** All of a student's keys. */
-export function storedKeysOf(id: string): string[] {
-  const name = nameOfStudent(id);
-  const isProgress = (key: string): boolean =>
-    isProgressName(nameOfKey(key)) && key === progressKey(nameOfKey(key), id);
+export const storedKeysOf = (id: string): Stored[] => allLearnerKeys().filter((one) => belongsTo(one, id));
 
-  return workKeys().filter(
-    (key) => key.startsWith(prefixOfStudent(id)) || isProgress(key) || isOriginalKeyOf(key, id, name),
-  );
+export const hasStoredWork = (id = student.value): boolean => storedKeysOf(id).some(({ row }) => row.isWork);
+
+/** Everyone who has a name or some work. */
+export function allStudents(): string[] {
+  const ids = new Set(allLearnerKeys().flatMap(({ id }) => id ?? []));
+  return [...ids].filter((id) => nameOfStudent(id) !== '' || hasStoredWork(id)).sort();
 }
 
-export const nameOfKey = (key: string): string => key.slice(SITE.length).replace(/^student \w+ /, '');
-
-const PROGRESS_KEY = /^raft-playground\.(tag$|lessons$|steps-solved$|step-passed |task-\w+ step )/;
-
-/** Ends with a name, if the task depends on one. */
+/** A task's key ends with a name, if the task depends on one. A coding step's ends with its title instead. */
 const TASK_KEY =
-  /^raft-playground\.(?:task-answer|task-draft|answer) (?:exercise \w+|\w* (?:puzzles|replica)-\S+|\w* \{.*\}|\S+) (.*)$/s;
+  /^raft-playground\.(?:task-answer|task-draft|answer) (?!step )(?:exercise \w+|\w* (?:puzzles|replica)-\S+|\w* \{.*\}|\S+) (.*)$/s;
 
-/** Under earlier releases, several people may have written to these keys. The answers of the others stay. */
-function isOriginalKeyOf(key: string, id: string, name: string): boolean {
-  if (PROGRESS_KEY.test(key)) return id === FIRST_STUDENT;
-
+/** Under earlier releases, several people may have written to the first student's tasks. Each keeps their answers. */
+function belongsTo({ key, id: owner }: Stored, id: string): boolean {
   const nameInKey = TASK_KEY.exec(key)?.[1];
-  if (nameInKey === undefined) return false;
-  if (nameInKey !== '') return isSameTag(nameInKey, name);
+  if (nameInKey === undefined) return owner === id;
+
+  const name = nameOfStudent(id);
+  if (nameInKey !== '') {
+    const isFirstStudents = isSameTag(nameInKey, nameOfStudent(FIRST_STUDENT));
+    return isFirstStudents ? id === FIRST_STUDENT : isSameTag(nameInKey, name);
+  }
 
   // The first student's submissions contain this answer, whoever gave it.
   if (id !== FIRST_STUDENT) return false;

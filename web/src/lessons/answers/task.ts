@@ -1,5 +1,6 @@
 /** What identifies a task in the store. */
 import type { ForWhom, Judgement } from '../../engine/protocol/exercise-protocol';
+import type { LearnerKey } from '../../state/browser/stored-keys';
 import { firstTitleOf } from '../../state/learner/step-titles';
 import { solvedKey } from '../state/progress';
 import { keyOfOwner, type Owner } from './owner';
@@ -59,10 +60,11 @@ function identityOf(task: Task): string {
 
 export const answerPrefix = (owner: Owner): string => keyOfOwner(owner, 'task-answer ');
 
-export const answerKey = (task: Task): string => answerPrefix(task.owner) + identityOf(task);
+export const answerKey = (task: Task): LearnerKey =>
+  keyOfOwner(task.owner, `task-answer ${identityOf(task)}`);
 
 /** Drafts change often. With a key of their own, no such write can race with another tab's answer. */
-export const draftKey = (task: Task): string => keyOfOwner(task.owner, `task-draft ${identityOf(task)}`);
+export const draftKey = (task: Task): LearnerKey => keyOfOwner(task.owner, `task-draft ${identityOf(task)}`);
 
 /** Where release 1.0 keeps the answer. */
 export function legacyKey(task: Answerable): string {

@@ -26,11 +26,12 @@ import { isAnswerTo, storeOutdated } from '../answers/edited';
 import { joinAnswer, joinCode, joinDraft } from '../answers/join';
 import { migrate } from '../answers/migrate';
 import { ownerIn, type Owner } from '../answers/owner';
-import { continueAs, hasRecords, studentNamed, unnamedWorkQuestion } from '../answers/people';
-import { setProfileId } from '../answers/profile-id';
+import { askAboutAuthor, continueAs, studentsNamed, type Author } from '../answers/people';
+import { profileIdsOf, setProfileId } from '../answers/profile-id';
 import { extrasIn, type TaskExtras } from '../answers/record-file';
 import { judgeAnswer, scored } from '../answers/score';
 import { statusOf } from '../answers/status';
+import { hasStoredWork } from '../answers/stored-work';
 import { isSameTag } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
 import { exercisesOf, type CourseTask } from './course-tasks';
@@ -79,22 +80,33 @@ function assignmentWith(name: AssignmentName): Course | undefined {
 }
 
 async function loadForAuthor(submission: Submission): Promise<void> {
-  const { name } = submission;
-  const current = student.peek();
-  const known = studentNamed(name);
-  if (known !== undefined || studentName.peek().trim() !== '') return load(submission, known ?? randomId());
-  if (!(await hasBegun(submission))) return load(submission, current);
+  const author = await authorOf(submission);
+  if (author.is === 'known') return load(submission, author.id);
 
-  openDialog.value = 'lessons';
-  unnamedWorkQuestion.value = {
-    name,
-    reply(isSame) {
-      unnamedWorkQuestion.value = null;
-      // The student may have typed a name instead of replying.
-      if (studentName.peek().trim() !== '') return loadForAuthor(submission);
-      return load(submission, isSame ? current : randomId());
-    },
-  };
+  askAboutAuthor(submission.name, author.id, {
+    answered: (isSame) => load(submission, isSame ? author.id : randomId()),
+    again: () => loadForAuthor(submission),
+  });
+}
+
+async function authorOf(submission: Submission): Promise<Author> {
+  const profileIds = submission.files.flatMap(({ text }) => profileIdIn(text) ?? []);
+  const namesakes = studentsNamed(submission.name);
+
+  const known = namesakes.find((id) => profileIdsOf(id).some((one) => profileIds.includes(one)));
+  if (known !== undefined) return { is: 'known', id: known };
+
+  const [namesake] = namesakes;
+  if (namesake !== undefined) {
+    // Up to release 2.0, a submission had only a name, so an answer about it could not be kept.
+    const mayBeAnothers = profileIds.length > 0 && hasStoredWork(namesake);
+    return { is: mayBeAnothers ? 'unclear' : 'known', id: namesake };
+  }
+
+  if (studentName.peek().trim() !== '') return { is: 'known', id: randomId() };
+
+  const id = student.peek();
+  return { is: (await hasBegun(submission)) ? 'unclear' : 'known', id };
 }
 
 async function hasBegun({ assignment, bundled }: Submission): Promise<boolean> {
@@ -102,7 +114,7 @@ async function hasBegun({ assignment, bundled }: Submission): Promise<boolean> {
     known ? statusOf(known.task) : [],
   );
   const steps = await Promise.all((assignment.steps ?? []).map(statusOfStep));
-  return hasRecords() || [...exercises, ...steps].some(({ label }) => label !== '');
+  return hasStoredWork() || [...exercises, ...steps].some(({ label }) => label !== '');
 }
 
 async function load({ files, name, assignment, bundled }: Submission, author: string): Promise<void> {

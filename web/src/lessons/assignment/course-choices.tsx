@@ -1,4 +1,4 @@
-/** The questions that a dropped submission raises, above the assignment's tasks. */
+/** Asks which answers to keep when a dropped file has others, above the assignment's tasks. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { notify } from '../../state/browser/notices';
@@ -10,7 +10,6 @@ import {
   type Side,
 } from '../answers/differences';
 import type { Owner } from '../answers/owner';
-import { unnamedWorkQuestion } from '../answers/people';
 import { focusSave } from './course-submit';
 
 const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
@@ -19,20 +18,6 @@ const SIDES: [Side, string][] = [
   ['browser', 'This browser'],
   ['file', 'The file'],
 ];
-
-export function UnnamedWork() {
-  const question = unnamedWorkQuestion.value;
-  if (question === null) return null;
-
-  const place = question.isOfFile ? 'The file has' : 'This browser already has';
-  return (
-    <div class="name-question" role="alert">
-      <p>{`${place} work without a name. Did ${question.name} do that work too?`}</p>
-      <button onClick={() => void question.reply(true)}>Yes, combine them</button>
-      <button onClick={() => void question.reply(false)}>No, keep them apart</button>
-    </div>
-  );
-}
 
 export function Differences({ owner }: { owner: Owner }) {
   const chosen = useSignal<ReadonlyMap<Difference, Side>>(new Map());

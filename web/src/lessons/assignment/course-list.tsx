@@ -26,10 +26,9 @@ import { doneIn } from '../state/progress';
 import { TaskStatus } from '../card/task-status';
 import { Unknown } from './unknown-task';
 import { ownerIn } from '../answers/owner';
-import { Differences, UnnamedWork } from './course-choices';
-import { CoursePeople, PeopleOutsideAssignment, WorkingAs } from './course-people';
+import { Differences } from './course-choices';
 import { differencesOf } from '../answers/differences';
-import { pendingName, unnamedWorkQuestion } from '../answers/people';
+import { authorQuestion, pendingName } from '../answers/people';
 
 adopt(css);
 
@@ -46,22 +45,13 @@ export function CourseList() {
     if (now !== null) void importOrNotify(bundledExercises).then((all) => (bundled.value = all ?? []));
   }, [now]);
   useEffect(() => () => void (openCourseTask.value = null), []);
-  if (now === null) {
-    return (
-      <>
-        <UnnamedWork />
-        <PeopleOutsideAssignment />
-      </>
-    );
-  }
+  if (now === null) return null;
 
   const isGraded = idsOfTasks(now).length > 0;
 
   // An answer given now could end up in someone else's record, or be replaced by the open choice.
   const isAsking =
-    pendingName.value !== null ||
-    unnamedWorkQuestion.value !== null ||
-    differencesOf(ownerIn(now)).length > 0;
+    pendingName.value !== null || authorQuestion.value !== null || differencesOf(ownerIn(now)).length > 0;
 
   return (
     <section class="course" aria-label="Assignment">
@@ -72,8 +62,6 @@ export function CourseList() {
         </button>
       </header>
       {now.due ? <p class="course-due">Due: {now.due}</p> : null}
-      {isGraded ? <WorkingAs /> : null}
-      <UnnamedWork />
       <Differences owner={ownerIn(now)} />
       {isGraded ? <StorageWarning file="submission" save={pressSave} /> : null}
       <ol key={ownerIn(now)} class="lesson-list course-tasks" inert={isGraded && isAsking}>
@@ -84,7 +72,6 @@ export function CourseList() {
         {now.steps ? <Steps steps={now.steps} /> : null}
       </ol>
       {isGraded && bundled.value ? <Submit of={now} /> : null}
-      {isGraded ? <CoursePeople /> : null}
     </section>
   );
 }

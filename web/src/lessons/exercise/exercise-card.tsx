@@ -26,7 +26,7 @@ import { isOnStage, isOpening, resumeStage } from './stage';
 import { goalProgress, judgement, partsOf } from './verdict';
 import { watchExercise } from './watch';
 import { Work } from './exercise-work';
-import { HandIn, NameField, offersFile, UnsavedExercise } from './hand-in';
+import { ExerciseName, HandIn, offersFile, UnsavedExercise } from './hand-in';
 import { isSolved } from '../state/progress';
 import { Prose } from '../card/prose';
 import { Sheet } from '../sheet/sheet';
@@ -117,7 +117,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
       {/* Above the text, or it would be below the fold on phones and tablets. */}
       {exercise.sheet ? null : <Goal exercise={exercise} />}
       {isPersonal(exercise) && showsFile ? (
-        <NameField
+        <ExerciseName
           explained={
             waits ? 'Type it first, and press Enter: your run depends on it.' : 'Your run depends on it.'
           }

@@ -12,7 +12,7 @@ import { statusOf } from '../answers/status';
 import { answerOf } from '../answers/store';
 import { SubmittedAnswer } from '../answers/submitted-answer';
 import { answerKey } from '../answers/task';
-import { MAX_TAG_LENGTH, studentName, type CurrentExercise } from '../state/current';
+import type { CurrentExercise } from '../state/current';
 import { check } from './check';
 import { actsOnRun, isPersonal, kindOf } from './kinds/all';
 import { openSubmitted, setName } from './open';
@@ -20,8 +20,7 @@ import { awaitsName, canJudgeLocally, isInAssignment, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { advice, judgement, meetsGoal } from './verdict';
 import { addToSubmission, handIn, isUnlocked } from './submit-exercise';
-import { pendingName } from '../answers/people';
-import { NameQuestion } from '../assignment/name-question';
+import { NameField } from '../assignment/name-field';
 import { useScrolledIntoView } from '../card/scrolled-into-view';
 
 /** Someone who only practices needs neither a name nor a file, unless the browser cannot store their work. */
@@ -36,7 +35,7 @@ export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; sho
 
   return (
     <div class="hand-in">
-      {showsFile && !isPersonal(exercise) ? <NameField /> : null}
+      {showsFile && !isPersonal(exercise) ? <ExerciseName /> : null}
       <div class="hand-in-buttons">
         {canBeChecked(exercise) ? (
           <button onClick={() => ifValid(() => check(exercise))}>
@@ -107,27 +106,8 @@ function ifValid(then: () => Promise<void>): void {
 }
 
 /** The field for the student's name. It comes first if the run depends on the name. */
-export function NameField({ explained }: { explained?: string }) {
-  return (
-    <div class="field">
-      <label for="tag">Name or ID</label>
-      <input
-        id="tag"
-        type="text"
-        autoComplete="name"
-        maxLength={MAX_TAG_LENGTH}
-        value={pendingName.value ?? studentName.value}
-        aria-describedby={explained ? 'tag-about' : undefined}
-        onChange={(event) => void setName(event.currentTarget.value.trim())}
-      />
-      {explained ? (
-        <p class="quiet-text" id="tag-about">
-          {explained}
-        </p>
-      ) : null}
-      <NameQuestion field="tag" correct={(name) => setName(name, true)} />
-    </div>
-  );
+export function ExerciseName({ explained }: { explained?: string }) {
+  return <NameField id="tag" explained={explained} take={setName} correct={(name) => setName(name, true)} />;
 }
 
 /** A prediction is checked by the run itself, and a practice task has its own button for that. */

@@ -8,9 +8,9 @@ import { readWork } from '../../state/browser/saved-work';
 import { storeAchievement } from '../../state/learner/progress';
 import { openDialog } from '../../ui/dialogs';
 import { leaveActivity } from '../../state/learner/learning';
-import { student, studentKey } from '../../state/learner/student';
+import { learnerKey, student } from '../../state/learner/student';
 
-const solvedKeyOf = (who: string): string => studentKey('steps-solved', who);
+const solvedKeyOf = (who: string) => learnerKey('steps-solved', who);
 
 export const solvedCodeSteps = (who = student.value): string[] =>
   readWork(solvedKeyOf(who))?.split(' ') ?? [];

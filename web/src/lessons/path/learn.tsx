@@ -27,6 +27,7 @@ import { activityToContinue, canSkip, hasBegunPath, resetPath, skip } from './pa
 import { PathTotals } from './path-totals';
 import { PracticeDialog } from './practice-dialog';
 import { AssignmentList } from '../assignment/assignment-list';
+import { WorkingAs } from './working-as';
 
 adopt(css);
 
@@ -67,6 +68,7 @@ export function Learn() {
 
   return (
     <div class="learn">
+      <WorkingAs />
       {hasAssignment && (
         <h2 ref={assignment} class="unseen" tabIndex={-1}>
           Your assignment

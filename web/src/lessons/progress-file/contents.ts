@@ -1,5 +1,6 @@
 /** Says what a progress file holds. */
 import { objectIn } from '../../state/browser/saved-work';
+import { slotOf } from '../../state/learner/student';
 import { plural } from '../../ui/format';
 import { tallyIn } from '../../puzzles/progress';
 import { ACTIVITIES } from '../../site/catalog';
@@ -11,8 +12,6 @@ const LIST = new Intl.ListFormat('en');
 /** Such as "3 finished chapters, 1 lesson, and 2 programs". Empty if there is nothing to count. */
 export function contentsOf({ work, assignments, programs }: SavedProgress): string {
   const valuesOf = (name: string): unknown[] => Object.values(objectIn(work[name]));
-  const textsOf = (pattern: RegExp): string[] =>
-    Object.entries(work).flatMap(([name, text]) => (pattern.test(name) ? [text] : []));
 
   const lessons = objectIn(work['lessons']);
   const isBegun = (id: string): boolean => Array.isArray(lessons[id]) && lessons[id].length > 0;
@@ -24,10 +23,23 @@ export function contentsOf({ work, assignments, programs }: SavedProgress): stri
     puzzle: valuesOf('practice').reduce((sum: number, tally) => sum + tallyIn(tally).solved, 0),
     lesson: ACTIVITIES.filter(({ kind, id }) => kind === 'lesson' && isBegun(id)).length,
     assignment: assignments.length,
-    answer: textsOf(/^(in \S+ )?task-answer /).filter((text) => answerIn(objectIn(text)['answer'])).length,
+    answer: countAnswers(work),
     program: programs.length,
   };
   return LIST.format(
     Object.entries(counts).flatMap(([what, count]) => (count > 0 ? [plural(count, what)] : [])),
   );
+}
+
+/** An assignment's copy of an answer that an early release stored is no further answer. */
+function countAnswers(work: SavedProgress['work']): number {
+  const answers = Object.entries(work).flatMap(([name, record]) => {
+    const slot = slotOf(name);
+    const answer = slot?.row.travels === 'answer' ? answerIn(objectIn(record)['answer']) : null;
+    return slot && answer ? [{ assignment: slot.assignment, content: slot.name + answer.text }] : [];
+  });
+
+  const assigned = answers.filter(({ assignment }) => assignment !== '');
+  const copied = new Set(assigned.map(({ content }) => content));
+  return assigned.length + answers.filter(({ content }) => !copied.has(content)).length;
 }

@@ -6,7 +6,8 @@ import { courseOf, type Course } from '../../share/course';
 import { digest } from '../../share/digest';
 import { fileOf, readFile, type FileExtras, type FileFormat } from '../../share/format';
 import { isProfileId } from '../../share/profile-id';
-import { integerAt, isDeeper, objectAt, objectWith, textAt, ValidationError } from '../../share/untrusted';
+import { integerAt, objectAt, objectWith, textAt, ValidationError } from '../../share/untrusted';
+import { objectIn } from '../../state/browser/saved-work';
 import { LANGUAGES } from '../../state/learner/coding-language';
 import { canonicalJson } from '../answers/same-json';
 
@@ -24,7 +25,7 @@ export interface SavedProgress extends FileExtras {
   name: string;
   /** The random ID of the learner's profile. Files of release 2.0 have none. */
   profile?: string;
-  /** Texts as the browser stores them, by their names in `stored-work.ts`. `rules.ts` says which ones count. */
+  /** Texts as the browser stores them, by their names in `stored-keys.ts`, which also says which ones count. */
   work: Record<string, string>;
   assignments: Course[];
   /** The identity of the assignment that was open, or empty. */
@@ -43,7 +44,7 @@ const FILE: FileFormat = {
 };
 
 const MAX_NAME_LENGTH = 100;
-const MAX_DEPTH = 64;
+const MAX_DEPTH = 200;
 
 /** The latest date that JavaScript has. */
 const MAX_DATE = 8.64e15;
@@ -60,7 +61,9 @@ export const readProgressFile = (text: string): SavedProgress | BadInput => read
 
 function progressAt(value: unknown, place: string): SavedProgress {
   const { checksum, ...all } = objectAt(value, place);
-  if (isDeeper(all, MAX_DEPTH) || checksum !== checksumOf(all))
+  if (isTooDeep(all, MAX_DEPTH))
+    throw new ValidationError('file', 'is damaged: its content is nested too deeply');
+  if (checksum !== checksumOf(all))
     throw new ValidationError('file', 'is damaged: its content has changed since it was saved');
 
   const work = Object.entries(objectAt(all['work'], `${place}.work`));
@@ -76,6 +79,13 @@ function progressAt(value: unknown, place: string): SavedProgress {
     stepTitles: listAt(all['stepTitles'], `${place}.stepTitles`, stepTitleAt),
     language: LANGUAGES.find(([language]) => language === all['language'])?.[0],
   };
+}
+
+/** Many texts in the file are JSON themselves, and the page could not write one of those again if it were too deep. */
+function isTooDeep(value: unknown, levelsLeft: number): boolean {
+  if (typeof value === 'string') return /^\s*\{/.test(value) && isTooDeep(objectIn(value), levelsLeft);
+  if (typeof value !== 'object' || value === null) return false;
+  return levelsLeft === 0 || Object.values(value).some((inner) => isTooDeep(inner, levelsLeft - 1));
 }
 
 function listAt<Item>(value: unknown, place: string, read: (item: unknown, place: string) => Item): Item[] {

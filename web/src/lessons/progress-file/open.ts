@@ -3,8 +3,9 @@ import { batch } from '@preact/signals';
 import { textOf } from '../../files/decoded';
 import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
 import { addToList, openCourse } from '../../panels/course';
+import { leaveTask } from '../../panels/leave-task';
 import { programs } from '../../panels/programs';
-import { identityOf, randomId } from '../../share/assignment-id';
+import { identityOf } from '../../share/assignment-id';
 import { assignmentKey, course, listedAssignments, storedCourse } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
@@ -13,23 +14,31 @@ import { storeCodingLanguage, storedCodingLanguage } from '../../state/learner/c
 import { leaveActivity } from '../../state/learner/learning';
 import { storeAchievement } from '../../state/learner/progress';
 import { rememberFirstTitle } from '../../state/learner/step-titles';
-import { FIRST_STUDENT, hasLearnedAnything, student, studentName } from '../../state/learner/student';
+import {
+  learnerKey,
+  nameOfStudent,
+  readLearnerKey,
+  renameStudent,
+  slotOf,
+  student,
+  textOfSlot,
+} from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
-import { ownerIn } from '../answers/owner';
-import { continueAs, studentNamed, unnamedWorkQuestion } from '../answers/people';
-import { setProfileId, storedProfileId } from '../answers/profile-id';
+import { ORIGINAL_OWNER, ownerIn, studentOf } from '../answers/owner';
+import { askAboutAuthor, continueAs } from '../answers/people';
+import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-id';
 import { questionIdsOf } from '../answers/sheet';
 import { answerIn, answerOf, dateIn } from '../answers/store';
-import { keyOfName, nameOfKey } from '../answers/stored-work';
+import { hasStoredWork } from '../answers/stored-work';
 import { answerKey, draftKey, type Answerable } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
+import { authorOf, idOfFile, newAuthorOf } from './author';
 import { contentsOf } from './contents';
 import { assignedTasks, completeRecords, storeAllMarks } from './complete';
 import { readProgressFile, type SavedProgress } from './format';
-import { isPortable, joinedText } from './rules';
-import { currentProgress } from './save';
+import { joinedText, joinOf } from './joins';
 
 type Editor = NonNullable<Awaited<ReturnType<typeof programs>>>;
 
@@ -65,43 +74,36 @@ async function progressIn(file: File): Promise<SavedProgress | string> {
 }
 
 async function restoreForAuthor(arrival: Arrival): Promise<void> {
-  const { name } = arrival.saved;
-  const current = { id: student.peek(), name: studentName.peek().trim() };
+  const { saved, editor } = arrival;
+  const records = await editor.allRecords();
+  const hasWork = (id: string): boolean =>
+    hasStoredWork(id) ||
+    records.some(({ isOwn, owner = ORIGINAL_OWNER }) => isOwn && studentOf(owner) === id);
 
-  const known = studentNamed(name);
-  if (known !== undefined) return restore(arrival, known);
-  if (name !== '' && current.name !== '') return restore(arrival, randomId());
+  const author = authorOf(saved, hasWork);
+  if (author.is === 'known') return restore(arrival, author.id);
 
-  if (current.name === '' && !(await hasWork(arrival.editor))) {
-    // The first student's assignments inherit practice answers, which the file's author may not have had.
-    return restore(arrival, current.id === FIRST_STUDENT ? randomId() : current.id);
-  }
-  if (name === current.name) return restore(arrival, current.id);
-
-  openDialog.value = 'lessons';
-  unnamedWorkQuestion.value = {
-    name: name || current.name,
-    isOfFile: name === '',
-    reply(isSame) {
-      unnamedWorkQuestion.value = null;
-      // The student may have typed a name instead of replying.
-      if (studentName.peek().trim() !== current.name) return restoreForAuthor(arrival);
-      return restore(arrival, isSame ? current.id : randomId());
-    },
-  };
+  askAboutAuthor(saved.name, author.id, {
+    answered: (isSame) => restore(arrival, isSame ? author.id : newAuthorOf(saved)),
+    again: () => restoreForAuthor(arrival),
+  });
 }
 
-async function hasWork(editor: Editor): Promise<boolean> {
-  const { work, programs: code } = currentProgress(await editor.allRecords());
-  const hasAnswers = Object.keys(work).some((name) => /task-|^lessons|^steps-solved/.test(name));
-  return hasAnswers || code.length > 0 || hasLearnedAnything();
+/** Makes the file's profile hers. A name that she has here stays, because her tasks depend on it. */
+function claim(saved: SavedProgress, author: string): void {
+  if (nameOfStudent(author) === '') renameStudent(saved.name, author);
+
+  if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
+  else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);
 }
 
 async function restore({ saved, editor, bundled }: Arrival, author: string): Promise<void> {
+  // At once, so that another tab finds her.
+  claim(saved, author);
+
   // An open exercise would store its draft over the file's.
-  await leaveActivity();
-  if (author !== student.peek() || saved.name !== '') continueAs(author, saved.name);
-  if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
+  await (author === student.peek() ? leaveActivity() : leaveTask());
+  continueAs(author);
 
   addAssignments(saved);
   await completeRecords(bundled);
@@ -133,9 +135,16 @@ function addAssignments({ assignments, open, stepTitles }: SavedProgress): void 
   }
 }
 
+const nameOfKey = (key: string): string => textOfSlot(readLearnerKey(key)!);
+
+function travels(name: string, text: string): boolean {
+  const slot = slotOf(name);
+  return slot !== null && joinOf(slot, text) !== null;
+}
+
 async function addWork(work: SavedProgress['work'], bundled: Arrival['bundled']): Promise<void> {
   const tasks = assignedTasks(bundled);
-  const left = new Map(Object.entries(work).filter(([name, text]) => isPortable(name, text)));
+  const left = new Map(Object.entries(work).filter(([name, text]) => travels(name, text)));
 
   for (const { task, title } of tasks) {
     const name = nameOfKey(answerKey(task));
@@ -148,8 +157,9 @@ async function addWork(work: SavedProgress['work'], bundled: Arrival['bundled'])
 
   batch(() => {
     for (const [name, text] of left) {
-      const key = keyOfName(name, student.peek());
-      const joined = joinedText(name, readWork(key), text);
+      const slot = slotOf(name)!;
+      const key = learnerKey(slot.name, student.peek(), slot.assignment);
+      const joined = joinedText(joinOf(slot, text)!, readWork(key), text);
       if (joined !== readWork(key)) storeAchievement(key, joined);
     }
     storeAllMarks();

@@ -10,13 +10,13 @@ import { markDownloaded, readWork } from '../../state/browser/saved-work';
 import { storedCodingLanguage } from '../../state/learner/coding-language';
 import type { WorkRecord } from '../../state/learner/program-records';
 import { firstTitleOf } from '../../state/learner/step-titles';
-import { student, studentName } from '../../state/learner/student';
+import { learnerKey, student, studentName, textOfSlot } from '../../state/learner/student';
 import { download, fileName } from '../../ui/download';
 import { assignmentOf, ORIGINAL_OWNER, studentOf } from '../answers/owner';
 import { profileIdOf } from '../answers/profile-id';
-import { keyOfName, nameOfKey, storedKeysOf } from '../answers/stored-work';
+import { storedKeysOf } from '../answers/stored-work';
 import { progressFileOf, type SavedProgram, type SavedProgress } from './format';
-import { isPortable } from './rules';
+import { joinOf } from './joins';
 
 /** `records` are all programs in this browser. */
 export function currentProgress(records: readonly WorkRecord[]): SavedProgress {
@@ -36,9 +36,10 @@ function currentWork(): Record<string, string> {
   const id = student.peek();
   const work: Record<string, string> = {};
 
-  for (const name of storedKeysOf(id).map(nameOfKey)) {
-    const text = readWork(keyOfName(name, id));
-    if (text !== null && isPortable(name, text)) work[name] = text;
+  for (const slot of storedKeysOf(id)) {
+    // An answer that an earlier release stored under her name may be in the first student's key, and not in her own.
+    const text = readWork(learnerKey(slot.name, id, slot.assignment));
+    if (text !== null && joinOf(slot, text)) work[textOfSlot(slot)] = text;
   }
   return work;
 }
@@ -64,6 +65,7 @@ export function downloadProgress(progress: SavedProgress): string {
 
   const name = `${fileName(`${PROGRESS_FILE_PREFIX} ${progress.name}`, PROGRESS_FILE_PREFIX)}.json`;
   download(name, 'application/json', file);
-  markDownloaded(Object.keys(progress.work).map((saved) => keyOfName(saved, student.peek())));
+  const saved = storedKeysOf(student.peek()).filter((slot) => textOfSlot(slot) in progress.work);
+  markDownloaded(saved.map(({ key }) => key));
   return name;
 }

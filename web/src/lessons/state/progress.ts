@@ -4,10 +4,10 @@ import type { ExerciseKind, ForWhom } from '../../engine/protocol/exercise-proto
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { storeAchievement } from '../../state/learner/progress';
 import { digest } from '../../share/digest';
-import { student, studentKey } from '../../state/learner/student';
+import { learnerKey, student } from '../../state/learner/student';
 import { studentOf, type Owner } from '../answers/owner';
 
-const keyOf = (id: string): string => studentKey('lessons', id);
+const keyOf = (id: string) => learnerKey('lessons', id);
 
 /** Indices of the finished steps, by lesson. */
 export type Progress = Readonly<Record<string, readonly number[]>>;

@@ -24,6 +24,8 @@ import { loadLesson } from '../lesson/lesson';
 import { goToStep } from '../lesson/play-task';
 import { doneIn } from './progress';
 import { ownerOfTask } from '../answers/owner';
+import { leaveTask } from '../../panels/leave-task';
+import { onAnotherStudent } from '../../state/learner/student';
 import { pendingName } from '../answers/people';
 
 /** The state of an exercise apart from its run. These keys are stored, so they must not change. */
@@ -85,6 +87,12 @@ export async function goToExercise(of: ForWhom): Promise<void> {
 
 /** For each lesson: the step, and the position of its run when it was last on the stage. */
 const savedLessons = new Map<string, { stepIndex: number; run: At }>();
+
+onAnotherStudent(() => {
+  savedLessons.clear();
+  // An exercise reopens with the new student's work, but a lesson would go on from the last one's step.
+  if (lesson.peek()) void leaveTask().then(() => savedLessons.clear());
+});
 
 effect(() => {
   const at = lesson.value;

@@ -1,17 +1,16 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
 import { openCourseTask } from '../../state/places/course-task';
-import { activities, activityOnStage, leaveActivity } from '../../state/learner/learning';
+import { activities } from '../../state/learner/learning';
 import { importOrNotify } from '../../state/browser/parts';
 import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/places/puzzles';
-import { FREE_PLAY } from '../../state/run/scenarios';
 import { TEACH_PARTS, teachPart } from '../../state/places/teach-part';
 import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/what-if';
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../compare/load';
 import { LINKED_CHAPTERS, openGallery } from '../gallery/open';
-import { openText } from '../open-text';
+import { leaveTask } from '../leave-task';
 import { debuggerPart, programs } from '../programs';
 import { workbench } from '../view';
 
@@ -94,13 +93,6 @@ export const isActivityAddress = (fragment: string): boolean => /^#(lesson|exerc
 async function activitiesUnless(cancel: AbortSignal): ReturnType<typeof activities> {
   const loaded = await activities();
   return cancel.aborted ? null : loaded;
-}
-
-/** A task's run often has slow timers or a missing rule, so the usual cluster replaces it. */
-async function leaveTask(): Promise<void> {
-  const hadActivity = activityOnStage.peek() !== null;
-  await leaveActivity();
-  if (hadActivity) await openText(FREE_PLAY);
 }
 
 function openLearn(task: string): void {

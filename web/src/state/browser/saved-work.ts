@@ -4,6 +4,7 @@
  */
 import { batch, computed, effect, signal, untracked, type Signal } from '@preact/signals';
 import { writeStorage, readStorage } from './storage';
+import type { StoredKey } from './stored-keys';
 
 interface RefusedWrite {
   text: string | null;
@@ -13,7 +14,7 @@ interface RefusedWrite {
   isAtRisk: boolean;
 }
 
-const refused = signal<ReadonlyMap<string, RefusedWrite>>(new Map());
+const refused = signal<ReadonlyMap<StoredKey, RefusedWrite>>(new Map());
 
 /** Whether storage is full or blocked, as far as this page's writes have shown. */
 export const isStorageRefusing = computed(() => refused.value.size > 0);
@@ -57,7 +58,7 @@ export function readWork(key: string): string | null {
 }
 
 function latestText(key: string): string | null {
-  const unstored = refused.peek().get(key);
+  const unstored = refused.peek().get(key as StoredKey);
   return unstored ? unstored.text : readStorage(key);
 }
 
@@ -72,7 +73,7 @@ export function objectIn(text: string | null | undefined): Record<string, unknow
 }
 
 /** Stores a text; null removes it. Returns false if the browser refuses. The page then asks before closing. */
-export function writeWork(key: string, text: string | null, { asksBeforeClosing = true } = {}): boolean {
+export function writeWork(key: StoredKey, text: string | null, { asksBeforeClosing = true } = {}): boolean {
   const all = new Map(refused.peek());
   const before = all.get(key);
   const base = before ? before.base : readStorage(key);
@@ -87,7 +88,7 @@ export function writeWork(key: string, text: string | null, { asksBeforeClosing 
 }
 
 /** Tries earlier writes too, because there may be room by now. */
-function flush(writes: ReadonlyMap<string, RefusedWrite>): void {
+function flush(writes: ReadonlyMap<StoredKey, RefusedWrite>): void {
   const left = new Map(writes);
   for (const [key, { text, base }] of writes) {
     // If another tab has stored something since, this tab has not seen it and must not replace it.
@@ -109,7 +110,7 @@ export function markDownloaded(keys: readonly string[]): void {
 export const workKeys = (): string[] => allKeys.value;
 
 function listKeys(): string[] {
-  const keys = new Set(refused.peek().keys());
+  const keys = new Set<string>(refused.peek().keys());
   try {
     for (let nth = 0; nth < localStorage.length; nth++) keys.add(localStorage.key(nth) ?? '');
   } catch {
@@ -120,7 +121,7 @@ function listKeys(): string[] {
 
 /** A stored text as a signal that all tabs share. */
 export function sharedText(
-  key: string,
+  key: StoredKey,
   fallback = '',
   options?: { asksBeforeClosing: boolean },
 ): Signal<string> {

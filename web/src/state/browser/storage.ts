@@ -1,12 +1,14 @@
 /**
  * Browser storage: from visit to visit, or in a tab until it is closed. Storage may be denied, as in a private
- * window, or full. People's work goes through `saved-work.ts`, which reports that. Programs are in IndexedDB instead
+ * window, or full. `stored-keys.ts` lists every key. People's work goes through `saved-work.ts`, which reports that. Programs are in IndexedDB instead
  * (`debugger/workbench/storage/works.ts`).
  *
  * Everything that outlasts a visit shares one version; pages that wrote none had version 1. Whatever people stored
  * must open in every later version. To add something, add a field, which older pages preserve. Raise the version
  * only if an older page would do the wrong thing with the new data, and keep reading the older versions.
  */
+import type { StoredKey } from './stored-keys';
+
 type Storage = 'localStorage' | 'sessionStorage';
 
 const VERSION = 1;
@@ -22,7 +24,7 @@ export function isStoredByNewerVersion(): boolean {
 }
 
 /** Stores a text under a name; null removes it. An embed stores nothing. */
-export function writeStorage(name: string, text: string | null, where: Storage = 'localStorage'): void {
+export function writeStorage(name: StoredKey, text: string | null, where: Storage = 'localStorage'): void {
   const outlasts = where === 'localStorage';
   if (embedded || (outlasts && isStoredByNewerVersion())) return;
   try {
@@ -56,7 +58,7 @@ export function isOpenedAnew(): boolean {
 }
 
 /** Reads the tab's stored text after a reload. Opening a link starts afresh, so that removes the text. */
-export function readStorageOnReload(name: string): string | null {
+export function readStorageOnReload(name: StoredKey): string | null {
   if (isOpenedAnew()) writeStorage(name, null, 'sessionStorage');
   return readStorage(name, 'sessionStorage');
 }

@@ -3,29 +3,33 @@ import { computed, effect, untracked } from '@preact/signals';
 import { dismiss, notify } from '../browser/notices';
 import { askForPersistence } from '../browser/persistence';
 import { keysAtRisk, readWork, writeWork } from '../browser/saved-work';
+import type { LearnerKey, LearnerName } from '../browser/stored-keys';
 import { saveProgress } from './progress-file';
-import { isProgressName, progressKey } from './student';
+import { learnerKey, readLearnerKey } from './student';
 
-export const readProgress = (name: string): string | null => readWork(progressKey(name));
+export const readProgress = (name: LearnerName): string | null => readWork(learnerKey(name));
 
 /** For what the learner has achieved. If the browser refuses it, the page says so, and asks before closing. */
-export function storeAchievement(key: string, text: string): void {
+export function storeAchievement(key: LearnerKey, text: string): void {
   writeWork(key, text);
   askForPersistence();
 }
 
-export const writeProgress = (name: string, text: string): void => storeAchievement(progressKey(name), text);
+export const writeProgress = (name: LearnerName, text: string): void =>
+  storeAchievement(learnerKey(name), text);
 
 /** For what the page notes by itself, such as the last activity. Null removes it. */
-export function noteProgress(name: string, text: string | null): void {
-  writeWork(progressKey(name), text, { asksBeforeClosing: false });
+export function noteProgress(name: LearnerName, text: string | null): void {
+  writeWork(learnerKey(name), text, { asksBeforeClosing: false });
 }
 
 /** Whether some progress is neither in the browser's storage nor in a file. */
 export const isProgressUnsaved = computed(() =>
-  keysAtRisk.value
-    .map((key) => key.replace(/^raft-playground\.(student \w+ )?/, ''))
-    .some((name) => isProgressName(name) || name === 'lessons' || name === 'steps-solved'),
+  keysAtRisk.value.some((key) => {
+    const travels = readLearnerKey(key)?.row.travels;
+    // A task warns of its own answer and draft.
+    return travels !== undefined && travels !== 'answer' && travels !== 'draft';
+  }),
 );
 
 // The essay shows no notices, and has a warning of its own.

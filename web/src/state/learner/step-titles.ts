@@ -10,7 +10,7 @@ interface StepName {
   title: string;
 }
 
-const titleKey = ({ id, title }: StepName): string => `raft-playground.step-title ${id} ${title}`;
+const titleKey = ({ id, title }: StepName) => `raft-playground.step-title ${id} ${title}` as const;
 
 export const firstTitleOf = (step: StepName): string => readWork(titleKey(step)) ?? step.title;
 
@@ -22,7 +22,7 @@ export function rememberFirstTitle(step: StepName, firstTitle: string): void {
 /** A known title is never reassigned, because work may be stored under it. */
 export function rememberStep(step: StepName, starterFiles: Readonly<Record<string, string>>): void {
   const starter = fingerprintOf(starterFiles);
-  const starterKey = `raft-playground.step-starter ${step.id} ${starter}`;
+  const starterKey = `raft-playground.step-starter ${step.id} ${starter}` as const;
   const firstTitle = readWork(titleKey(step)) ?? readWork(starterKey) ?? step.title;
 
   for (const key of [titleKey(step), starterKey]) {

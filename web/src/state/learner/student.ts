@@ -1,8 +1,9 @@
 /** The people who work in this browser. This keeps their work apart, but it is no login: anyone can be any of them. */
 import { computed } from '@preact/signals';
-import { readWork, workKeys, writeWork } from '../browser/saved-work';
+import { readWork, writeWork } from '../browser/saved-work';
+import { rowOf, type LearnerKey, type LearnerName, type LearnerRow } from '../browser/stored-keys';
 
-export const SITE = 'raft-playground.';
+const SITE = 'raft-playground.';
 const CURRENT_KEY = `${SITE}current-student`;
 
 /** Releases up to 1.1 knew only one student, who keeps their keys. */
@@ -14,41 +15,56 @@ export type Owner = `${string}/${string}`;
 /** An ID, so that correcting a name moves no work. */
 export const student = computed(() => readWork(CURRENT_KEY) ?? FIRST_STUDENT);
 
-export const prefixOfStudent = (id: string): string => `${SITE}student ${id} `;
-
-export function studentKey(name: string, id = student.value): string {
-  return (id === FIRST_STUDENT ? SITE : prefixOfStudent(id)) + name;
-}
-
-export const nameOfStudent = (id: string): string => readWork(studentKey('tag', id)) ?? '';
-
-/** The name on the student's submissions. */
-export const studentName = computed(() => nameOfStudent(student.value));
-
-export function renameStudent(name: string, id = student.peek()): void {
-  writeWork(studentKey('tag', id), name || null, { asksBeforeClosing: false });
-}
-
 /** Names the student who has the progress keys without a prefix. Up to release 1.11, everyone shared those. */
 const PROGRESS_HEIR_KEY = `${SITE}progress-heir`;
 
 const progressHeir = (): string => readWork(PROGRESS_HEIR_KEY) ?? student.value;
 
-/** Where a student's progress on the learning path is stored. Nothing has to move, so a full storage loses none. */
-export function progressKey(name: string, id = student.value): string {
-  return (id === progressHeir() ? SITE : prefixOfStudent(id)) + name;
+/** Who has a row's key without a prefix, if anyone does. Nothing has to move, so a full storage loses no work. */
+function heirOf({ home }: LearnerRow): string | null {
+  if (home === 'heir') return progressHeir();
+  return home === 'first' ? FIRST_STUDENT : null;
 }
 
-const LEARNED = /^((essay|closing-puzzles|practice|repaired-logs|replica)$|what-if-answered )/;
+/** Where a student has this, in an assignment or outside of any. */
+export function learnerKey(name: LearnerName, id = student.value, assignment = ''): LearnerKey {
+  if (assignment !== '') return `${SITE}student ${id} in ${assignment} ${name}` as LearnerKey;
 
-/** Whether `progressKey` is the key for this name. */
-export const isProgressName = (name: string): boolean =>
-  LEARNED.test(name) || /^(chapter-marks|earlier-marks|last-activity)$/.test(name);
+  const isHeir = heirOf(rowOf(name) as LearnerRow) === id;
+  return (isHeir ? SITE + name : `${SITE}student ${id} ${name}`) as LearnerKey;
+}
 
-/** Whether the student has read or answered anything on the path. */
-export function hasLearnedAnything(id = student.value): boolean {
-  const prefix = progressKey('', id);
-  return workKeys().some((key) => key.startsWith(prefix) && LEARNED.test(key.slice(prefix.length)));
+/** What a learner's key holds, without the part that says whose it is. A progress file names its texts so. */
+export interface Slot {
+  name: LearnerName;
+  assignment: string;
+  row: LearnerRow;
+}
+
+/** Reads a text such as "essay" or "in week-4 task-answer …". Null unless it names something of a learner's. */
+export function slotOf(text: string): Slot | null {
+  const [, assignment = '', name = ''] = /^(?:in ([a-z0-9-]+) )?(.*)$/s.exec(text)!;
+  const row = rowOf(name);
+  return row?.of === 'learner' ? { name: name as LearnerName, assignment, row } : null;
+}
+
+export const textOfSlot = ({ name, assignment }: Slot): string =>
+  assignment === '' ? name : `in ${assignment} ${name}`;
+
+/** The reverse of `learnerKey`. `id` is null if the key does not say whose it is. */
+export function readLearnerKey(key: string): (Slot & { key: LearnerKey; id: string | null }) | null {
+  const [, id, rest = ''] = /^raft-playground\.(?:student (\w+) )?(.*)$/s.exec(key) ?? [];
+  const slot = slotOf(rest);
+  return slot && { ...slot, key: key as LearnerKey, id: id ?? heirOf(slot.row) };
+}
+
+export const nameOfStudent = (id: string): string => readWork(learnerKey('tag', id)) ?? '';
+
+/** The name on the student's submissions. */
+export const studentName = computed(() => nameOfStudent(student.value));
+
+export function renameStudent(name: string, id = student.peek()): void {
+  writeWork(learnerKey('tag', id), name || null, { asksBeforeClosing: false });
 }
 
 export function switchStudent(id: string): void {
@@ -56,21 +72,20 @@ export function switchStudent(id: string): void {
   writeWork(CURRENT_KEY, id, { asksBeforeClosing: false });
 }
 
-/** Set for each assignment in a student's list. */
-export const listedKey = (identity: string, id = student.value): string =>
-  `${prefixOfStudent(id)}listed ${identity}`;
-
-/** Programs are in IndexedDB. Without this key, a later student who has no name could not return to theirs. */
-export function markHasPrograms(id: string): void {
-  if (id !== FIRST_STUDENT) writeWork(studentKey('has-programs', id), 'yes', { asksBeforeClosing: false });
+/** For what a module holds in memory of the current student's work. */
+export function onAnotherStudent(forget: () => void): void {
+  let last = student.peek();
+  student.subscribe((id) => {
+    if (id !== last) forget();
+    last = id;
+  });
 }
 
-/** Everyone who has a name or some work. A list of assignments or a profile's ID alone is no work. */
-export function allStudents(): string[] {
-  const ids = workKeys().flatMap(
-    (key) => /^raft-playground\.student (\w+) (?!listed |profile-id$)/.exec(key)?.[1] ?? [],
-  );
-  if (nameOfStudent(FIRST_STUDENT) !== '') ids.push(FIRST_STUDENT);
-  if (hasLearnedAnything(progressHeir())) ids.push(progressHeir());
-  return [...new Set(ids)];
+/** Set for each assignment in a student's list. */
+export const listedKey = (identity: string, id = student.value): LearnerKey =>
+  learnerKey(`listed ${identity}`, id);
+
+/** Programs are in IndexedDB. Without this key, a student who has no name could not return to theirs. */
+export function markHasPrograms(id: string): void {
+  writeWork(learnerKey('has-programs', id), 'yes', { asksBeforeClosing: false });
 }

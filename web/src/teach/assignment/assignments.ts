@@ -24,6 +24,8 @@ import { forgetDismissed, lastSharedVersion, rememberShared, sharedVersion } fro
 
 const PREFIX = 'raft-playground.created-assignment ';
 
+const formKeyOf = (id: string) => `${PREFIX}${id}` as const;
+
 export interface Assignment {
   form: CourseForm;
   salt: string;
@@ -65,11 +67,11 @@ export function ensureIdentity(): string {
 }
 
 export function storedAssignment(id: string): Assignment | null {
-  const { form, shared } = objectIn(readSecret(PREFIX + id));
+  const { form, shared } = objectIn(readSecret(formKeyOf(id)));
   if (typeof form !== 'object' || form === null) return null;
 
   const parsed = parseForm({ ...form, identity: id });
-  if (readWork(PREFIX + id) === readSecret(PREFIX + id)) noteStorable(taskTextsIn(parsed));
+  if (readWork(formKeyOf(id)) === readSecret(formKeyOf(id))) noteStorable(taskTextsIn(parsed));
 
   const course = readCourse(JSON.stringify(shared ?? null), 'course');
   return {
@@ -117,10 +119,10 @@ function putAside(): boolean {
 
   // This tab may hold a version from before the keys were encrypted.
   const isHeldBack = mustHoldBack(formNow());
-  if (!isHeldBack && readSecret(PREFIX + id) !== readWork(PREFIX + id)) writeSecret(PREFIX + id, null);
+  if (!isHeldBack && readSecret(formKeyOf(id)) !== readWork(formKeyOf(id))) writeSecret(formKeyOf(id), null);
 
   const writeForm = isHeldBack ? writeSecret : writeWork;
-  const writes = [writeSecret(saltKeyOf(id), formSalt.value || null), writeForm(PREFIX + id, text)];
+  const writes = [writeSecret(saltKeyOf(id), formSalt.value || null), writeForm(formKeyOf(id), text)];
   return !writes.includes(false) || !canStore();
 }
 
@@ -170,7 +172,7 @@ export function copyOfAssignment(original = formNow(), name = `Copy of ${origina
 /** A published salt stays, so that the assignment's file can still be graded. */
 export function deleteAssignment(): void {
   const id = ensureIdentity();
-  writeSecret(PREFIX + id, null);
+  writeSecret(formKeyOf(id), null);
   writeSecret(saltKeyOf(id), null);
   forgetDismissed(id);
   show(newAssignment());

@@ -10,5 +10,5 @@ export function linkedExercises(): Map<string, string> {
 }
 
 export function rememberLinked(id: string, text: string): void {
-  writeWork(PREFIX + id, text, { asksBeforeClosing: false });
+  writeWork(`${PREFIX}${id}`, text, { asksBeforeClosing: false });
 }

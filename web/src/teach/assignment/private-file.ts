@@ -11,7 +11,7 @@ import { markSaltDownloaded, saltOf } from '../salts/salts';
 import { markFormDownloaded } from './course-form';
 
 /** Holds a digest of the version that was last saved. */
-const savedKeyOf = (course: Course): string => `raft-playground.private-file ${identityOf(course)}`;
+const savedKeyOf = (course: Course) => `raft-playground.private-file ${identityOf(course)}` as const;
 
 export const hasPrivateFile = (course: Course): boolean =>
   readWork(savedKeyOf(course)) === digest(courseFileOf(course));

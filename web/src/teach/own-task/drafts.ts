@@ -24,7 +24,7 @@ const openText = computed(() => readSecret(storageKeyOf(openId.value)));
 /** The task in the editor. It stays the same object until its text changes. */
 export const task = computed((): Draft => draftIn(openText.value) ?? { ...newTask(), id: openId.value });
 
-export const storageKeyOf = (id: string): string => PREFIX + id;
+export const storageKeyOf = (id: string) => `${PREFIX}${id}` as const;
 
 export const storedDraft = (id: string): Draft | null => draftIn(readSecret(storageKeyOf(id)));
 

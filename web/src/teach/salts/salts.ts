@@ -28,9 +28,9 @@ effect(() => {
 });
 
 /** Holds the salt of an assignment that is not in the form. */
-export const saltKeyOf = (identity: string): string => `${CURRENT_KEY} ${identity}`;
+export const saltKeyOf = (identity: string) => `${CURRENT_KEY} ${identity}` as const;
 
-const otherSaltKeys = (): string[] => saltKeys().filter((key) => key.startsWith(saltKeyOf('')));
+const otherSaltKeys = () => saltKeys().filter((key) => key.startsWith(saltKeyOf('')));
 
 export const markSaltDownloaded = (): void => markDownloaded([CURRENT_KEY, PUBLISHED_KEY]);
 

@@ -6,12 +6,13 @@
 import { batch, computed, signal } from '@preact/signals';
 import { askForPersistence } from '../../state/browser/persistence';
 import { readWork, workKeys, writeWork } from '../../state/browser/saved-work';
+import type { StoredKey } from '../../state/browser/stored-keys';
 
 /** Every key that holds a salt begins with this. */
 export const SALT_PREFIX = 'raft-playground.salt';
 
 /** The key of the list with all shared assignments' salts. */
-export const SALT_LIST_KEY = `${SALT_PREFIX}s`;
+export const SALT_LIST_KEY = `${SALT_PREFIX}s` as const;
 
 const FILES_ONLY_KEY = 'raft-playground.no-stored-salts';
 const MAY_STORE_KEY = 'raft-playground.may-store-secrets';
@@ -22,7 +23,7 @@ interface Held {
   isAtRisk: boolean;
 }
 
-const inMemory = signal<ReadonlyMap<string, Held>>(new Map());
+const inMemory = signal<ReadonlyMap<StoredKey, Held>>(new Map());
 
 const isAtRoot = (): boolean =>
   typeof location === 'undefined' || new URL('.', location.href).pathname === '/';
@@ -37,17 +38,17 @@ export const isFilesOnly = computed(
   () => awaitsPermission.value || readWork(FILES_ONLY_KEY) !== null || inMemory.value.size > 0,
 );
 
-export const readSecret = (key: string): string | null => inMemory.value.get(key)?.text ?? readWork(key);
+export const readSecret = (key: StoredKey): string | null => inMemory.value.get(key)?.text ?? readWork(key);
 
-export function secretKeys(prefix: string): string[] {
-  const keys = new Set([...workKeys(), ...inMemory.value.keys()]);
+export function secretKeys(prefix: StoredKey): StoredKey[] {
+  const keys = new Set([...workKeys(), ...inMemory.value.keys()] as StoredKey[]);
   return [...keys].filter((key) => key.startsWith(prefix) && readSecret(key) !== null);
 }
 
-export const saltKeys = (): string[] => secretKeys(SALT_PREFIX);
+export const saltKeys = (): StoredKey[] => secretKeys(SALT_PREFIX);
 
 /** Like `writeWork`. */
-export function writeSecret(key: string, text: string | null, { asksBeforeClosing = true } = {}): boolean {
+export function writeSecret(key: StoredKey, text: string | null, { asksBeforeClosing = true } = {}): boolean {
   const isSalt = key.startsWith(SALT_PREFIX);
 
   // A salt from before the question is stored anyway, and must not get lost when it moves to another key.

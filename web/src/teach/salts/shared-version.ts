@@ -9,9 +9,9 @@ import { writeStorage, readStorage } from '../../state/browser/storage';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 
-const dismissedKey = (identity: string): string => `raft-playground.dismissed-assignment ${identity}`;
+const dismissedKey = (identity: string) => `raft-playground.dismissed-assignment ${identity}` as const;
 
-function readStored(key = STORAGE_KEY): Course | null {
+function readStored(key: string = STORAGE_KEY): Course | null {
   const course = readCourseFile(readStorage(key) ?? '');
   return 'place' in course ? null : course;
 }

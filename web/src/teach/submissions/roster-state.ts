@@ -81,8 +81,10 @@ export const draftColumns = signal<ColumnChoice | null>(null);
 export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** A record is named after the header, or else after the first row. */
-const recordKeysOf = (rows: ClassList['rows']): string[] =>
-  rows.slice(0, TOP_ROWS).map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}`);
+const recordKeysOf = (rows: ClassList['rows']) =>
+  rows
+    .slice(0, TOP_ROWS)
+    .map((row) => `raft-playground.student-columns ${digest(JSON.stringify(row))}` as const);
 
 export function confirmedColumnsOf({ rows }: ClassList): ColumnChoice | undefined {
   for (const [row, key] of recordKeysOf(rows).entries()) {

@@ -17,7 +17,7 @@ const PREFIX = 'raft-playground.marks ';
 
 export type StoredMark = Mark & { isInFile: boolean };
 
-const recordKey = (id: MarkId): string => `${PREFIX}${id.assignment} ${id.task} ${questionOf(id)}`;
+const recordKey = (id: MarkId) => `${PREFIX}${id.assignment} ${id.task} ${questionOf(id)}` as const;
 
 const parsed = new Map<string, { text: string | null; marks: Map<string, StoredMark> }>();
 

@@ -20,7 +20,8 @@ test('the name is asked for first, and changing it after answering needs confirm
   await setName('ada');
   expect(awaitsName(at.value!)).toBe(false);
   await setName('bob');
-  expect([at.value!.of.tag, pendingName.value], 'nothing is lost yet').toEqual(['bob', null]);
+  expect([at.value!.of.tag, pendingName.value], 'this may be another person').toEqual(['ada', 'bob']);
+  await setName('bob', true);
 
   const hers = at.value;
   answers.value = { term: '3' };

@@ -14,7 +14,7 @@ import { recordResult, startSeries, withNextCase } from '../../../src/replica/se
 import { storyOf } from '../../../src/replica/story';
 import english from '../../../src/replica/words.json';
 import { RULE_LINES } from '../../../src/site/rule-lines';
-import { writeWork } from '../../../src/state/browser/saved-work';
+import { writeProgress } from '../../../src/state/learner/progress';
 import { momentAt } from '../../../src/what-if/figure/moment';
 import { lossNote } from '../../../src/what-if/figure/notes';
 import figureWords from '../../../src/what-if/figure/words.json';
@@ -158,7 +158,7 @@ test('cases that were finished in version 1.5 stay finished, and unfinished ones
       !['stale-leader-at-follower', 'voted-for-other-with-logs', 'equal-and-longer'].includes(branch),
   );
   const stored = passed.map((branch) => [`branch ${branch}`, { needed: 0, misses: 0 }]);
-  writeWork('raft-playground.replica', JSON.stringify(Object.fromEntries(stored)));
+  writeProgress('replica', JSON.stringify(Object.fromEntries(stored)));
 
   recordCase('equal-and-longer');
   expect([5, 7].map((chapter) => casesLeftIn(ideasOf(chapter)))).toEqual([0, 1]);
@@ -196,7 +196,7 @@ test.for<[ReplicaBranch, RegExp]>([
 test.for(['[', 'null', '{"idea 12": 0}', '{"idea 12": {"traps": -1, "twins": 1}}'])(
   'damaged progress such as %s earns nothing',
   (text) => {
-    writeWork('raft-playground.replica', text);
+    writeProgress('replica', text);
     expect(hasLearnedIdeasOf(8)).toBe(false);
   },
 );

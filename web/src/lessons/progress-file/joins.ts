@@ -1,13 +1,16 @@
 /**
- * Which stored texts go into a progress file, and how each joins the text that a browser already has. No rule lowers
- * the browser's progress, and applying one twice changes nothing. A name without a rule is never saved or opened, so
- * a file cannot touch what a teacher has stored.
+ * How a text from a progress file joins the one that a browser already has. `stored-keys.ts` gives each row its rule. No
+ * rule lowers the browser's progress, and applying one twice changes nothing.
  */
 import type { ReplicaBranch } from '../../engine/pkg/raft_playground';
-import { tallyIn } from '../../puzzles/progress';
+import { joinClosingPuzzles } from '../../puzzles/closing';
+import { joinPractice } from '../../puzzles/progress';
+import { joinDrawings } from '../../puzzles/stored-logs';
 import { neededFor } from '../../replica/progress';
 import { ASSISTED } from '../../site/position';
 import { objectIn } from '../../state/browser/saved-work';
+import type { Join } from '../../state/browser/stored-keys';
+import type { Slot } from '../../state/learner/student';
 import { answerIn } from '../answers/store';
 
 /** `ours` is the current student's text in this browser, and `theirs` is the file's. */
@@ -45,8 +48,6 @@ function closerToDone(our: unknown, their: unknown, leftIn: (fields: Fields) => 
   return our === undefined || Number(leftIn(fieldsIn(their))) < Number(leftIn(fieldsIn(our))) ? their : our;
 }
 
-const keepOurs: Rule = (ours) => ours;
-
 function joinEssay(ourText: string, theirText: string): string {
   const [ours, theirs] = [objectIn(ourText), objectIn(theirText)];
 
@@ -74,14 +75,6 @@ const joinCases = byField((our, their, name) => {
   );
 });
 
-/** The counts are not added up, because the file may hold the same attempts as the browser. */
-const joinPractice = byField((our, their, name) => {
-  if (name === 'seen') return union(our, their);
-
-  const [ours, theirs] = [tallyIn(our), tallyIn(their)];
-  return { tried: Math.max(ours.tried, theirs.tried), solved: Math.max(ours.solved, theirs.solved) };
-});
-
 function joinLessons(ourText: string, theirText: string): string {
   const ours = objectIn(ourText);
 
@@ -105,28 +98,29 @@ function joinRecord(ourText: string, theirText: string): string {
 
 const isBlank = (draft: string): boolean => objectIn(draft)['blank'] === true;
 
-const RULES: [RegExp, Rule][] = [
-  [/^essay$/, joinEssay],
-  [/^chapter-marks$/, byField((our, their) => our === true || their === true)],
-  [/^closing-puzzles$/, byField((our, their) => closerToDone(our, their, ({ needed }) => needed))],
-  [/^replica$/, joinCases],
-  [/^practice$/, joinPractice],
-  [/^(repaired-logs|last-activity)$/, keepOurs],
-  [/^what-if-answered /, (ours, theirs) => (ours === ASSISTED ? theirs : ours)],
-  [/^lessons$/, joinLessons],
-  [/^steps-solved$/, (ours, theirs) => union(ours.split(' '), theirs.split(' ')).join(' ')],
-  [/^(in [a-z0-9-]+ )?task-answer /, joinRecord],
-  [/^(in [a-z0-9-]+ )?task-draft /, (ours, theirs) => (isBlank(ours) && !isBlank(theirs) ? theirs : ours)],
-];
+const RULES: Record<Join, Rule> = {
+  answer: joinRecord,
+  cases: joinCases,
+  'closing-puzzles': byField((our, their, chapter) => joinClosingPuzzles(chapter, our, their)),
+  draft: (ours, theirs) => (isBlank(ours) && !isBlank(theirs) ? theirs : ours),
+  drawings: joinDrawings,
+  essay: joinEssay,
+  'keep-ours': (ours) => ours,
+  lessons: joinLessons,
+  marks: byField((our, their) => our === true || their === true),
+  practice: (ours, theirs) => JSON.stringify(joinPractice(objectIn(ours), objectIn(theirs))),
+  win: (ours, theirs) => (ours === ASSISTED ? theirs : ours),
+  words: (ours, theirs) => union(ours.split(' '), theirs.split(' ')).join(' '),
+};
 
-const ruleFor = (name: string): Rule | undefined => RULES.find(([pattern]) => pattern.test(name))?.[1];
+/** The rule for this text. Null if it does not travel. */
+export function joinOf({ row: { travels } }: Slot, text: string): Join | null {
+  if (travels === undefined || travels === 'field') return null;
 
-/** An open prediction stays in its browser, or a student could watch its run there and then answer it elsewhere. */
-export function isPortable(name: string, text: string): boolean {
-  return ruleFor(name) !== undefined && !(name.includes('task-draft ') && 'draw' in objectIn(text));
+  // An open prediction stays in its browser, or a student could watch its run there and then answer it elsewhere.
+  return travels === 'draft' && 'draw' in objectIn(text) ? null : travels;
 }
 
-/** The text to store for a portable name. */
-export function joinedText(name: string, ours: string | null, theirs: string): string {
-  return ours === null || ours === theirs ? theirs : ruleFor(name)!(ours, theirs);
+export function joinedText(join: Join, ours: string | null, theirs: string): string {
+  return ours === null || ours === theirs ? theirs : RULES[join](ours, theirs);
 }

@@ -1,0 +1,181 @@
+/** The field for a student's name. It asks what a new name means, and says if an earlier name has answers of its own. */
+import { signal, useSignal } from '@preact/signals';
+import type { ComponentChildren } from 'preact';
+import { useEffect } from 'preact/hooks';
+import { adopt } from '../../adopt';
+import { course } from '../../panels/course';
+import { studentName } from '../../state/learner/student';
+import { otherNamesIn } from '../answers/other-names';
+import { acceptName, addStudent, mayBeAnotherPerson, pendingName } from '../answers/people';
+import { isSameTag } from '../answers/task';
+import { MAX_TAG_LENGTH } from '../state/current';
+import css from './name-field.css?inline';
+
+adopt(css);
+
+/** Selects the name, so that typing replaces it. */
+export function focusField(id: string): void {
+  const field = document.querySelector<HTMLInputElement>(`#${id}`);
+  field?.focus();
+  field?.select();
+}
+
+/** The field in which a name was last entered, while it is on the page. Only that one shows the question. */
+const lastField = signal<string | null>(null);
+
+interface FieldProps {
+  id: string;
+  label?: string;
+  /** The label becomes a placeholder. */
+  isCompact?: boolean;
+  /** The field begins empty, and its name needs no question. */
+  isForNewPerson?: boolean;
+  explained?: string | undefined;
+  /** Called when the field loses the focus, or for Enter. Without it, the field's form takes the name. */
+  take?: (name: string) => unknown;
+  /** For a student who says that the new name is a correction. */
+  correct?: (name: string) => unknown;
+  /** What comes between the field and its question. */
+  children?: ComponentChildren;
+}
+
+export function NameField(props: FieldProps) {
+  const {
+    id,
+    label = 'Name or ID',
+    isCompact,
+    isForNewPerson,
+    explained,
+    take,
+    correct = acceptName,
+  } = props;
+  /** The field's text while it is not yet the student's name. */
+  const typed = useSignal<string | null>(null);
+  useEffect(
+    () => () => {
+      if (lastField.peek() === id) lastField.value = null;
+    },
+    [id],
+  );
+
+  // Once the name has raised a question, the field follows its answer.
+  useEffect(() => {
+    if (pendingName.value !== null) typed.value = null;
+  }, [pendingName.value]);
+
+  function enter(text: string): void {
+    lastField.value = id;
+    if (!take) return;
+
+    take(text.trim());
+    typed.value = null;
+  }
+
+  const input = (
+    <input
+      id={id}
+      type="text"
+      autoComplete="name"
+      maxLength={MAX_TAG_LENGTH}
+      aria-label={isCompact ? label : undefined}
+      placeholder={isCompact ? label : isForNewPerson ? 'Name or ID (optional)' : undefined}
+      aria-describedby={explained ? `${id}-about` : undefined}
+      value={typed.value ?? (isForNewPerson ? '' : (pendingName.value ?? studentName.value))}
+      onInput={(event) => (typed.value = event.currentTarget.value)}
+      onChange={(event) => enter(event.currentTarget.value)}
+    />
+  );
+  const asks = !isForNewPerson && (lastField.value ?? id) === id;
+
+  return (
+    <>
+      {isCompact ? (
+        input
+      ) : (
+        <div class="field">
+          <label for={id}>{label}</label>
+          {input}
+          {explained && (
+            <p class="quiet-text" id={`${id}-about`}>
+              {explained}
+            </p>
+          )}
+        </div>
+      )}
+      {props.children}
+      {asks && <NameQuestion field={id} correct={correct} />}
+    </>
+  );
+}
+
+interface QuestionProps {
+  /** The ID of the name field, which takes the focus when the buttons go. */
+  field: string;
+  correct: (name: string) => unknown;
+}
+
+const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
+
+const namesBeside = (name: string): string[] => (course.value ? otherNamesIn(course.value, name) : []);
+
+function NameQuestion({ field, correct }: QuestionProps) {
+  const name = pendingName.value;
+  const current = studentName.value;
+
+  function choice(label: string, act: () => unknown) {
+    const press = (): void => {
+      document.getElementById(field)?.focus();
+      act();
+    };
+    return (
+      <button key={label} type="button" onClick={press}>
+        {label}
+      </button>
+    );
+  }
+
+  if (name === null) {
+    const names = namesBeside(current);
+    if (names.length === 0) return null;
+
+    const listed = names.map((earlier) => `“${earlier}”`).join(' and ');
+    return (
+      <div class="name-question" role="status">
+        <p>{`Some tasks are different for each name. For those tasks, the answers given as ${listed} are not in this submission.`}</p>
+        {names.map((earlier) => choice(`Go back to “${earlier}”`, () => correct(earlier)))}
+      </div>
+    );
+  }
+
+  const keep = choice(`Keep “${current}”`, () => (pendingName.value = null));
+  if (!mayBeAnotherPerson(name)) {
+    return (
+      <div key="run" class="name-question" role="alert">
+        <p>{`Changing your name starts a different run. Your work in this one only counts under “${current}”.`}</p>
+        {keep}
+        {choice('Start another run', () => correct(name))}
+      </div>
+    );
+  }
+
+  const changesQuestions = namesBeside(name).some((other) => isSameTag(other, current));
+  return (
+    <div key="person" ref={reveal} class="name-question" role="alert">
+      <p>
+        <b>
+          {name === ''
+            ? 'Is another person starting?'
+            : `Is “${name}” another person, or a correction of “${current}”?`}
+        </b>
+        {` Another person starts empty, and the work of “${current}” stays as it is.`}
+        {name === ''
+          ? ''
+          : ' A correction keeps that work, except for tasks that are different for each name.'}
+        {name !== '' && changesQuestions ? ' You would have to answer those again.' : ''}
+      </p>
+      {choice('Another person', () => addStudent(name))}
+      {name === '' ? null : choice('Correct my name', () => correct(name))}
+      {keep}
+    </div>
+  );
+}

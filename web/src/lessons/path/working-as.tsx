@@ -1,0 +1,211 @@
+/** Says whose work Learn shows. From here, a learner adds her name, starts as someone else, or returns to her work. */
+import { useSignal } from '@preact/signals';
+import { useLayoutEffect, useRef } from 'preact/hooks';
+import { adopt } from '../../adopt';
+import { leaveTask } from '../../panels/leave-task';
+import { notify } from '../../state/browser/notices';
+import { nameOfStudent, student, studentName } from '../../state/learner/student';
+import {
+  addStudent,
+  authorQuestion,
+  continueAs,
+  enterName,
+  pendingName,
+  removeStudent,
+  studentNamed,
+} from '../answers/people';
+import { allStudents } from '../answers/stored-work';
+import { isSameTag } from '../answers/task';
+import { focusField, NameField } from '../assignment/name-field';
+import css from './working-as.css?inline';
+
+adopt(css);
+
+const FIELD = 'working-as-name';
+
+type Panel = 'name' | 'people';
+
+export function WorkingAs() {
+  const open = useSignal<Panel | null>(null);
+  const toggle = useRef<HTMLButtonElement>(null);
+  const name = studentName.value;
+
+  useLayoutEffect(() => {
+    if (open.value) focusField(FIELD);
+  }, [open.value]);
+
+  // Whatever had the focus in the panel goes with it.
+  function close(): void {
+    if (open.peek() === null) return;
+    open.value = null;
+    toggle.current!.focus();
+  }
+
+  // The line then shows the result.
+  useLayoutEffect(close, [student.value, name]);
+
+  const opens = (panel: Panel) => ({
+    'aria-expanded': open.value === panel,
+    onClick: () => (open.value = open.value === panel ? null : panel),
+  });
+
+  return (
+    <section class="working-as" aria-label="Who is working">
+      <p>
+        <span>{name === '' ? 'No name yet' : `Working as ${name}`}</span> ·
+        {name === '' && (
+          <>
+            <button class="go" {...opens('name')}>
+              Add yours
+            </button>
+            ·
+          </>
+        )}
+        <button ref={toggle} class="go" {...opens('people')}>
+          Someone else?
+        </button>
+      </p>
+      <AuthorQuestion />
+      {open.value === 'name' && <OwnName close={close} />}
+      {open.value === 'people' && <People correctName={() => (open.value = 'name')} />}
+    </section>
+  );
+}
+
+function AuthorQuestion() {
+  const question = authorQuestion.value;
+  if (question === null) return null;
+
+  return (
+    <div ref={reveal} class="name-question" role="alert">
+      <p>{textOf(question)}</p>
+      <button onClick={() => void question.reply(true)}>Yes, combine them</button>
+      <button onClick={() => void question.reply(false)}>No, keep them apart</button>
+    </div>
+  );
+}
+
+/** The button that opens a file is at the end of the page. */
+const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
+
+function textOf({ inFile, here }: { inFile: string; here: string }): string {
+  if (inFile !== '' && here !== '')
+    return `This browser already has work under the name “${here}”. Is the file by the same person?`;
+
+  if (inFile !== '') return `This browser already has work without a name. Did ${inFile} do that work too?`;
+  if (here !== '') return `The file has work without a name. Did ${here} do that work too?`;
+  return 'The file and this browser both have work without a name. Did the same person do both?';
+}
+
+/** An open lesson or exercise would show the last student's work, and store its draft again. */
+async function afterLeaving(change: () => unknown): Promise<void> {
+  await leaveTask();
+  await change();
+}
+
+/** Unlike the fields beside a submission, these wait for their form's button or for Enter. */
+function withTypedName(take: (name: string) => void) {
+  return (event: Event): void => {
+    event.preventDefault();
+    take(document.querySelector<HTMLInputElement>(`#${FIELD}`)!.value.trim());
+  };
+}
+
+function OwnName({ close }: { close(): void }) {
+  const onSubmit = withTypedName((name) => {
+    enterName(name);
+    if (pendingName.peek() === null) close();
+  });
+
+  return (
+    <form class="people" onSubmit={onSubmit}>
+      <NameField id={FIELD}>
+        <button type="submit">Save name</button>
+      </NameField>
+    </form>
+  );
+}
+
+function People({ correctName }: { correctName(): void }) {
+  const others = allStudents().filter((id) => id !== student.value);
+
+  /** A name for a new person that someone here already has. */
+  const takenName = useSignal<string | null>(null);
+
+  function start(name: string): void {
+    pendingName.value = null;
+    void afterLeaving(() => addStudent(name));
+  }
+
+  const onSubmit = withTypedName((name) => {
+    if (studentNamed(name) === undefined) start(name);
+    else takenName.value = name;
+  });
+
+  return (
+    <div class="people">
+      <form onSubmit={onSubmit}>
+        <NameField id={FIELD} label="Start as someone else" isForNewPerson />
+        <button type="submit">Start</button>
+      </form>
+      {others.map((id) => (
+        <button key={id} onClick={() => void afterLeaving(() => continueAs(id))}>
+          {labelOf(id, others)}
+        </button>
+      ))}
+      {takenName.value !== null && (
+        <div class="name-question" role="alert">
+          <p>{`Someone already works here as “${takenName.value}”. If that is you, continue that work.`}</p>
+          <button onClick={() => start(takenName.peek()!)}>Start empty with the same name</button>
+        </div>
+      )}
+      <p class="quiet-text">
+        Another person starts empty, and this work stays. A name is not a login: anyone who uses this browser
+        can open and change your work.
+      </p>
+      {studentName.value !== '' && <button onClick={correctName}>Change my name…</button>}
+      <Remove />
+    </div>
+  );
+}
+
+/** People with the same name, or with none, get numbers. */
+function labelOf(id: string, all: readonly string[]): string {
+  const name = nameOfStudent(id);
+  const label = name === '' ? 'Open the work without a name' : `Continue as ${name}`;
+
+  const alike = all.filter((other) => isSameTag(nameOfStudent(other), name));
+  return alike.length > 1 ? `${label} (${alike.indexOf(id) + 1})` : label;
+}
+
+async function remove(): Promise<void> {
+  if (await removeStudent()) notify('Your work was removed from this browser.', 'good');
+  else notify('The browser could not delete all of your code, so your answers are still here too.', 'bad');
+}
+
+function Remove() {
+  const isAsking = useSignal(false);
+  const name = studentName.value;
+
+  return (
+    <>
+      <button aria-expanded={isAsking.value} onClick={() => (isAsking.value = !isAsking.value)}>
+        Remove my work from this computer…
+      </button>
+      {isAsking.value && (
+        <div class="name-question" role="alert">
+          <p>
+            <b>{name === '' ? 'Remove your work?' : `Remove the work of “${name}”?`}</b> This deletes your
+            answers, drafts and code in every assignment, all your other programs, your drawn logs, and your
+            progress in chapters and lessons. You cannot undo it, so save your progress first. Downloaded
+            files stay on the computer.
+          </p>
+          <button onClick={() => (isAsking.value = false)}>Cancel</button>
+          <button class="danger" onClick={() => void afterLeaving(remove)}>
+            Remove my work
+          </button>
+        </div>
+      )}
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+/** Two learners at one browser, without an assignment. */
+import type { Page } from 'playwright-core';
+import { expect } from 'vitest';
+import { test } from './page';
+
+const line = (page: Page) => page.getByRole('region', { name: 'Who is working' });
+
+const presses = (page: Page, name: string) => line(page).getByRole('button', { name, exact: true }).click();
+
+async function types(page: Page, label: string, name: string): Promise<void> {
+  await line(page).getByLabel(label).fill(name);
+  await line(page).locator('button[type="submit"]').click();
+  await line(page).getByText(`Working as ${name}`).waitFor();
+}
+
+const visits = (page: Page, fragment: string) => page.goto(page.url().split('#')[0]! + fragment);
+
+const logsField = (page: Page) => page.getByLabel('Logs as text');
+
+const logs = (page: Page) => logsField(page).inputValue();
+
+async function opensPuzzles(page: Page): Promise<void> {
+  await visits(page, '#puzzles');
+  await page.getByText('Type or paste the logs').click();
+  await expect.poll(() => logs(page)).not.toBe('');
+}
+
+test('the next learner starts empty, and the first one returns to her drawn logs', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await presses(page, 'Add yours');
+  await types(page, 'Name or ID', 'Ann');
+
+  await opensPuzzles(page);
+  const example = await logs(page);
+  await logsField(page).fill('S1: 7 7 7\nS2: 7\nS3: 7');
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('raft-playground.drawn-logs')))
+    .toContain('7 7 7');
+
+  await visits(page, '#learn');
+  await presses(page, 'Someone else?');
+  await types(page, 'Start as someone else', 'Bob');
+  await opensPuzzles(page);
+  await expect.poll(() => logs(page)).toBe(example);
+
+  await visits(page, '#learn');
+  await presses(page, 'Someone else?');
+  await presses(page, 'Continue as Ann');
+  await line(page).getByText('Working as Ann').waitFor();
+  await opensPuzzles(page);
+  await expect.poll(() => logs(page)).toContain('7 7 7');
+});
+
+test('a new person with a name that is taken chooses whether to start empty', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await presses(page, 'Add yours');
+  await types(page, 'Name or ID', 'Ann');
+
+  await presses(page, 'Someone else?');
+  await types(page, 'Start as someone else', 'Ann');
+  await presses(page, 'Start empty with the same name');
+  await line(page).getByLabel('Start as someone else').waitFor({ state: 'detached' });
+
+  await presses(page, 'Someone else?');
+  await line(page).getByRole('button', { name: 'Continue as Ann' }).waitFor();
+});
+
+test('the last learner’s run of an exercise leaves the stage with her', async ({ visit }) => {
+  const she = await visit({ at: '#exercise.stop-the-cluster' });
+  await she.seesRun('Stop the cluster');
+
+  await visits(she.page, '#learn');
+  await presses(she.page, 'Someone else?');
+  await types(she.page, 'Start as someone else', 'Bob');
+
+  await she.goesTo('Play');
+  await she.seesRun('Free play');
+});
