@@ -39,6 +39,7 @@ import { contentsOf } from './contents';
 import { assignedTasks, completeRecords, storeAllMarks } from './complete';
 import { readProgressFile, type SavedProgress } from './format';
 import { joinedText, joinOf } from './joins';
+import { inOneTabAtATime } from './one-tab';
 
 type Editor = NonNullable<Awaited<ReturnType<typeof programs>>>;
 
@@ -57,7 +58,7 @@ export async function openProgress(file: File): Promise<void> {
   }
 
   const [editor, bundled] = await Promise.all([programs(), importOrNotify(bundledExercises)]);
-  if (editor && bundled) await restoreForAuthor({ saved, editor, bundled });
+  if (editor && bundled) await inOneTabAtATime(() => restoreForAuthor({ saved, editor, bundled }));
 }
 
 /** Returns what is wrong if the file cannot be read. */
@@ -84,8 +85,8 @@ async function restoreForAuthor(arrival: Arrival): Promise<void> {
   if (author.is === 'known') return restore(arrival, author.id);
 
   askAboutAuthor(saved.name, author.id, {
-    answered: (isSame) => restore(arrival, isSame ? author.id : newAuthorOf(saved)),
-    again: () => restoreForAuthor(arrival),
+    answered: (isSame) => inOneTabAtATime(() => restore(arrival, isSame ? author.id : newAuthorOf(saved))),
+    again: () => inOneTabAtATime(() => restoreForAuthor(arrival)),
   });
 }
 
