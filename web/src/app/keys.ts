@@ -182,6 +182,9 @@ function find(): void {
 function enterRequest(): void {
   if (hasOwnMachine.peek()) return;
 
+  // The introduction ends when a panel opens, but it does not notice a key from before it has loaded.
+  inStory.value = false;
+
   // The forms for students' programs may have no text field.
   focusRequestField(playback.peek() ? {} : { typed: '' });
 }
