@@ -89,7 +89,7 @@ let lastRequest: Promise<unknown> = Promise.resolve();
 export function changeMembers(request: MemberRequest): Promise<string | null> {
   // Each request builds on the one before it.
   const answer = lastRequest.then(actionsShown).then(() => send(request));
-  lastRequest = answer;
+  lastRequest = answer.catch(() => null);
   return answer;
 }
 
