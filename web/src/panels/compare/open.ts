@@ -10,7 +10,7 @@ import { openText } from '../open-text';
 import { closeAllPanels, hasTask, room, workbench } from '../view';
 import { fragmentNow } from './export';
 import { Panel } from './panel';
-import { isWatching, standIn, takeFromStage } from './stage';
+import { isWatching, standIn, takeFromStage, VARIANT } from './stage';
 import { measure, request, result, start, stop } from './state';
 
 /** A slider changes the run many times a second. In real ms. */
@@ -58,8 +58,11 @@ export async function openCompareLink(fragment: string, cancel: AbortSignal): Pr
   const compared = shown?.is === 'repeat' ? shown.compared : await exportRun();
   if (cancel.aborted) return;
 
+  // The stage may have a repeat of an earlier comparison. The way back to the reader's run must stay then.
+  const keepsLoan = shown !== null && { standIn: VARIANT };
+
   if (shared.scenario === compared) begin(shared);
-  else if ((await openText(shared.scenario, null, { to: 0 })) === null)
+  else if ((await openText(shared.scenario, null, { to: 0, ...keepsLoan })) === null)
     begin({ ...shared, scenario: await exportRun() });
 }
 

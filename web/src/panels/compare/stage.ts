@@ -38,7 +38,7 @@ const opened = signal<(RunId & { of: Result['request']; changes: number }) | nul
 /** What the stage has instead of the reader's own run, if anything. */
 export const standIn = computed(() => runHistory.loan.value?.standIn ?? null);
 
-const VARIANT: StandIn = { is: 'variant' };
+export const VARIANT: StandIn = { is: 'variant' };
 
 /** Whether the stage has one of the repeated runs instead of the compared one. */
 export const isWatching = computed(() => standIn.value?.is === 'repeat');
