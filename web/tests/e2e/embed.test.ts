@@ -417,6 +417,11 @@ test('the history keeps its rows below a long note, and an embed ignores a dropp
 test('after a new replica, starting over still shows the author’s run', async ({ visit, open }) => {
   const author = await visit();
   await author.standsAt(300, ORDERLY);
+  // The crash must come before the scenario's end, where the run stops.
+  while ((await author.clock()) === 300) {
+    await author.page.keyboard.press(',');
+    await author.standsStill();
+  }
   await author.crashes('S3');
   await expect
     .poll(async () => JSON.stringify(await readLink((await author.address()).hash)))
@@ -434,5 +439,6 @@ test('after a new replica, starting over still shows the author’s run', async 
 
   await she.page.getByRole('button', { name: 'Start the run over' }).click();
   await expect.poll(() => she.replicas()).toHaveLength(5);
+  await she.setSpeed('1');
   await expect.poll(crashed).toContain('crashed');
 });

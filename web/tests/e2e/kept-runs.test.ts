@@ -161,6 +161,8 @@ test('three quick presses of Back keep four runs, and so does a file that is dro
   for (const title of titles) {
     await she.standsAt(300, { ...ORDERLY, title });
     await she.asks(`put run ${title}`);
+    // The field would take the next scenario.
+    await she.request.blur();
     await expect.poll(() => titleInHistory(she)).toBe(title);
   }
 
@@ -225,17 +227,19 @@ test('Back to the original leads to her run after another Raft, a reload and a n
   await she.picks('Tools', 'Compare');
   const panel = she.page.getByRole('complementary', { name: 'Compare' });
   const back = panel.getByRole('button', { name: 'Back to the original' });
-  await she.page.getByLabel('Seeds').selectOption('20');
   await she.page.getByLabel('Which Raft').selectOption('etcd');
   await back.waitFor();
-  await expect.poll(() => panel.innerText()).toContain('Finished');
+  // This change waits for the last one, so its result cannot be one of the first Raft.
+  await she.page.getByLabel('Seeds').selectOption('20');
+  await expect.poll(() => panel.innerText()).toContain('Finished 20 runs');
 
+  // Otherwise the worst run would play if it has an outage, and stand if it has none.
+  await she.page.emulateMedia({ reducedMotion: 'reduce' });
   await panel
     .getByRole('button', { name: /Watch the worst run/ })
     .first()
     .click();
   await panel.locator('[data-watching="true"]').waitFor();
-  await she.pause();
   await she.standsStill();
   await she.loadsAgain();
   await panel.locator('[data-watching="true"]').waitFor();
