@@ -22,18 +22,35 @@ async function submit(tab: Tab): Promise<Uint8Array> {
 const idIn = (zip: Uint8Array | null): string | undefined => profileIdIn(textsIn(zip!)[0]!);
 
 test('the ID outlasts a reload, differs between browsers, and follows a continued submission', async () => {
-  const laptop = new StudentBrowser();
+  const laptop = new StudentBrowser({});
   const tab = await laptop.open();
   const first = await submit(tab);
   const second = await (await laptop.reload(tab)).save();
   expect(idIn(first)).toMatch(/^[0-9a-f]{16}$/);
   expect(idIn(second)).toBe(idIn(first));
 
-  const library = await new StudentBrowser().open();
+  const library = await new StudentBrowser({}).open();
   const namesake = await submit(library);
   expect(idIn(namesake)).not.toBe(idIn(first));
 
   await library.drop(first);
   const continued = await library.save();
   expect(idIn(continued)).toBe(idIn(first));
+});
+
+test('a namesake’s submission raises one question, and then stays apart', async () => {
+  const files = textsIn(await submit(await new StudentBrowser({}).open())).map((text) => ({ text }));
+  const library = await new StudentBrowser({}).open();
+  const own = idIn(await submit(library));
+
+  await library.continueFrom(files);
+  await library.authorQuestion.value!.reply(false);
+  expect(library.studentsNamed('Wei Zhang')).toHaveLength(2);
+
+  library.continueAs('first');
+  const again = await library.save();
+  expect(idIn(again)).toBe(own);
+
+  await library.continueFrom(files);
+  expect([library.authorQuestion.value, library.studentsNamed('Wei Zhang').length]).toEqual([null, 2]);
 });
