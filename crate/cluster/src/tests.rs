@@ -3,6 +3,7 @@
 mod effects;
 mod faults;
 mod machines;
+mod odd_machines;
 mod scripts;
 mod tasks;
 

@@ -53,6 +53,6 @@ impl Driver {
         if machines.is_first_run && cfg!(not(target_arch = "wasm32")) {
             std::thread::sleep(std::time::Duration::from_millis(1));
         }
-        machines.all.finish();
+        machines.all.finish(machines.is_first_run);
     }
 }

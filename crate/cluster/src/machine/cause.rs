@@ -23,7 +23,14 @@ pub(super) fn cause_of<M: StateMachine>(
         _ => checks.check_replays(REPLAYS_BEFORE_BLAME).err().unwrap_or(mismatch),
     };
 
-    let cause = earliest(mismatch, &checks.log);
+    let mut cause = earliest(mismatch, &checks.log);
+
+    // A snapshot that changes its machine does so every time. Otherwise, `apply` has differed, as it rarely does.
+    let last = checks.count().min(cause.progress.applied + 1);
+    if cause.progress.origin == Origin::LogWithSnapshots && check_again(&checks.log, last, |_| true).is_ok() {
+        cause.progress.origin = Origin::Log;
+    }
+
     if cause.progress.origin != Origin::Log {
         return cause;
     }
@@ -35,10 +42,10 @@ fn earliest<M: StateMachine>(mut mismatch: Box<Mismatch>, log: &Log<M>) -> Box<M
     let mut from = 0;
 
     loop {
-        let applied = mismatch.progress.applied;
+        let applied = mismatch.commands_needed();
         let step = applied.saturating_sub(from).div_ceil(ALL_CHECKED).max(1);
 
-        // A late restart shows only with the next command.
+        // Shared data shows only with the next command.
         let last = log.entries.len().min(applied + 1);
         let is_due =
             |count: usize| count >= from && ((count - from).is_multiple_of(step) || count >= applied);
@@ -50,14 +57,14 @@ fn earliest<M: StateMachine>(mut mismatch: Box<Mismatch>, log: &Log<M>) -> Box<M
         if step == 1 {
             return mismatch;
         }
-        from = mismatch.progress.applied.saturating_sub(step);
+        from = mismatch.commands_needed().saturating_sub(step);
     }
 }
 
 /// A machine that differs without any snapshot explains the restored ones too.
 fn is_better(new: &Mismatch, old: &Mismatch) -> bool {
     let blames_snapshot = old.progress.origin == Origin::Log && new.progress.origin != Origin::Log;
-    new.progress.applied <= old.progress.applied && !blames_snapshot
+    new.progress.applied <= old.commands_needed() && !blames_snapshot
 }
 
 fn check_again<M: StateMachine>(log: &Log<M>, last: usize, is_due: impl Fn(usize) -> bool) -> Checked {
@@ -66,7 +73,6 @@ fn check_again<M: StateMachine>(log: &Log<M>, last: usize, is_due: impl Fn(usize
 
     for entry in &log.entries[..last] {
         again.execute(entry.index, entry.id, Rc::clone(&entry.command));
-        again.follow()?;
 
         if is_due(again.count()) {
             again.check_all()?;

@@ -104,6 +104,8 @@ impl Path {
         let dot = if self.text.is_empty() { "" } else { "." };
 
         match &group.items[position].key {
+            // The `value` of a `RefCell` is no field of the user's.
+            Some(_) if matches!(group.name.trim_end(), "Cell" | "RefCell" | "Mutex" | "RwLock") => {}
             Some(field) if group.is_struct() => {
                 path.text += &format!("{dot}{field}");
                 path.fields.push(field.clone());

@@ -18,6 +18,8 @@ const MAX_EXAMINED: usize = 100;
 pub(super) enum Origin {
     /// It has applied the whole log.
     Log,
+    /// It has applied the whole log, and taken snapshots.
+    LogWithSnapshots,
     Restart {
         snapshot: usize,
     },
@@ -25,6 +27,20 @@ pub(super) enum Origin {
         snapshot: usize,
         had: usize,
     },
+    /// Its snapshot is from a machine that had restored the snapshot `earlier`.
+    SecondRestart {
+        earlier: usize,
+    },
+}
+
+impl Origin {
+    /// The snapshot that the machine has restored.
+    fn snapshot(self) -> Option<usize> {
+        match self {
+            Self::Restart { snapshot } | Self::Install { snapshot, .. } => Some(snapshot),
+            _ => None,
+        }
+    }
 }
 
 #[derive(Clone, Copy)]
@@ -69,13 +85,26 @@ pub(super) struct Mismatch {
     pub(super) ignored: Vec<Vec<String>>,
     /// Whether the `Debug` texts have decided, because of a NaN.
     pub(super) has_nan: bool,
-    /// Whether the snapshot was restored only after its machine had applied another command.
-    pub(super) is_late: bool,
+    /// If the snapshot's machine went on before the snapshot was restored: how many commands it had by then.
+    pub(super) restored_after: Option<usize>,
 }
 
 impl Mismatch {
     pub(super) fn new(progress: Progress, compared: Compared, expected: Value, found: Value) -> Self {
-        Self { progress, compared, expected, found, ignored: Vec::new(), has_nan: false, is_late: false }
+        Self {
+            progress,
+            compared,
+            expected,
+            found,
+            ignored: Vec::new(),
+            has_nan: false,
+            restored_after: None,
+        }
+    }
+
+    /// How many commands it takes to see this.
+    pub(super) fn commands_needed(&self) -> usize {
+        self.restored_after.unwrap_or(self.progress.applied)
     }
 
     /// The parts that differ, and that `==` is not known to ignore.
@@ -164,10 +193,31 @@ impl<M: StateMachine> Log<M> {
         self.during(Method::Restore, instance.progress, || instance.machine.restore(snapshot));
     }
 
-    /// Gives a machine the snapshot of `source`, and compares them.
-    pub(super) fn transfer(&self, source: &Instance<M>, instance: &mut Instance<M>) -> Checked {
+    /// Gives a machine the snapshot of `source`. Never compare those two: if they share a `Mutex`, `==` waits forever.
+    pub(super) fn transfer(&self, source: &Instance<M>, instance: &mut Instance<M>) {
         self.restore(instance, self.snapshot(source), source.progress.applied);
-        self.compare(source, instance)
+    }
+
+    /// Restarts a new machine from the snapshot of `source`, and compares it with a third one.
+    pub(super) fn check_restart(&self, source: &Instance<M>, expected: &Instance<M>) -> Checked {
+        let mut restarted = self.instance(None);
+        self.transfer(source, &mut restarted);
+
+        if let Some(earlier) = source.progress.origin.snapshot() {
+            restarted.progress.origin = Origin::SecondRestart { earlier };
+        }
+        self.compare(expected, &restarted)
+    }
+
+    /// Adds a command after a failure. The old machines may be broken by then, and the failure's record must stay.
+    pub(super) fn add_unchecked(&mut self, index: LogIndex, id: u32, command: Rc<M::Command>) {
+        let mut machine = (self.new)();
+        for entry in &self.entries {
+            machine.apply(&entry.command);
+        }
+
+        let answer = machine.apply(&command);
+        self.entries.push(Executed { index, id, command, answer });
     }
 
     pub(super) fn compare(&self, expected: &Instance<M>, found: &Instance<M>) -> Checked {
@@ -192,16 +242,16 @@ impl<M: StateMachine> Log<M> {
             return fields.clone();
         }
 
-        let mut source = self.instance(None);
+        let (mut source, mut original) = (self.instance(None), self.instance(None));
         for count in *examined..=last {
-            if self.advance(&mut source, count).is_err() {
+            if self.advance(&mut source, count).is_err() || self.advance(&mut original, count).is_err() {
                 break;
             }
 
             let mut copy = self.instance(None);
-            self.restore(&mut copy, self.snapshot(&source), count);
-            if source.machine == copy.machine {
-                let (expected, found) = (Value::of(&source.machine), Value::of(&copy.machine));
+            self.transfer(&source, &mut copy);
+            if original.machine == copy.machine {
+                let (expected, found) = (Value::of(&original.machine), Value::of(&copy.machine));
                 fields.extend(differing_parts(&expected, &found).into_iter().map(|part| part.path.fields));
             }
         }
@@ -231,11 +281,13 @@ fn mismatch_of<T: PartialEq + Debug>(
         return None;
     }
 
-    // A value with a NaN is not even equal to itself, so `==` says nothing about two of those.
+    // A value with a NaN is not even equal to itself, so `==` says nothing about two of those. We look at the text
+    // first, because a value with a `Mutex` waits forever if it is compared with itself.
+    let texts = [expected, found].map(|value| format!("{value:?}"));
     #[expect(clippy::eq_op, reason = "this finds a NaN")]
-    let has_nan = expected != expected && found != found;
+    let has_nan = texts.iter().all(|text| text.contains("NaN")) && expected != expected && found != found;
 
-    let (expected, found) = (Value::of(expected), Value::of(found));
+    let [expected, found] = texts.map(|text| Value::read(&text));
     if has_nan && expected == found {
         return None;
     }

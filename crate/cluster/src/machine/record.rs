@@ -2,25 +2,29 @@
 //!
 //! Nothing here is borrowed while the test's own code runs, because a panic in wasm32 does not unwind.
 
-use std::cell::RefCell;
+use std::cell::{Cell, RefCell};
 use std::fmt::Debug;
 use std::rc::Rc;
 
 use playground_raft::kv::Text;
 use playground_raft::raft::LogIndex;
 
-use super::debug_text::{Start, Value};
+use super::debug_text::Value;
 use super::log::{Compared, Mismatch, Running};
 use super::shorten::{MAX_LETTERS, shortened};
 use super::words::{self, Finding};
+
+/// A state with a longer text is not kept.
+const MAX_STATE_BYTES: usize = 2000;
 
 /// An executed command.
 struct Entry {
     index: LogIndex,
     request: usize,
     command: Text,
-    /// The first machine's answer and state, unless it has panicked.
-    result: Option<(Start, Start)>,
+    /// The first machine's answer, unless it has panicked.
+    answer: Option<String>,
+    state: Option<String>,
 }
 
 /// What a link shows of the entries.
@@ -43,20 +47,36 @@ pub(crate) struct Row {
 #[derive(Default)]
 pub(crate) struct Record {
     entries: RefCell<Vec<Entry>>,
+    /// How many of the next states are not printed, because the last one was long.
+    states_to_skip: Cell<usize>,
     pub(super) running: Running,
     mismatch: RefCell<Option<Rc<Mismatch>>>,
 }
 
 impl Record {
     pub(super) fn add_entry(&self, index: LogIndex, request: usize, command: Text) {
-        self.entries.borrow_mut().push(Entry { index, request, command, result: None });
+        self.entries.borrow_mut().push(Entry { index, request, command, answer: None, state: None });
     }
 
     pub(super) fn add_result(&self, answer: &impl Debug, state: &impl Debug) {
-        let result = (Start::of(answer), Start::of(state));
+        let (answer, state) = (format!("{answer:?}"), self.short_text(state));
         if let Some(last) = self.entries.borrow_mut().last_mut() {
-            last.result = Some(result);
+            last.answer = Some(answer);
+            last.state = state;
         }
+    }
+
+    /// The longer a state is, the less often we print it, so that each command costs the same. We cannot stop in the
+    /// middle of a text, because a `Debug` that is written by hand may panic on that error.
+    fn short_text(&self, state: &impl Debug) -> Option<String> {
+        if let Some(left) = self.states_to_skip.get().checked_sub(1) {
+            self.states_to_skip.set(left);
+            return None;
+        }
+
+        let text = format!("{state:?}");
+        self.states_to_skip.set(text.len() / MAX_STATE_BYTES);
+        (text.len() < MAX_STATE_BYTES).then_some(text)
     }
 
     pub(super) fn add_mismatch(&self, mismatch: Box<Mismatch>) {
@@ -79,12 +99,16 @@ impl Record {
 
     /// The state after this many commands, unless it was too long to keep.
     pub(super) fn whole_state(&self, count: usize) -> Option<Value> {
-        self.with_entry(count, |entry| entry.result.as_ref()?.1.whole())?
+        self.with_entry(count, |entry| entry.state.as_deref().map(Value::read))?
+    }
+
+    pub(super) fn has_state(&self, count: usize) -> bool {
+        self.with_entry(count, |entry| entry.state.is_some()) == Some(true)
     }
 
     /// Whether any machine has applied this many commands.
     pub(super) fn has_result(&self, count: usize) -> bool {
-        self.with_entry(count, |entry| entry.result.is_some()) == Some(true)
+        self.with_entry(count, |entry| entry.answer.is_some()) == Some(true)
     }
 
     /// The entry with the last of this many commands.
@@ -118,13 +142,13 @@ impl Record {
         }
 
         for position in start..end {
-            let Entry { index, request, command, result } = &entries[position];
+            let Entry { index, request, command, answer, state } = &entries[position];
             let mut row =
                 Row { index: *index, request: *request, command: command.clone(), answer: None, state: None };
 
-            if let Some((answer, state)) = result {
-                let state = state.value();
-                row.answer = Some(shortened(&answer.value(), None, MAX_LETTERS));
+            if let Some(answer) = answer {
+                let state = Value::read(state.as_deref().unwrap_or("…"));
+                row.answer = Some(shortened(&Value::read(answer), None, MAX_LETTERS));
                 row.state = Some(shortened(&state, state_before.as_ref(), MAX_LETTERS));
                 state_before = Some(state);
             }
