@@ -18,13 +18,12 @@ test('the sentence names the cause, and the table has the row that differs', asy
   await expect
     .poll(() => cells(she, ':nth-child(3)'))
     .toEqual(['Close("ann")', '5', 'Bank { accounts: {"bob": 7} }', 'S3']);
-  expect(await cells(she, '.differs')).toEqual([
-    'Restored over entry 3',
-    '',
-    'Bank { accounts: {"ann": 5, "bob": 7} }',
-    'a spare copy',
-  ]);
-  expect(await table(she).locator('mark').allInnerTexts()).toEqual([expect.stringContaining('"ann": 5')]);
+  await expect
+    .poll(() => cells(she, '.differs'))
+    .toEqual(['Restored over entry 3', '', 'Bank { accounts: {"ann": 5, "bob": 7} }', 'a spare copy']);
+  await expect
+    .poll(() => table(she).locator('mark').allInnerTexts())
+    .toEqual([expect.stringContaining('"ann": 5')]);
 });
 
 test('nothing speaks of keys or of a store', async ({ visit }) => {
@@ -35,7 +34,8 @@ test('nothing speaks of keys or of a store', async ({ visit }) => {
 
   await she.picks('View', 'State as a table');
   await she.page.getByRole('dialog').waitFor();
-  expect(await she.page.locator('body').innerText()).not.toMatch(/\b(?:stores?|keys?|put|linearizable)\b/i);
+  const wholePage = await she.page.locator('body').innerText();
+  expect(wholePage).not.toMatch(/\b(?:stores?|keys?|put|linearizable)\b/i);
 });
 
 test('a panic shows its fault and its message, and a failed assertion shows both executions', async ({

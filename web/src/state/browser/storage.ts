@@ -63,9 +63,6 @@ export function readStorageOnReload(name: StoredKey): string | null {
   return readStorage(name, 'sessionStorage');
 }
 
-/** The page soon replaces the state of its history entry, which code that loads later could then not read. */
-export const stateAtLoad: unknown = typeof history === 'undefined' ? null : history.state;
-
 /**
  * Whether the page is embedded in another one (`?embed`). Then it shows only the panels that
  * are named, and stores nothing.
