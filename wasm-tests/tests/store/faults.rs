@@ -211,7 +211,7 @@ fn the_search_tries_the_same_runs_natively_and_in_web_assembly() {
     });
 
     let sum = hashes.iter().copied().fold(0, u64::wrapping_add);
-    assert_eq!((hashes.len(), sum), (137, 11_502_630_172_761_219_084));
+    assert_eq!((hashes.len(), sum), (140, 5_446_697_388_855_996_174));
 }
 
 #[test]

@@ -47,21 +47,28 @@ fn short(sent: &[Sent], kinds: &[Kind]) -> Vec<Placed> {
 }
 
 /// Each kind for the first request from each source. In a task that returns, also for the last one, with which a loop
-/// that polls has succeeded.
+/// that polls has succeeded. The remaining runs go to the second one, with which a loop renews its lease.
 fn long(Run { sent, returned, .. }: &Run, kinds: &[Kind]) -> Vec<Placed> {
     let is_last = |request: &Sent| {
         let last = sent.iter().rfind(|other| other.place.source == request.place.source);
         returned.contains(&request.place.source.task) && last.is_some_and(|last| last.place == request.place)
     };
-    let requests: Vec<Sent> =
-        sent.iter().copied().filter(|request| request.place.round == 1 || is_last(request)).collect();
+    let (main, mut second): (Vec<Sent>, Vec<Sent>) =
+        sent.iter().partition(|request| request.place.round == 1 || is_last(request));
+    second.retain(|request| request.place.round == 2);
 
+    let mut faults = spread(&each_long_kind(&main, kinds), MAX_LONG);
+    faults.extend(spread(&each_long_kind(&second, kinds), MAX_LONG - faults.len()));
+    faults
+}
+
+fn each_long_kind(requests: &[Sent], kinds: &[Kind]) -> Vec<Placed> {
     let mut faults = Vec::new();
     for &kind in kinds {
         let fitting = requests.iter().filter(|&&request| kind.fits_long(request));
         faults.extend(fitting.map(|request| Placed { place: request.place, kind, ms: LONG_MS }));
     }
-    spread(&faults, MAX_LONG)
+    faults
 }
 
 /// At most `count` of these faults, evenly from the first to the last.

@@ -45,8 +45,12 @@ fn an_action_without_an_effect_is_refused() {
             assert_refused("time_out", "S1", "S1 leads");
 
             cluster.pause("S2");
-            assert_refused("compact", "S2", "S2 is paused");
+            for action in ["time_out", "compact", "transfer"] {
+                assert_refused(action, "S2", "S2 is paused");
+            }
 
+            // The leader gives up the transfer.
+            cluster.sleep_ms(1000);
             cluster.crash("S2");
             for action in ["pause", "time_out", "compact", "transfer"] {
                 assert_refused(action, "S2", "is down");

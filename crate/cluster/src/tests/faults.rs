@@ -332,6 +332,35 @@ fn a_long_fault_is_shortened_to_the_second() {
 }
 
 #[test]
+fn a_long_fault_also_hits_the_request_that_renews_a_lease() {
+    let builder = Cluster::builder().replicas(1).seeds([1]).faults_except([Fault::SlowRequest]);
+
+    let (sentence, _) = report_of(builder, |cluster| {
+        let task = cluster.clients::<1>()[0].spawn(async |client| {
+            for round in 1..=3 {
+                let start = client.now_ms();
+                let _ = client.get("lease").await;
+                assert!(round != 2 || client.now_ms() < start + 30_000.0, "the lease has ended");
+            }
+        });
+        task.wait();
+    });
+    assert!(sentence.contains("C1 is paused for 30000 ms"), "{sentence}");
+}
+
+#[test]
+fn a_test_fails_if_no_kind_that_is_left_can_hit() {
+    let others = Kind::ALL.map(Kind::fault).into_iter().filter(|&fault| fault != Fault::Death);
+
+    let message = failure_of(|| {
+        Cluster::builder().replicas(1).seeds([1]).faults_except(others).test(|cluster| {
+            let _ = cluster.clients::<1>()[0].spawn(async |client| client.put("x", "1").await).wait();
+        });
+    });
+    assert!(message.starts_with("faults_except has tested nothing"), "{message}");
+}
+
+#[test]
 fn tasks_from_one_line_must_race_in_some_run() {
     let builder = || Cluster::builder().replicas(1).clients(2).seeds([1]).faults_except([Fault::Pause]);
     let program = async |client: AsyncClient<'_>| put_until_ok(client, "x", "1").await;

@@ -52,8 +52,8 @@ impl Cluster {
                 let reason = self.why_not_running(id);
                 Some(reason.unwrap_or_else(|| format!("{id} has applied no entry that it could compact")))
             }
-            Action::Transfer(id) | Action::Ask { order: Order::HandOver(id), .. } if self.is_down(id) => {
-                Some(format!("{id} is down, so it cannot take over"))
+            Action::Transfer(id) | Action::Ask { order: Order::HandOver(id), .. } => {
+                self.why_not_running(id).map(|reason| format!("{reason}, so it cannot take over"))
             }
             Action::AlignTimers | Action::SpreadTimers
                 if !self.replicas.iter().any(Replica::awaits_election) =>
@@ -83,7 +83,10 @@ impl Cluster {
     }
 
     fn why_no_election(&self, id: NodeId, records: &[Record]) -> Option<String> {
-        let Some(node) = self.replicas[id.index()].node() else { return self.why_not_running(id) };
+        if let Some(reason) = self.why_not_running(id) {
+            return Some(reason);
+        }
+        let node = self.replicas[id.index()].node()?;
 
         // Its own record comes first. A replica that is alone wins at once, which leaves more.
         if node.role() == Role::Leader && records.len() == 1 {
