@@ -15,7 +15,12 @@ test('the sentence names the fault, and no failed call blames the cluster', asyn
   expect(smallLines).toEqual([expect.stringContaining('the job is lost')]);
 
   await she.history.getByText('hit by a fault').waitFor();
-  await expect.poll(() => she.history.innerText()).not.toMatch(/timed out|without an answer/);
+  await expect.poll(() => she.history.innerText()).toContain('put result=done → lost');
+
+  // Only the verdict, which counts the lost request, may speak of a missing answer.
+  await expect
+    .poll(() => she.history.innerText())
+    .not.toMatch(/timed out|without an answer(?! may or may not)/);
 });
 
 test('a sentence is only text, and a damaged one leaves the panic', async ({ visit }) => {

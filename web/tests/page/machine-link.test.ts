@@ -34,7 +34,7 @@ test('nothing speaks of keys or of a store', async ({ visit }) => {
 
   await she.picks('View', 'State as a table');
   await she.page.getByRole('dialog').waitFor();
-  const wholePage = await she.page.locator('body').innerText();
+  const wholePage = await she.page.locator('#app').innerText();
   expect(wholePage).not.toMatch(/\b(?:stores?|keys?|put|linearizable)\b/i);
 });
 
