@@ -76,3 +76,39 @@ test('the last learner’s run of an exercise leaves the stage with her', async 
   await she.goesTo('Play');
   await she.seesRun('Free play');
 });
+
+test('a name that two others have raises the question which of them is meant', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await presses(page, 'Add yours');
+  await types(page, 'Name or ID', 'Ann');
+  await opensPuzzles(page);
+  await logsField(page).fill('S1: 7 7 7\nS2: 7\nS3: 7');
+  await expect
+    .poll(() => page.evaluate(() => localStorage.getItem('raft-playground.drawn-logs')))
+    .toContain('7 7 7');
+
+  await visits(page, '#learn');
+  await presses(page, 'Someone else?');
+  await types(page, 'Start as someone else', 'Ann');
+  await presses(page, 'Start empty with the same name');
+  await line(page).getByLabel('Start as someone else').waitFor({ state: 'detached' });
+
+  // The numbers follow random IDs, so either may be the first Ann's.
+  const seen: string[] = [];
+  for (const choice of ['Continue as Ann (1)', 'Continue as Ann (2)']) {
+    await visits(page, '#learn');
+    await presses(page, 'Someone else?');
+    await types(page, 'Start as someone else', `Before ${choice}`);
+
+    await presses(page, 'Someone else?');
+    await presses(page, 'Change my name…');
+    await line(page).getByLabel('Name or ID').fill('Ann');
+    await presses(page, 'Save name');
+    await presses(page, choice);
+    await line(page).getByText('Working as Ann').waitFor();
+
+    await opensPuzzles(page);
+    seen.push(await logs(page));
+  }
+  expect(seen.filter((text) => text.includes('7 7 7'))).toHaveLength(1);
+});

@@ -70,9 +70,15 @@ export function studentsNamed(name: string): string[] {
 
 export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
-/** Whether this may be someone else, who must not get the current student's work. */
-export const mayBeAnotherPerson = (name: string): boolean =>
-  studentName.peek().trim() !== '' && studentNamed(name) === undefined;
+/** Whether several people have this name, and the current student is none of them. */
+export const isSharedByOthers = (name: string): boolean =>
+  studentsNamed(name).length > 1 && studentNamed(name) !== student.peek();
+
+/** Whether this may be someone else, who must not get the work of the current student or of a namesake. */
+export function mayBeAnotherPerson(name: string): boolean {
+  if (isSharedByOthers(name)) return true;
+  return studentName.peek().trim() !== '' && studentNamed(name) === undefined;
+}
 
 export function enterName(name: string): void {
   if (mayBeAnotherPerson(name)) pendingName.value = name;
@@ -80,8 +86,8 @@ export function enterName(name: string): void {
 }
 
 /** Continues as the student with this name. If there is none, the current student gets it. */
-export function acceptName(name: string): void {
-  continueAs(studentNamed(name) ?? student.peek(), name);
+export function acceptName(name: string, id = studentNamed(name) ?? student.peek()): void {
+  continueAs(id, name);
 }
 
 /** Starts empty, even if someone else has this name. */

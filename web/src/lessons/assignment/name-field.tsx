@@ -6,7 +6,14 @@ import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
 import { studentName } from '../../state/learner/student';
 import { otherNamesIn } from '../answers/other-names';
-import { acceptName, addStudent, mayBeAnotherPerson, pendingName } from '../answers/people';
+import {
+  acceptName,
+  addStudent,
+  isSharedByOthers,
+  mayBeAnotherPerson,
+  pendingName,
+  studentsNamed,
+} from '../answers/people';
 import { isSameTag } from '../answers/task';
 import { MAX_TAG_LENGTH } from '../state/current';
 import css from './name-field.css?inline';
@@ -33,8 +40,8 @@ interface FieldProps {
   explained?: string | undefined;
   /** Called when the field loses the focus, or for Enter. Without it, the field's form takes the name. */
   take?: (name: string) => unknown;
-  /** For a student who says that the new name is a correction. */
-  correct?: (name: string) => unknown;
+  /** For a student who says that the new name is a correction, or which of its namesakes she is. */
+  correct?: (name: string, id?: string) => unknown;
   /** What comes between the field and its question. */
   children?: ComponentChildren;
 }
@@ -111,7 +118,7 @@ export function NameField(props: FieldProps) {
 interface QuestionProps {
   /** The ID of the name field, which takes the focus when the buttons go. */
   field: string;
-  correct: (name: string) => unknown;
+  correct: (name: string, id?: string) => unknown;
 }
 
 const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
@@ -147,7 +154,20 @@ function NameQuestion({ field, correct }: QuestionProps) {
     );
   }
 
-  const keep = choice(`Keep “${current}”`, () => (pendingName.value = null));
+  const keep = choice(current === '' ? 'Cancel' : `Keep “${current}”`, () => (pendingName.value = null));
+  if (isSharedByOthers(name)) {
+    return (
+      <div key="namesakes" ref={reveal} class="name-question" role="alert">
+        <p>{`Several people work here as “${name}”. Which of them are you?`}</p>
+        {studentsNamed(name).map((id, nth) =>
+          choice(`Continue as ${name} (${nth + 1})`, () => correct(name, id)),
+        )}
+        {choice('Another person', () => addStudent(name))}
+        {keep}
+      </div>
+    );
+  }
+
   if (!mayBeAnotherPerson(name)) {
     return (
       <div key="run" class="name-question" role="alert">

@@ -107,7 +107,14 @@ function ifValid(then: () => Promise<void>): void {
 
 /** The field for the student's name. It comes first if the run depends on the name. */
 export function ExerciseName({ explained }: { explained?: string }) {
-  return <NameField id="tag" explained={explained} take={setName} correct={(name) => setName(name, true)} />;
+  return (
+    <NameField
+      id="tag"
+      explained={explained}
+      take={setName}
+      correct={(name, id) => setName(name, true, id)}
+    />
+  );
 }
 
 /** A prediction is checked by the run itself, and a practice task has its own button for that. */

@@ -98,19 +98,19 @@ const randomDraw = (): string =>
   );
 
 /** Sets the name, and opens that name's run if the run depends on it. Asks what it means, unless `sure`. */
-export async function setName(name: string, sure = false): Promise<void> {
+export async function setName(name: string, sure = false, id?: string): Promise<void> {
   const at = exercise.peek();
   const begins = at !== null && isPersonal(at) && normalizeTag(at.of.tag) !== normalizeTag(name);
   const leavesWork = begins && hasBegun(at) && studentNamed(name) === undefined;
   pendingName.value = !sure && (leavesWork || mayBeAnotherPerson(name)) ? name : null;
   if (pendingName.peek() !== null) return;
   if (!begins) {
-    acceptName(name);
+    acceptName(name, id);
     return;
   }
 
   await whileOpening(() => {
-    acceptName(name);
+    acceptName(name, id);
     // Answers typed from now on belong to the new run.
     answers.value = {};
     return openExercise(at.of, { draftOf: latestDraft, back: at.back, said: () => answers.peek() });
