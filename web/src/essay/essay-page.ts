@@ -1,5 +1,6 @@
 /** The essay's page: figures, questions, and the reader's progress. */
 import { isOpenedAnew } from '../state/browser/storage';
+import { onAnotherStudent } from '../state/learner/student';
 import { watchCases, watchChallenge, watchPuzzle } from './challenges';
 import { loadEngine } from './engine';
 import { mountFigure } from './mount';
@@ -14,6 +15,8 @@ export function startEssay(): void {
   for (const figure of document.querySelectorAll('figure.closing-puzzle')) watchPuzzle(figure);
   trackProgress(players);
   mountUnsavedWarning();
+  // Questions, figures and puzzles still show the last student's answers.
+  onAnotherStudent(() => location.reload());
   addEventListener('hashchange', focusTarget);
   addEventListener('hashchange', revealOptionalLevel);
   addEventListener('hashchange', replaceUnknownParagraph);

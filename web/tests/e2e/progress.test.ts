@@ -30,6 +30,24 @@ test.for([
   await page.getByText('1 of 12 chapters done').waitFor();
 });
 
+test('an open essay does not show the last student’s answer to the next one', async ({ open }) => {
+  const learn = await open({ at: '#learn' });
+  const essay = await learn.context().newPage();
+  await essay.goto(new URL('raft.html', learn.url()).href);
+  const question = essay.locator(':has(> .ask-again)').first();
+  const choice = question.locator('.choices button').first();
+  await choice.click();
+  await expect.poll(() => choice.getAttribute('aria-disabled')).toBe('true');
+
+  await learn.bringToFront();
+  await learn.getByRole('button', { name: 'Someone else?' }).click();
+  await learn.getByLabel('Start as someone else').fill('Bob');
+  await learn.getByRole('button', { name: 'Start', exact: true }).click();
+
+  await essay.bringToFront();
+  await expect.poll(() => choice.getAttribute('aria-disabled')).toBe('false');
+});
+
 test('the grader says that a progress file is no submission', async ({ visit }) => {
   const she = await visit({ at: '#teach.hand-ins' });
   await she.page.locator('.hand-ins').waitFor();

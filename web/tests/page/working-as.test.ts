@@ -62,7 +62,8 @@ test('a new person with a name that is taken chooses whether to start empty', as
   await line(page).getByLabel('Start as someone else').waitFor({ state: 'detached' });
 
   await presses(page, 'Someone else?');
-  await line(page).getByRole('button', { name: 'Continue as Ann' }).waitFor();
+  await line(page).getByRole('button', { name: 'Continue as Ann (1)' }).waitFor();
+  await line(page).getByText('Working as Ann (2)').waitFor();
 });
 
 test('the last learner’s run of an exercise leaves the stage with her', async ({ visit }) => {
@@ -77,8 +78,7 @@ test('the last learner’s run of an exercise leaves the stage with her', async 
   await she.seesRun('Free play');
 });
 
-test('a name that two others have raises the question which of them is meant', async ({ open }) => {
-  const page = await open({ at: '#learn' });
+async function drawsAsAnn(page: Page): Promise<void> {
   await presses(page, 'Add yours');
   await types(page, 'Name or ID', 'Ann');
   await opensPuzzles(page);
@@ -86,29 +86,42 @@ test('a name that two others have raises the question which of them is meant', a
   await expect
     .poll(() => page.evaluate(() => localStorage.getItem('raft-playground.drawn-logs')))
     .toContain('7 7 7');
-
   await visits(page, '#learn');
+}
+
+test('a namesake who adds her name is asked, and does not get the other’s work', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await drawsAsAnn(page);
+  await presses(page, 'Someone else?');
+  await presses(page, 'Start');
+
+  await presses(page, 'Add yours');
+  await line(page).getByLabel('Name or ID').fill('Ann');
+  await presses(page, 'Save name');
+  await presses(page, 'Another person');
+  await line(page).getByText('Working as Ann (2)').waitFor();
+
+  await opensPuzzles(page);
+  expect(await logs(page)).not.toContain('7 7 7');
+});
+
+test('a name that two others have raises the question which of them is meant', async ({ open }) => {
+  const page = await open({ at: '#learn' });
+  await drawsAsAnn(page);
   await presses(page, 'Someone else?');
   await types(page, 'Start as someone else', 'Ann');
   await presses(page, 'Start empty with the same name');
-  await line(page).getByLabel('Start as someone else').waitFor({ state: 'detached' });
+  await line(page).getByText('Working as Ann (2)').waitFor();
+  await presses(page, 'Someone else?');
+  await types(page, 'Start as someone else', 'Bob');
 
-  // The numbers follow random IDs, so either may be the first Ann's.
-  const seen: string[] = [];
-  for (const choice of ['Continue as Ann (1)', 'Continue as Ann (2)']) {
-    await visits(page, '#learn');
-    await presses(page, 'Someone else?');
-    await types(page, 'Start as someone else', `Before ${choice}`);
+  await presses(page, 'Someone else?');
+  await presses(page, 'Change my name…');
+  await line(page).getByLabel('Name or ID').fill('Ann');
+  await presses(page, 'Save name');
+  await line(page).getByRole('alert').getByRole('button', { name: 'Continue as Ann (1)' }).click();
+  await line(page).getByText('Working as Ann (1)').waitFor();
 
-    await presses(page, 'Someone else?');
-    await presses(page, 'Change my name…');
-    await line(page).getByLabel('Name or ID').fill('Ann');
-    await presses(page, 'Save name');
-    await presses(page, choice);
-    await line(page).getByText('Working as Ann').waitFor();
-
-    await opensPuzzles(page);
-    seen.push(await logs(page));
-  }
-  expect(seen.filter((text) => text.includes('7 7 7'))).toHaveLength(1);
+  await opensPuzzles(page);
+  await expect.poll(() => logs(page)).toContain('7 7 7');
 });

@@ -284,6 +284,8 @@ const anyValue: Sample = (piece) => ({ text: piece, isIn: () => true });
 const answer = (piece: string) => ({ answer: { text: JSON.stringify({ hand_in: 1, piece }), score: 1 } });
 
 const SAMPLES: Record<RowsLike<{ of: 'learner' }>, Sample | null> = {
+  'earlier-names': (piece) => ({ text: `name=${piece}` }),
+  'namesake-order': plain,
   essay: json((piece) => ({ right: [piece] })),
   'chapter-marks': json((piece) => ({ [piece]: true })),
   'earlier-marks': json((piece) => ({ chapters: [piece] })),
@@ -474,6 +476,42 @@ describe('people', () => {
 
     sitDown(page, 'Dana Fox');
     expect(chaptersDone(page)).toBe(1);
+  });
+
+  test('an answer from before a corrected name travels, and is removed with the rest', async () => {
+    const page = await openLearn();
+    sitDown(page, 'Dnaa Fox');
+    const text = JSON.stringify({ hand_in: 1, tag: 'Dnaa Fox', piece: 'first-answer' });
+    const key = page.learn.learnerKey('task-answer stop-the-cluster ');
+    page.tab.writeWork(key, JSON.stringify({ answer: { text, score: 1 } }));
+
+    page.tab.acceptName('Dana Fox');
+    expect(await page.save()).toContain('first-answer');
+
+    await page.tab.removeStudent();
+    expect(page.tab.readWork(key)).toBeNull();
+  });
+
+  test('a file is offered to each of two namesakes, by her number', async () => {
+    const laptop = await openLearn();
+    sitDown(laptop, 'Dana Fox');
+    laptop.learn.recordAnswer('on-the-laptop', true);
+    const file = await laptop.save();
+
+    const page = await openLearn();
+    sitDown(page, 'Dana Fox');
+    finishFirstChapter(page);
+    page.tab.addStudent('Dana Fox');
+    finishFirstChapter(page);
+
+    await page.open(file);
+    expect(page.tab.authorQuestion.value!.here).toBe('Dana Fox (2)');
+    await page.tab.authorQuestion.value!.reply(false);
+    expect(page.tab.authorQuestion.value!.here).toBe('Dana Fox (1)');
+    await page.tab.authorQuestion.value!.reply(true);
+
+    expect(page.learn.student.value).toBe(page.learn.FIRST_STUDENT);
+    expect(await page.save()).toContain('on-the-laptop');
   });
 
   test('what everyone shared in release 1.11 goes to the current person', async () => {

@@ -10,14 +10,14 @@ import {
   learnerKey,
   markHasPrograms,
   nameOfStudent,
-  renameStudent,
   student,
   switchStudent,
   studentName,
 } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
+import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
-import { allLearnerKeys, allStudents, storedKeysOf } from './stored-work';
+import { allLearnerKeys, storedKeysOf } from './stored-work';
 import { isSameTag } from './task';
 
 /** A new name that waits for the student to say what it means. */
@@ -35,26 +35,32 @@ export const authorQuestion = signal<AuthorQuestion | null>(null);
 
 export type Author =
   | { is: 'known'; id: string }
-  /** The file may be by this student, or by someone else. */
-  | { is: 'unclear'; id: string };
+  /** The file may be by one of these students, or by someone else. */
+  | { is: 'unclear'; ids: string[] };
 
 interface Afterward {
-  answered(isSame: boolean): Promise<void>;
+  /** Undefined if the file is by none of them. */
+  answered(author: string | undefined): Promise<void>;
   /** The student has got another name meanwhile, so the answer was about someone else. */
   again(): Promise<void>;
 }
 
-/** Asks whether a file with the name `inFile` is by the student with this ID. */
-export function askAboutAuthor(inFile: string, id: string, afterward: Afterward): void {
-  const here = nameOfStudent(id);
+/** Asks for one student after the other whether a file with the name `inFile` is by her. */
+export function askAboutAuthor(inFile: string, ids: string[], afterward: Afterward): void {
+  const [id, ...others] = ids as [string, ...string[]];
+  const name = nameOfStudent(id);
 
-  function reply(isSame: boolean): Promise<void> {
+  async function reply(isSame: boolean): Promise<void> {
     authorQuestion.value = null;
-    return nameOfStudent(id) === here ? afterward.answered(isSame) : afterward.again();
+
+    if (nameOfStudent(id) !== name) await afterward.again();
+    else if (isSame) await afterward.answered(id);
+    else if (others.length > 0) askAboutAuthor(inFile, others, afterward);
+    else await afterward.answered(undefined);
   }
 
   openDialog.value = 'lessons';
-  authorQuestion.value = { inFile, here, reply };
+  authorQuestion.value = { inFile, here: shownNameOf(id), reply };
 }
 
 student.subscribe(() => {
@@ -65,18 +71,25 @@ student.subscribe(() => {
 /** The current student comes first. */
 export function studentsNamed(name: string): string[] {
   if (name === '') return [];
-  return [...new Set([student.peek(), ...allStudents()])].filter((id) => isSameTag(nameOfStudent(id), name));
+  return [...new Set([student.peek(), ...lookAlikesOf(name)])].filter((id) =>
+    isSameTag(nameOfStudent(id), name),
+  );
 }
 
 export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
-/** Whether several people have this name, and the current student is none of them. */
-export const isSharedByOthers = (name: string): boolean =>
-  studentsNamed(name).length > 1 && studentNamed(name) !== student.peek();
+/** Whether others have this name, and it does not say enough to open their work. */
+export function isTakenByOthers(name: string): boolean {
+  const namesakes = studentsNamed(name);
+  if (namesakes.length === 0 || namesakes.includes(student.peek())) return false;
+
+  // Someone without a name may be adding hers, and not returning.
+  return namesakes.length > 1 || studentName.peek() === '';
+}
 
 /** Whether this may be someone else, who must not get the work of the current student or of a namesake. */
 export function mayBeAnotherPerson(name: string): boolean {
-  if (isSharedByOthers(name)) return true;
+  if (isTakenByOthers(name)) return true;
   return studentName.peek().trim() !== '' && studentNamed(name) === undefined;
 }
 
@@ -99,7 +112,7 @@ export function continueAs(id: string, name = nameOfStudent(id)): void {
   if (id !== student.peek() && studentName.peek() === '') void noteProgramsOf(student.peek());
 
   batch(() => {
-    renameStudent(name, id);
+    giveName(name, id);
     if (id !== student.peek()) switchStudent(id);
     pendingName.value = null;
   });

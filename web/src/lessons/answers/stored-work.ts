@@ -1,8 +1,14 @@
 /** Which keys of the browser's storage are one student's. */
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
-import { FIRST_STUDENT, nameOfStudent, readLearnerKey, student } from '../../state/learner/student';
+import {
+  FIRST_STUDENT,
+  learnerKey,
+  nameOfStudent,
+  readLearnerKey,
+  student,
+} from '../../state/learner/student';
 import { answerIn, nameIn } from './store';
-import { isSameTag } from './task';
+import { isSameTag, normalizeTag } from './task';
 
 type Stored = NonNullable<ReturnType<typeof readLearnerKey>>;
 
@@ -19,6 +25,15 @@ export function allStudents(): string[] {
   return [...ids].filter((id) => nameOfStudent(id) !== '' || hasStoredWork(id)).sort();
 }
 
+/** The names that a student has corrected. Each is one word of a query string, so that two lists join as sets. */
+export function earlierNamesOf(id: string): string[] {
+  const words = readWork(learnerKey('earlier-names', id)) ?? '';
+  return new URLSearchParams(words.replaceAll(' ', '&')).getAll('name');
+}
+
+const isFirstStudents = (name: string): boolean =>
+  isSameTag(name, nameOfStudent(FIRST_STUDENT)) || earlierNamesOf(FIRST_STUDENT).includes(normalizeTag(name));
+
 /** A task's key ends with a name, if the task depends on one. A coding step's ends with its title instead. */
 const TASK_KEY =
   /^raft-playground\.(?:task-answer|task-draft|answer) (?!step )(?:exercise \w+|\w* (?:puzzles|replica)-\S+|\w* \{.*\}|\S+) (.*)$/s;
@@ -28,15 +43,12 @@ function belongsTo({ key, id: owner }: Stored, id: string): boolean {
   const nameInKey = TASK_KEY.exec(key)?.[1];
   if (nameInKey === undefined) return owner === id;
 
-  const name = nameOfStudent(id);
-  if (nameInKey !== '') {
-    const isFirstStudents = isSameTag(nameInKey, nameOfStudent(FIRST_STUDENT));
-    return isFirstStudents ? id === FIRST_STUDENT : isSameTag(nameInKey, name);
-  }
+  if (nameInKey !== '')
+    return isFirstStudents(nameInKey) ? id === FIRST_STUDENT : isSameTag(nameInKey, nameOfStudent(id));
 
   // The first student's submissions contain this answer, whoever gave it.
   if (id !== FIRST_STUDENT) return false;
   const stored = objectIn(readWork(key));
   const author = nameIn(answerIn(stored['answer'] ?? stored));
-  return author === '' || isSameTag(author, name);
+  return author === '' || isFirstStudents(author);
 }

@@ -83,8 +83,8 @@ async function loadForAuthor(submission: Submission): Promise<void> {
   const author = await authorOf(submission);
   if (author.is === 'known') return load(submission, author.id);
 
-  askAboutAuthor(submission.name, author.id, {
-    answered: (isSame) => load(submission, isSame ? author.id : randomId()),
+  askAboutAuthor(submission.name, author.ids, {
+    answered: (id) => load(submission, id ?? randomId()),
     again: () => loadForAuthor(submission),
   });
 }
@@ -96,17 +96,16 @@ async function authorOf(submission: Submission): Promise<Author> {
   const known = namesakes.find((id) => profileIdsOf(id).some((one) => profileIds.includes(one)));
   if (known !== undefined) return { is: 'known', id: known };
 
-  const [namesake] = namesakes;
-  if (namesake !== undefined) {
-    // Up to release 2.0, a submission had only a name, so an answer about it could not be kept.
-    const mayBeAnothers = profileIds.length > 0 && hasStoredWork(namesake);
-    return { is: mayBeAnothers ? 'unclear' : 'known', id: namesake };
-  }
+  // Up to release 2.0, a submission had only a name, so an answer about it could not be kept.
+  const asks = profileIds.length > 0 || namesakes.length > 1;
+  const withWork = namesakes.filter((id) => hasStoredWork(id));
+  if (asks && withWork.length > 0) return { is: 'unclear', ids: withWork };
+  if (namesakes[0] !== undefined) return { is: 'known', id: namesakes[0] };
 
   if (studentName.peek().trim() !== '') return { is: 'known', id: randomId() };
 
   const id = student.peek();
-  return { is: (await hasBegun(submission)) ? 'unclear' : 'known', id };
+  return (await hasBegun(submission)) ? { is: 'unclear', ids: [id] } : { is: 'known', id };
 }
 
 async function hasBegun({ assignment, bundled }: Submission): Promise<boolean> {

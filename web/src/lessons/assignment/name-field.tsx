@@ -4,12 +4,13 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
-import { studentName } from '../../state/learner/student';
+import { student, studentName } from '../../state/learner/student';
+import { shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';
 import {
   acceptName,
   addStudent,
-  isSharedByOthers,
+  isTakenByOthers,
   mayBeAnotherPerson,
   pendingName,
   studentsNamed,
@@ -155,14 +156,20 @@ function NameQuestion({ field, correct }: QuestionProps) {
   }
 
   const keep = choice(current === '' ? 'Cancel' : `Keep “${current}”`, () => (pendingName.value = null));
-  if (isSharedByOthers(name)) {
+  if (isTakenByOthers(name)) {
+    const namesakes = studentsNamed(name);
+    const question =
+      namesakes.length > 1
+        ? `Several people work here as “${name}”. Which of them are you?`
+        : `Someone already works here as “${name}”. Is that you?`;
+
+    // Work without a name goes to the first name that is added to it.
+    const beAnother = () => (current === '' ? correct(name, student.peek()) : addStudent(name));
     return (
       <div key="namesakes" ref={reveal} class="name-question" role="alert">
-        <p>{`Several people work here as “${name}”. Which of them are you?`}</p>
-        {studentsNamed(name).map((id, nth) =>
-          choice(`Continue as ${name} (${nth + 1})`, () => correct(name, id)),
-        )}
-        {choice('Another person', () => addStudent(name))}
+        <p>{question}</p>
+        {namesakes.map((id) => choice(`Continue as ${shownNameOf(id)}`, () => correct(name, id)))}
+        {choice('Another person', beAnother)}
         {keep}
       </div>
     );

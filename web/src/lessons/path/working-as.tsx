@@ -5,6 +5,7 @@ import { adopt } from '../../adopt';
 import { leaveTask } from '../../panels/leave-task';
 import { notify } from '../../state/browser/notices';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
+import { numberOf, shownNameOf } from '../answers/names';
 import {
   addStudent,
   authorQuestion,
@@ -15,7 +16,6 @@ import {
   studentNamed,
 } from '../answers/people';
 import { allStudents } from '../answers/stored-work';
-import { isSameTag } from '../answers/task';
 import { focusField, NameField } from '../assignment/name-field';
 import css from './working-as.css?inline';
 
@@ -52,7 +52,7 @@ export function WorkingAs() {
   return (
     <section class="working-as" aria-label="Who is working">
       <p>
-        <span>{name === '' ? 'No name yet' : `Working as ${name}`}</span> ·
+        <span>{name === '' ? 'No name yet' : `Working as ${shownNameOf(student.value)}`}</span> ·
         {name === '' && (
           <>
             <button class="go" {...opens('name')}>
@@ -150,12 +150,12 @@ function People({ correctName }: { correctName(): void }) {
       </form>
       {others.map((id) => (
         <button key={id} onClick={() => void afterLeaving(() => continueAs(id))}>
-          {labelOf(id, others)}
+          {labelOf(id)}
         </button>
       ))}
       {takenName.value !== null && (
         <div class="name-question" role="alert">
-          <p>{`Someone already works here as “${takenName.value}”. If that is you, continue that work.`}</p>
+          <p>{takenText(takenName.value)}</p>
           <button onClick={() => start(takenName.peek()!)}>Start empty with the same name</button>
         </div>
       )}
@@ -169,13 +169,15 @@ function People({ correctName }: { correctName(): void }) {
   );
 }
 
-/** People with the same name, or with none, get numbers. */
-function labelOf(id: string, all: readonly string[]): string {
-  const name = nameOfStudent(id);
-  const label = name === '' ? 'Open the work without a name' : `Continue as ${name}`;
+function labelOf(id: string): string {
+  const name = shownNameOf(id);
+  return name === '' ? `Open the work without a name${numberOf(id)}` : `Continue as ${name}`;
+}
 
-  const alike = all.filter((other) => isSameTag(nameOfStudent(other), name));
-  return alike.length > 1 ? `${label} (${alike.indexOf(id) + 1})` : label;
+function takenText(name: string): string {
+  if (studentNamed(name) === student.peek())
+    return `The open work is already under the name “${name}”. If that is you, just go on.`;
+  return `Someone already works here as “${name}”. If that is you, continue that work.`;
 }
 
 async function remove(): Promise<void> {
@@ -185,7 +187,7 @@ async function remove(): Promise<void> {
 
 function Remove() {
   const isAsking = useSignal(false);
-  const name = studentName.value;
+  const name = shownNameOf(student.value);
 
   return (
     <>

@@ -21,12 +21,13 @@ export function authorOf(saved: SavedProgress, hasWork: (id: string) => boolean)
   const known = everyone.find((id) => profileIdsOf(id).some((one) => fileIds.includes(one)));
   if (known !== undefined) return { is: 'known', id: known };
 
-  const [namesake] = studentsNamed(saved.name);
-  if (namesake !== undefined) return { is: hasWork(namesake) ? 'unclear' : 'known', id: namesake };
+  const namesakes = studentsNamed(saved.name);
+  if (namesakes.some(hasWork)) return { is: 'unclear', ids: namesakes.filter(hasWork) };
+  if (namesakes[0] !== undefined) return { is: 'known', id: namesakes[0] };
 
   const isNamed = nameOfStudent(current) !== '';
   if (isNamed && saved.name !== '') return { is: 'known', id: newAuthorOf(saved) };
-  if (isNamed || hasWork(current)) return { is: 'unclear', id: current };
+  if (isNamed || hasWork(current)) return { is: 'unclear', ids: [current] };
 
   // The first student's assignments inherit practice answers, which the file's author may not have had.
   const isFree = current !== FIRST_STUDENT && profileIdsOf(current).length === 0;

@@ -18,7 +18,6 @@ import {
   learnerKey,
   nameOfStudent,
   readLearnerKey,
-  renameStudent,
   slotOf,
   student,
   textOfSlot,
@@ -27,6 +26,7 @@ import { openDialog } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
 import { ORIGINAL_OWNER, ownerIn, studentOf } from '../answers/owner';
+import { giveName } from '../answers/names';
 import { askAboutAuthor, continueAs } from '../answers/people';
 import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-id';
 import { questionIdsOf } from '../answers/sheet';
@@ -84,15 +84,15 @@ async function restoreForAuthor(arrival: Arrival): Promise<void> {
   const author = authorOf(saved, hasWork);
   if (author.is === 'known') return restore(arrival, author.id);
 
-  askAboutAuthor(saved.name, author.id, {
-    answered: (isSame) => inOneTabAtATime(() => restore(arrival, isSame ? author.id : newAuthorOf(saved))),
+  askAboutAuthor(saved.name, author.ids, {
+    answered: (id) => inOneTabAtATime(() => restore(arrival, id ?? newAuthorOf(saved))),
     again: () => inOneTabAtATime(() => restoreForAuthor(arrival)),
   });
 }
 
 /** Makes the file's profile hers. A name that she has here stays, because her tasks depend on it. */
 function claim(saved: SavedProgress, author: string): void {
-  if (nameOfStudent(author) === '') renameStudent(saved.name, author);
+  if (nameOfStudent(author) === '') giveName(saved.name, author);
 
   if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);

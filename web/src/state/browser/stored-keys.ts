@@ -57,6 +57,8 @@ const TAB = { of: 'tab' } as const;
 export const ROWS = {
   // Who a learner is.
   tag: { of: 'learner', home: 'first', travels: 'field' },
+  'earlier-names': { of: 'learner', home: 'own', travels: 'words' },
+  'namesake-order': { of: 'learner', home: 'own' },
   'profile-id': { of: 'learner', home: 'own', travels: 'field' },
   'joined-profiles': { of: 'learner', home: 'own', travels: 'words' },
 
