@@ -49,7 +49,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        rust: ['1.88', stable]
+        rust: ['1.100', stable]
     runs-on: ubuntu-latest
     timeout-minutes: 30
     steps:

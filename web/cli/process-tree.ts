@@ -1,6 +1,6 @@
 /** Starts a program on any system, and ends it together with the programs that it has started. */
 import type { ChildProcess, SpawnOptions } from 'node:child_process';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import killSync from 'kill-sync';
 
 const IS_WINDOWS = process.platform === 'win32';

@@ -1,7 +1,7 @@
 /** Serves the page on this machine only, and opens it in a browser. */
 import type { RequestListener } from 'node:http';
 import { fileURLToPath } from 'node:url';
-import spawn from 'cross-spawn';
+import { spawn } from 'cross-spawn';
 import sirv from 'sirv';
 import { whole } from './arguments';
 import { listenOnBoth } from './loopback';

@@ -2,12 +2,9 @@
  * `cli.mjs`: checks Node's version, then loads the command line. An old Node cannot even parse the rest, so this file
  * and its imports keep to the syntax of Node 12: no `?.`, no `??` and no top-level `await`.
  */
-import { engines } from '../package.json';
-import { isOlder, newerNodeAdvice } from './node-version';
+import { newerNodeAdvice, OLDEST_NODE } from './node-version';
 
-const OLDEST = engines.node.replace('>=', '');
-
-if (isOlder(process.versions.node, OLDEST)) {
+if (parseInt(process.versions.node) < OLDEST_NODE) {
   process.stderr.write(
     `Node ${process.versions.node} is too old for Raft Playground.\n${newerNodeAdvice()}\n`,
   );

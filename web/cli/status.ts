@@ -15,6 +15,3 @@ export class CompileError extends Failure {}
 
 /** The machine has no compiler that fits. */
 export class NoCompiler extends Failure {}
-
-/** A newer Node could do the work. */
-export class NodeTooOld extends Failure {}

@@ -5,7 +5,7 @@ inputs:
   rust:
     description: The Rust toolchain
     # A newer Rust brings new lints and changes the size of the first load, which would break a teacher's fork.
-    default: 1.95.0
+    default: 1.100.1
 
 runs:
   using: composite
@@ -19,5 +19,5 @@ runs:
     # The oldest Node that we support.
     - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: 26
         package-manager-cache: false

@@ -46,8 +46,8 @@ pub fn write(build: Build) -> Outcome {
     let written = [folder.clone(), build.site()];
     stamp::unless_unchanged(&format!("package-{}", build.name()), &build.unread(), &written, || {
         project::remove_folder(&folder)?;
-        bundled_script("build/packaging/bin.ts", &[])?;
-        let pack = bundled_script("build/packaging/pack.ts", &[])?;
+        bundled_script("build/packaging/bin.ts")?;
+        let pack = bundled_script("build/packaging/pack.ts")?;
         quietly(build.command("node").arg(pack).arg(&folder)).map(drop)
     })
 }

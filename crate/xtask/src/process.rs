@@ -54,15 +54,11 @@ fn search_path() -> OsString {
     std::env::join_paths(folders).unwrap_or(inherited)
 }
 
-/// Bundles a TypeScript file of `web`, which Node 20 cannot run as it is, and returns the script. The script
-/// imports the packages in `external` when it runs.
-pub fn bundled_script(source: &str, external: &[&str]) -> Outcome<PathBuf> {
+/// Bundles a TypeScript file of `web`, with all that it imports, and returns the script.
+pub fn bundled_script(source: &str) -> Outcome<PathBuf> {
     let script = project::web().join("node_modules/.scripts").join(source).with_extension("mjs");
     let mut bundle = command("rolldown", &project::web());
     bundle.args([source, "--platform", "node", "--file"]).arg(&script);
-    for package in external {
-        bundle.args(["--external", package]);
-    }
     quietly(&mut bundle)?;
     Ok(script)
 }

@@ -43,11 +43,11 @@ mod tests {
 
     #[test]
     fn another_rust_only_warns_unless_the_run_is_strict() {
-        assert_eq!(options_for("rustc 1.95.0 (59807616e 2026-04-14)", "1.95.0", false), DENY);
+        assert_eq!(options_for("rustc 1.100.1 (20ddd0171 2026-11-25)", "1.100.1", false), DENY);
 
-        for other in ["rustc 1.97.0", "rustc 1.100.0-nightly", "rustc 1.88.0"] {
-            assert_eq!(options_for(other, "1.95.0", false), ONLY_WARN);
-            assert_eq!(options_for(other, "1.95.0", true), DENY);
+        for other in ["rustc 1.101.0", "rustc 1.102.0-nightly", "rustc 1.100.0"] {
+            assert_eq!(options_for(other, "1.100.1", false), ONLY_WARN);
+            assert_eq!(options_for(other, "1.100.1", true), DENY);
         }
     }
 

@@ -1,7 +1,7 @@
 import { defineConfig } from 'vitest/config';
 import { TEST_ENV } from './test-env.ts';
 
-/** Students' programs in virtual time. Hand-ins need Node 25 or later, which `cargo xtask test programs` brings. */
+/** Students' programs in virtual time. */
 export default defineConfig({
   test: {
     include: ['debugger/tests/programs/*.test.ts'],

@@ -1,6 +1,6 @@
 /** xtask runs this with `FOLDER TOOL [VERSION]`, and reads the program's path from the output. */
 import { Browser } from '@puppeteer/browsers';
-import { downloadBrowser, downloadGo } from './download';
+import { downloadBrowser, downloadGo } from './download.ts';
 
 function download([folder = '', tool, version]: string[]): Promise<string> {
   const from = (variable: string) => ({ folder, mirror: process.env[variable] });

@@ -6,7 +6,6 @@ import { pointsOf } from '../../src/share/course';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { command, type Command } from '../command';
 import { loadCore } from '../core';
-import { newerNodeAdvice, NODE_TOO_OLD } from '../node-version';
 import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
 import { checkAnswerKeys } from './feedback';
@@ -112,11 +111,7 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
     grades.skipped = others.map((path) => skippedFile(path, submitters));
   }
 
-  const status = await outputResults(results, values, grades, { titles: titlesOf(course.own), marks });
-  if (results.some(({ reason }) => reason === NODE_TOO_OLD)) {
-    warn(`\nThe code was not graded, because this Node is too old.\n${newerNodeAdvice()}`);
-  }
-  return status;
+  return outputResults(results, values, grades, { titles: titlesOf(course.own), marks });
 }
 
 /** Max files to read at once, to limit memory and open file descriptors. */

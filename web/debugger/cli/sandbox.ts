@@ -12,7 +12,6 @@ import { Remote, type Answer, type Call, type Connect } from '../../src/workers/
 import { serve } from '../../src/workers/serve';
 import { loadDebuggerCore } from './core';
 import { loadPython } from './grade/virtual';
-import { canSandbox, NODE_TOO_OLD } from '../../cli/node-version';
 
 /** The argument with which the command line starts itself as the sandbox. */
 export const IN_SANDBOX = '--sandbox';
@@ -25,8 +24,6 @@ const limit = { ms: 120_000, why: 'one run took more than 120 s' };
 const LIMITS = 'ulimit -c 0; ulimit -d 1500000; ulimit -t 1200; exec "$@"';
 
 export function startSandbox(): JudgeSandbox {
-  if (!canSandbox()) throw new Error(NODE_TOO_OLD);
-
   const child = new Remote<Pick<JudgeSandbox, 'transcribe'>>(inProcess);
   return {
     close: (why) => child.close(why),

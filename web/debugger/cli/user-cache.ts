@@ -1,7 +1,6 @@
-import { mkdirSync, readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { dirname, isAbsolute, join } from 'node:path';
-import { removeSync } from '../../cli/remove';
 import { replaceFile } from '../../cli/replace-file';
 
 /** The folder that Go's `os.UserCacheDir` names. */
@@ -38,7 +37,7 @@ export function writeCached(file: string, text: string): boolean {
 
 export function removeCached(file: string): void {
   try {
-    removeSync(file);
+    rmSync(file, { recursive: true, force: true });
   } catch {
     // An outdated file only costs the next command some time.
   }

@@ -1,4 +1,4 @@
-/** Converts between bytes and base64. `Uint8Array`'s own methods for this are missing before Node 25. */
+/** Converts between bytes and base64. `Uint8Array`'s own methods for this are missing in the oldest browsers that we support. */
 
 export const base64Of = (bytes: Uint8Array): string =>
   btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));

@@ -39,13 +39,13 @@ export const SETTINGS_FILE = 'course.json';
 /** Gradescope's own default. */
 export const DEFAULT_MINUTES = 10;
 
-const setup = ([major, minor]: [number, number]): string => `#!/usr/bin/env bash
-# Gradescope runs this once, as root on Ubuntu, when it builds the autograder: it needs Node ${major}.${minor} or later.
+const SETUP = `#!/usr/bin/env bash
+# Gradescope runs this once, as root on Ubuntu, when it builds the autograder: it needs Node 26 or later.
 set -euo pipefail
-if ! node -e 'const [a, b] = process.versions.node.split(".").map(Number); process.exit(a > ${major} || (a === ${major} && b >= ${minor}) ? 0 : 1)' 2>/dev/null
+if ! node -e 'process.exit(parseInt(process.versions.node) >= 26 ? 0 : 1)' 2>/dev/null
 then
   apt-get update
-  # Node 25 and later link to libatomic.
+  # Node links to libatomic.
   apt-get install -y ca-certificates curl libatomic1
   curl -fsSL https://deb.nodesource.com/setup_26.x | bash -
   apt-get install -y nodejs
@@ -73,7 +73,7 @@ export async function autograder(settings: AutograderSettings, read: ReadSiteFil
   const runsCode = withoutSteps(own).length < own.length || STEPS.some(({ id }) => expected.includes(id));
   const python = runsCode ? PYTHON_FILES.map((name) => PYTHON_FOLDER + name) : [];
   const files: AutograderFiles = new Map([
-    ['setup.sh', bytes(runsCode ? setup([25, 0]) : setup([20, 19]))],
+    ['setup.sh', bytes(SETUP)],
     ['run_autograder', bytes(RUN)],
     [SETTINGS_FILE, bytes(`${JSON.stringify(settings, null, 2)}\n`)],
   ]);

@@ -7,7 +7,7 @@ import { expect, test } from 'vitest';
 import { call, CLI } from '../command-line';
 import { version } from '../../package.json';
 import { COMMANDS } from '../../cli/commands';
-import { isOlder, nodePackage } from '../../cli/node-version';
+import { nodePackage } from '../../cli/node-version';
 import { BUILT } from '../built-files';
 
 const ALL = COMMANDS.map(({ about }) => about);
@@ -50,16 +50,14 @@ test.each([
 });
 
 test('an old Node gets one message with a command to paste, and exit status 2', () => {
-  const pretend = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"18.19.1"})';
+  const pretend = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"25.9.0"})';
   const ended = spawnSync(process.execPath, ['--import', pretend, CLI, 'search', 'my lab'], {
     encoding: 'utf8',
   });
   expect(ended).toMatchObject({ status: 2, stdout: '' });
-  expect(ended.stderr).toContain('Node 18.19.1 is too old');
+  expect(ended.stderr).toContain('Node 25.9.0 is too old');
   expect(ended.stderr).toContain('Install Node 26 from https://nodejs.org');
   expect(ended.stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .*cli\.mjs.* search ['"]my lab['"]\n/);
-  const versions = ['20.9.0', '20.18.3', '20.19.0', '22.0.0', '100.0.0'];
-  expect(versions.filter((one) => isOlder(one, '20.19'))).toEqual(['20.9.0', '20.18.3']);
 });
 
 test.for([

@@ -19,7 +19,7 @@ const PACKAGED = join(TARGET, 'install/crates');
 const unpacked = (name: string): string => join(folder, `${name}-0.1.0`);
 
 test('each crate builds from its package, and the README’s test passes outside the checkout', async () => {
-  // Cargo builds each package against the packages of the others. That takes Cargo 1.90 or later.
+  // Cargo builds each package against the packages of the others.
   const packages = CRATES.flatMap((name) => ['--package', name]);
   await run('cargo', ['package', '--allow-dirty', ...packages], { CARGO_TARGET_DIR: PACKAGED }, ROOT);
 

@@ -4,7 +4,7 @@
  *     unshare --map-root-user --net --mount --uts node make-logs.ts PROGRAM FAULT
  *
  * It writes PROGRAM-FAULT/m1.log.gz and so on, and prints who led when the fault began. The namespaces give the members
- * a network with nothing but loopback, and disks that can fill up. It needs Node 22.18, iproute2, openssl, strace, and
+ * a network with nothing but loopback, and disks that can fill up. It needs iproute2, openssl, strace, and
  * the program on the PATH:
  *
  *     etcd                   etcd-server and etcd-client 3.5 (Debian 13)

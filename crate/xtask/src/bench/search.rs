@@ -130,7 +130,7 @@ fn mutants(language: &str) -> Outcome {
 
 /// Runs a script in `web`, and returns what it prints.
 pub(super) fn script(name: &str, arguments: &[&str]) -> Outcome<String> {
-    let output = process::command(setup::node_for_python()?, &project::web())
+    let output = process::command("node", &project::web())
         .arg(project::web().join(name))
         .args(arguments)
         .stderr(Stdio::inherit())

@@ -6,11 +6,11 @@ use super::{WASM_TARGET, has_wasm_target, node_version, wasm_target};
 use crate::Outcome;
 use crate::process::find;
 
-const OLDEST_NODE: (u32, u32) = (20, 19);
+const OLDEST_NODE: u32 = 26;
 
 struct Machine {
     /// Node's version, or why it does not run. None if it is not on the PATH.
-    node: Option<Outcome<(u32, u32)>>,
+    node: Option<Outcome<u32>>,
     has_npm: bool,
     can_compile_wasm: bool,
 }
@@ -30,12 +30,12 @@ pub fn check() -> Outcome {
 
 fn problems(machine: &Machine) -> Vec<String> {
     let mut problems = Vec::new();
-    let remedy = "Install Node 26: https://nodejs.org/en/download";
+    let remedy = format!("Install Node {OLDEST_NODE}: https://nodejs.org/en/download");
     match &machine.node {
         None => problems.push(format!("Node is missing. {remedy}")),
         Some(Err(reason)) => problems.push(format!("Node is installed, but does not run: {reason}")),
-        Some(Ok((major, minor))) if !runs_vite((*major, *minor)) => {
-            problems.push(format!("Node {major}.{minor} cannot build the page. {remedy}"));
+        Some(Ok(major)) if *major < OLDEST_NODE => {
+            problems.push(format!("Node {major} cannot build the page. {remedy}"));
         }
         Some(Ok(_)) => {}
     }
@@ -48,11 +48,6 @@ fn problems(machine: &Machine) -> Vec<String> {
         ));
     }
     problems
-}
-
-/// Follows `engines` in Vite's package.json.
-fn runs_vite(node: (u32, u32)) -> bool {
-    (OLDEST_NODE..(21, 0)).contains(&node) || node >= (22, 12)
 }
 
 #[cfg(test)]
@@ -74,11 +69,10 @@ mod tests {
     }
 
     #[test]
-    fn only_a_node_that_runs_vite_is_accepted() {
+    fn an_old_node_is_refused() {
         let accepts = |node| {
             problems(&Machine { node: Some(Ok(node)), has_npm: true, can_compile_wasm: true }).is_empty()
         };
-        assert_eq!([(20, 19), (22, 12), (26, 0)].map(accepts), [true; 3]);
-        assert_eq!([(18, 20), (20, 18), (21, 7), (22, 11)].map(accepts), [false; 4]);
+        assert_eq!([20, 25, 26, 27].map(accepts), [false, false, true, true]);
     }
 }

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use std::sync::{Mutex, OnceLock};
 
 use super::{alone, npm_packages};
-use crate::process::{bundled_script, command, find, output, quietly};
+use crate::process::{command, find, output, quietly};
 use crate::{Outcome, project};
 
 /// A source's name, and what gets the tool from there.
@@ -87,9 +87,8 @@ pub fn publisher(tool: &str, version: Option<&str>) -> Outcome<PathBuf> {
     let _alone = alone(&LOCK);
     npm_packages()?;
     println!("Getting {tool} from its publisher");
-    let script = bundled_script("build/setup/main.ts", &["@puppeteer/browsers"])?;
     let mut download = command("node", &project::web());
-    download.arg(script).arg(downloads()).arg(tool).args(version);
+    download.arg("build/setup/main.ts").arg(downloads()).arg(tool).args(version);
     // Without this, Node's `fetch` ignores HTTPS_PROXY.
     quietly(download.env("NODE_USE_ENV_PROXY", "1")).map(PathBuf::from)
 }

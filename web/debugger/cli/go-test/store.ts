@@ -1,10 +1,9 @@
 /** Keeps logs in the user's cache, so that no file in their repository changes. */
-import { existsSync, mkdirSync, readdirSync, statSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmSync, statSync } from 'node:fs';
 import { dirname, join, sep } from 'node:path';
 import { checkReplaceable, why, writeOutput } from '../../../cli/files';
 import { harmless, warn } from '../../../cli/output';
 import { inRecord, nameFor } from '../record/folder-record';
-import { removeSync } from '../../../cli/remove';
 import { replaceFile } from '../../../cli/replace-file';
 import { SCRATCH, type WrittenFiles } from './engine/types';
 import type { Group } from './results';
@@ -44,7 +43,7 @@ export class Logs {
       mkdirSync(this.#folder, { recursive: true });
       write(log, harmless(text));
       saved.log = log;
-      removeSync(files);
+      rmSync(files, { recursive: true, force: true });
       for (const [path, content] of written?.contents ?? []) {
         mkdirSync(dirname(join(files, path)), { recursive: true });
         write(join(files, path), content);
@@ -71,8 +70,8 @@ function checkRemovable(folder: string): void {
 }
 
 function deleteLog(log: string): void {
-  removeSync(filesBeside(log));
-  removeSync(log);
+  rmSync(filesBeside(log), { recursive: true, force: true });
+  rmSync(log, { recursive: true, force: true });
 }
 
 function bytesIn(path: string): number {

@@ -1,12 +1,11 @@
 /** Builds the instrumenter with the user's Go, keeps it in the user's cache, and runs it. */
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, mkdtempSync, renameSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { INSTRUMENTER, type PackageRequest, type PreparedPackage } from '../../runtimes/go/instrument';
 import { why } from '../../../cli/files';
 import { printable, type Toolchain } from './toolchain';
 import type { Workspace } from './workspace';
-import { removeSync } from '../../../cli/remove';
 import { Failure, NoCompiler } from '../../../cli/status';
 import { inCache } from '../user-cache';
 
@@ -65,7 +64,7 @@ function keep(built: string, cached: string): void {
       copyFileSync(built, partial);
       renameSync(partial, cached);
     } finally {
-      removeSync(partial);
+      rmSync(partial, { recursive: true, force: true });
     }
   } catch {
     // Without a cache, each build takes a second longer.

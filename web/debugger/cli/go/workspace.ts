@@ -1,11 +1,10 @@
 /** The temporary folder of a build, and the processes that work in it. */
 import type { ChildProcess } from 'node:child_process';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { why } from '../../../cli/files';
 import { killTree, startTree, STOP_SIGNALS } from '../../../cli/process-tree';
-import { removeSync } from '../../../cli/remove';
 import { Failure } from '../../../cli/status';
 
 export interface Ended {
@@ -83,6 +82,6 @@ export class Workspace {
 
   #remove(): void {
     this.#kill();
-    removeSync(this.folder, { retries: 10 });
+    rmSync(this.folder, { recursive: true, force: true, maxRetries: 10, retryDelay: 20 });
   }
 }

@@ -45,7 +45,7 @@ export const grade = command({
     json: flag('print one line of JSON per run'),
     ...grouped('For your program', {
       virtual: flag(
-        'run a Python or JavaScript file in virtual time: tests take seconds, and each seed is reproducible. There is no sandbox. For Python, use Node 26',
+        'run a Python or JavaScript file in virtual time: tests take seconds, and each seed is reproducible. There is no sandbox',
       ),
       variables: VARIABLES_OPTION,
       record: output('playback', "save one test and seed's run for the page"),

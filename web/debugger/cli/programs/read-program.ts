@@ -1,12 +1,10 @@
 /** Reads a Python or JavaScript program from disk. */
 import { realpath, stat } from 'node:fs/promises';
 import { basename, resolve } from 'node:path';
-import { setFlagsFromString } from 'node:v8';
 import { isZipName } from '../../../src/files/decoded';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { Budget, entriesOf, unpack } from '../../../src/files/zip';
 import { gather, gatherFolder, describeLeftOut, type Gathered, type NoProgram } from '../../runtimes/gather';
-import { canSuspend } from '../../runtimes/guest';
 import { languageOf, type Program } from '../../../src/files/program';
 import {
   isSource,
@@ -18,12 +16,11 @@ import {
 import { isLauncher, languageOfFile, startsPrograms } from '../../../src/share/other-language';
 import { decodedSource } from '../../runtimes/python/source';
 import { beginningOf, blobOf, reading, readText } from '../../../cli/files';
-import { newerNodeAdvice } from '../../../cli/node-version';
 import { value } from '../../../cli/options';
 import { plain, warn } from '../../../cli/output';
 import { gradeAdvice } from './real-time';
 import { filesOfFolder, withImported } from './program-folder';
-import { Failure, NodeTooOld } from '../../../cli/status';
+import { Failure } from '../../../cli/status';
 
 /** The command or option that needs the program, for error messages. */
 type User = '--virtual' | 'search' | 'check';
@@ -42,14 +39,13 @@ export class OtherLanguage extends Failure {
 export const filesIn = (call: readonly string[]): string[] =>
   call.filter((word) => !/^(python[\d.]*|node|-u)$/.test(basename(word)));
 
-/** Reads the program named after `--`, and checks that this Node can run it. */
+/** Reads the program named after `--`. */
 export async function readProgram(call: readonly string[], user: User = '--virtual'): Promise<Program> {
   const [path, ...more] = filesIn(call);
   if (path === undefined || more.length > 0)
     throw new Failure(`${user} takes one file after --, the one to start`);
   const { program, notes } = await programAt(path, user);
   for (const note of notes) warn(plain(note));
-  if (languageOf(program) === 'python') enableSuspending(user);
   return program;
 }
 
@@ -135,16 +131,6 @@ async function ofZip(path: string): Promise<Gathered | NoProgram> {
   const { included, environments } = withoutTools(entries, (entry) => entry.path);
   // One more byte shows that a file is too large.
   return gatherFolder(await unpack(included, new Budget(), MAX_CHARACTERS + 1), environments);
-}
-
-/** Some releases of Node 24 have JSPI behind a flag, which takes effect in workers that start later. */
-function enableSuspending(user: User): void {
-  if (parseInt(process.versions.node) < 24) {
-    throw new NodeTooOld(
-      `${user} cannot run Python with Node ${process.versions.node}.\n${newerNodeAdvice()}`,
-    );
-  }
-  if (!canSuspend()) setFlagsFromString('--experimental-wasm-jspi');
 }
 
 const VARIABLES = ['term', 'role', 'votedFor', 'log', 'commitIndex'];

@@ -2,7 +2,6 @@
 import { posix } from 'node:path';
 import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
 import { courseTests } from '../../../cli/course-tests';
-import { canSandbox, newerNodeAdvice } from '../../../cli/node-version';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { Failure } from '../../../cli/status';
 import { MAX_THREADS, startThreads } from '../../../cli/threads';
@@ -10,12 +9,6 @@ import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { submittedProgram, type Submitted } from './program';
 
 export function courseGrader(mainNames: readonly string[]): ProjectGrader {
-  if (!canSandbox()) {
-    throw new Failure(
-      `Node ${process.versions.node} is too old to grade Python and JavaScript safely. (For Go labs, pass --tests.)\n${newerNodeAdvice()}`,
-    );
-  }
-
   const pool = startThreads(MAX_THREADS);
   return {
     tests: courseTests.map(({ name }) => name),

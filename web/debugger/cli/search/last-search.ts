@@ -1,10 +1,9 @@
 /** Keeps the result of the last search that printed only some of its bugs, so that `--bug` and `--all` need no new one. */
 import { createHash } from 'node:crypto';
-import { mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import type { ProgramResult } from '../../grading/search-program';
 import type { Program } from '../../../src/files/program';
-import { removeSync } from '../../../cli/remove';
 import { inCache } from '../user-cache';
 import type { Planned } from './plans';
 
@@ -48,7 +47,7 @@ export function storeSearch(key: string, result: ProgramResult): boolean {
       writeFileSync(partial, `${hashOf(key + json)}\n${json}`, { mode: 0o600 });
       renameSync(partial, file);
     } finally {
-      removeSync(partial);
+      rmSync(partial, { recursive: true, force: true });
     }
     return true;
   } catch {

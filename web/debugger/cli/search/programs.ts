@@ -18,9 +18,8 @@ import { loadCore } from '../core';
 import { writeText } from '../../../cli/files';
 import { plain, print, printColored, warn } from '../../../cli/output';
 import { checkIsNoInput } from '../../../cli/overwrite';
-import { newerNodeAdvice } from '../../../cli/node-version';
 import { askedFromHere } from '../show/last-failure';
-import { CompileError, Failure, NodeTooOld, INTERRUPTED, NoCompiler, OK } from '../../../cli/status';
+import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../../../cli/status';
 import { shardOf } from '../../../cli/teach/hand-ins';
 import { Terminal, type Colour } from '../../../cli/terminal';
 import { asFailure, MAX_THREADS, startThreads, type Thread } from '../../../cli/threads';
@@ -116,7 +115,6 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
   const table = new Table(paths, csv ? 'csv' : 'text');
   if (hasRows && !json) await print(table.head);
   let status = OK;
-  let needsNewerNode = false;
   const inAllShards = shard !== undefined && { inAllShards: keys.length };
   // An empty shard has a table too.
   if (csvFile !== undefined && folders.length === 0) await writeText(csvFile, table.file);
@@ -145,11 +143,8 @@ export async function inPrograms(values: SearchValues, paths: string[], stage: S
       return INTERRUPTED;
     }
     status = Math.max(status, STATUS[outcome.result]);
-    if ('error' in outcome && outcome.needsNewerNode) needsNewerNode = true;
   }
 
-  // A row has only the first line of its error.
-  if (hasRows && needsNewerNode) warn(`\n${newerNodeAdvice()}`);
   return status;
 }
 
@@ -171,7 +166,6 @@ async function outcomeOf(path: string, settings: Settings, planned: Planned | Fa
     return {
       result: thrown instanceof CompileError ? 'does not compile' : 'not tried',
       error: thrown.message,
-      needsNewerNode: thrown instanceof NodeTooOld,
     };
   };
   stage.begin(path === '.' ? 'preparing' : `preparing ${path}`, plan.seeds);

@@ -94,7 +94,6 @@ const bugAsJson = ({
 export interface Unsearched {
   result: Extract<SearchVerdict, 'does not compile' | 'not tried'>;
   error: string;
-  needsNewerNode?: boolean;
 }
 
 export const obstacleText = ({ text, place }: ObstacleReport): string =>

@@ -1,10 +1,8 @@
 /** The advice of the debugger's commands, and the manual's page that is generated from all declarations. */
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 // This comes first: it mocks the core, and later test files share the modules that load here.
-import { call, CLI } from '../../../tests/command-line';
+import { call } from '../../../tests/command-line';
 import { termOf, type About } from '../../../cli/command';
 import { COMMANDS } from '../../../cli/commands';
 
@@ -22,26 +20,6 @@ test.each([
     stdout: '',
     stderr: expect.stringContaining(expected) as string,
   });
-});
-
-test('a table of Python programs that need a newer Node ends with the command to paste', () => {
-  const pretend = 'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"22.12.0"})';
-  const ended = spawnSync(process.execPath, ['--import', pretend, CLI, 'search', 'replica.py', '--csv'], {
-    cwd: new URL('../../../tests/stored/programs/', import.meta.url),
-    encoding: 'utf8',
-  });
-  expect(ended.stdout).toContain('cannot run Python with Node 22.12.0');
-  expect(ended.stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .* search replica\.py --csv\n$/);
-});
-
-test('a Node without a sandbox prints the whole command that grades the code', () => {
-  const code = fileURLToPath(new URL('../../../tests/stored/programs/hand-in-js.json', import.meta.url));
-  const pretend = 'data:text/javascript,process.allowedNodeEnvironmentFlags = new Set()';
-  const args = ['--import', pretend, CLI, 'verify', code, '--json'];
-
-  const { stdout, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
-  expect(JSON.parse(stdout)).toMatchObject({ verdict: 'unjudged' });
-  expect(stderr).toMatch(/\n {2}npx --yes node-[\w-]+@26 .*cli\.mjs.* verify .*hand-in-js\.json.* --json\n$/);
 });
 
 test('no command of the debugger writes to the terminal past the filter', () => {

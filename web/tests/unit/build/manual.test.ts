@@ -6,8 +6,7 @@ import { movedFrom, removedPages } from '../../../build/manual/moved';
 import { manualEntries, manualFiles } from '../../../build/manual/pages';
 import { searchIn } from '../../../src/site/search';
 import { OLDEST_BROWSERS } from '../../../build/config/oldest-browsers';
-import { RECOMMENDED_NODE } from '../../../cli/node-version';
-import { engines } from '../../../package.json';
+import { OLDEST_NODE } from '../../../cli/node-version';
 import { PACKAGE_FILE, packageAddress } from '../../../src/share/npm-package';
 import { MANUAL_TOPICS } from '../../../src/ui/manual-topics';
 
@@ -156,11 +155,11 @@ test('the table of versions agrees with the build', () => {
   expect(textOf('versions.html')).toContain(
     `Chrome and Edge ${chrome}, Firefox ${firefox}, Safari ${safari}`,
   );
-  expect(textOf('versions.html')).toContain(`from Node ${engines.node.replace('>=', '')} on`);
+  expect(textOf('versions.html')).toContain(`Node ${OLDEST_NODE}`);
 });
 
-test('the manual and the README recommend one version of Node', () => {
+test('the manual and the README name one version of Node', () => {
   const texts = [...pages.map(textOf), readFileSync(new URL('../../README.md', DOCS), 'utf8')];
   const named = texts.flatMap((text) => text.match(/(?<=Node )\d+(\.\d+)?/g) ?? []);
-  expect(new Set(named)).toEqual(new Set([String(RECOMMENDED_NODE), engines.node.replace('>=', '')]));
+  expect(new Set(named)).toEqual(new Set([String(OLDEST_NODE)]));
 });

@@ -24,7 +24,7 @@ pub type Counters = BTreeMap<usize, GlobalId>;
 /// The prefix of the exported functions that read the counters.
 const READER: &str = "readCounters";
 
-/// Node 20 allows a module 100,000 exports, which is too few to export each counter. A function may have 1,000 results.
+/// One call reads many counters, so that the module needs few exports. A function may have 1,000 results.
 const COUNTERS_PER_READER: usize = 100;
 
 /// Adds a counter for each number: an i64 that starts at zero.

@@ -1,9 +1,8 @@
 /** Runs one test with one seed, in a process and a scratch folder of its own. */
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, realpathSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { join, parse, relative, sep } from 'node:path';
 import { why } from '../../../../cli/files';
-import { removeSync } from '../../../../cli/remove';
 import { Failure } from '../../../../cli/status';
 import { runProcess, type ProcessEnd } from './process';
 import { outcomeOfExit, readReport, type Report } from './report';
@@ -107,7 +106,7 @@ async function runInScratch(executable: Executable, request: RunRequest): Promis
     return await runIn(scratch, executable, request);
   } finally {
     try {
-      removeSync(scratch, { retries: 3 });
+      rmSync(scratch, { recursive: true, force: true, maxRetries: 3, retryDelay: 20 });
     } catch {
       // The test has left something that we may not remove. That is no reason to lose its result.
     }

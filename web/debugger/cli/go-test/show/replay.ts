@@ -1,11 +1,10 @@
 /** Replays a failed run of a Go test with some sites switched on. The core must be loaded. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ReplayWatch, RunQuestion, Site } from '../../../core/pkg/raft_debugger.js';
 import type { AskedRun } from '../../../runtimes/asked-run';
 import type { GoSite } from '../../../runtimes/go/instrument';
 import type { Workspace } from '../../go/workspace';
-import { removeSync } from '../../../../cli/remove';
 import { Failure } from '../../../../cli/status';
 import { runTest } from '../engine/run';
 import { hasSameTrace, isStuck } from '../engine/stuck';
@@ -56,7 +55,7 @@ export class GoReplay {
     const { request, run, groups, hadRaceDetector } = this.#failure;
     const { executable, sites } = this.build;
     const path = join(executable.work, 'facts.json');
-    removeSync(path);
+    rmSync(path, { recursive: true, force: true });
 
     const again = await runTest(executable, {
       ...recordingRequest(request, path),
