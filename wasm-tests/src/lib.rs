@@ -7,3 +7,7 @@
 //!
 //! `tests/node.rs` runs the first three in Node, and `tests/chromium.rs` in Chromium. `cargo xtask test` runs only these two files
 //! in WebAssembly.
+
+// Only the tests use this crate. As an ordinary dependency, it is compiled once for them and for the page.
+#[cfg(target_arch = "wasm32")]
+use raft_playground as _;

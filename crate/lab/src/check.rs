@@ -44,7 +44,7 @@ fn save_example(step: Step, start: Start<'_>, file: &str) {
 
 pub(crate) fn try_step(step: Step, start: Start<'_>, file: &str) -> Result<(), String> {
     let search::Outcome { verdict, unrepeated, other_panic } = search::run(step, Sample::WHOLE, start);
-    let mut warning = unrepeated.as_ref().map(report::of_unrepeated).unwrap_or_default();
+    let mut warning = unrepeated.as_ref().map_or_default(report::of_unrepeated);
     warning += match other_panic {
         Some(OtherPanic::Later) => {
             "\nThe panic in this test's output came later than this mistake, so fix the mistake first.\n"

@@ -28,8 +28,7 @@ impl Recording {
         trial.run = recorded;
 
         let (mut events, mut received) = (Vec::new(), Vec::new());
-        let take =
-            |recorder: &mut Option<Recorder>| recorder.as_mut().map(Recorder::take).unwrap_or_default();
+        let take = |recorder: &mut Option<Recorder>| recorder.as_mut().map_or_default(Recorder::take);
 
         let mut calls = run.calls.iter().enumerate();
         while let Some(next) = trial.next() {

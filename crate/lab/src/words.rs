@@ -81,7 +81,7 @@ pub(crate) fn panic(call: &Call, panic: &Panic) -> String {
         method empty instead of writing todo!().";
 
     let what = format!("{} panics in {}", name(call.replica), method(&call.input));
-    let place = panic.line.as_deref().map(place_of_panic).unwrap_or_default();
+    let place = panic.line.as_deref().map_or_default(place_of_panic);
     match panic.message.as_deref().and_then(|message| message.lines().next()) {
         Some(message)
             if message.starts_with("not yet implemented") || message.starts_with("not implemented") =>

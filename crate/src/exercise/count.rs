@@ -65,7 +65,7 @@ impl<'a> Search<'a> {
             return None;
         }
         let fits = self.fits(0, &[], counted);
-        let any_of_last = || self.actions.last().map(|parts| parts.concat()).unwrap_or_default();
+        let any_of_last = || self.actions.last().map_or_default(|parts| parts.concat());
         (!fits).then(|| self.full.unwrap_or_else(any_of_last))
     }
 

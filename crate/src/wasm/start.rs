@@ -11,7 +11,7 @@ static ALLOCATOR: WasmDynamicTalc = new_wasm_dynamic_allocator();
 #[wasm_bindgen(start)]
 pub fn start() {
     std::panic::set_hook(Box::new(|panic| {
-        let place = panic.location().map(|at| format!(" ({}:{})", at.file(), at.line())).unwrap_or_default();
+        let place = panic.location().map_or_default(|at| format!(" ({}:{})", at.file(), at.line()));
         let what = panic.payload();
         let text = what
             .downcast_ref::<&str>()

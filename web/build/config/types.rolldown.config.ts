@@ -5,6 +5,6 @@ import { quickCore, SITE } from './quick-build.ts';
 export default {
   input: { 'raft-playground': 'src/library/index.ts' },
   external: [/\?url$/],
-  plugins: [quickCore(), dts({ emitDtsOnly: true })],
+  plugins: [quickCore(), dts({ dtsOnly: true })],
   output: { dir: SITE, entryFileNames: '[name].mjs' },
 };

@@ -30,11 +30,7 @@ export async function run(
   cwd = folder,
 ): Promise<string> {
   const child = spawn(program, args, { cwd, env: { ...process.env, ...env } });
-  const [stdout, stderr] = await Promise.all([
-    text(child.stdout!),
-    text(child.stderr!),
-    once(child, 'close'),
-  ]);
+  const [stdout, stderr] = await Promise.all([text(child.stdout), text(child.stderr), once(child, 'close')]);
   const code = child.exitCode;
   if (code !== 0) throw Object.assign(new Error(`${program} failed:\n${stdout}${stderr}`), { code });
   return stdout;

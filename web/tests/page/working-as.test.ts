@@ -102,7 +102,7 @@ test('a namesake who adds her name is asked, and does not get the other’s work
   await line(page).getByText('Working as Ann (2)').waitFor();
 
   await opensPuzzles(page);
-  expect(await logs(page)).not.toContain('7 7 7');
+  await expect.poll(() => logs(page)).not.toContain('7 7 7');
 });
 
 test('a name that two others have raises the question which of them is meant', async ({ open }) => {

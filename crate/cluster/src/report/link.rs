@@ -180,7 +180,7 @@ mod tests {
             let _ = catch_unwind(AssertUnwindSafe(|| body(cluster)));
             json = json_of(&cluster.driver, panics::last().as_ref());
         });
-        json.split_once(r#""failure":"#).map(|(_, failure)| failure.to_owned()).unwrap_or_default()
+        json.split_once(r#""failure":"#).map_or_default(|(_, failure)| failure.to_owned())
     }
 
     fn time_out(cluster: &Cluster) -> Result<(), crate::Unavailable> {

@@ -82,7 +82,7 @@ pub(crate) fn print(text: &str) {
 
 pub(crate) fn report(driver: &Driver, panic: Option<&Panic>) -> String {
     let task = driver.executor.current_name().or_else(|| driver.executor.stuck_name());
-    let in_task = task.map(|task| format!(", in {task}")).unwrap_or_default();
+    let in_task = task.map_or_default(|task| format!(", in {task}"));
 
     // With faults, the search has named the seed already.
     let seed =

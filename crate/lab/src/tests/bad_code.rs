@@ -53,7 +53,7 @@ fn an_unknown_peer_is_named() {
 #[test]
 fn endless_sending_in_one_call_ends() {
     assert_fails(Step::Vote, &["endless loop", "more lines"], |raft, _| {
-        for term in 0.. {
+        for term in 0..=u64::MAX {
             raft.host.send(1, RequestVoteResponse { term, ..ANY_MESSAGE });
         }
         None

@@ -265,8 +265,7 @@ impl StoredBug {
                 intro: None,
                 place: SourceLocation { callers, ..frame.clone() },
                 lines: source(frame)
-                    .map(|source| source.excerpt(frame.line as usize, shows_rest, others))
-                    .unwrap_or_default(),
+                    .map_or_default(|source| source.excerpt(frame.line as usize, shows_rest, others)),
                 label: if nth == 0 { label.clone() } else { called.map(|name| format!("calls {name}")) },
                 facts: if nth == 0 { facts.clone() } else { Vec::new() },
                 sent_at: sent_at.clone().filter(|_| nth == 0),

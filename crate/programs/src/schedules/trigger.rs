@@ -40,7 +40,7 @@ pub struct Conditions {
 impl Conditions {
     /// Everything that the settings and the schedule do, and the course's tests don't.
     pub fn all_differences(&self, schedule: &Schedule) -> BTreeSet<Difference> {
-        let mut all = self.tester.map(|tester| tester.differences(schedule)).unwrap_or_default();
+        let mut all = self.tester.map_or_default(|tester| tester.differences(schedule));
         all.extend(&self.differences);
         all
     }

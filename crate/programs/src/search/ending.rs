@@ -82,7 +82,7 @@ impl ProgramSearch {
         if let Some(first) = self.state.findings.first() {
             if let Some(key) = self.plan.expects.as_ref().filter(|key| !key.fits(&first.bug.finding)) {
                 self.state.is_another_bug = true;
-                let function = key.function.as_ref().map(|name| format!(" in {name}")).unwrap_or_default();
+                let function = key.function.as_ref().map_or_default(|name| format!(" in {name}"));
                 let stored = format!("The stored bug is \"{}\"{function}.", key.title);
                 self.state.notes.insert(
                     0,

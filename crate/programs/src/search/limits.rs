@@ -164,10 +164,7 @@ impl Limits {
                 continue;
             }
             let place = sighting.bug.finding.place.clone();
-            let at = place
-                .as_ref()
-                .map(|place| format!(" See {}:{}.", place.file, place.line))
-                .unwrap_or_default();
+            let at = place.as_ref().map_or_default(|place| format!(" See {}:{}.", place.file, place.line));
             if !fails {
                 verdict.notes.push(format!("Too slow for {test}: {share} its limit of {limit}. {cause}{at}"));
             }

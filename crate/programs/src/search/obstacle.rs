@@ -107,7 +107,7 @@ impl Obstacle {
                 Some(PROTOCOLS),
             ),
             Self::Limited { limited, tried, excess } => {
-                let which = excess.map(|limit| format!(" The reason is that {limit}.")).unwrap_or_default();
+                let which = excess.map_or_default(|limit| format!(" The reason is that {limit}."));
                 let advice = "That is not a bug, but too little was checked. Look for a loop or a timer that barely waits.";
                 (
                     of_text(format!(

@@ -213,7 +213,7 @@ impl FieldHistory {
     pub fn at(&self, name: &str, when: When) -> Content {
         let changes = self.changes.get(name).map_or(&[][..], Vec::as_slice);
         let earlier = &changes[..changes.partition_point(|(at, _)| *at <= when)];
-        earlier.last().map(|&(_, content)| content).unwrap_or_default()
+        earlier.last().map_or_default(|&(_, content)| content)
     }
 }
 

@@ -91,7 +91,7 @@ fn usages<'a>(log: &'a ServiceLog, fields: &BTreeSet<String>) -> BTreeMap<Code<'
 }
 
 fn outcome_of(reply: &Reply, code: &Code<'_>, usages: &BTreeMap<Code<'_>, Usage>) -> Outcome {
-    let own = usages.iter().find(|(one, _)| *one == code).map(|(_, usage)| *usage).unwrap_or_default();
+    let own = usages.iter().find(|(one, _)| *one == code).map_or_default(|(_, usage)| *usage);
     let mut others = usages.iter().filter(|(one, _)| *one != code).map(|(_, usage)| usage);
     let error = reply.error.as_deref().unwrap_or_default();
 

@@ -78,7 +78,7 @@ pub fn describe<'a>(
     let (ended, accepted) = (answer.operation.ended, trace.accepted(answer));
     let group =
         accepted.or_else(|| trace.log.attempts(answer.operation).pop()).and_then(|rpc| rpc.request.group);
-    let source = accepted.map(|rpc| format!(" from {}", trace.log.receiver_name(rpc))).unwrap_or_default();
+    let source = accepted.map_or_default(|rpc| format!(" from {}", trace.log.receiver_name(rpc)));
     let result = result_around(answer, write);
     let sentence = format!("{}'s {} returns {result}{source}.", answer.operation.clerk(), answer.text());
     lines.add(Importance::Essential, ended, group, EventKind::Bug, &sentence);
@@ -142,8 +142,7 @@ fn is_retried_after_reply(log: &ServiceLog, rpc: &Rpc) -> bool {
 }
 
 pub fn outcome_of(log: &ServiceLog, rpc: &Rpc) -> String {
-    let index =
-        rpc.proposal.as_ref().map(|one| format!("gets index {}, and ", one.index)).unwrap_or_default();
+    let index = rpc.proposal.as_ref().map_or_default(|one| format!("gets index {}, and ", one.index));
     let end = match (&rpc.reply, rpc.error()) {
         _ if !rpc.is_handled() => "does not arrive".into(),
         (None, _) => "has no reply".into(),
@@ -165,8 +164,7 @@ impl Lines<'_> {
 
     fn add_briefly(&mut self, write: Access<'_>) {
         let accepted = self.trace.accepted(write);
-        let source =
-            accepted.map(|rpc| format!(" from {}", self.trace.log.receiver_name(rpc))).unwrap_or_default();
+        let source = accepted.map_or_default(|rpc| format!(" from {}", self.trace.log.receiver_name(rpc)));
         let end = if write.operation.returned.is_some() {
             format!(", and gets {}{source}", write.result())
         } else {

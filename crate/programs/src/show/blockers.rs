@@ -183,7 +183,7 @@ impl Counts<'_> {
             }
             Reason::NoCall => format!("Line {} ran, but did not lead to a call", line(site)),
         };
-        let function = code.place(target).function.map(|name| format!(" in {name}")).unwrap_or_default();
+        let function = code.place(target).function.map_or_default(|name| format!(" in {name}"));
         let route = match reason {
             _ if skipped == target => String::new(),
             Reason::NoCall => String::new(),

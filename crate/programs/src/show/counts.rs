@@ -168,7 +168,7 @@ impl<'a> Counts<'a> {
 
             // In `fresh := a > b || c > d`, the tests say why.
             let result = last.values.iter().rev().find_map(|(_, text)| text.to_lowercase().parse().ok());
-            let why = result.map(|result| self.deciding(last, result)).unwrap_or_default();
+            let why = result.map_or_default(|result| self.deciding(last, result));
             let separator = if why.is_empty() { "" } else { ": " };
             return is_news.then(|| format!("{lead}{values}{separator}{why}"));
         };
@@ -220,7 +220,7 @@ impl<'a> Counts<'a> {
 
         let sentence = |test: SiteId| {
             let helper = code.place(test).function.filter(|_| code.sites[test].parent != Some(id));
-            let origin = helper.map(|name| format!(", in all calls of {name},")).unwrap_or_default();
+            let origin = helper.map_or_default(|name| format!(", in all calls of {name},"));
             let source = cut(&code.sites[test].text, 2 * LONGEST_VALUE);
             Some(format!("`{source}`{origin} was {}.", self.note(test, None)?))
         };
@@ -275,7 +275,7 @@ impl<'a> Counts<'a> {
     /// The `except` clauses in the rest of a statement's function that have caught something.
     pub fn handlers_after(&self, id: SiteId) -> Vec<SiteId> {
         let code = self.code;
-        let mut later = code.function_of(id).map(|function| code.statements(function)).unwrap_or_default();
+        let mut later = code.function_of(id).map_or_default(|function| code.statements(function));
         later.retain(|&other| {
             other > id && code.kind(other) == SiteKind::Case && code.source_line(other).starts_with("except")
         });
@@ -298,7 +298,7 @@ impl<'a> Counts<'a> {
 
         let is_separator = |letter: char| !letter.is_alphanumeric() && !"_.".contains(letter);
         let names = Vec::from_iter(code.source_line(id).split(is_separator));
-        let mut earlier = code.function_of(id).map(|function| code.statements(function)).unwrap_or_default();
+        let mut earlier = code.function_of(id).map_or_default(|function| code.statements(function));
         earlier.retain(|&other| {
             other < id && code.sites[other].writes.iter().any(|name| names.contains(&name.as_str()))
         });

@@ -42,7 +42,7 @@ impl Code {
             !["self", "this"].contains(&variable) && self.sites[id].calls.iter().any(|name| name == variable)
         };
 
-        let mut earlier = self.function_of(id).map(|function| self.statements(function)).unwrap_or_default();
+        let mut earlier = self.function_of(id).map_or_default(|function| self.statements(function));
         earlier.retain(|&other| other < id && self.sites[other].writes.iter().any(is_mentioned));
         earlier.reverse();
         earlier

@@ -114,7 +114,7 @@ impl Counts<'_> {
                 RelatedCode::Handler(rpc) => Vec::from_iter(self.handler(rpc)),
                 RelatedCode::Lock(place) => Vec::from_iter(self.lock(place)),
                 RelatedCode::Writes(field) => self.assignments(field),
-                RelatedCode::Inputs => first.or(all.first()).map(|one| self.inputs(one)).unwrap_or_default(),
+                RelatedCode::Inputs => first.or(all.first()).map_or_default(|one| self.inputs(one)),
             };
 
             // Only the line that took a lock is known to have a part in the failure.
@@ -329,7 +329,7 @@ impl Counts<'_> {
         for &id in writers {
             let Some(mut line) = self.excerpt(id, &[code.sites[id].line]).lines.pop() else { continue };
             let function = code.place(id).function.unwrap_or_default();
-            let values = self.note(id, None).map(|note| format!("; {note}")).unwrap_or_default();
+            let values = self.note(id, None).map_or_default(|note| format!("; {note}"));
 
             // The line may begin with a condition, which has another count.
             line.count = Some(self.total(id));

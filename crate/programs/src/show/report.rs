@@ -224,7 +224,7 @@ impl Code {
 
         let scope = counts.scope();
         if replica.is_none() || !first.intro.as_ref().is_some_and(|intro| intro.contains(&scope)) {
-            let step = focus.last_step.map(|step| format!(" (step @{step})")).unwrap_or_default();
+            let step = focus.last_step.map_or_default(|step| format!(" (step @{step})"));
             let everywhere = if replica.is_none() { " in the whole cluster" } else { "" };
             first.facts.push(format!("The counts show what ran{everywhere}{scope}{step}."));
         }

@@ -226,7 +226,7 @@ proptest! {
         what in r"raft\.go:1?[0-9]|@4|advance|commitIndex|[0-9.e@:sé\[-]{0,6}",
         ran in prop::collection::vec((0..11_usize, any::<Option<bool>>()), 0..60),
     ) {
-        for next in answer(&what, &ran).map(|answer| answer.next).unwrap_or_default() {
+        for next in answer(&what, &ran).map_or_default(|answer| answer.next) {
             prop_assert!(code().watch(&about(&next.arguments[0])).is_ok());
         }
     }

@@ -53,7 +53,7 @@ pub fn values(values: &[(String, String)], room: usize) -> String {
 impl RunFilter {
     /// Ends a sentence: " on Peer 0 from 3.000 s to 4.000 s". Empty without a filter.
     pub(super) fn phrase(&self) -> String {
-        let replica = self.replica.as_ref().map(|name| format!(" on {name}")).unwrap_or_default();
+        let replica = self.replica.as_ref().map_or_default(|name| format!(" on {name}"));
         let span = match (self.from.filter(|&from| from > 0).map(time), self.to.map(time)) {
             (Some(from), Some(to)) if from == to => format!(" at {to}"),
             (Some(from), Some(to)) => format!(" from {from} to {to}"),

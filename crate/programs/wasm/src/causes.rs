@@ -67,7 +67,7 @@ impl Causes {
 
     /// Takes the problems of a finished test.
     pub fn judge_test(&mut self, run: &ProgramRun) {
-        self.problems = View::of(run.run()).map(|view| failures::of_test(&view)).unwrap_or_default();
+        self.problems = View::of(run.run()).map_or_default(|view| failures::of_test(&view));
     }
 
     /// Takes the problem of the `nth` run of milestones, and then its warnings. Returns nothing while that run has to go on.

@@ -164,6 +164,6 @@ pub fn observe_exam(
     shown(&ObservedExam {
         names,
         verdict,
-        events: observer.tracer.recorder.map(|mut all| all.take()).unwrap_or_default(),
+        events: observer.tracer.recorder.map_or_default(|mut all| all.take()),
     })
 }

@@ -114,7 +114,7 @@ impl ProgramRun {
     pub fn progress(&mut self) -> Result<Ts<ProgramProgress>, JsValue> {
         let run = &mut self.run;
         let next = if run.is_over { f64::INFINITY } else { run.next_due().0 as f64 };
-        let events = run.observer.tracer.recorder.as_mut().map(Recorder::take).unwrap_or_default();
+        let events = run.observer.tracer.recorder.as_mut().map_or_default(Recorder::take);
         shown(&ProgramProgress { now: run.now.0 as f64, next, over: run.is_over, events })
     }
 

@@ -6,7 +6,7 @@ use super::record::{INVITATION, SYNC_MARK, WRITE, encode};
 
 /// A sync mark, the node's invitation if it has one, and its whole state.
 pub(crate) fn new_file(node: &Node) -> Vec<u8> {
-    let invitation = node.invitation().map(|invitation| encode(INVITATION, &invitation)).unwrap_or_default();
+    let invitation = node.invitation().map_or_default(|invitation| encode(INVITATION, &invitation));
     let state = encode(WRITE, &node.whole_state());
 
     let length = sync_mark(0).len() + invitation.len() + state.len();

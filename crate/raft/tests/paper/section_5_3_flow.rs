@@ -180,9 +180,9 @@ fn without_loss_each_entry_is_carried_to_each_follower_once() {
     let mut commands = 0..500;
     let mut carried_entries = 0;
     loop {
-        let mut sent = commands.next().map(|command| rig.is_asked(command)).unwrap_or_default();
+        let mut sent = commands.next().map_or_default(|command| rig.is_asked(command));
         // Two commands come in for each answer, until there are no more.
-        sent.extend(commands.next().map(|command| rig.is_asked(command)).unwrap_or_default());
+        sent.extend(commands.next().map_or_default(|command| rig.is_asked(command)));
         let Some((follower, answer)) = answers.pop_front() else { break };
         sent.extend(rig.hears(follower.0 + 1, answer));
         for (to, message) in sent {

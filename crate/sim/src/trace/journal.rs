@@ -322,7 +322,7 @@ impl State {
     fn of(replica: &Replica) -> Self {
         let (hard_state, durable) = replica.disk().durable();
         let node = replica.node();
-        let configuration = node.map(Node::configuration).unwrap_or_default();
+        let configuration = node.map_or_default(Node::configuration);
         Self {
             term: node.map_or(hard_state.term, Node::term).0,
             vote: node.map_or(hard_state.voted_for, Node::voted_for).map(|vote| vote.to_string()),

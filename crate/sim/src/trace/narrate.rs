@@ -243,7 +243,7 @@ pub fn describe(record: &Record, cluster: &Cluster) -> String {
 
 /// The sentence that stored goals quote, even where `narrate_corrections` has a truer one.
 pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String {
-    let who = record.subject.map(|subject| subject.to_string()).unwrap_or_default();
+    let who = record.subject.map_or_default(|subject| subject.to_string());
     match record.what {
         What::Node(Event::TooLate { from, .. }) if cluster.rejects_lost_entries(record).is_some() => {
             format!("{who} ignores {from}'s rejection: {from} has lost entries that it had acknowledged")
@@ -322,17 +322,11 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
         What::HeldUp { until } => {
             format!("{who} waits for its disk until {until} ms and cannot send or receive")
         }
-        What::Notice(number) => {
-            cluster.notices().get(number).map(|notice| notice.text(cluster)).unwrap_or_default()
+        What::Notice(number) => cluster.notices().get(number).map_or_default(|notice| notice.text(cluster)),
+        What::Incident(number) => {
+            cluster.incidents().get(number).map_or_default(|incident| incident.text(cluster.defences()))
         }
-        What::Incident(number) => cluster
-            .incidents()
-            .get(number)
-            .map(|incident| incident.text(cluster.defences()))
-            .unwrap_or_default(),
-        What::Tuned { change } => {
-            cluster.around_change(change).as_ref().map(describe_change).unwrap_or_default()
-        }
+        What::Tuned { change } => cluster.around_change(change).as_ref().map_or_default(describe_change),
         // Described above. They are listed so that the compiler asks for a sentence when a new kind of record is added.
         What::Node(_)
         | What::VoteDurable { .. }

@@ -135,7 +135,7 @@ impl<'a> Case<'a> {
     /// This record as a reason, with the rule that decided.
     pub(crate) fn describe(self, event: usize) -> Reason {
         let record = self.trace.get(event);
-        let text = record.map(|record| past::quote(&record, self.cluster)).unwrap_or_default();
+        let text = record.map_or_default(|record| past::quote(&record, self.cluster));
         Reason {
             text: format!("{text}."),
             rule: record.and_then(|record| deciding_rule(&record, self.cluster)),

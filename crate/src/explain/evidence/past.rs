@@ -17,7 +17,7 @@ pub(crate) fn quote(record: &Record, cluster: &Cluster) -> String {
 
     match record.what {
         What::Node(Event::LostQuorum { term, .. }) => {
-            let who = record.subject.map(|who| who.to_string()).unwrap_or_default();
+            let who = record.subject.map_or_default(|who| who.to_string());
             format!("{who} stepped down in term {term}, because no majority answered it in time")
         }
         // The rest of this sentence is a client's text.

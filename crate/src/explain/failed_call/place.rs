@@ -339,7 +339,7 @@ impl Scene<'_> {
         // A write that has begun stays slow, even if the disk is faster by now.
         let write = |id| cluster.blueprint().sync_at(id).max(cluster.blueprint_at(self.since).sync_at(id));
         let longest = replicas.iter().map(write).max().filter(|&time| time > Micros::ZERO);
-        let took = longest.map(|time| format!(", where a write took {}", ms(time))).unwrap_or_default();
+        let took = longest.map_or_default(|time| format!(", where a write took {}", ms(time)));
 
         let disks = if replicas.len() == 1 { "disk" } else { "disks" };
         Stay::new(

@@ -104,7 +104,7 @@ fn why_unaware(case: Case<'_>, replica: &Replica, entry_id: EntryId, commit: Log
     if case.is_cut(from, id) {
         return case.cut(from, id);
     }
-    let next = case.by_when(from, leader.progress(id).map(|progress| progress.due).unwrap_or_default());
+    let next = case.by_when(from, leader.progress(id).map_or_default(|progress| progress.due));
     Reason::of(format!(
         "{own}; {from}'s is {}, which it sends with its next message to {id} {next}.",
         leader.commit_index()

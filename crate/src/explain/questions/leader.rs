@@ -154,7 +154,7 @@ fn last_fault(case: Case<'_>, node: &Node) -> Vec<Moment> {
     }
     let moments = faults.into_iter().flat_map(|fault| fault.moments);
     let last = moments.map(|moment| moment.event).chain(last_cut(case, node)).max();
-    last.map(|last| case.whole_cut(last)).unwrap_or_default()
+    last.map_or_default(|last| case.whole_cut(last))
 }
 
 /// The last cut that still lies between this replica and a voter.
@@ -279,7 +279,7 @@ pub(super) fn verdict_for_none(diagnosis: &Diagnosis<'_>) -> String {
 /// What an election waits for, most important reason first. Each candidate has more to say when it is asked itself.
 pub(super) fn reasons_for_none(case: Case<'_>) -> Vec<Reason> {
     let first = candidacy::standing(case).next();
-    let mut of_candidate = first.map(|node| candidacy::reasons(case, node)).unwrap_or_default().into_iter();
+    let mut of_candidate = first.map_or_default(|node| candidacy::reasons(case, node)).into_iter();
 
     let mut reasons: Vec<Reason> = case.nodes().filter_map(|node| replaced(case, node)).collect();
     reasons.extend(leadership::ended_before(case, case.trace.len()));

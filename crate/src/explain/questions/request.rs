@@ -402,8 +402,7 @@ fn waits(case: Case<'_>, what: &str, at: NodeId, wait: Wait) -> Answer {
             };
             let timer = node.filter(|node| node.role() == Role::Follower).and_then(Node::timer);
             let until = timer
-                .map(|timer| format!(", at {} ms at the earliest", case.time_of(at, timer.due)))
-                .unwrap_or_default();
+                .map_or_default(|timer| format!(", at {} ms at the earliest", case.time_of(at, timer.due)));
             let unheard = Some(leader).filter(|&leader| !case.is_up(leader) || case.is_cut(leader, at));
             let unheard = unheard
                 .map(|leader| if case.is_up(leader) { case.cut(leader, at) } else { case.down(leader) });

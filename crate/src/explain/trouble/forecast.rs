@@ -83,7 +83,7 @@ impl<'a> Forecast<'a> {
         let is_voter = |id: NodeId| members[id.index()].configuration.all_voters().contains(id);
         let has_lost_entries =
             |one: &Replica| one.node().map_or(!one.lost_logs().is_empty(), Node::is_joining);
-        let stuck = cluster.newest_leader().map(|leader| diagnosis.stuck(leader)).unwrap_or_default();
+        let stuck = cluster.newest_leader().map_or_default(|leader| diagnosis.stuck(leader));
 
         Self {
             case,

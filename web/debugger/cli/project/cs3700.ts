@@ -3,7 +3,6 @@ import { posix } from 'node:path';
 import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
 import { courseTests } from '../../../cli/course-tests';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
-import { Failure } from '../../../cli/status';
 import { MAX_THREADS, startThreads } from '../../../cli/threads';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { submittedProgram, type Submitted } from './program';

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { leaveTask } from '../../panels/leave-task';
 import { notify } from '../../state/browser/notices';
-import { nameOfStudent, student, studentName } from '../../state/learner/student';
+import { student, studentName } from '../../state/learner/student';
 import { numberOf, shownNameOf } from '../answers/names';
 import {
   addStudent,

@@ -58,7 +58,7 @@ impl Row {
     pub fn not_graded(student: &Student) -> Self {
         Self {
             owner: student.owner.clone(),
-            source: student.source.as_ref().map(|source| source.shown.clone()).unwrap_or_default(),
+            source: student.source.as_ref().map_or_default(|source| source.shown.clone()),
             steps: [StepResult::NotRun; STEPS],
             problem: Some(Problem::new("Not graded", "The command ended before this student's turn.")),
             is_graded: false,
@@ -118,7 +118,7 @@ pub fn csv(rows: &[Row]) -> String {
         let mut cells = vec![cell(&owner.name)];
         cells.extend(steps.map(|result| result.text().into()));
         cells.extend([title, details, source].map(cell));
-        cells.push(row.passed().map(|passed| passed.to_string()).unwrap_or_default());
+        cells.push(row.passed().map_or_default(|passed| passed.to_string()));
         cells.push(cell(&owner.platform_id));
         text += &(cells.join(",") + "\r\n");
     }

@@ -47,7 +47,7 @@ pub fn diagnose(run: &Run) -> Option<Diagnosis> {
         needs: Needs::Majority,
         leader: leader(observer, from),
         late: (!stuck_values.is_empty()).then_some(late),
-        resets: &adapter.timer.as_ref().map(|timer| timer.resets_since(from)).unwrap_or_default(),
+        resets: &adapter.timer.as_ref().map_or_default(|timer| timer.resets_since(from)),
         line_of: deciding_line,
     })
 }

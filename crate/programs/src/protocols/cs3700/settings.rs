@@ -100,11 +100,8 @@ impl Course {
     ) -> Result<Run, BadInput> {
         let (mut adapter, layout) =
             (CourseAdapter::new(&setup.test, setup.seed)?, self.layout(setup.baseline.as_ref()));
-        let observer = Observer::new(
-            adapter.names.clone(),
-            layout.as_ref().map(Layout::sight).unwrap_or_default(),
-            records,
-        );
+        let observer =
+            Observer::new(adapter.names.clone(), layout.as_ref().map_or_default(Layout::sight), records);
         let (names, checks) = (adapter.names.clone(), self.checks.as_deref().unwrap_or_default());
         adapter.conformance =
             (self.among_ours && self.is_step()).then(|| Conformance::new(FIRST, names.all(), checks));

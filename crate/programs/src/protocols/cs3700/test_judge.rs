@@ -124,7 +124,7 @@ fn outcome_of(Trial { run, .. }: &Trial) -> Option<Outcome> {
         return Some(Outcome::Unjudged(format!("{} {MISSING_FILE}", text_of(missing, names))));
     }
 
-    let reason = graded.finding.as_ref().map(|finding| text_of(finding, names)).unwrap_or_default();
+    let reason = graded.finding.as_ref().map_or_default(|finding| text_of(finding, names));
     Some(if graded.may_be_bad_luck() { Outcome::MaybeUnlucky(reason) } else { Outcome::Failed(reason) })
 }
 

@@ -142,7 +142,7 @@ impl Numbering {
             numbered.iter().zip(&slice.numbered).take_while(|(now, before)| now == before).count();
         let slot = |&(term, number): &(i64, Option<usize>)| Slot {
             term,
-            command: number.map(|number| format!("v{number}")).unwrap_or_default(),
+            command: number.map_or_default(|number| format!("v{number}")),
         };
         let added = numbered[unchanged..].iter().map(slot).collect();
         (slice.numbered, slice.snapshot) = (numbered, snapshot);

@@ -372,7 +372,7 @@ impl Servers {
         let number = command.map(|command| self.numbering.number_at(command, index));
         self.label_commands();
         self.processes[id.index()].last = index;
-        let command = number.map(|number| format!("v{number}")).unwrap_or_default();
+        let command = number.map_or_default(|number| format!("v{number}"));
         self.pass_on(at, id, Report::Applied { index, command, place }, "", observer);
         own.filter(|_| is_new)
     }

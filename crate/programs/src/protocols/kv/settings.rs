@@ -232,7 +232,7 @@ impl Protocol for Kv {
 }
 
 fn late_findings(run: &Run) -> Vec<Finding> {
-    run.adapter_as().map(|kv| flaws_behind(run.observer.findings(), kv)).unwrap_or_default()
+    run.adapter_as().map_or_default(|kv| flaws_behind(run.observer.findings(), kv))
 }
 
 fn outcome(run: &Run) -> TrialOutcome {

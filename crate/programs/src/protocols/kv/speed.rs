@@ -94,7 +94,7 @@ impl Speed {
                 "For the rest, look in the service and the clerk for a sleep, or a loop that polls."
             };
             let margin = narrow_margin(each as f64, MAX_MICROS as f64);
-            let margin = margin.map(|sentence| format!(" {sentence}")).unwrap_or_default();
+            let margin = margin.map_or_default(|sentence| format!(" {sentence}"));
             format!(
                 "An operation takes {} ms, of which {} ms pass between Start and applyCh. {advice}{margin}",
                 each / 1_000,

@@ -87,7 +87,7 @@ impl Cluster {
 
     fn first_bug(&self) -> String {
         let observer = &self.0.observer;
-        observer.first_finding().map(|finding| finding.report(&observer.names).text).unwrap_or_default()
+        observer.first_finding().map_or_default(|finding| finding.report(&observer.names).text)
     }
 
     #[track_caller]

@@ -189,7 +189,7 @@ fn counted(past: &Past<'_>, candidate: Address, end: usize) -> Vec<Placed> {
 }
 
 fn received(past: &Past<'_>, nth: usize) -> Placed {
-    let from = past.sender_of(nth).map(|from| format!(" from {}", past.names.of(from))).unwrap_or_default();
+    let from = past.sender_of(nth).map_or_default(|from| format!(" from {}", past.names.of(from)));
     (nth, EventKind::Message, format!("{} receives {}{from}.", past.who(nth), messages::text(past, nth)))
 }
 

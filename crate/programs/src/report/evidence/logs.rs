@@ -48,7 +48,7 @@ impl LogTable {
                 () if past.leads(id, end) => "leader",
                 () => "",
             };
-            let term = state.term.map(|term| term.to_string()).unwrap_or_default();
+            let term = state.term.map_or_default(|term| term.to_string());
             let mut row = vec![past.names.of(id).into(), term, role.into()];
             row.extend(has_commit.then(|| state.commit.to_string()));
             let cell = |entry: usize| state.log.get(entry - 1).map(|&one| values::entry(past, one));

@@ -17,7 +17,7 @@ const MAX_LOOKS: usize = 600;
 const LONGEST_HANDLER: u64 = 500_000;
 
 pub fn text(past: &Past<'_>, position: usize) -> String {
-    past.message(position).map(|message| values::message(past, message)).unwrap_or_default()
+    past.message(position).map_or_default(|message| values::message(past, message))
 }
 
 fn call(past: &Past<'_>, position: usize) -> Option<u64> {

@@ -227,7 +227,7 @@ pub fn remarks(
         facts,
         sent_at,
         shows_rest: false,
-        other_lines: place.map(|place| lines_of_log(past, step.start..until, place)).unwrap_or_default(),
+        other_lines: place.map_or_default(|place| lines_of_log(past, step.start..until, place)),
     }
 }
 

@@ -81,7 +81,7 @@ impl Subject {
             }
             Kind::NeverPut { read, .. } | Kind::NotLinearizable { read, .. } => answer(read, Self::default()),
             Kind::NeverServed { why, .. } | Kind::NoProgress { why, .. } | Kind::NotCommitted { why } => {
-                let disconnected = why.as_ref().map(|why| why.disconnected).unwrap_or_default();
+                let disconnected = why.as_ref().map_or_default(|why| why.disconnected);
                 let connected = past.names.all().without(disconnected);
                 Self::of_stall(why.as_ref(), connected.iter().find(|&id| past.leads(id, end)))
             }
@@ -101,7 +101,7 @@ impl Subject {
     }
 
     fn of_stall(why: Option<&StallCause>, leader: Option<NodeId>) -> Self {
-        let disconnected = why.map(|why| why.disconnected).unwrap_or_default();
+        let disconnected = why.map_or_default(|why| why.disconnected);
         let (leader, follower) = match why.map(|why| &why.pattern) {
             Some(&Pattern::Repeats { leader, follower, .. }) => (Some(leader), Some(follower)),
             Some(&Pattern::Stuck { leader, peer, .. }) => (Some(leader), (peer != leader).then_some(peer)),
@@ -116,7 +116,7 @@ impl Subject {
             ) => (None, None),
             _ => (leader, None),
         };
-        let samples = why.map(|why| why.samples.clone()).unwrap_or_default();
+        let samples = why.map_or_default(|why| why.samples.clone());
         let is_rejection = why.is_some_and(|why| why.rejection.is_some());
         let entries = Vec::from_iter(why.and_then(|why| why.held).map(|held| held.entry));
         Self {

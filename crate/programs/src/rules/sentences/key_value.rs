@@ -31,7 +31,7 @@ pub fn cut(text: &str) -> String {
 /// `Append("x", "v3;")`
 pub fn call(ClerkOp { verb, key, value, version, .. }: &ClerkOp) -> String {
     let value = if *verb == Verb::Get { String::new() } else { format!(", {}", quoted(value)) };
-    let version = version.map(|version| format!(", {version}")).unwrap_or_default();
+    let version = version.map_or_default(|version| format!(", {version}"));
     format!("{}({}{value}{version})", method(*verb), quoted(key))
 }
 
@@ -117,7 +117,7 @@ pub fn parts(wrong: &Wrong, who: &str, names: &Names, clerk_of: &dyn Fn(&ClerkOp
                 "A Get must read the store after all earlier commands, for example at its own position in the log (§8).")
         }
         Wrong::MaybeDue { write, index, tries } => {
-            let index = index.map(|index| format!(" at index {index}")).unwrap_or_default();
+            let index = index.map_or_default(|index| format!(" at index {index}"));
             (Title::MaybeDue, format!("{who} returns ErrVersion for {} after {tries} attempts, but one of them took effect{index}.", call(write)),
                 "After any earlier attempt, even one that got ErrWrongLeader, the clerk must return ErrMaybe.")
         }
@@ -127,7 +127,7 @@ pub fn parts(wrong: &Wrong, who: &str, names: &Names, clerk_of: &dyn Fn(&ClerkOp
                 "A clerk must retry until a server answers, with a new reply struct for each attempt.")
         }
         Wrong::Unexplained { stored } => {
-            let stored = stored.as_ref().map(|value| format!(" At that moment, it stores {}.", quoted(value))).unwrap_or_default();
+            let stored = stored.as_ref().map_or_default(|value| format!(" At that moment, it stores {}.", quoted(value)));
             (Title::Linearizability, format!("{who} gives a wrong answer.{stored}"), "")
         }
         Wrong::NotTrimmed { bytes, max, last, snapshot } => {
@@ -137,11 +137,11 @@ pub fn parts(wrong: &Wrong, who: &str, names: &Names, clerk_of: &dyn Fn(&ClerkOp
         }
         Wrong::NeverAnswers { op, since, index, fate } => {
             let (what, rule) = fate_of_index(*fate);
-            let index = index.map(|index| format!(" Start gave it index {index}, and {what}.")).unwrap_or_default();
+            let index = index.map_or_default(|index| format!(" Start gave it index {index}, and {what}."));
             (Title::NeverAnswers, format!("{who} never answers {}: its handler has been waiting since {}.{index}", of(op), seconds(*since)), rule)
         }
         Wrong::StopsReading { last, state } => {
-            let state = state.as_ref().map(|state| format!(" The goroutine that reads it is blocked in {state}.")).unwrap_or_default();
+            let state = state.as_ref().map_or_default(|state| format!(" The goroutine that reads it is blocked in {state}."));
             (Title::Deadlock, format!("{who} is deadlocked: its service has not read applyCh since index {last}, and Raft has more to deliver.{state}"),
                 "The goroutine that reads applyCh must never wait for a handler that may have returned.")
         }

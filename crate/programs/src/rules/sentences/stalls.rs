@@ -141,7 +141,7 @@ pub fn why_stalled(cause: Option<&StallCause>, names: &Names, delivery: Delivery
             None => stuck(names.of(leader), names.of(peer), stage, delivery),
         },
     };
-    let reason = cause.rejection.map(why_rejected).unwrap_or_default();
+    let reason = cause.rejection.map_or_default(why_rejected);
     format!(" From {} to {}, {what}{reason}{about_line}", seconds(cause.from), seconds(cause.to))
 }
 
@@ -338,7 +338,7 @@ pub fn late_apply(late: &LateApply, names: &Names) -> String {
 }
 
 pub fn dropped_request(dropped: &DroppedRequest, names: &Names) -> String {
-    let handling = dropped.last_handling.as_ref().map(last_handling).unwrap_or_default();
+    let handling = dropped.last_handling.as_ref().map_or_default(last_handling);
     format!(
         "{} receives a {} of {} from client {} at {}, and neither answers it nor passes it on. \
          By {}, it has been following a leader for {} s, and the client is still waiting.{handling} \

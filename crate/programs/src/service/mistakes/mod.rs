@@ -73,9 +73,8 @@ fn lost(trace: &KeyTrace<'_>, write: Access<'_>, server: &Server, index: Option<
 
 /// Takes the words of the blame's kind. `accesses` are the operations that those words name.
 fn worded(blame: Blame, who: &str, accesses: &[Access<'_>]) -> Diagnosis {
-    let clerk_of = |op: &ClerkOp| {
-        accesses.iter().find(|one| one.op == op).map(|one| one.operation.clerk()).unwrap_or_default()
-    };
+    let clerk_of =
+        |op: &ClerkOp| accesses.iter().find(|one| one.op == op).map_or_default(|one| one.operation.clerk());
     let (title, headline, advice) = parts(&blame.wrong, who, NO_NAMES, &clerk_of);
     Diagnosis { advice, ..Diagnosis::new(title.text(), headline) }.of_kind(blame)
 }

@@ -101,7 +101,7 @@ pub(super) fn wrong_version_check<'a>(trace: &KeyTrace<'a>) -> Option<Mistake<'a
 
 pub(super) fn unknown<'a>(trace: &KeyTrace<'a>, answering: Option<Answering<'_>>) -> Mistake<'a> {
     let (answer, write) = (trace.answer, trace.missed_write());
-    let despite = write.map(|write| format!(" despite the earlier {}", write.text())).unwrap_or_default();
+    let despite = write.map_or_default(|write| format!(" despite the earlier {}", write.text()));
     let headline =
         format!("{} returns {}{despite}. The kind of mistake is not known.", answer.text(), answer.result());
     let mut diagnosis = Diagnosis::new("Impossible answer", headline);

@@ -85,7 +85,7 @@ fn event(draft: &Draft<'_>, group: &[&ValueSighting]) -> AnswerEvent {
     let ValueSighting { when, site, kind, holder, text: item, .. } = group[0];
     let peers = list(BTreeSet::from_iter(group.iter().filter_map(|one| one.peer.as_deref())));
     let with_peers = |word: &str| if peers.is_empty() { String::new() } else { format!(" {word} {peers}") };
-    let item = item.as_ref().map(|item| format!(" as {}", cut(item, LONGEST_VALUE))).unwrap_or_default();
+    let item = item.as_ref().map_or_default(|item| format!(" as {}", cut(item, LONGEST_VALUE)));
 
     let mut text = match kind {
         SightingKind::Sent => format!("sent in {holder}{}", with_peers("to")),

@@ -131,7 +131,7 @@ impl Values {
     }
 
     fn number(&mut self, new: StoredValue) -> Value {
-        let alike = self.by_hash.get(&new.hash).map(Vec::as_slice).unwrap_or_default();
+        let alike = self.by_hash.get(&new.hash).map_or_default(Vec::as_slice);
         let same = alike.iter().copied().find(|known| {
             let known = &self.stored[known.0 as usize];
             self.backwards(known).eq(self.backwards(&new))

@@ -95,7 +95,7 @@ impl<'a> Uses<'a> {
         let found = self.of.iter().filter(|(_, known)| known.is_found());
         let mut found: Vec<Value> = found.map(|(&value, _)| value).collect();
         while let Some(value) = found.pop() {
-            let writers = self.of.get(&value).map(|known| &known.writers[..]).unwrap_or_default();
+            let writers = self.of.get(&value).map_or_default(|known| &known.writers[..]);
             match *writers {
                 [Some(writer)] if writer >= self.answers => {
                     if let Transition::Swap(from, _) = self.tasks[writer].step {

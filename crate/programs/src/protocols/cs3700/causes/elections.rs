@@ -229,7 +229,7 @@ impl<'a> Election<'a> {
             format!("{asks}, and hears back from {} within 50 ms.", counted(supporters.len(), "replica"));
         let mut arrivals = view.sent_in(request.step).iter().flat_map(|one| &one.arrivals);
         let ignored = arrivals.find(|&&step| !supporters.contains(view.transcript.steps[step].replica));
-        Problem::new(request.at, text).marking(ignored.map(|&step| view.handling(step)).unwrap_or_default())
+        Problem::new(request.at, text).marking(ignored.map_or_default(|&step| view.handling(step)))
     }
 }
 

@@ -202,10 +202,7 @@ impl Paths {
     }
 
     fn body(&self, condition: &SourceLocation) -> Vec<usize> {
-        self.sources
-            .get(&condition.file)
-            .map(|source| source.body_at(condition.line as usize))
-            .unwrap_or_default()
+        self.sources.get(&condition.file).map_or_default(|source| source.body_at(condition.line as usize))
     }
 
     /// The lines that ran under a condition, with the functions that they called.

@@ -172,7 +172,7 @@ impl LostValue {
 
         let event = |one: &&ValueSighting| {
             let (holder, time) = (&one.holder, time(&one.when));
-            let key = key_of(one).map(|key| format!("[{key}]")).unwrap_or_default();
+            let key = key_of(one).map_or_default(|key| format!("[{key}]"));
             let text = match one.kind {
                 SightingKind::Entered => format!("The value entered {holder}{key} at {time}."),
                 SightingKind::Left => format!("The value left {holder} at {time}."),

@@ -109,6 +109,6 @@ pub fn excerpt(Mark { mut place, label, .. }: Mark, paths: &Paths) -> Excerpt {
 
     let number = place.line as usize;
     let source = paths.sources.get(&place.file);
-    let lines = source.map(|source| source.around(number, LINES_BEFORE, LINES_AFTER)).unwrap_or_default();
+    let lines = source.map_or_default(|source| source.around(number, LINES_BEFORE, LINES_AFTER));
     Excerpt { label, ..Excerpt::new(place, lines) }
 }

@@ -198,7 +198,7 @@ fn witnesses(view: &View<'_>, request: &Attempt, last: usize) -> NodeSet {
             }
             Input::Message(number) => {
                 let sent_in = transcript.messages[number].step.checked_sub(request.step);
-                sent_in.map(|nth| by_step[nth]).unwrap_or_default()
+                sent_in.map_or_default(|nth| by_step[nth])
             }
             _ => NodeSet::default(),
         };

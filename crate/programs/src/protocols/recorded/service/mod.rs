@@ -40,7 +40,7 @@ pub struct ServiceResult {
 
 /// `failure` is none for a test that has passed, and `calm` unless the run has one group.
 pub fn diagnose(log: &mut ServiceLog, failure: Option<&TestFailure>, calm: Option<Calm>) -> ServiceResult {
-    let mut result = failure.map(|failure| explain(log, failure, calm)).unwrap_or_default();
+    let mut result = failure.map_or_default(|failure| explain(log, failure, calm));
     if result.diagnoses.is_empty() {
         result.leads = leads::find(log);
     }

@@ -243,7 +243,7 @@ impl<'a> Stuck<'a> {
                     let sends = if *count > 1 { "keeps sending" } else { "last sent" };
                     format!("it {sends} {method} to {to}, which the test has shut down")
                 } else {
-                    let why = last.lost.as_ref().map(|why| format!(" ({why})")).unwrap_or_default();
+                    let why = last.lost.as_ref().map_or_default(|why| format!(" ({why})"));
                     format!("its {method} RPC {gets} no reply from {}{why}", self.log.receiver_name(last))
                 }
             }

@@ -84,7 +84,7 @@ impl Recording {
     }
 
     fn headline(self, kind: FailureKind, message: &str) -> String {
-        self.fail(kind, message).map(|one| one.headline).unwrap_or_default()
+        self.fail(kind, message).map_or_default(|one| one.headline)
     }
 }
 
