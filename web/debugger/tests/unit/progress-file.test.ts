@@ -285,7 +285,7 @@ const answer = (piece: string) => ({ answer: { text: JSON.stringify({ hand_in: 1
 
 const SAMPLES: Record<RowsLike<{ of: 'learner' }>, Sample | null> = {
   'earlier-names': (piece) => ({ text: `name=${piece}` }),
-  'namesake-order': plain,
+  'namesake-number': plain,
   essay: json((piece) => ({ right: [piece] })),
   'chapter-marks': json((piece) => ({ [piece]: true })),
   'earlier-marks': json((piece) => ({ chapters: [piece] })),
@@ -490,6 +490,41 @@ describe('people', () => {
 
     await page.tab.removeStudent();
     expect(page.tab.readWork(key)).toBeNull();
+  });
+
+  test('a corrected name reaches her other browser, and an older file does not undo it', async () => {
+    const laptop = await openLearn();
+    sitDown(laptop, 'Dnaa Fox');
+    finishFirstChapter(laptop);
+    const older = await laptop.save();
+    laptop.tab.acceptName('Dana Fox');
+    const newer = await laptop.save();
+
+    const page = await openLearn();
+    for (const file of [older, newer, older]) await page.open(file);
+    expect(page.learn.studentName.value).toBe('Dana Fox');
+  });
+
+  test('going back to a name that a namesake has raises a question', async () => {
+    const page = await openLearn();
+    sitDown(page, 'Dana');
+    page.tab.addStudent('Dana');
+    page.tab.acceptName('Dana Fox');
+
+    page.tab.enterName('Dana');
+    expect([page.tab.pendingName.value, page.learn.studentName.value]).toEqual(['Dana', 'Dana Fox']);
+  });
+
+  test('namesakes keep their numbers when one of them leaves', async () => {
+    const page = await openLearn();
+    const { shownNameOf } = await import('../../../src/lessons/answers/names');
+    sitDown(page, 'Dana');
+    page.tab.addStudent('Dana');
+    page.tab.addStudent('Dana');
+
+    page.tab.continueAs(page.learn.FIRST_STUDENT);
+    await page.tab.removeStudent();
+    expect(page.learn.allStudents().map(shownNameOf).sort()).toEqual(['Dana (2)', 'Dana (3)']);
   });
 
   test('a file is offered to each of two namesakes, by her number', async () => {

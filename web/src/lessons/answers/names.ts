@@ -2,23 +2,35 @@
 import { readWork, writeWork } from '../../state/browser/saved-work';
 import { learnerKey, nameOfStudent, renameStudent } from '../../state/learner/student';
 import { allStudents, earlierNamesOf } from './stored-work';
-import { normalizeTag } from './task';
+import { isSameTag, normalizeTag } from './task';
 
-const orderOf = (id: string): number => Number(readWork(learnerKey('namesake-order', id))) || 0;
+/** It is stored once a name is shared, so that it stays when a namesake leaves. */
+const storedNumberOf = (id: string): number => Number(readWork(learnerKey('namesake-number', id))) || 1;
 
 /** The page shows several spaces as one. */
 const asSeen = (name: string): string => normalizeTag(name).replace(/\s+/g, ' ');
 
-/** Everyone whose name looks like this one, in the order in which they got it. */
-export function lookAlikesOf(name: string): string[] {
+/** Everyone whose name looks like this one, with their numbers, in that order. */
+function numbered(name: string): Map<string, number> {
   const alike = allStudents().filter((id) => asSeen(nameOfStudent(id)) === asSeen(name));
-  return alike.sort((one, other) => orderOf(one) - orderOf(other));
+  alike.sort((one, other) => storedNumberOf(one) - storedNumberOf(other));
+
+  // Earlier releases stored no numbers.
+  const numbers = new Map<string, number>();
+  let last = 0;
+  for (const id of alike) {
+    last = Math.max(last + 1, storedNumberOf(id));
+    numbers.set(id, last);
+  }
+  return numbers;
 }
+
+export const lookAlikesOf = (name: string): string[] => [...numbered(name).keys()];
 
 /** Such as " (2)", or nothing if only this student has her name. */
 export function numberOf(id: string): string {
-  const alike = lookAlikesOf(nameOfStudent(id));
-  return alike.length > 1 && alike.includes(id) ? ` (${alike.indexOf(id) + 1})` : '';
+  const numbers = numbered(nameOfStudent(id));
+  return numbers.size > 1 && numbers.has(id) ? ` (${numbers.get(id)})` : '';
 }
 
 /** Empty for a student without a name. */
@@ -27,20 +39,22 @@ export function shownNameOf(id: string): string {
   return name === '' ? '' : name + numberOf(id);
 }
 
+/** Her answers state the name under which she gave them, and stay hers. */
+export function addEarlierName(name: string, id: string): void {
+  const names = new Set([...earlierNamesOf(id), normalizeTag(name)]);
+  const words = new URLSearchParams([...names].map((one) => ['name', one])).toString().replaceAll('&', ' ');
+  writeWork(learnerKey('earlier-names', id), words, { asksBeforeClosing: false });
+}
+
 export function giveName(name: string, id: string): void {
   const before = nameOfStudent(id);
+  if (before !== '' && !isSameTag(before, name)) addEarlierName(before, id);
 
-  // Her answers state the name under which she gave them, and stay hers.
-  if (before !== '' && normalizeTag(before) !== normalizeTag(name)) {
-    const names = new Set([...earlierNamesOf(id), normalizeTag(before)]);
-    const words = new URLSearchParams([...names].map((one) => ['name', one])).toString().replaceAll('&', ' ');
-    writeWork(learnerKey('earlier-names', id), words, { asksBeforeClosing: false });
+  if (asSeen(before) !== asSeen(name)) {
+    const last = Math.max(0, ...numbered(name).values());
+    const number = last === 0 ? null : String(last + 1);
+    writeWork(learnerKey('namesake-number', id), number, { asksBeforeClosing: false });
   }
-
-  // She comes last, so that the others keep their numbers.
-  const last = asSeen(before) === asSeen(name) ? undefined : lookAlikesOf(name).at(-1);
-  if (last !== undefined)
-    writeWork(learnerKey('namesake-order', id), String(orderOf(last) + 1), { asksBeforeClosing: false });
 
   renameStudent(name, id);
 }

@@ -17,8 +17,8 @@ import {
 import { openDialog } from '../../ui/dialogs';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
-import { allLearnerKeys, storedKeysOf } from './stored-work';
-import { isSameTag } from './task';
+import { allLearnerKeys, earlierNamesOf, storedKeysOf } from './stored-work';
+import { isSameTag, normalizeTag } from './task';
 
 /** A new name that waits for the student to say what it means. */
 export const pendingName = signal<string | null>(null);
@@ -78,13 +78,20 @@ export function studentsNamed(name: string): string[] {
 
 export const studentNamed = (name: string): string | undefined => studentsNamed(name)[0];
 
+/** The current student, if she has this name and nothing else yet. */
+export function unusedProfileNamed(name: string, hasWork: (id: string) => boolean): string | undefined {
+  const id = student.peek();
+  return studentNamed(name) === id && !hasWork(id) ? id : undefined;
+}
+
 /** Whether others have this name, and it does not say enough to open their work. */
 export function isTakenByOthers(name: string): boolean {
   const namesakes = studentsNamed(name);
   if (namesakes.length === 0 || namesakes.includes(student.peek())) return false;
 
-  // Someone without a name may be adding hers, and not returning.
-  return namesakes.length > 1 || studentName.peek() === '';
+  // Instead of returning, she may be adding her name, or going back to one that she has had.
+  const mayBeHers = studentName.peek() === '' || earlierNamesOf(student.peek()).includes(normalizeTag(name));
+  return namesakes.length > 1 || mayBeHers;
 }
 
 /** Whether this may be someone else, who must not get the work of the current student or of a namesake. */
@@ -137,8 +144,9 @@ export async function removeStudent(): Promise<boolean> {
 
   const keys = [...storedKeysOf(id), ...allLearnerKeys().filter(({ row }) => row.home === 'check')];
   batch(() => {
-    for (const { key } of keys) writeWork(key, null);
+    // First, so that an essay in another tab does not store her marks again.
     if (student.peek() === id) switchStudent(randomId());
+    for (const { key } of keys) writeWork(key, null);
   });
   return true;
 }

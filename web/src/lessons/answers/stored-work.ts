@@ -25,11 +25,13 @@ export function allStudents(): string[] {
   return [...ids].filter((id) => nameOfStudent(id) !== '' || hasStoredWork(id)).sort();
 }
 
-/** The names that a student has corrected. Each is one word of a query string, so that two lists join as sets. */
-export function earlierNamesOf(id: string): string[] {
-  const words = readWork(learnerKey('earlier-names', id)) ?? '';
-  return new URLSearchParams(words.replaceAll(' ', '&')).getAll('name');
-}
+/** Each name is one word of a query string, so that two lists join as sets. */
+export const namesIn = (words = ''): string[] =>
+  new URLSearchParams(words.replaceAll(' ', '&')).getAll('name');
+
+/** The names that a student has corrected, or has in another browser. */
+export const earlierNamesOf = (id: string): string[] =>
+  namesIn(readWork(learnerKey('earlier-names', id)) ?? '');
 
 const isFirstStudents = (name: string): boolean =>
   isSameTag(name, nameOfStudent(FIRST_STUDENT)) || earlierNamesOf(FIRST_STUDENT).includes(normalizeTag(name));

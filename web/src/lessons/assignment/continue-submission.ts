@@ -26,7 +26,13 @@ import { isAnswerTo, storeOutdated } from '../answers/edited';
 import { joinAnswer, joinCode, joinDraft } from '../answers/join';
 import { migrate } from '../answers/migrate';
 import { ownerIn, type Owner } from '../answers/owner';
-import { askAboutAuthor, continueAs, studentsNamed, type Author } from '../answers/people';
+import {
+  askAboutAuthor,
+  continueAs,
+  studentsNamed,
+  unusedProfileNamed,
+  type Author,
+} from '../answers/people';
 import { profileIdsOf, setProfileId } from '../answers/profile-id';
 import { extrasIn, type TaskExtras } from '../answers/record-file';
 import { judgeAnswer, scored } from '../answers/score';
@@ -84,7 +90,8 @@ async function loadForAuthor(submission: Submission): Promise<void> {
   if (author.is === 'known') return load(submission, author.id);
 
   askAboutAuthor(submission.name, author.ids, {
-    answered: (id) => load(submission, id ?? randomId()),
+    answered: (id) =>
+      load(submission, id ?? unusedProfileNamed(submission.name, hasStoredWork) ?? randomId()),
     again: () => loadForAuthor(submission),
   });
 }

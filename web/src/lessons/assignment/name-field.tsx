@@ -4,7 +4,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { adopt } from '../../adopt';
 import { course } from '../../panels/course';
-import { student, studentName } from '../../state/learner/student';
+import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';
 import {
@@ -150,7 +150,7 @@ function NameQuestion({ field, correct }: QuestionProps) {
     return (
       <div class="name-question" role="status">
         <p>{`Some tasks are different for each name. For those tasks, the answers given as ${listed} are not in this submission.`}</p>
-        {names.map((earlier) => choice(`Go back to “${earlier}”`, () => correct(earlier)))}
+        {names.map((earlier) => choice(`Go back to “${earlier}”`, () => correct(earlier, student.peek())))}
       </div>
     );
   }
@@ -168,8 +168,11 @@ function NameQuestion({ field, correct }: QuestionProps) {
     return (
       <div key="namesakes" ref={reveal} class="name-question" role="alert">
         <p>{question}</p>
-        {namesakes.map((id) => choice(`Continue as ${shownNameOf(id)}`, () => correct(name, id)))}
+        {namesakes.map((id) =>
+          choice(`Continue as ${shownNameOf(id)}`, () => correct(nameOfStudent(id), id)),
+        )}
         {choice('Another person', beAnother)}
+        {current === '' ? null : choice('Correct my name', () => correct(name, student.peek()))}
         {keep}
       </div>
     );

@@ -128,6 +128,7 @@ function OwnName({ close }: { close(): void }) {
 
 function People({ correctName }: { correctName(): void }) {
   const others = allStudents().filter((id) => id !== student.value);
+  others.sort((one, other) => labelOf(one).localeCompare(labelOf(other)));
 
   /** A name for a new person that someone here already has. */
   const takenName = useSignal<string | null>(null);

@@ -26,12 +26,13 @@ import { openDialog } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
 import { ORIGINAL_OWNER, ownerIn, studentOf } from '../answers/owner';
-import { giveName } from '../answers/names';
-import { askAboutAuthor, continueAs } from '../answers/people';
+import { addEarlierName, giveName } from '../answers/names';
+import { askAboutAuthor, continueAs, unusedProfileNamed } from '../answers/people';
 import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-id';
 import { questionIdsOf } from '../answers/sheet';
 import { answerIn, answerOf, dateIn } from '../answers/store';
-import { hasStoredWork } from '../answers/stored-work';
+import { earlierNamesOf, hasStoredWork, namesIn } from '../answers/stored-work';
+import { isSameTag, normalizeTag } from '../answers/task';
 import { answerKey, draftKey, type Answerable } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
 import { authorOf, idOfFile, newAuthorOf } from './author';
@@ -84,15 +85,23 @@ async function restoreForAuthor(arrival: Arrival): Promise<void> {
   const author = authorOf(saved, hasWork);
   if (author.is === 'known') return restore(arrival, author.id);
 
+  // She may have just started here, beside a namesake.
+  const unused = () => unusedProfileNamed(saved.name, hasWork) ?? newAuthorOf(saved);
   askAboutAuthor(saved.name, author.ids, {
-    answered: (id) => inOneTabAtATime(() => restore(arrival, id ?? newAuthorOf(saved))),
+    answered: (id) => inOneTabAtATime(() => restore(arrival, id ?? unused())),
     again: () => inOneTabAtATime(() => restoreForAuthor(arrival)),
   });
 }
 
-/** Makes the file's profile hers. A name that she has here stays, because her tasks depend on it. */
+/** Makes the file's profile hers. A name that she has here stays unless she has corrected it, because her tasks depend on it. */
 function claim(saved: SavedProgress, author: string): void {
-  if (nameOfStudent(author) === '') giveName(saved.name, author);
+  const here = nameOfStudent(author);
+  const isCorrected =
+    namesIn(saved.work['earlier-names']).includes(normalizeTag(here)) &&
+    !earlierNamesOf(author).includes(normalizeTag(saved.name));
+
+  if (here === '' || (isCorrected && saved.name !== '')) giveName(saved.name, author);
+  else if (saved.name !== '' && !isSameTag(saved.name, here)) addEarlierName(saved.name, author);
 
   if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);

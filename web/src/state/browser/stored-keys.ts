@@ -58,7 +58,7 @@ export const ROWS = {
   // Who a learner is.
   tag: { of: 'learner', home: 'first', travels: 'field' },
   'earlier-names': { of: 'learner', home: 'own', travels: 'words' },
-  'namesake-order': { of: 'learner', home: 'own' },
+  'namesake-number': { of: 'learner', home: 'own' },
   'profile-id': { of: 'learner', home: 'own', travels: 'field' },
   'joined-profiles': { of: 'learner', home: 'own', travels: 'words' },
 
