@@ -18,7 +18,7 @@ import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 import { tool } from '../stage/input/tool';
 import { scrolledTo } from '../state/controls/view-choice';
 import { linkedRun, linkFailure } from '../state/run/linked-run';
-import { frame, lastMove, notifyAboutMoment, playback } from '../state/run/run';
+import { can, frame, lastMove, notifyAboutMoment, playback } from '../state/run/run';
 import { embedded } from '../state/browser/storage';
 import { hasRunControls } from '../state/controls/run-controls';
 
@@ -144,7 +144,7 @@ function Broken({ invariant, at, text, replicas, index }: Violation) {
 
 /** The introduction ends in free play, and has not mentioned the request field. */
 function fieldHint(): string | undefined {
-  if (!hasRunControls.value || playback.value) return undefined;
+  if (!hasRunControls.value || playback.value || !can('request')) return undefined;
   if (hasToolbarField.value) return 'Type a request in the field above, or select a replica to act on it.';
 
   const place = room.value === 'phone' || shown.value.includes('client') ? 'Client' : '⋯';

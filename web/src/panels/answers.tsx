@@ -1,5 +1,6 @@
 /** Answers to clients, newest first. */
 import { computed } from '@preact/signals';
+import { isError } from '../engine/protocol/machine';
 import type { AnswerView, Frame } from '../engine/protocol/protocol';
 import { adopt } from '../adopt';
 import css from './answers.css?inline';
@@ -67,8 +68,8 @@ export function Answers({ of, empty }: { of: AnswerView[]; empty: string }) {
 
 function Answer({ answer }: { answer: Frame['answers'][number] }) {
   const { client, number, op, outcome, result, value, from, asked, answered } = answer;
-  const [look, icon] = OUTCOMES[outcome];
   const ofMachine = outcome === 'ok' ? machineRecord.value?.answers.get(number) : undefined;
+  const [look, icon] = OUTCOMES[isError(ofMachine) ? 'fail' : outcome];
   const waitingSign = outcome === '' ? '…' : '';
   return (
     <li class={`answer ${look}`}>

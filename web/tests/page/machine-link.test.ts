@@ -36,6 +36,7 @@ test('nothing speaks of keys or of a store', async ({ visit }) => {
   await she.page.getByRole('dialog').waitFor();
   const wholePage = await she.page.locator('#app').innerText();
   expect(wholePage).not.toMatch(/\b(?:stores?|keys?|put|linearizable)\b/i);
+  expect(wholePage).not.toMatch(/\d bytes|: ok\b/);
 });
 
 test('a panic shows its fault and its message, and a failed assertion shows both executions', async ({

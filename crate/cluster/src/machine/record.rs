@@ -11,7 +11,7 @@ use playground_raft::raft::LogIndex;
 
 use super::debug_text::Value;
 use super::log::{Compared, Mismatch, Running};
-use super::shorten::{MAX_LETTERS, shortened};
+use super::shorten::{MAX_LETTERS, shortened, shortened_pair};
 use super::words::{self, Finding};
 
 /// A state with a longer text is not kept.
@@ -164,10 +164,10 @@ impl Record {
 impl Row {
     /// The row that differs stands below this one, so both must show the same parts.
     fn show_expected(&mut self, mismatch: &Mismatch) {
-        let expected = Some(shortened(&mismatch.expected, Some(&mismatch.found), MAX_LETTERS));
+        let [expected, _] = shortened_pair(&mismatch.expected, &mismatch.found);
         match mismatch.compared {
-            Compared::Answers => self.answer = expected,
-            Compared::States => self.state = expected,
+            Compared::Answers => self.answer = Some(expected),
+            Compared::States => self.state = Some(expected),
         }
     }
 }

@@ -37,6 +37,27 @@ pub(super) fn shortened(value: &Value, other: Option<&Value>, max_letters: usize
     text_around_difference(&text, None, max_letters)
 }
 
+/// Two values that the reader compares. Both get the same limit, or the parts that are alike would look different.
+pub(super) fn shortened_pair(one: &Value, other: &Value) -> [String; 2] {
+    let fits = |texts: &[String; 2]| texts.iter().all(|text| text.chars().count() <= MAX_LETTERS);
+    let pairs = [(one, other), (other, one)];
+
+    let whole = [one.to_string(), other.to_string()];
+    if fits(&whole) {
+        return whole;
+    }
+
+    if matches!((one, other), (Value::Group(_), Value::Group(_))) {
+        for limit in LIMITS {
+            let texts = pairs.map(|(value, other)| within(limit, value, Some(other)));
+            if fits(&texts) {
+                return texts;
+            }
+        }
+    }
+    pairs.map(|(value, other)| shortened(value, Some(other), MAX_LETTERS))
+}
+
 fn within(limit: Limit, value: &Value, other: Option<&Value>) -> String {
     let group = match value {
         Value::Text(text) => return text_around_difference(text, other, limit.letters),
@@ -126,4 +147,23 @@ fn text_around_difference(text: &str, other: Option<&Value>, max_letters: usize)
     let before = if start > 0 { "…" } else { "" };
     let after = if end < letters.len() { "…" } else { "" };
     format!("{before}{}{after}", String::from_iter(&letters[start..end]))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::{Value, shortened_pair};
+
+    #[test]
+    fn what_is_alike_in_two_values_is_shortened_alike() {
+        let with_last = |last: &str| {
+            let mut lines = vec!["a line that both values have, word for word"; 3];
+            lines.push(last);
+            Value::of(&lines)
+        };
+        let long = with_last("we meet in the big room upstairs at 10:30 today, as usual");
+
+        let [one, other] = shortened_pair(&long, &with_last("we meet"));
+        assert_eq!(one.split("we meet").next(), other.split("we meet").next());
+        assert!(one.contains("… 1 more"), "{one}");
+    }
 }

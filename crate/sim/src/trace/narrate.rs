@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::kv::Effect;
+use crate::kv::{Effect, Op};
 use crate::raft::{AppendRefusal, Event, Lateness, LogIndex, NodeSet, Role};
 use crate::scenario::Address;
 use crate::sim::cluster::Cluster;
@@ -12,6 +12,16 @@ use super::narrate_corrections::corrected;
 use super::narrate_event::describe_event;
 use super::narrate_settings::describe_change;
 use super::record::{Answered, Handled, Record, What};
+
+/// Whether the clients call a test's own state machine.
+pub(super) fn has_own_machine(cluster: &Cluster) -> bool {
+    let first = cluster
+        .clients()
+        .history()
+        .iter_from(0)
+        .find(|exchange| !matches!(*exchange.op, Op::OpenSession { .. }));
+    first.is_some_and(|exchange| matches!(*exchange.op, Op::Call { .. }))
+}
 
 /// The topic of a record, by which the page filters.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
@@ -271,6 +281,8 @@ pub(crate) fn describe_uncorrected(record: &Record, cluster: &Cluster) -> String
         What::Asked { to, .. } => format!("{who} asks {to}"),
         What::Answered { by, how, .. } => {
             let how = match how {
+                // Only the test knows its machine's answer, which may be a refusal.
+                Answered::Ok if has_own_machine(cluster) => return format!("{by}'s answer reaches {who}"),
                 Answered::Ok => "ok",
                 Answered::Fail => "fail",
                 Answered::Redirect => "redirect",

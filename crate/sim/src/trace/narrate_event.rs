@@ -6,7 +6,7 @@ use crate::raft::{
 use crate::scenario::Address;
 use crate::sim::cluster::Cluster;
 
-use super::narrate::names;
+use super::narrate::{has_own_machine, names};
 use super::narrate_mechanisms::{describe_read, describe_snapshot, describe_transfer};
 use super::narrate_membership::describe_membership;
 
@@ -82,6 +82,10 @@ pub(super) fn describe_event(who: &str, event: &Event, cluster: &Cluster) -> Str
         | Event::TransferGivenUp { .. }
         | Event::ToldToStand { .. }
         | Event::ProposalRefused { .. } => describe_transfer(who, event),
+        // The simulated snapshot does not hold the machine's state, so its size says nothing.
+        Event::Compacted { index, .. } if has_own_machine(cluster) => {
+            format!("{who} compacts its log up to entry {index} into a snapshot")
+        }
         Event::Compacted { .. }
         | Event::SnapshotSent { .. }
         | Event::Installed { .. }

@@ -124,7 +124,7 @@ impl MechanismsView {
 
         let mut view = Self { clients: ClientView::all(moment), ..Self::default() };
         for (replica, lacks) in cluster.replicas().iter().zip(&lacking) {
-            let configuration = replica.node().map(Node::configuration).unwrap_or_default();
+            let configuration = replica.node().map_or_default(Node::configuration);
             view.voters.push(configuration.voters.0.into());
             view.voters.push(configuration.outgoing.0.into());
             let Some(node) = replica.node() else { continue };

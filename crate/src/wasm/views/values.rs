@@ -220,6 +220,7 @@ fn answer_label(op: &Op, reply: &Reply, envelope: &Envelope) -> String {
     let outcome = reply_text(op, reply, NodeId(envelope.from.number()), envelope.leader);
     match (op, reply) {
         (Op::Get { key }, Reply::Ok(_)) => format!("{} is {outcome}", label(key)),
+        (Op::Call { .. }, Reply::Ok(_)) => format!("answer to {}", request_text(op)),
         (_, Reply::Fail | Reply::Redirect) => outcome,
         _ => format!("{outcome}: {}", request_text(op)),
     }

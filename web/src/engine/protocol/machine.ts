@@ -32,3 +32,6 @@ export interface MachineRecord {
   after: number;
   finding: MachineFinding | undefined;
 }
+
+/** Whether a machine has answered with the `Err` of a `Result`. */
+export const isError = (answer: string | undefined): boolean => answer?.startsWith('Err(') === true;

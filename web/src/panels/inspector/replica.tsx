@@ -122,13 +122,11 @@ function configuration({ configuration: by }: ReplicaView): Rows {
 function disk({ durable, unsynced, snapshot }: ReplicaView): Rows {
   const log = durable.lastIndex > 0 ? `index ${count(durable.lastIndex)}` : 'empty log';
   const stored = durable.snapshot ?? snapshot;
+
+  // The simulated snapshot does not hold the state of a test's own machine.
+  const size = stored && !hasOwnMachine.value ? `, ${plural(stored.bytes, 'byte')}` : '';
   const rows: Rows = stored
-    ? [
-        [
-          'snapshot',
-          `up to index ${count(stored.index)}, term ${stored.term}, ${plural(stored.bytes, 'byte')}`,
-        ],
-      ]
+    ? [['snapshot', `up to index ${count(stored.index)}, term ${stored.term}${size}`]]
     : [];
   return [
     ...rows,

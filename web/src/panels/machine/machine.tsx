@@ -48,8 +48,17 @@ function Table({ record }: { record: MachineRecord }) {
   // The row that differs comes into view with the rows above it, or else the last entry does.
   useLayoutEffect(() => {
     const row = box.current?.querySelector('.differs') ?? box.current?.querySelector('tbody > :last-child');
-    if (!box.current || !row) return;
-    box.current.scrollTop += row.getBoundingClientRect().bottom - box.current.getBoundingClientRect().bottom;
+    const rows = box.current;
+    if (!rows || !row) return undefined;
+
+    const reveal = () =>
+      (rows.scrollTop += row.getBoundingClientRect().bottom - rows.getBoundingClientRect().bottom);
+    reveal();
+
+    // The rows wrap anew when a panel opens beside them.
+    const observer = new ResizeObserver(reveal);
+    observer.observe(rows);
+    return () => observer.disconnect();
   }, [record]);
 
   // Compared as a string, so that a frame without news renders nothing.

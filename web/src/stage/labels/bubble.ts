@@ -1,5 +1,6 @@
 /** A client's bubble: its last requests, each with its outcome. */
 
+import { isError } from '../../engine/protocol/machine';
 import type { ClientFacts, RequestRow } from '../../engine/protocol/mechanisms';
 import { clientName } from '../../engine/protocol/packed';
 import { framed, ICONS, middleOf, PAD, pairText } from './cards';
@@ -53,8 +54,10 @@ type Row = RequestRow & { hasTimedOut?: boolean };
 export function withAnswers(facts: ClientFacts, answers?: ReadonlyMap<number, string>): ClientFacts {
   if (!answers) return facts;
 
-  const answered = (row: RequestRow): RequestRow =>
-    row.outcome === 'ok' ? { ...row, result: answers.get(row.number ?? -1) ?? row.result } : row;
+  const answered = (row: RequestRow): RequestRow => {
+    const result = row.outcome === 'ok' ? answers.get(row.number ?? -1) : undefined;
+    return result === undefined ? row : { ...row, result, outcome: isError(result) ? 'fail' : 'ok' };
+  };
   return { ...facts, current: answered(facts.current), recent: facts.recent?.map(answered) ?? [] };
 }
 
