@@ -126,7 +126,7 @@ test('a prediction waits for the state that it assumes, and a figure can be paus
 });
 
 test.for([{ width: 1366, height: 768 }, PHONE])(
-  'a prediction carries on its question’s stored answer at $width px',
+  'a prediction that is earned stays earned after a wrong guess at $width px',
   async (viewport, { open }) => {
     const page = await open({
       at: 'raft.html#figure-stale-read',
@@ -157,7 +157,7 @@ test.for([{ width: 1366, height: 768 }, PHONE])(
     await press('No');
     await figure.getByText(/Not quite. Its value was committed/).waitFor();
     await figure.locator('button:focus', { hasText: 'Continue' }).waitFor();
-    await expect.poll(stored).toContain('"right":["failover.1"]');
+    await expect.poll(stored).toContain('"right":["failover.1","clients.1"]');
   },
 );
 

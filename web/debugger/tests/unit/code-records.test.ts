@@ -47,7 +47,7 @@ test('work from release 1.1 reaches each released assignment, and no new assignm
   expect([await tab.save(), tab.editor.draft.value]).toEqual([null, null]);
   await tab.removeStudent();
 
-  tab.enterName('Inés Roy');
+  tab.acceptName('Inés Roy');
   expect(textsIn((await tab.save())!)).toEqual(files);
 
   await tab.removeStudent();
@@ -78,6 +78,8 @@ test('each student has their own programs and list of assignments, and can remov
 
   write('// by someone without a name');
   tab.enterName('Inés Roy');
+  expect(tab.pendingName.value).toBe('Inés Roy');
+  tab.acceptName('Inés Roy');
   expect(titles()).toEqual(['Quiz', 'Week 2']);
 
   const { allStudents } = await import('../../../src/lessons/answers/stored-work');

@@ -83,7 +83,10 @@ type Page = Awaited<ReturnType<typeof openLearn>>;
 
 function sitDown({ tab }: Page, name: string): void {
   tab.enterName(name);
-  if (tab.pendingName.value !== null) tab.addStudent(name);
+  if (tab.pendingName.value === null) return;
+
+  if (tab.studentNamed(name) === undefined) tab.addStudent(name);
+  else tab.acceptName(name);
 }
 
 async function writeCode({ tab, learn }: Page, text: string, passes = false): Promise<void> {
