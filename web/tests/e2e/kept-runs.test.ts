@@ -161,7 +161,8 @@ test('three quick presses of Back keep four runs, and so does a file that is dro
   for (const title of titles) {
     await she.standsAt(300, { ...ORDERLY, title });
     await she.asks(`put run ${title}`);
-    // The field would take the next scenario.
+    // The field would take the next scenario. Without a key, it gets the focus back when the request arrives.
+    await she.page.keyboard.press('Shift');
     await she.request.blur();
     await expect.poll(() => titleInHistory(she)).toBe(title);
   }

@@ -111,10 +111,11 @@ test('a verdict that comes while a link plays does not resize the stage', async 
   const she = await visit({ ...LAPTOP, at: NOT_LINEARIZABLE });
   await she.history.getByText('Not linearizable').waitFor();
 
-  // After a reload at the first action, the page does not know how the run ends.
+  // After a reload at the first action with only the link, the page does not know how the run ends.
   await she.stage.getByRole('button', { name: 'List 4 actions' }).click();
   await she.stage.getByRole('menuitem').first().click();
   await expect.poll(() => readLink(new URL(she.page.url()).hash)).toHaveProperty('moment.now', 0);
+  await she.page.addInitScript(() => history.replaceState(null, ''));
   await she.loadsAgain();
   await she.history.getByText('Linearizable', { exact: true }).waitFor();
   const { height } = (await she.history.boundingBox())!;

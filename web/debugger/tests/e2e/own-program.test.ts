@@ -23,7 +23,7 @@ test('dropped Python files run on the stage, also after an offline reload', asyn
       ['replica.py', starter('python', 'complete').files['replica.py']!],
       [
         '3700kvstore',
-        '#!/usr/bin/env python3\r\nimport sys, replica\r\nreplica.Replica(1, sys.argv[2], sys.argv[3:]).run()',
+        '#!/usr/bin/env python3\r\nimport sys, replica\r\nreplica.Replica(int(sys.argv[1]), sys.argv[2], sys.argv[3:]).run()',
       ],
       ['README.md', '# My Raft'],
     ]);

@@ -1,6 +1,7 @@
 /** Code, answers, marks and a teacher's drafts survive an update of the site. */
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
+import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { version } from '../../../package.json';
 import { addsQuestion, press } from '../../../tests/parts/ask';
@@ -19,6 +20,15 @@ const DRAFT = {
   budget: { actions: 1, time_ms: 5000 },
   goal: [{ says: 'S1 is down.', holds: 'not S1.up' }],
 };
+
+/** The site is not at its host's root, so the page would first ask where to keep salts. */
+async function asTeacher(page: Page): Promise<void> {
+  await before(page);
+  await page.addInitScript(() => {
+    if (window === top && location.protocol === 'http:')
+      localStorage.setItem('raft-playground.may-store-secrets', 'true');
+  });
+}
 
 async function looksForUpdate({ page }: Person): Promise<void> {
   await page.evaluate(async () => {
@@ -74,7 +84,7 @@ test("a student's answers and a teacher's drafts in progress survive a replaced 
     site: host.address,
     serviceWorkers: 'allow',
     permissions: ['clipboard-read', 'clipboard-write'],
-    before,
+    before: asTeacher,
   });
   await teacher.pause();
   await waitUntilCached(teacher);
@@ -157,7 +167,7 @@ test('a written answer, its mark and a draft of questions survive a replaced sit
     site: host.address,
     serviceWorkers: 'allow',
     permissions: ['clipboard-read', 'clipboard-write'],
-    before,
+    before: asTeacher,
   });
   const { page } = teacher;
   await teacher.pause();
