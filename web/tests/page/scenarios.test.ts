@@ -112,6 +112,11 @@ test('a test file from a link joins the course tests without replacing any', asy
   await she.seesRun('mine');
   await she.pause();
   await she.page.goto(link);
+
+  // A link that is still opening would close the course tests again.
+  await expect
+    .poll(() => she.page.evaluate(() => localStorage.getItem('raft-playground.own-tests')))
+    .toContain('mine-2');
   await she.page.keyboard.press('v');
   for (const name of ['mine', 'mine-2']) {
     await she.grader.getByRole('button', { name: `Run ${name}`, exact: true }).waitFor();
