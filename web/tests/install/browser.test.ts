@@ -84,7 +84,8 @@ test('the example runs with esbuild', async () => {
 
 test("the manual's scripts run in a new project, and print the same when bundled for a server", async () => {
   await newProject();
-  write('history.json', '{ "operations": [] }');
+  const put = { client: 'C1', op: 'put', key: 'x', value: '3', invoked: 1, returned: 5, outcome: 'ok' };
+  write('history.json', JSON.stringify({ operations: [put] }));
   const scripts = MANUAL.match(/(?<=```js\n).*?(?=```)/gs)!;
   expect(scripts).toHaveLength(4);
 

@@ -10,7 +10,7 @@ const ENV = { CARGO_TARGET_DIR: join(TARGET, 'install/rust-exercises') };
 
 const linkIn = (output: string) => /^\s*(http:\S+#3\.\S+)/m.exec(output)?.[1];
 
-test('each starter fails with a sentence, and both runners print the same link', async () => {
+async function copyExercises(): Promise<void> {
   const url = await commitWorkingTree('rust-exercises');
   const manifest = readFileSync(join(EXERCISES, 'Cargo.toml'), 'utf8');
   writeFileSync(join(folder, 'Cargo.toml'), manifest.replace(/path = "[^"]*"/, `git = "${url}"`));
@@ -18,6 +18,10 @@ test('each starter fails with a sentence, and both runners print the same link',
   // With the project's versions, our test runner fits, and no newly published crate can fail this test.
   cpSync(join(ROOT, 'Cargo.lock'), join(folder, 'Cargo.lock'));
   for (const part of ['src', 'tests']) cpSync(join(EXERCISES, part), join(folder, part), { recursive: true });
+}
+
+test('each starter fails with a sentence, and both runners print the same link', async () => {
+  await copyExercises();
 
   const sentences = {
     tickets: /C\d drew ticket \d, which C\d had already drawn/,
@@ -38,6 +42,7 @@ test('each starter fails with a sentence, and both runners print the same link',
 });
 
 test('wasm-pack fails if a test lacks the import of `test`, also in an inner module', async () => {
+  await copyExercises();
   const plainTest = '#[test] fn plain() { playground_cluster::Cluster::test(|_| ()); }';
   const wasmPack = ['test', '--mode', 'no-install', '--node', '--test', 'plain'];
 
