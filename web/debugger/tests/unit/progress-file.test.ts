@@ -287,7 +287,7 @@ const anyValue: Sample = (piece) => ({ text: piece, isIn: () => true });
 const answer = (piece: string) => ({ answer: { text: JSON.stringify({ hand_in: 1, piece }), score: 1 } });
 
 const SAMPLES: Record<RowsLike<{ of: 'learner' }>, Sample | null> = {
-  'earlier-names': (piece) => ({ text: `name=${piece}` }),
+  'earlier-names': (piece) => ({ text: `corrected=${piece}` }),
   'namesake-number': plain,
   essay: json((piece) => ({ right: [piece] })),
   'chapter-marks': json((piece) => ({ [piece]: true })),
@@ -506,6 +506,24 @@ describe('people', () => {
     const page = await openLearn();
     for (const file of [older, newer, older]) await page.open(file);
     expect(page.learn.studentName.value).toBe('Dana Fox');
+  });
+
+  test('a name that she has only in her other browser does not replace this one', async () => {
+    const laptop = await openLearn();
+    finishFirstChapter(laptop);
+    const nameless = await laptop.save();
+    sitDown(laptop, 'Ann');
+    const ofLaptop = await laptop.save();
+
+    const library = await openLearn();
+    await library.open(nameless);
+    sitDown(library, 'Annie');
+    await library.open(ofLaptop);
+    const ofLibrary = await library.save();
+
+    laptop.browser.use();
+    await laptop.open(ofLibrary);
+    expect(laptop.learn.studentName.value).toBe('Ann');
   });
 
   test('going back to a name that a namesake has raises a question', async () => {

@@ -1,7 +1,8 @@
-/** A student's names: the ones that she has corrected, and a number that tells her from her namesakes. */
+/** Gives a student her name, and a number that tells her from her namesakes. */
 import { readWork, writeWork } from '../../state/browser/saved-work';
 import { learnerKey, nameOfStudent, renameStudent } from '../../state/learner/student';
-import { allStudents, earlierNamesOf } from './stored-work';
+import { addEarlierName } from './earlier-names';
+import { allStudents } from './stored-work';
 import { isSameTag, normalizeTag } from './task';
 
 /** It is stored once a name is shared, so that it stays when a namesake leaves. */
@@ -39,16 +40,9 @@ export function shownNameOf(id: string): string {
   return name === '' ? '' : name + numberOf(id);
 }
 
-/** Her answers state the name under which she gave them, and stay hers. */
-export function addEarlierName(name: string, id: string): void {
-  const names = new Set([...earlierNamesOf(id), normalizeTag(name)]);
-  const words = new URLSearchParams([...names].map((one) => ['name', one])).toString().replaceAll('&', ' ');
-  writeWork(learnerKey('earlier-names', id), words, { asksBeforeClosing: false });
-}
-
 export function giveName(name: string, id: string): void {
   const before = nameOfStudent(id);
-  if (before !== '' && !isSameTag(before, name)) addEarlierName(before, id);
+  if (before !== '' && !isSameTag(before, name)) addEarlierName('corrected', before, id);
 
   if (asSeen(before) !== asSeen(name)) {
     const last = Math.max(0, ...numbered(name).values());

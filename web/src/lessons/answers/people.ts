@@ -15,10 +15,11 @@ import {
   studentName,
 } from '../../state/learner/student';
 import { openDialog } from '../../ui/dialogs';
+import { isEarlierName } from './earlier-names';
 import { giveName, lookAlikesOf, shownNameOf } from './names';
 import { ORIGINAL_OWNER, studentOf } from './owner';
-import { allLearnerKeys, earlierNamesOf, storedKeysOf } from './stored-work';
-import { isSameTag, normalizeTag } from './task';
+import { allLearnerKeys, storedKeysOf } from './stored-work';
+import { isSameTag } from './task';
 
 /** A new name that waits for the student to say what it means. */
 export const pendingName = signal<string | null>(null);
@@ -90,7 +91,7 @@ export function isTakenByOthers(name: string): boolean {
   if (namesakes.length === 0 || namesakes.includes(student.peek())) return false;
 
   // Instead of returning, she may be adding her name, or going back to one that she has had.
-  const mayBeHers = studentName.peek() === '' || earlierNamesOf(student.peek()).includes(normalizeTag(name));
+  const mayBeHers = studentName.peek() === '' || isEarlierName(name, student.peek());
   return namesakes.length > 1 || mayBeHers;
 }
 

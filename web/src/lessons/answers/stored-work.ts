@@ -1,14 +1,9 @@
 /** Which keys of the browser's storage are one student's. */
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
-import {
-  FIRST_STUDENT,
-  learnerKey,
-  nameOfStudent,
-  readLearnerKey,
-  student,
-} from '../../state/learner/student';
+import { FIRST_STUDENT, nameOfStudent, readLearnerKey, student } from '../../state/learner/student';
+import { isEarlierName } from './earlier-names';
 import { answerIn, nameIn } from './store';
-import { isSameTag, normalizeTag } from './task';
+import { isSameTag } from './task';
 
 type Stored = NonNullable<ReturnType<typeof readLearnerKey>>;
 
@@ -25,16 +20,8 @@ export function allStudents(): string[] {
   return [...ids].filter((id) => nameOfStudent(id) !== '' || hasStoredWork(id)).sort();
 }
 
-/** Each name is one word of a query string, so that two lists join as sets. */
-export const namesIn = (words = ''): string[] =>
-  new URLSearchParams(words.replaceAll(' ', '&')).getAll('name');
-
-/** The names that a student has corrected, or has in another browser. */
-export const earlierNamesOf = (id: string): string[] =>
-  namesIn(readWork(learnerKey('earlier-names', id)) ?? '');
-
 const isFirstStudents = (name: string): boolean =>
-  isSameTag(name, nameOfStudent(FIRST_STUDENT)) || earlierNamesOf(FIRST_STUDENT).includes(normalizeTag(name));
+  isSameTag(name, nameOfStudent(FIRST_STUDENT)) || isEarlierName(name, FIRST_STUDENT);
 
 /** A task's key ends with a name, if the task depends on one. A coding step's ends with its title instead. */
 const TASK_KEY =

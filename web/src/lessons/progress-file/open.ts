@@ -26,13 +26,14 @@ import { openDialog } from '../../ui/dialogs';
 import { differencesOf } from '../answers/differences';
 import { joinAnswer, joinDraft } from '../answers/join';
 import { ORIGINAL_OWNER, ownerIn, studentOf } from '../answers/owner';
-import { addEarlierName, giveName } from '../answers/names';
+import { addEarlierName, isCorrectedIn, storedNamesOf } from '../answers/earlier-names';
+import { giveName } from '../answers/names';
 import { askAboutAuthor, continueAs, unusedProfileNamed } from '../answers/people';
 import { joinProfile, setProfileId, storedProfileId } from '../answers/profile-id';
 import { questionIdsOf } from '../answers/sheet';
 import { answerIn, answerOf, dateIn } from '../answers/store';
-import { earlierNamesOf, hasStoredWork, namesIn } from '../answers/stored-work';
-import { isSameTag, normalizeTag } from '../answers/task';
+import { hasStoredWork } from '../answers/stored-work';
+import { isSameTag } from '../answers/task';
 import { answerKey, draftKey, type Answerable } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
 import { authorOf, idOfFile, newAuthorOf } from './author';
@@ -97,11 +98,10 @@ async function restoreForAuthor(arrival: Arrival): Promise<void> {
 function claim(saved: SavedProgress, author: string): void {
   const here = nameOfStudent(author);
   const isCorrected =
-    namesIn(saved.work['earlier-names']).includes(normalizeTag(here)) &&
-    !earlierNamesOf(author).includes(normalizeTag(saved.name));
+    isCorrectedIn(saved.work['earlier-names'], here) && !isCorrectedIn(storedNamesOf(author), saved.name);
 
   if (here === '' || (isCorrected && saved.name !== '')) giveName(saved.name, author);
-  else if (saved.name !== '' && !isSameTag(saved.name, here)) addEarlierName(saved.name, author);
+  else if (saved.name !== '' && !isSameTag(saved.name, here)) addEarlierName('elsewhere', saved.name, author);
 
   if (saved.profile && storedProfileId(author) === undefined) setProfileId(saved.profile, author);
   else if (storedProfileId(author) !== idOfFile(saved)) joinProfile(idOfFile(saved), author);

@@ -1,0 +1,28 @@
+/** The other names under which a student has given answers. Those answers stay hers. */
+import { readWork, writeWork } from '../../state/browser/saved-work';
+import { learnerKey } from '../../state/learner/student';
+import { normalizeTag } from './task';
+
+/** She has corrected the name, or has it in another browser. */
+type Kind = 'corrected' | 'elsewhere';
+
+/** Each name is one word, such as "corrected=ann+lee", so that two lists join as sets. */
+const listIn = (words = ''): URLSearchParams => new URLSearchParams(words.replaceAll(' ', '&'));
+
+export const storedNamesOf = (id: string): string => readWork(learnerKey('earlier-names', id)) ?? '';
+
+export const isCorrectedIn = (words: string | undefined, name: string): boolean =>
+  listIn(words).getAll('corrected').includes(normalizeTag(name));
+
+export const isEarlierName = (name: string, id: string): boolean =>
+  [...listIn(storedNamesOf(id)).values()].includes(normalizeTag(name));
+
+export function addEarlierName(kind: Kind, name: string, id: string): void {
+  const list = listIn(storedNamesOf(id));
+  if (list.getAll(kind).includes(normalizeTag(name))) return;
+
+  list.append(kind, normalizeTag(name));
+  writeWork(learnerKey('earlier-names', id), list.toString().replaceAll('&', ' '), {
+    asksBeforeClosing: false,
+  });
+}
