@@ -84,7 +84,7 @@ const DRAWING =
 /** Files whose layer is not their folder, without their extensions. */
 const LAYER_OF_FILE = {
   'cannot-start': 'workers',
-  adopt: 'ui',
+  'add-styles': 'ui',
   later: 'ui',
   tokens: 'ui',
   'forced-colors': 'ui',

@@ -1,7 +1,7 @@
 /** A hand-in of code: its first failure, and the methods that the student wrote, with the failing line marked. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { adopt } from '../../src/adopt';
+import { addStyles } from '../../src/add-styles';
 import { STEPS } from '../../src/grading/steps';
 import { starterOf } from '../grading/step-code';
 import { languageOf, type Program } from '../../src/files/program';
@@ -16,7 +16,7 @@ import { knownTexts } from '../../src/teach/submissions/sheet-state';
 import { Verdict } from '../../src/teach/class-table/verdict';
 import { linesOf, writtenLines } from './written';
 
-adopt(css);
+addStyles(css);
 
 /** The program that the step gave to the student. A teacher's own step replaces a bundled one of the same id. */
 function starterFor(id: string, program: Program): Program | undefined {

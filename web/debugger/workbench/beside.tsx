@@ -1,5 +1,5 @@
 /** What the workbench adds to the stage: the variables that each replica last changed, and notes on a missing or outdated run. */
-import { adopt } from '../../src/adopt';
+import { addStyles } from '../../src/add-styles';
 import { isTimer } from '../../src/engine/playback/variables';
 import { variablesAt } from '../../src/engine/playback/views';
 import { isInsideRing, nearestFirst, placesAround } from '../../src/stage/labels/label-places';
@@ -13,7 +13,7 @@ import { draft } from './draft';
 import { isOutdated, onStage, run, starting } from './running';
 import { briefly } from './variables';
 
-adopt(css);
+addStyles(css);
 
 const MAX_SHOWN = 3;
 /** The height of a line, in CSS pixels. */

@@ -3,7 +3,7 @@ import { useEffect } from 'preact/hooks';
 import { hasLeftStory } from '../state/controls/story';
 import { captions, syncTour } from '../state/controls/tour';
 import type { Violation } from '../engine/protocol/protocol';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { ms, withoutMicroseconds } from '../ui/format';
 import { onDemand } from '../ui/on-demand';
 import css from './commentary.css?inline';
@@ -22,7 +22,7 @@ import { can, frame, lastMove, notifyAboutMoment, playback } from '../state/run/
 import { embedded } from '../state/browser/storage';
 import { hasRunControls } from '../state/controls/run-controls';
 
-adopt(css);
+addStyles(css);
 
 const Tour = onDemand(() => import('./tour').then((m) => m.Tour));
 const OwnRun = onDemand(() => import('./own-run').then((m) => m.OwnRun));

@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { announce } from '../panels/announcer';
 import { Caption, useVisibleLine } from '../stage/guide/caption';
 import { hidesAnswers, line } from '../stage/guide/narration';
@@ -22,7 +22,7 @@ import {
 } from './failure-words';
 import { isTrying, triedAdvice, tryAdvice } from './try-advice';
 
-adopt(css);
+addStyles(css);
 
 const isAt = (hash: string, now: number): boolean =>
   !playing.value && frame.value?.hash === hash && frame.value.now === now;

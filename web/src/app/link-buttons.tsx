@@ -1,6 +1,6 @@
 /** A link opens after its actions, so the reader has seen none of them. These buttons play them and list them. */
 import { computed } from '@preact/signals';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { hasTask } from '../panels/view';
 import { hidesAnswers, isReplaying } from '../stage/guide/narration';
 import { endsAtQuestions } from '../state/run/limits';
@@ -11,7 +11,7 @@ import { embedded } from '../state/browser/storage';
 import { ActionMenu } from './action-menu';
 import css from './link-buttons.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const hasButtons = computed(() => {
   if (embedded || hasTask.value || hidesAnswers.value || endsAtQuestions.value) return false;

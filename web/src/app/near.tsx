@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { rowOf } from '../engine/protocol/packed';
 import type { MessageView } from '../engine/protocol/protocol';
 import { Icon } from '../ui/icons';
@@ -22,7 +22,7 @@ import { selected, type Pick } from '../state/run/selection';
 import css from './near.css?inline';
 import { can, playback, playing, shownName } from '../state/run/run';
 
-adopt(css);
+addStyles(css);
 
 /** The buttons of the selection, and whatever the workbench shows beside the replicas. */
 export function Beside() {

@@ -1,7 +1,7 @@
 /** The panels beside and below the stage. Each is fetched when it is first opened. */
 import { useSignalEffect } from '@preact/signals';
 import type { ComponentType } from 'preact';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
 import { onDemand } from '../ui/on-demand';
@@ -28,7 +28,7 @@ import { inStory } from './opening';
 import css from './panels.css?inline';
 import { question } from '../state/run/selection';
 
-adopt(css);
+addStyles(css);
 
 const NAMES: Record<SidePanel, string> = {
   inspector: 'Details',

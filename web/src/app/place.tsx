@@ -1,7 +1,7 @@
 /** The frame of a place: a page under the header, shown instead of the stage. Its content loads on demand. */
 import type { ComponentType } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { SECTIONS } from '../site/sections';
 import { importOrNotify } from '../state/browser/parts';
 import { transport } from '../state/run/run';
@@ -13,7 +13,7 @@ import { Notices } from '../ui/notices';
 import { onDemand } from '../ui/on-demand';
 import css from './place.css?inline';
 
-adopt(css);
+addStyles(css);
 
 /** A place's heading takes the focus, so that a screen reader says where the link has led. */
 function focusHeading(place: HTMLElement): void {

@@ -1,5 +1,5 @@
 /** The label and the switch for each of these rules. */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { switchedOff, switchRule } from '../panels/settings/switch-rule';
 import { DEFENCE_NAMES, DEFENCES } from '../state/controls/defences';
 import { embedded } from '../state/browser/storage';
@@ -9,7 +9,7 @@ import { hidesRules } from '../state/run/run';
 import { onDemand } from '../ui/on-demand';
 import css from './rule-switches.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const WhatIfLink = onDemand(() => import('../panels/settings/what-if-link').then((m) => m.WhatIfLink));
 

@@ -2,7 +2,7 @@
 import { useSignal, useSignalEffect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import type { StoreFacts } from '../engine/protocol/mechanisms';
 import {
   commitIndexOf,
@@ -52,7 +52,7 @@ import { count, ms } from '../ui/format';
 import css from './state-table.css?inline';
 import { allKeysSummary, recentKeysSummary } from './stores-summary';
 
-adopt(css);
+addStyles(css);
 
 /** How many keys or log indexes are shown at a time. */
 const PAGE = 20;

@@ -2,7 +2,7 @@
 import { computed, effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { isDown, replicaName, rowsOf } from '../engine/protocol/packed';
 import type { Frame } from '../engine/protocol/protocol';
 import { openDialog } from '../ui/dialogs';
@@ -20,7 +20,7 @@ import { useVisibleLine, WatchAgain, Words } from '../stage/guide/caption';
 import { isReplaying, line, ownSummary, visibleLines } from '../stage/guide/narration';
 import { isSummary } from '../stage/steps/step';
 
-adopt(css);
+addStyles(css);
 
 // Compared as a string, so that the same beat in the next frame does not re-render.
 const written = computed(() => JSON.stringify(beatOf(frame.value!)));

@@ -1,6 +1,6 @@
 /** The card of a bundled tour: what the tour shows, its current caption, and the button that leads on. */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import guideCss from '../lessons/card/guide.css?inline';
 import { title } from '../panels/open-text';
 import { hasTourCard } from '../panels/view';
@@ -22,8 +22,8 @@ import {
   type TourPosition,
 } from './tour-parts';
 
-adopt(guideCss);
-adopt(css);
+addStyles(guideCss);
+addStyles(css);
 
 export function TourCard({ scenarioId }: { scenarioId: string }) {
   useLayoutEffect(() => {

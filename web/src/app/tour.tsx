@@ -1,6 +1,6 @@
 /** The captions of a scenario, one at a time. The story of a real bug adds an opening and an ending. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { finish } from '../lessons/state/progress';
 import { openAtStart } from '../panels/gallery/open-at-start';
 import { storyOf } from '../panels/gallery/real-bugs';
@@ -28,7 +28,7 @@ import { choiceOfTour } from './tour-choice';
 import { isFocusFree } from '../ui/focus';
 import css from './tour.css?inline';
 
-adopt(css);
+addStyles(css);
 
 // These need the catalog, which a visitor who only plays never loads.
 const NextLink = onDemand(() => import('../site/next').then((m) => m.NextLink));

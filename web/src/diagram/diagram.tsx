@@ -3,7 +3,7 @@ import { flightOf } from '../engine/protocol/packed';
 import { stretch } from '../state/inquiries/diagram';
 import { goingTo } from '../state/run/moment';
 import { frame } from '../state/run/run';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { ChartControls } from '../panels/chart-controls';
 import { ms } from '../ui/format';
 import { Chart } from './chart';
@@ -13,7 +13,7 @@ import { cursor, fit, follow, follows, pan, zoom, hasRolesOnly } from './view';
 import { diagramSvg } from './svg';
 import { describeArrow, sentence } from './descriptions';
 
-adopt(css);
+addStyles(css);
 
 export function Diagram() {
   return (

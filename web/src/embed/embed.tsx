@@ -1,7 +1,7 @@
 /** The embedded page: shows the panels that its URL names, sized to its iframe. */
 import { useSignalEffect } from '@preact/signals';
 import { render } from 'preact';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { Toolbar } from '../app/toolbar';
 import { ViewSwitch } from '../stage/view/view-switch';
 import { openDialog } from '../ui/dialogs';
@@ -28,7 +28,7 @@ import { lastDownload } from '../ui/download';
 import { submitFormsInSandbox } from '../ui/sandboxed-forms';
 import { WholePage } from './whole-page';
 
-adopt(css);
+addStyles(css);
 
 const Dialogs = onDemand(() => import('../app/dialogs').then((m) => m.Dialogs));
 

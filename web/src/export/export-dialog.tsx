@@ -1,7 +1,7 @@
 /** The dialog that exports the current run as files. */
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { close, Dialog } from '../ui/dialog';
 import { runSaved } from '../panels/save-run';
 import { showBottomPanel } from '../panels/view';
@@ -12,7 +12,7 @@ import { saveStage } from './picture';
 import { doing, outcome, stop, work, ExportError } from './work';
 import { hasOwnMachine } from '../state/run/run';
 
-adopt(css);
+addStyles(css);
 
 export function ExportDialog() {
   // Closing the dialog cancels the export.

@@ -2,7 +2,7 @@
 import { computed } from '@preact/signals';
 import { isError } from '../engine/protocol/machine';
 import type { AnswerView, Frame } from '../engine/protocol/protocol';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import css from './answers.css?inline';
 import { AskWhy } from './inspector/parts';
 import { duration } from '../ui/format';
@@ -11,7 +11,7 @@ import { machineRecord } from '../state/run/linked-run';
 import { changedFrame } from '../state/run/paced-frame';
 import { hasOwnMachine, shownName } from '../state/run/run';
 
-adopt(css);
+addStyles(css);
 
 const OUTCOMES: Record<AnswerView['outcome'], [look: string, IconName]> = {
   '': ['waiting', 'wait'],

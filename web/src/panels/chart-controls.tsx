@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import { notify } from '../state/browser/notices';
 import { settings } from '../state/run/run';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import css from './chart-controls.css?inline';
 import { download, renderPng, fileName, type Document } from '../ui/download';
 import { closeBottomPanel } from './view';
@@ -10,7 +10,7 @@ import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
 import { title } from './open-text';
 
-adopt(css);
+addStyles(css);
 
 interface ChartControlsProps {
   of: 'history' | 'diagram';

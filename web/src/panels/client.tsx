@@ -1,5 +1,5 @@
 /** The client panel: sends requests and shows the answers. */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { can, hasOwnMachine, playback } from '../state/run/run';
 import { hasRunControls } from '../state/controls/run-controls';
 import { embedded } from '../state/browser/storage';
@@ -13,7 +13,7 @@ import { Orders } from './orders';
 import { ProgramForm } from './program-form';
 import { historyName, showBottomPanel } from './view';
 
-adopt(css);
+addStyles(css);
 
 const ClerkForm = onDemand(async () => (await import('./clerk-form')).ClerkForm);
 

@@ -10,10 +10,10 @@ import { hovered, question, selected, type Hover, type Pick } from '../state/run
 import { EventRow, KIND_NAMES } from './event-row';
 import { Select } from '../ui/select';
 import { follow, following, isFullOfRepeats, syncEvents, kind, readBack, rows, who } from './event-window';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import css from './events.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function EventsPanel() {
   useEffect(syncEvents, []);

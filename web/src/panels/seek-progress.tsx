@@ -1,11 +1,11 @@
 /** Shows how far the replay has come on its way to a far moment. */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { goingTo, stopSeeking } from '../state/run/moment';
 import { undrawnFrame } from '../state/run/run';
 import { ms } from '../ui/format';
 import css from './seek-progress.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function SeekProgress() {
   const reached = undrawnFrame.value;

@@ -1,11 +1,11 @@
 /** Warns about settings whose timing cannot work. The core finds them (`crate/src/explain/evidence/timing.rs`). */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { settings } from '../state/run/run';
 import { useInquiry } from '../state/inquiries/use-inquiry';
 import { Icon } from '../ui/icons';
 import css from './timing-warning.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function TimingWarning() {
   const answer = useInquiry(

@@ -14,13 +14,13 @@ import { Select } from '../ui/select';
 import { canShowChart, ChartButton, FoldedChart } from './timeline/chart/fold';
 import { TimeLine, TimeTools } from './timeline/line';
 import { isStageEmpty, timeTools } from './view';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { startOver } from './settings/start-over';
 import { isFirstScreen } from './first-screen';
 import css from './transport.css?inline';
 
-adopt(buttonsCss);
-adopt(css);
+addStyles(buttonsCss);
+addStyles(css);
 
 export function Transport({ allowsChart = false }: { allowsChart?: boolean }) {
   const hasChart = allowsChart && canShowChart.value;

@@ -2,7 +2,7 @@
 import { signal, useSignal } from '@preact/signals';
 import { render } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { writeStorage, readStorage } from '../state/browser/storage';
 import { notify, notifyError } from '../state/browser/notices';
 import { NumberField, Segments } from '../ui/fields';
@@ -26,7 +26,7 @@ import { DIFFICULTIES, QUESTION_TITLES, QUESTIONS } from '../share/puzzle-questi
 import { useId } from '../ui/use-id';
 import { generate, loadLimits, pose, randomSeed } from './solver';
 
-adopt(css);
+addStyles(css);
 
 const title = signal('Raft log puzzles');
 

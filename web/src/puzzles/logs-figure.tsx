@@ -1,6 +1,6 @@
 /** The logs of a puzzle as a picture, with the same logs as a table for screen readers. */
 import type { ComponentChildren } from 'preact';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { cellBox } from './log-rows';
 import { Shapes } from '../stage/draw/svg';
 import css from './common.css?inline';
@@ -8,7 +8,7 @@ import { captionOf } from '../share/puzzle-words';
 import { cellWords, drawPuzzle, statusOf, type PuzzleLook } from './picture';
 import type { PuzzleMark } from './types';
 
-adopt(css);
+addStyles(css);
 
 type PuzzleDrawing = ReturnType<typeof drawPuzzle>;
 

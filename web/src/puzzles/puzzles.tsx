@@ -1,7 +1,7 @@
 /** The page of log puzzles: draw and ask, practice, and print an exam. */
 import { effect, signal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { puzzleFragment, readPuzzleLink } from '../share/puzzle-link';
 import { notifyError } from '../state/browser/notices';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../state/places/puzzles';
@@ -17,7 +17,7 @@ import { loadLimits, refusalText } from './solver';
 import { unambiguous } from './stored-logs';
 import type { Puzzle, PuzzleLimits, PuzzleSpec } from './types';
 
-adopt(css);
+addStyles(css);
 
 const ExamPrinter = onDemand(() => import('./exam').then((m) => m.ExamPrinter));
 

@@ -1,6 +1,6 @@
 /** The styles that practice and an assignment's task share. */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import '../what-if/styles';
 import css from './replica.css?inline';
 
-adopt(css);
+addStyles(css);

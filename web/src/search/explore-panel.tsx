@@ -1,7 +1,7 @@
 /** "Try every schedule": the bounds, the progress, and the verdict or the shortest failing run. */
 import { computed, signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { CoreWorker } from '../engine/jobs/core-client';
 import type { Bounds, ExploreChoices, ExploreFault, ExploreReport } from '../engine/pkg/raft_playground.js';
 import { openText } from '../panels/open-text';
@@ -18,7 +18,7 @@ import { Select } from '../ui/select';
 import css from './explore.css?inline';
 import searchCss from './search.css?inline';
 
-for (const sheet of [benchCss, searchCss, css]) adopt(sheet);
+for (const sheet of [benchCss, searchCss, css]) addStyles(sheet);
 
 const NUMBERS = [
   ['replicas', 'Replicas'],

@@ -1,6 +1,6 @@
 /** "Find a bug" for our own replicas: the run on the stage, with its rules and settings. */
 import { signal } from '@preact/signals';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { CoreWorker } from '../engine/jobs/core-client';
 import type { HostFaultKind } from '../engine/pkg/raft_playground.js';
 import { openText } from '../panels/open-text';
@@ -24,7 +24,7 @@ import {
 } from '../grading/search-ours';
 import type { SearchResult } from '../grading/report';
 
-adopt(css);
+addStyles(css);
 
 const SEEDS = 5000;
 /** A found run opens this long before its finding, in µs: the last message is still in flight. */

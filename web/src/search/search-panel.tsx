@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import type { SourceLocation } from '../engine/playback/events';
 import { count, plural } from '../ui/format';
 import { Icon, type IconName } from '../ui/icons';
@@ -25,7 +25,7 @@ import { withPlainWords } from '../grading/search-ours';
 import { Badge } from './badge';
 import css from './search.css?inline';
 
-adopt(css);
+addStyles(css);
 
 type Recheck = { verdict: 'fixed' | 'still-fails' } | { verdict: 'not-known'; why: string };
 

@@ -1,11 +1,11 @@
 /** What every place is made of: an introduction, filters, and cards that link somewhere. */
 import type { ComponentChildren } from 'preact';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { kindNameOf, verbOf, type Activity, type ActivityKind } from './activity';
 import css from './cards.css?inline';
 import type { Destination } from './destinations';
 
-adopt(css);
+addStyles(css);
 
 interface IntroProps {
   title: string;

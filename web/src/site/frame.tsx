@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { Icon } from '../ui/icons';
 import { ManualLink } from '../ui/manual-link';
 import type { ManualTopic } from '../ui/manual-topics';
@@ -14,7 +14,7 @@ import css from './frame.css?inline';
 import { NextLink } from './next';
 import { setLastActivity } from './position';
 
-adopt(css);
+addStyles(css);
 
 const HELP_TOPICS: Record<ActivityKind, ManualTopic> = {
   read: 'learn',

@@ -1,13 +1,13 @@
 /** The button that leads from an activity to the next one. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { isFocusFree } from '../ui/focus';
 import { Icon } from '../ui/icons';
 import type { ActivityKey } from './activity';
 import { nextAfter } from './next-target';
 import css from './next.css?inline';
 
-adopt(css);
+addStyles(css);
 
 interface NextLinkProps {
   after: ActivityKey;

@@ -1,6 +1,6 @@
 /** The teachers' page: the ready course, her own assignments, and grading. Nothing leaves the browser. */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { isSaltName } from '../share/salt-spellings';
 import { filesForTeach, teachPart as part, type TeachPart } from '../state/places/teach-part';
 import { Segments } from '../ui/fields';
@@ -16,9 +16,9 @@ import { SetUp } from './set-up-part';
 import sheetCss from './class-table/sheet.css?inline';
 import css from './teach.css?inline';
 
-adopt(css);
-adopt(sheetCss);
-adopt(markingCss);
+addStyles(css);
+addStyles(sheetCss);
+addStyles(markingCss);
 
 // The editor is the largest tab and the least used.
 const Write = onDemand(() => import('./write-part').then((m) => m.WritePart));

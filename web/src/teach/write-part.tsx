@@ -6,7 +6,7 @@ import { COURSE_LIMITS } from '../share/course';
 import { kindOf } from '../share/format';
 import type { OpenExercise } from '../engine/protocol/exercise-protocol';
 import type { BadInput } from '../engine/protocol/protocol';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { Segments } from '../ui/fields';
 import { count, plural } from '../ui/format';
 import { Icon } from '../ui/icons';
@@ -52,7 +52,7 @@ import { FORM_KINDS } from './write/kinds';
 import { Reference } from './write/reference';
 import css from './write/write.css?inline';
 
-adopt(css);
+addStyles(css);
 
 // Loaded lazily: it is the largest chunk, and most authors use only the form.
 const JsonText = onDemand(() => import('./write/json-text').then((m) => m.JsonText));

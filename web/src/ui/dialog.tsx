@@ -1,7 +1,7 @@
 /** A native dialog, open while it is rendered. Closing restores the focus, unless that has moved. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { isModal, openDialog } from './dialogs';
 import css from './dialogs.css?inline';
 import { Icon } from './icons';
@@ -11,7 +11,7 @@ import { Notices } from './notices';
 import type { Signal } from '@preact/signals';
 import { useId } from './use-id';
 
-adopt(css);
+addStyles(css);
 
 interface DialogProps {
   title: string;

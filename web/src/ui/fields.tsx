@@ -2,14 +2,14 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import css from './fields.css?inline';
 import { readNumber, type Limits } from './format';
 import type { SelectProps } from './select';
 import { Slider } from './slider';
 import { useId } from './use-id';
 
-adopt(css);
+addStyles(css);
 
 interface NumberFieldProps extends Limits {
   label: string;

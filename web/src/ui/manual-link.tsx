@@ -1,11 +1,11 @@
 /** A link from a panel to its page of the manual. It opens a new tab, so that the run goes on. */
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { embedded } from '../state/browser/storage';
 import { Icon } from './icons';
 import css from './manual-link.css?inline';
 import { manualAddress, type ManualTopic } from './manual-topics';
 
-adopt(css);
+addStyles(css);
 
 /** Without a `text` it is a question mark, for the head of a panel. */
 export function ManualLink({ topic, text }: { topic: ManualTopic; text?: string }) {

@@ -1,13 +1,13 @@
 /** A button with a menu below it, as a native popover. */
 import type { ComponentChildren, ComponentType } from 'preact';
 import { useRef, useState } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { Icon, type IconName } from './icons';
 import css from './menu.css?inline';
 import { notifyAboutMoment } from '../state/run/run';
 import { useId } from './use-id';
 
-adopt(css);
+addStyles(css);
 
 export interface Item {
   text: string;

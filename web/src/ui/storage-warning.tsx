@@ -1,10 +1,10 @@
 /** Stays above a form for as long as the browser refuses to store work. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import { isStorageRefusing } from '../state/browser/saved-work';
 import css from './storage-warning.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function StorageWarning({ file, save }: { file: string; save(): void }) {
   const box = useRef<HTMLDivElement>(null);

@@ -1,9 +1,9 @@
 /** The layout of the card on which the rules are changed. */
 import type { ComponentChildren } from 'preact';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import css from './card-sections.css?inline';
 
-adopt(css);
+addStyles(css);
 
 interface Props<Line> {
   sections: { title: string; fixed?: string; lines: Line[] }[];

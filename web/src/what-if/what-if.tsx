@@ -1,6 +1,6 @@
 /** "What if?": a question or a level, the rules to change, and what a change breaks. */
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { adopt } from '../adopt';
+import { addStyles } from '../add-styles';
 import type { WhatIfPlace } from '../share/what-if-link';
 import { DESTINATIONS } from '../site/destinations';
 import { onAnotherStudent } from '../state/learner/student';
@@ -12,7 +12,7 @@ import { RuleCard } from './rule-card';
 import './styles';
 import css from './what-if.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function WhatIf() {
   const [attempt, setAttempt] = useState(0);

@@ -14,7 +14,7 @@ import { stubStorage } from './stored';
 import { IDBFactory } from 'fake-indexeddb';
 import { RECORD_FILE } from '../../src/share/hand-in-files';
 
-vi.mock('../../src/adopt', () => ({ adopt: () => undefined }));
+vi.mock('../../src/add-styles', () => ({ addStyles: () => undefined }));
 
 const instance = (await realCore())();
 

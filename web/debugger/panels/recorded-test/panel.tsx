@@ -1,6 +1,6 @@
 /** The column beside the stage for a recorded test: why it failed, and its code. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import type { TestReport } from '../../core/pkg/raft_debugger.js';
 import {
   callText,
@@ -22,8 +22,8 @@ import { showGroup } from './groups';
 import css from './panel.css?inline';
 import { shownLine, shownTest, tab, type ShownTest } from './shown';
 
-adopt(benchCss);
-adopt(css);
+addStyles(benchCss);
+addStyles(css);
 
 export function TestPanel() {
   const shown = shownTest.value;

@@ -1,6 +1,6 @@
 /** Draws the report of a bug, below its title. `cli/search/bug-text.ts` prints the same report. */
 import type { ComponentChildren } from 'preact';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import type { Excerpt, LogTable, StoryLine } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import { countText, followsGap, hasEntries, LOGS_LEGEND, type ShownReport } from '../../grading/full-report';
@@ -9,7 +9,7 @@ import { count } from '../../../src/ui/format';
 import css from './report-view.css?inline';
 import { MomentLink, type GoTo } from './moment-link';
 
-adopt(css);
+addStyles(css);
 
 /** Shows a place as a link to its code. */
 type LinkTo = (place: SourceLocation) => ComponentChildren;

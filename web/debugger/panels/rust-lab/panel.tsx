@@ -1,5 +1,5 @@
 /** The column beside the stage for a failed step of the Rust lab: the mistake, and the call that shows it. */
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { workbench } from '../../../src/panels/view';
 import benchCss from '../../../src/panels/workbench.css?inline';
 import { goTo } from '../../../src/state/run/moment';
@@ -7,8 +7,8 @@ import { Icon } from '../../../src/ui/icons';
 import type { LabReport } from '../../formats/lab-report';
 import css from './panel.css?inline';
 
-adopt(benchCss);
-adopt(css);
+addStyles(benchCss);
+addStyles(css);
 
 const paragraphs = (lines: string[]) => lines.map((line, nth) => <p key={nth}>{line}</p>);
 const items = (lines: string[]) => lines.map((line, nth) => <li key={nth}>{line}</li>);

@@ -1,6 +1,6 @@
 /** The tab "Bugs": the button that searches, the list of bugs with their verdicts, and the report of the open one. */
 import { signal } from '@preact/signals';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { foundIn, type FoundSchedule } from '../../grading/found-schedule';
 import { ALSO_AT, blamedPlace } from '../../grading/report';
 import { showBottomPanel } from '../../../src/panels/view';
@@ -23,7 +23,7 @@ import { checkBugs, isChecking, obstacle } from './recheck';
 import { findInProgram, keepOpenBug } from './search';
 import { SearchOptions, summaryOfOptions } from './search-options';
 
-adopt(css);
+addStyles(css);
 
 const showsOptions = signal(false);
 

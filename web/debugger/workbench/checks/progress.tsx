@@ -1,5 +1,5 @@
 /** The result of the check: what works, and the next thing to fix. */
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import type { CheckStage, ProblemReport, StageStatus } from '../../core/pkg/raft_debugger.js';
 import { NOTHING_TO_FIX, OTHER_FAILURES, retryText, type CheckState } from '../../grading/check/check';
 import { headingOf } from '../../../src/grading/report';
@@ -15,7 +15,7 @@ import { openBugOfDraft } from './known-bugs';
 import { Problem } from './problem';
 import css from './progress.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const STATUS_WORDS: Record<StageStatus, string> = {
   passed: 'Works',

@@ -1,6 +1,6 @@
 /** Where Write begins: the steps, the ways to bring a program, and the programs that the browser keeps. */
 import { signal } from '@preact/signals';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { STEPS } from '../../../src/grading/steps';
 import { languageOf, type Language } from '../../../src/files/program';
 import { starter, STARTERS, type Starter } from '../../runtimes/starters';
@@ -20,7 +20,7 @@ import { forgetRun } from '../running';
 import { openStep, solved } from '../steps/stepping';
 import { WorkList } from '../storage/work-list';
 
-adopt(css);
+addStyles(css);
 
 /** The user's last choice in this tab. It also serves a browser that stores nothing. */
 const chosen = signal<Language | null>(null);

@@ -1,7 +1,7 @@
 /** The column beside the stage in which a person writes, runs and tests their own program. */
 import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { readStep, STEPS, type Step } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { room, workbench } from '../../../src/panels/view';
@@ -42,8 +42,8 @@ import { Whole } from '../whole';
 import { StorageWarning, VersionQuestion } from '../storage/work-list';
 import { openWork } from '../storage/works';
 
-adopt(shared);
-adopt(css);
+addStyles(shared);
+addStyles(css);
 
 const Editor = onDemand(() => import('../editor/editor').then((m) => m.Editor));
 const RunDiff = onDemand(() => import('../editor/run-diff').then((m) => m.RunDiff));

@@ -1,14 +1,14 @@
 /** "Bring your own → Go": the one line that runs the command line from this site. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { currentAddress, FROM_DOWNLOAD, fromAddress, PACKAGE_FILE } from '../../../src/share/npm-package';
 import { copied, copyByHand } from '../../../src/ui/clipboard';
 import { Icon } from '../../../src/ui/icons';
 import { ManualLink } from '../../../src/ui/manual-link';
 import css from './get-command.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function ComingWithGo() {
   const offered = useSignal<string | null | undefined>(undefined);

@@ -1,12 +1,12 @@
 /** The parts of the workbench that only a Raft in Go has. */
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import { DEBUG_OFF } from '../../formats/builds';
 import type { SharedProgram } from '../../../src/share/shared-program';
 import { tab } from '../draft';
 import css from './go.css?inline';
 import { build } from './served';
 
-adopt(css);
+addStyles(css);
 
 export function BuildState({ program: { files } }: { program: SharedProgram }) {
   const now = build.value;

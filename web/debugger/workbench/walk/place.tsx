@@ -1,5 +1,5 @@
 /** A place in the program as a link that opens the editor there. */
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import type { SourceLocation } from '../../../src/engine/playback/events';
 import type { Origin } from '../../../src/engine/playback/origins';
 import { closePanel, room, shown } from '../../../src/panels/view';
@@ -10,7 +10,7 @@ import { openProgram } from '../open';
 import { closeWalk, hits, isEdited, remark, walkFrom } from './walk';
 import css from './place.css?inline';
 
-adopt(css);
+addStyles(css);
 
 interface Props {
   place: SourceLocation;

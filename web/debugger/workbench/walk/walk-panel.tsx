@@ -1,7 +1,7 @@
 /** Below the editor: the step that the user walks through with its values, and the steps in which a line ran. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../../src/adopt';
+import { addStyles } from '../../../src/add-styles';
 import type { ProbedStep } from '../../runtimes/probe';
 import { Marked, VariableList } from '../../../src/panels/inspector/playback';
 import { frame, shownName } from '../../../src/state/run/run';
@@ -29,7 +29,7 @@ import {
 import { causeOf, effectsOf, valuesAfter } from './walk-values';
 import css from './walk-panel.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function WalkPanel() {
   const box = useRef<HTMLElement>(null);

@@ -1,13 +1,13 @@
 /** Beside a task of any kind: what the submission holds, the question before replacing it, and the way back. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { AskFirst } from '../../ui/fields';
 import { replaceQuestion } from './replace';
 import { canRestore, restorePrevious } from './store';
 import css from './submitted-answer.css?inline';
 import { answerKey, type Task } from './task';
 
-adopt(css);
+addStyles(css);
 
 interface Props {
   task: Task;

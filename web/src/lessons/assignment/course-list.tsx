@@ -2,7 +2,7 @@
 import { effect, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { course, leaveCourse } from '../../panels/course';
 import { idsOfTasks, type Course } from '../../share/course';
 import { kindOfSet } from '../../share/generated-set';
@@ -30,7 +30,7 @@ import { Differences } from './course-choices';
 import { differencesOf } from '../answers/differences';
 import { authorQuestion, pendingName } from '../answers/people';
 
-adopt(css);
+addStyles(css);
 
 const Steps = onDemand(() => import('./course-steps').then((m) => m.CourseSteps));
 const Puzzles = onDemand(() => import('./course-puzzles').then((m) => m.CoursePuzzles));

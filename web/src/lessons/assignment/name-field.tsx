@@ -2,7 +2,7 @@
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { course } from '../../panels/course';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { shownNameOf } from '../answers/names';
@@ -19,7 +19,7 @@ import { isSameTag } from '../answers/task';
 import { MAX_TAG_LENGTH } from '../state/current';
 import css from './name-field.css?inline';
 
-adopt(css);
+addStyles(css);
 
 /** Selects the name, so that typing replaces it. */
 export function focusField(id: string): void {

@@ -1,6 +1,6 @@
 /** The lazily loaded UI of lessons and exercises: the card of the current one. */
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { isGuideBeside, wantsGuide, toggleGuide } from '../../panels/presenter/guide';
 import { hasTask, view, presenting } from '../../panels/view';
 import '../state/addresses';
@@ -13,7 +13,7 @@ import { followPresenter } from '../lesson/presenting';
 import { saveOnPageHide } from '../state/restore';
 import { effect } from '@preact/signals';
 
-adopt(css);
+addStyles(css);
 
 /** Leads back to the card when a panel hides it on a phone, or the stage does in presenter mode. */
 function BackButton() {

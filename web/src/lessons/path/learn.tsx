@@ -1,6 +1,6 @@
 /** Learn: the open assignment, the next step, and the map of the essay's chapters. */
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { course } from '../../panels/course';
 import { openProgress, saveProgress } from '../../state/learner/progress-file';
 import { pickFile } from '../../panels/scenario-list';
@@ -29,7 +29,7 @@ import { PracticeDialog } from './practice-dialog';
 import { AssignmentList } from '../assignment/assignment-list';
 import { WorkingAs } from './working-as';
 
-adopt(css);
+addStyles(css);
 
 const CORE_MINUTES = CORE.reduce((sum, { minutes }) => sum + minutes, 0);
 

@@ -1,5 +1,5 @@
 /** The map of the chapters: what each teaches, what its mark requires, and where the reader is. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import type { Activity } from '../../site/activity';
 import { CORE, findActivity, PARTS, practiceOf } from '../../site/catalog';
 import { wasAssisted } from '../../site/position';
@@ -9,7 +9,7 @@ import { anchorOf, requirementsOf, type Requirement } from './chapter-progress';
 import css from './path-map.css?inline';
 import { addressOfRequirement, progressOf } from './path-progress';
 
-adopt(css);
+addStyles(css);
 
 interface MapProps {
   next: Activity | undefined;

@@ -1,10 +1,10 @@
 /** The one measure of progress on the path. It is full when all that the chapters require is done. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { CORE } from '../../site/catalog';
 import { hasMark } from './chapter-progress';
 import css from './path-totals.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function PathTotals() {
   const done = CORE.filter(hasMark).length;

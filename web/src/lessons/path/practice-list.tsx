@@ -1,6 +1,6 @@
 /** A chapter's practice as cards, with the learner's progress. */
 import { signal } from '@preact/signals';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import type { Activity } from '../../site/activity';
 import { ActivityFacts, Card } from '../../site/cards';
 import { practiceOf } from '../../site/catalog';
@@ -8,7 +8,7 @@ import { Icon } from '../../ui/icons';
 import { progressOf } from './path-progress';
 import css from './practice-list.css?inline';
 
-adopt(css);
+addStyles(css);
 
 /** The IDs of the chapters whose whole list is shown. A learner who returns from an activity finds it unchanged. */
 const unfolded = signal<string[]>([]);

@@ -1,7 +1,7 @@
 /** Says whose work Learn shows. From here, a learner adds her name, starts as someone else, or returns to her work. */
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { leaveTask } from '../../panels/leave-task';
 import { notify } from '../../state/browser/notices';
 import { student, studentName } from '../../state/learner/student';
@@ -19,7 +19,7 @@ import { allStudents } from '../answers/stored-work';
 import { focusField, NameField } from '../assignment/name-field';
 import css from './working-as.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const FIELD = 'working-as-name';
 

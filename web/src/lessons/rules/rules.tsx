@@ -1,5 +1,5 @@
 /** The end of the path: the rules that the chapters have added, and what to do next. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { Card, CardGroup, Intro } from '../../site/cards';
 import { DESTINATIONS } from '../../site/destinations';
 import { RULE_LINES } from '../../site/rule-lines';
@@ -10,7 +10,7 @@ import { LinkedCard } from './linked-card';
 import { PaperGuide } from './paper-guide';
 import css from './rules.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const NEXT_STEPS = [DESTINATIONS.play, DESTINATIONS.logPuzzles, DESTINATIONS.write];
 

@@ -2,7 +2,7 @@
 import { batch, useComputed, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import type { AnswerKeys, AskView, GradedItem } from '../../engine/protocol/exercise-protocol';
 import { presenting, room } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
@@ -37,8 +37,8 @@ import {
   shownKeys,
 } from './work';
 
-adopt(css);
-adopt(noRunCss);
+addStyles(css);
+addStyles(noRunCss);
 
 const MAX_NUMBER_LENGTH = 100;
 

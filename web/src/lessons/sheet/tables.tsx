@@ -1,10 +1,10 @@
 /** A question's text. Only its tables are Markdown, so that `*` and `<` in a formula stay as they were typed. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { Prose } from '../card/prose';
 import { splitAtTables } from '../../share/text-blocks';
 import css from './tables.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function TextWithTables({ text }: { text: string }) {
   const parts = splitAtTables(text);

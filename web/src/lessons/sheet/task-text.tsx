@@ -1,11 +1,11 @@
 /** A task's text: Markdown, in which a `logs` block is drawn as a puzzle's logs are. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { onDemand } from '../../ui/on-demand';
 import { Prose } from '../card/prose';
 import { splitAtLogs } from '../../share/text-blocks';
 import css from './tables.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const DrawnLogs = onDemand(() => import('./drawn-logs').then((m) => m.DrawnLogs));
 

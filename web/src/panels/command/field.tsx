@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
@@ -15,7 +15,7 @@ import { splitPrefix } from './parse';
 import { returnFocusAfterActions } from './return-focus';
 import { sendLine, type Refusal } from './send';
 
-adopt(css);
+addStyles(css);
 
 /** The lines that were sent, oldest first. */
 const sentLines: string[] = [];

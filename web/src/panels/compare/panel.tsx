@@ -1,6 +1,6 @@
 /** Compare: repeats the run on the stage over many seeds, while one thing varies. */
 import { useEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { caveatOf, metricToShow, raftSentence, shownMetrics } from '../../engine/jobs/compare';
 import { settings } from '../../state/run/run';
 import { scenarios } from '../../state/run/scenario-list';
@@ -30,7 +30,7 @@ import { changeOptions, measure, refusal, request, result, stop, workers, type R
 import { MediansTable, MetricTable } from './tables';
 import { Flagged, Warnings } from './warnings';
 
-for (const sheet of [benchCss, css]) adopt(sheet);
+for (const sheet of [benchCss, css]) addStyles(sheet);
 
 /** Further actions are folded away. */
 const SHOWN_ACTIONS = 3;

@@ -3,12 +3,12 @@ import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { Suggestion } from '../../engine/protocol/find-protocol';
 import type { BadInput } from '../../engine/protocol/protocol';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { useId } from '../../ui/use-id';
 import css from './expression.css?inline';
 import { isInputMethodKey } from '../../ui/input-method';
 
-adopt(css);
+addStyles(css);
 
 /** The suggestions at the cursor, and how many characters before it they replace. */
 export interface Completion {

@@ -15,7 +15,7 @@ import {
   inquire,
 } from '../../state/inquiries/find';
 import { expressions, syncValues, watchExpression } from '../../state/inquiries/values';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { Builder } from '../expression/builder';
 import { closeBottomPanel, areBottomPanelsRestored } from '../view';
 import { Segments } from '../../ui/fields';
@@ -28,7 +28,7 @@ import { Moments } from './moments';
 import { Watched } from './watched';
 import { ExpressionField, type Completion } from '../expression/expression-field';
 
-adopt(css);
+addStyles(css);
 
 /** The result of the last command, if the list does not show it. */
 type Feedback = string | null;

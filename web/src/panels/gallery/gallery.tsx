@@ -1,7 +1,7 @@
 /** The gallery: every tour of the catalog, in learning order, and the course tests. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import type { Activity } from '../../site/activity';
 import { ActivityFacts, Card, CardGroup } from '../../site/cards';
 import { scenario, type Bundled } from '../../state/run/scenario-list';
@@ -17,7 +17,7 @@ import { Picture } from './picture';
 import { realBugOf } from './real-bugs';
 import { isInputMethodKey } from '../../ui/input-method';
 
-adopt(css);
+addStyles(css);
 
 /** What the arrow keys move between. */
 const CARDS = 'section :is(.site-card, button)';

@@ -17,7 +17,7 @@ import {
 } from '../../state/controls/grader';
 import { notify } from '../../state/browser/notices';
 import { bundledScenarios } from '../../state/run/scenarios';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { DropHere } from '../../ui/drop-here';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
@@ -30,7 +30,7 @@ import { addFiles, dismissUndo, refused, taken } from './own-files';
 import { Table } from './table';
 import { summary } from './format';
 
-adopt(css);
+addStyles(css);
 
 export function Grader() {
   useEffect(() => {

@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { changedFrame } from '../../state/run/paced-frame';
 import { selected } from '../../state/run/selection';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { Answers } from '../answers';
 import { focusRequestField } from '../view';
 import { CardHead } from './parts';
@@ -11,7 +11,7 @@ import { ReplicaCard } from './replica';
 import css from './card.css?inline';
 import { can } from '../../state/run/run';
 
-adopt(css);
+addStyles(css);
 
 /** `origins` are the lines of a program that made the selection. */
 export function Card({ origins }: { origins?: ComponentChildren }) {

@@ -2,10 +2,10 @@ import { playback } from '../../state/run/run';
 import { question, selected } from '../../state/run/selection';
 import { onDemand } from '../../ui/on-demand';
 import { Overview } from './overview';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import css from './inspector.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const Why = onDemand(() => import('../why/why').then((m) => m.Why));
 const Card = onDemand(() => import('./card').then((m) => m.Card));

@@ -1,6 +1,6 @@
 /** The details of a playback: only what its source has told. */
 import { useSignal } from '@preact/signals';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { replicaName, rowOf } from '../../engine/protocol/packed';
 import type { VariableChange } from '../../engine/playback/events';
 import { originOfChange, originsOfItems, type Origin } from '../../engine/playback/origins';
@@ -16,7 +16,7 @@ import { OriginLink, SentBy, WrittenBy } from './origins';
 import { CardHead, Facts, Go } from './parts';
 import css from './playback.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function PlaybackDetails({ player }: { player: Player }) {
   const [pick, now] = [selected.value, changedFrame.value?.now ?? 0];

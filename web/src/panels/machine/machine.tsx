@@ -1,7 +1,7 @@
 /** The table of a Rust test's own state machine. It takes the history's place. */
 import { useComputed } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import type { MachineEntry, MachineFinding, MachineRecord } from '../../engine/protocol/machine';
 import { linkMachine, machineRecord } from '../../state/run/linked-run';
 import { changedFrame } from '../../state/run/paced-frame';
@@ -12,7 +12,7 @@ import { closeBottomPanel } from '../view';
 import css from './machine.css?inline';
 import { differingPart, positionsOf } from './rows';
 
-adopt(css);
+addStyles(css);
 
 export function Machine() {
   const record = machineRecord.value;

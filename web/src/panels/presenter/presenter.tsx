@@ -7,7 +7,7 @@ import { jumpTo } from '../../state/run/moment';
 import { speedName } from '../../state/run/transport';
 import { hasLeftStory } from '../../state/controls/story';
 import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
 import { Buttons, Clock } from '../transport';
@@ -16,7 +16,7 @@ import { PresenterHead } from './head';
 import css from './presenter.css?inline';
 import { neighbouringSpeed } from '../../state/run/preferences';
 
-adopt(css);
+addStyles(css);
 
 export function togglePresenter(): void {
   if (presenting.value) leavePresenter();

@@ -1,5 +1,5 @@
 /** The editor of regions and links. Each change is an action, so it applies at once and can be undone. */
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
 import { TimingWarning } from '../timing-warning';
@@ -10,7 +10,7 @@ import { PresetSelect } from './preset-select';
 import { Placement, Regions } from './regions';
 import css from './sheet.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function RegionsSheet() {
   const layout = settings.value?.layout ?? NO_LAYOUT;

@@ -2,7 +2,7 @@
 import { micromark } from 'micromark';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import guide from '../../../docs/logs.md?raw';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { CAUSES } from '../../sources/logs/advice/advice';
 import type { Rebuilt } from '../../sources/logs/rebuild';
 import type { Loss, Report } from '../../sources/logs/answer/why';
@@ -19,7 +19,7 @@ import { AnnotatedLines } from './excerpt';
 import { Advice, Copy, Evidence, Why } from './evidence';
 import { choose, chosen, logs, rebuildScenario, rebuilt, watch, working } from './open';
 
-adopt(css);
+addStyles(css);
 
 const PRIVATE = 'Files are read in this tab. Nothing leaves the page.';
 

@@ -5,7 +5,7 @@ import type { BranchView, TimelineView } from '../../engine/protocol/protocol';
 import { goTo } from '../../state/run/moment';
 import { frame, settings } from '../../state/run/run';
 import { deleteBranch, syncTimeline, nameBranch, timeline } from '../../state/inquiries/timeline';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { closeBottomPanel } from '../view';
 import { ms, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
@@ -19,7 +19,7 @@ import { usePointed } from './pointed';
 import { clamped, lineDuration, timeUnder } from './scale';
 import { isInputMethodKey } from '../../ui/input-method';
 
-adopt(css);
+addStyles(css);
 
 /** The branch being compared with the current one. */
 const compared = signal<number | null>(null);

@@ -7,7 +7,7 @@ import { goTo, redo, undo, jumpTo, landmark, LANDMARKS } from '../../state/run/m
 import { actions, frame, settings } from '../../state/run/run';
 import { startMark, syncTimeline, timeline } from '../../state/inquiries/timeline';
 import { captions } from '../../state/controls/tour';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { onDemand } from '../../ui/on-demand';
 import { Select } from '../../ui/select';
 import { ms } from '../../ui/format';
@@ -19,7 +19,7 @@ import { clamped, lineDuration, legendMarks, timeUnder } from './scale';
 import { Terms } from './terms';
 import css from './timeline.css?inline';
 
-adopt(css);
+addStyles(css);
 
 const HoverCard = onDemand(async () => (await import('./hover-card')).HoverCard);
 

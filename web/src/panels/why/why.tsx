@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import type { Explanation, Question, Reason } from '../../engine/protocol/protocol';
 import { frame, playing } from '../../state/run/run';
 import { question, selected } from '../../state/run/selection';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { count, withFreezes } from '../../ui/format';
 import { room, view } from '../view';
 import { answer, askHere, follow, held, isOutdated, syncAnswer } from './answer';
@@ -13,7 +13,7 @@ import css from './why.css?inline';
 import { ruleSentence } from '../../engine/words/rule-sentences';
 import { embedded } from '../../state/browser/storage';
 
-adopt(css);
+addStyles(css);
 
 /** Further reasons are behind "More". */
 const FIRST_REASONS = 3;

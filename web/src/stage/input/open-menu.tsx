@@ -2,7 +2,7 @@
 
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { replicaName } from '../../engine/protocol/packed';
 import { type Frame } from '../../engine/protocol/protocol';
 import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/controls/host-offers';
@@ -23,7 +23,7 @@ import {
   type Offer,
 } from '../../state/controls/offers';
 
-adopt(css);
+addStyles(css);
 
 /** An item that replaces the menu's items with its own. */
 interface Submenu {

@@ -10,10 +10,10 @@ import { SpokenNotes } from './repair-bar';
 import { target } from '../input/tool';
 import type { OpenMenu } from '../input/open-menu';
 import type * as Part from '../input/message-lines';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import css from './overlays.css?inline';
 
-adopt(css);
+addStyles(css);
 
 export function Overlays() {
   return (

@@ -1,7 +1,7 @@
 /** "Write questions for students": the card beside the stage in which a teacher writes a task. */
 import { useSignalEffect } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { splitAtLogs, splitAtTables } from '../../share/text-blocks';
 import { TextWithTables } from '../../lessons/sheet/tables';
 import { TaskText } from '../../lessons/sheet/task-text';
@@ -49,8 +49,8 @@ import {
   type Item,
 } from '../own-task/task';
 
-adopt(css);
-adopt(noRunCss);
+addStyles(css);
+addStyles(noRunCss);
 
 const KIND_NAMES: Record<Item['kind'], string> = {
   choice: 'Choice',

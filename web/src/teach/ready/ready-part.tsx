@@ -1,6 +1,6 @@
 /** The "Ready to teach" tab: the lecture, its three parts, and their homeworks. */
 import { LECTURE_OUTLINE, PART_OUTLINES } from '../../../build/site/lecture-outline';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../grading/ready-homework';
 import { filesOfDrop, filesOfInput, type Found } from '../../panels/dropped';
 import { pictureOf } from '../../panels/gallery/entries';
@@ -19,7 +19,7 @@ import { CopyLinkButton, LinkToCopyByHand, PrivateCopyButton } from './homework-
 import { tasksOf, totalsOf } from './homework-tasks';
 import css from './ready.css?inline';
 
-adopt(css);
+addStyles(css);
 
 /** For each part: what it covers, and the scenario that its card shows. */
 const COVERS = [

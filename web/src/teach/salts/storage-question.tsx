@@ -1,11 +1,11 @@
 /** Asks once whether this browser may store salts and answer keys, if other people may have pages on its host. */
 import type { ComponentChildren } from 'preact';
-import { adopt } from '../../adopt';
+import { addStyles } from '../../add-styles';
 import { keepInFilesOnly } from './salt-files';
 import { awaitsPermission, setFilesOnly } from './secret-storage';
 import css from './storage-question.css?inline';
 
-adopt(css);
+addStyles(css);
 
 /** Stands in for the children, which can make a secret, until the teacher has answered. */
 export function StorageQuestion({ children }: { children: ComponentChildren }) {

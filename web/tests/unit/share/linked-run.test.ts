@@ -7,7 +7,7 @@ import { newRun } from '../../../src/state/run/scenarios';
 import { guidedPage } from '../guided-page';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 const RULE = 'CandidateLogUpToDate';
 const PUT = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' } as const;

@@ -14,7 +14,7 @@ import { frameOf } from '../replies';
 import { isTrueOfFrame } from '../sentence-claims';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 const PLAY = newRun('Play', [12, 22]);
 

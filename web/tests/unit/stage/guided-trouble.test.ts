@@ -13,7 +13,7 @@ import { guidedPage, sentencesOf, TICK, type GuidedPage, type Picture } from '..
 import { randomBelow, sampleSize, seeds } from '../random';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 const PLAY = newRun('Play', [12, 22]);
 

@@ -19,7 +19,7 @@ import { randomVisit, type Screen } from '../guided-stage';
 import { distance } from '../labeled-stage';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 const changed = (moment: StageMoment, change: Partial<Picture>): StageMoment => ({
   ...moment,

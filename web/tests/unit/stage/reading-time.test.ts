@@ -9,7 +9,7 @@ import { randomBelow, sampleSize, seeds } from '../random';
 import { randomAction } from '../random-action';
 
 // There is no document to style here, and no screen reader.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 vi.mock('../../../src/panels/announcer', () => ({ announce: vi.fn(), announcesSteps: { value: false } }));
 
 const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));

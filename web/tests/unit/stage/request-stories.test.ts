@@ -22,7 +22,7 @@ import { randomBelow, sampleSize, seeds } from '../random';
 import { realCore } from '../real-core';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));
 const CLIENTS = ['C1', 'C2'];

@@ -10,7 +10,7 @@ import { askedIn } from '../../../src/stage/messages/picture';
 import { frameOf } from '../frames';
 
 // There is no document to style here.
-vi.mock('../../../src/adopt', () => ({ adopt: vi.fn() }));
+vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
 
 /** The first log is the leader's. */
 function withLogs(...lengths: number[]): Frame {

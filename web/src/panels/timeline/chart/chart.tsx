@@ -1,7 +1,7 @@
 /** "What clients see": the run's main figures, and its requests, outages and leaders above the timeline. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
-import { adopt } from '../../../adopt';
+import { addStyles } from '../../../add-styles';
 import { mainFigures, type Measurement } from '../../../engine/words/measurement';
 import { hidesRules } from '../../../state/run/run';
 import { useInquiry } from '../../../state/inquiries/use-inquiry';
@@ -15,7 +15,7 @@ import { RequestCard } from './request-card';
 import { branchEnd, selectedRequest, syncSelection } from './selection';
 import { TextForm } from './text-form';
 
-adopt(css);
+addStyles(css);
 
 export function Chart() {
   const data = useInquiry(() => ({ ask: 'chart' }), branchEnd);

@@ -2,7 +2,7 @@ import later from './later.css?inline';
 import controls from './ui/controls.css?inline';
 import panels from './ui/panels.css?inline';
 
-const adopted = new Set<string>();
+const added = new Set<string>();
 
 /**
  * Adds the styles of a lazily loaded part, which come as text in its script. Parts may share styles.
@@ -10,14 +10,14 @@ const adopted = new Set<string>();
  * Plain CSS imports would not keep the order of these calls. Vite links a shared sheet such as `guide.css` after the
  * part's own, so the shared rules would win. Each chunk's styles would also take one more request.
  */
-export function adopt(css: string): void {
-  if (adopted.has(css)) return;
-  adopted.add(css);
+export function addStyles(css: string): void {
+  if (added.has(css)) return;
+  added.add(css);
 
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(css);
   document.adoptedStyleSheets.push(sheet);
 }
 
-// Adopted first, so that each part's own styles override these.
-adopt(controls + panels + later);
+// Added first, so that each part's own styles override these.
+addStyles(controls + panels + later);
