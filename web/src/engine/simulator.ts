@@ -1,4 +1,4 @@
-import { CargoReader } from './run/cargo';
+import { MessageContentReader } from './run/message-content';
 import { mechanismsOf } from './run/counted-entry';
 import { BEGINNING, Branches, type Moment } from './run/branches';
 import { isBadInput, type Core, type Instance } from './core/core';
@@ -53,7 +53,7 @@ interface Run {
  * whole run, to the moment before the request.
  */
 export class Simulator {
-  readonly #cargo = new CargoReader();
+  readonly #messageContents = new MessageContentReader();
   readonly #load: () => Instance;
   readonly #clock: () => number;
   #instance: Instance;
@@ -396,7 +396,7 @@ export class Simulator {
       const count = Math.min(trays.count, MAX_PER_FRAME.entries);
       const first = trays.first ?? firstInTrays({ replicas: core.replicas() }, count);
       parts.trays = traysOf(core, first, count);
-      Object.assign(parts, this.#cargo.read(core, flights, parts.trays.logs.length, message));
+      Object.assign(parts, this.#messageContents.read(core, flights, parts.trays.logs.length, message));
     }
     if (events !== undefined) {
       const count = Math.min(events.count, MAX_PER_FRAME.events);

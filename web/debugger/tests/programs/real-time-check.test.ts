@@ -84,7 +84,7 @@ test('only programs that virtual time cannot run get a launcher', async () => {
     './4730kvstore',
   ]);
   expect(await callIn('python', { '3700kvstore': '#!/usr/bin/env python3\nimport socket' })).toBeUndefined();
-  await expect(callIn('cargo', { 'Cargo.toml': '', 'main.rs': '' })).rejects.toThrow(
+  await expect(callIn('content', { 'Cargo.toml': '', 'main.rs': '' })).rejects.toThrow(
     /cargo build.*--command/s,
   );
 

@@ -47,7 +47,7 @@ function checkFlights(tape: Tape, now: number): number {
   const flights = flightsOf(frame, [], null);
   expect(frame.entryTerms).toBeUndefined();
 
-  for (const { id, from, to, cargo } of flights) {
+  for (const { id, from, to, content } of flights) {
     const { event, rpc } = tape.messages.find((message) => message.event.id === id)!;
     if (!rpc) continue;
 
@@ -55,20 +55,20 @@ function checkFlights(tape: Tape, now: number): number {
 
     // These programs send what their own logs hold, so a tile read from a message must look like the sender's.
     const { log, length } = tape.standingsAt(event.at)[from]!;
-    if (cargo.kind === 'entries') {
+    if (content.kind === 'entries') {
       const previous = rpc.previous![0];
       const sent = log.slice(previous, previous + Math.min(3, rpc.entries!));
       const tiles = sent.map((entry) => ({ term: entry!.term, command: commandOf(entryText(entry!.text)) }));
-      expect(cargo).toMatchObject({ first: previous + 1, count: rpc.entries, tiles });
+      expect(content).toMatchObject({ first: previous + 1, count: rpc.entries, tiles });
     }
-    if (cargo.kind === 'vote-request')
-      expect(cargo.last).toMatchObject({ index: length, term: log[length - 1]?.term ?? 0 });
-    if (cargo.kind === 'reply') {
-      expect(cargo.isYes).toBe(rpc.accepted);
-      expect(cargo.word).not.toMatch(/\d/);
+    if (content.kind === 'vote-request')
+      expect(content.last).toMatchObject({ index: length, term: log[length - 1]?.term ?? 0 });
+    if (content.kind === 'reply') {
+      expect(content.isYes).toBe(rpc.accepted);
+      expect(content.word).not.toMatch(/\d/);
     }
   }
-  return flights.filter(({ cargo }) => cargo.kind === 'entries').length;
+  return flights.filter(({ content }) => content.kind === 'entries').length;
 }
 
 const RUNS = seeds(2).flatMap((seed) => (['correct', 'buggy'] as const).map((kind) => ({ kind, seed })));

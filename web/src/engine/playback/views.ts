@@ -19,7 +19,7 @@ import {
 } from '../protocol/protocol';
 import { MARKED } from '../protocol/marks';
 import { clientsOnStage, type EventOf, type Role, type VariableChange } from './events';
-import { cargoAt, mechanismsAt } from './mechanisms/mechanisms';
+import { messageContentsAt, mechanismsAt } from './mechanisms/mechanisms';
 import { fieldsOf } from './messages';
 import { countBy, lastBy, type Message, type Standing, type Tape } from './tape';
 import { apply, type Variables } from './variables';
@@ -111,9 +111,9 @@ export function frameAt(
   const [violation] = tape.violations;
   const glance = clusterAt(tape, now);
 
-  const cargo = cargoAt(tape, now, flying);
+  const messageContents = messageContentsAt(tape, now, flying);
   const flights = flying.flatMap((message, slot) => {
-    const carried = message.kind === KIND.APPEND ? cargo[message.event.id] : undefined;
+    const carried = message.kind === KIND.APPEND ? messageContents[message.event.id] : undefined;
     return recordOf(message, slot, carried && carried.index + 1);
   });
 
@@ -144,7 +144,7 @@ export function frameAt(
         flying.find(({ event }) => event.id === watch.message),
       ),
     }),
-    cargo,
+    messageContents,
     followed: flying.find(({ kind }) => kind === KIND.APPEND)?.event.id ?? -1,
     ...(watch.trays && { trays: traysOf(tape.standingsAt(now), glance.replicas, watch.trays) }),
     hasNoLogs: !tape.standings.some((own) => own.findLast(({ length }) => length > 0)),

@@ -186,7 +186,7 @@ export interface Frame {
   /** The entries of `watch.trays`, and the last command of each log that ends before them. */
   trays?: { first: number; logs: (TilesView & { lastCommand?: string | undefined })[] };
   /** Along with the trays: what messages carry, by id, and the one that is drawn whole in a crowd. */
-  cargo?: Record<number, TilesView>;
+  messageContents?: Record<number, TilesView>;
   followed?: number;
   /** The term of each message's first entry, or 0, in the order of `flights`. */
   entryTerms?: number[];

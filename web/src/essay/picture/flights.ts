@@ -2,7 +2,7 @@
 import { KIND } from '../../engine/protocol/protocol';
 import { inkOf } from '../../stage/scene/message-kinds';
 import { stubOf } from '../../stage/figure/refusal';
-import type { Cargo, Flight, Tile } from '../../stage/scene/scene';
+import type { MessageContent, Flight, Tile } from '../../stage/scene/scene';
 import { watchedIn, type Figure } from '../figures/figure';
 import type { Take } from '../figures/take';
 import { isCut, isInFlight, momentAt, type Entry, type Film, type Message } from '../runs/film';
@@ -32,23 +32,24 @@ export function flightsAt(
     if (!position || (position.bounce !== undefined && stops.includes(time))) continue;
     if (!slots.includes(message.from) || !slots.includes(message.to)) continue;
 
-    const cargo = cargoOf(message, hasLogs);
+    const content = contentOf(message, hasLogs);
     // While the reader predicts, an outline around the entry's slot would cross the tag "nextIndex".
-    if (cargo.kind === 'entries' && message.to === figure.nextIndexOf && time === pause) delete cargo.first;
+    if (content.kind === 'entries' && message.to === figure.nextIndexOf && time === pause)
+      delete content.first;
 
     if (hasLogs && message.lost === 'on-the-way') {
       // In a table, equal messages would pile up at the same point of the wall, so one stands for them all.
       const isDownward = slots.indexOf(message.from) < slots.indexOf(message.to);
-      const loss = JSON.stringify([message.from, message.sent, isDownward, cargo]);
+      const loss = JSON.stringify([message.from, message.sent, isDownward, content]);
       if (losses.has(loss)) continue;
       losses.add(loss);
     }
 
-    const isRepeated = flights.some((other) => other.cargo.kind === cargo.kind && !other.isBrief);
+    const isRepeated = flights.some((other) => other.content.kind === content.kind && !other.isBrief);
     flights.push({
       from: slots.indexOf(message.from),
       to: slots.indexOf(message.to),
-      cargo,
+      content,
       isBrief: isRepeated || message.lost !== undefined,
       ...position,
       ...(figure.showsCommitIndexes && leaderCommitTitle(message)),
@@ -94,7 +95,7 @@ function positionOf(
   return progress <= end ? { progress } : { progress: end, loss: (progress - end) / (1 - end) };
 }
 
-function cargoOf(message: Message, hasLogs: boolean): Cargo {
+function contentOf(message: Message, hasLogs: boolean): MessageContent {
   const { kind, value = '', named, commit = 0, entries } = message;
   const stub = hasLogs && named ? stubOf(named, commit) : undefined;
 

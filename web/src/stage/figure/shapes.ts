@@ -5,7 +5,7 @@ import { linkCurve, type Point } from '../layout/geometry';
 import { touches } from '../layout/label-layout';
 import { alongLane } from '../layout/lane-position';
 import { isBlocked } from '../layout/partition';
-import { tagBody } from '../scene/cargo';
+import { tagBody } from '../scene/message-content';
 import { briefFlight, flightShapes, placeFlight, showFlights } from '../scene/flights';
 import { timerShapes } from '../scene/replica';
 import { restingShapes } from '../scene/resting';

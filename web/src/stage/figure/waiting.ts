@@ -65,13 +65,13 @@ export function placeWaiting(
 }
 
 function usualBox(flight: Flight, scene: Scene, layout: FigureLayout, words: Words): Box {
-  const { cargo, title } = flight;
+  const { content, title } = flight;
   const { box, pointAt } = placeFlight(flight, scene, layout, words);
   const { x, y } = pointAt(WAITS_AT);
   const sizes = sizesOf(layout);
 
   // A stack has more tiles behind it, and its count below it.
-  const isStack = cargo.kind === 'entries' && (cargo.count ?? 1) > 1;
+  const isStack = content.kind === 'entries' && (content.count ?? 1) > 1;
   const above = title ? labelHeight(sizes) + 4 : 3;
   const below = isStack ? labelHeight(sizes) + 3 : 3;
   const width = Math.max(box.width + (isStack ? 10 : 4), drawWords({ text: title ?? '' }, sizes).width);

@@ -164,7 +164,7 @@ function enlarge(flights: FrameFlight[], { messages, covers }: Arrangement, mome
   function isReadable(whole: ShownFlight): boolean {
     // Moving entries have to pass behind logs, to reach their slots.
     const hasSlots = layout.trays !== undefined && !layout.trays.hasStubs;
-    if (whole.flight.cargo.kind === 'entries' && picture.pose === 'moving' && hasSlots) return true;
+    if (whole.flight.content.kind === 'entries' && picture.pose === 'moving' && hasSlots) return true;
     return !hiding.some((cover) => overlaps(cover, grown(liftedRoomOf(whole), -GRAZE)));
   }
 

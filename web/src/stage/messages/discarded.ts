@@ -35,8 +35,8 @@ function rejectedStub(
   if (step !== 'rejected' || index === 0) return undefined;
 
   const previous = stubIn(traffic, leader, index, leaderTerm);
-  const cargo: Flight['cargo'] = { kind: 'entries', tiles: [], count: 0, first: index, previous };
-  return { from: leader, to: follower, cargo, fansOut: true, progress: 1, bounce: 0 };
+  const content: Flight['content'] = { kind: 'entries', tiles: [], count: 0, first: index, previous };
+  return { from: leader, to: follower, content, fansOut: true, progress: 1, bounce: 0 };
 }
 
 /** Only those in view. */

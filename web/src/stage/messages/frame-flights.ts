@@ -18,7 +18,7 @@ import { INKS, lookOf } from '../scene/message-kinds';
 import { nameOf } from './message-names';
 import { isBlocked } from '../layout/partition';
 import type { Traffic } from './picture';
-import type { Cargo, Flight, Tile } from '../scene/scene';
+import type { MessageContent, Flight, Tile } from '../scene/scene';
 import { sizesOf } from '../layout/trays';
 
 export type FrameFlight = Flight & { id: number; at: number };
@@ -127,7 +127,7 @@ export function flightsOf(
       progress,
       isBlocked: isOnCutLink(traffic, at),
       fansOut: true,
-      cargo: cargoOf(traffic, at, marked.includes(id)),
+      content: contentOf(traffic, at, marked.includes(id)),
     });
   }
 
@@ -140,7 +140,7 @@ export function flightsOf(
   for (const flight of whole.sort((a, b) => way(b) - way(a) || a.id - b.id)) {
     const isMarked = marked.length === 1 && marked[0] === flight.id;
     const title = titleOf(traffic, flight, isMarked);
-    const key = `${flight.cargo.kind === 'vote-request' && !isBurst && flight.from} ${title ?? wordOf(flight.cargo)}`;
+    const key = `${flight.content.kind === 'vote-request' && !isBurst && flight.from} ${title ?? wordOf(flight.content)}`;
 
     flight.isPointedAt = isMarked;
     flight.isBrief = titles.has(key) && !isMarked;
@@ -150,32 +150,32 @@ export function flightsOf(
   return whole;
 }
 
-const wordOf = (cargo: Cargo): string => (cargo.kind === 'reply' ? cargo.word : '');
+const wordOf = (content: MessageContent): string => (content.kind === 'reply' ? content.word : '');
 
 /** A playback's messages have the names that its program gave them. */
 function titleOf(
   { flights, names }: Traffic,
-  { at, cargo }: FrameFlight,
+  { at, content }: FrameFlight,
   isMarked: boolean,
 ): string | undefined {
-  if (cargo.kind === 'pill') return undefined;
-  if ((isMarked && cargo.kind !== 'reply') || names?.[at / FLIGHT.STRIDE])
+  if (content.kind === 'pill') return undefined;
+  if ((isMarked && content.kind !== 'reply') || names?.[at / FLIGHT.STRIDE])
     return nameOf(flights, at, [], names).short;
 
-  if (cargo.kind === 'entries') return 'AppendEntries';
-  if (cargo.kind === 'snapshot') return 'InstallSnapshot';
-  if (cargo.kind !== 'vote-request') return undefined;
-  return cargo.isPreVote ? 'PreVote' : `RequestVote for term ${flights[at + FLIGHT.TERM]!}`;
+  if (content.kind === 'entries') return 'AppendEntries';
+  if (content.kind === 'snapshot') return 'InstallSnapshot';
+  if (content.kind !== 'vote-request') return undefined;
+  return content.isPreVote ? 'PreVote' : `RequestVote for term ${flights[at + FLIGHT.TERM]!}`;
 }
 
 /** In characters. "not the leader: put color=green" fits. */
 const LONGEST_PILL = 32;
 
-function cargoOf(traffic: Traffic, at: number, isMarked: boolean): Cargo {
+function contentOf(traffic: Traffic, at: number, isMarked: boolean): MessageContent {
   const { flights, names } = traffic;
   const kind = flights[at + FLIGHT.KIND]!;
   const isYes = flights[at + FLIGHT.NOTE] !== 0;
-  const known = traffic.cargo?.[flights[at + FLIGHT.ID]!];
+  const known = traffic.messageContents?.[flights[at + FLIGHT.ID]!];
   const { name, word = '' } = lookOf(kind, Number(isYes));
 
   switch (kind) {
@@ -223,9 +223,12 @@ function endedTermWord(traffic: Traffic, at: number): string | undefined {
   return isLeader(traffic, receiver) && older > 0 && older < newer ? `term ${older} is over` : undefined;
 }
 
-function entriesOf({ flights, cargo, repairs }: Traffic, at: number): Cargo & { kind: 'entries' } {
+function entriesOf(
+  { flights, messageContents, repairs }: Traffic,
+  at: number,
+): MessageContent & { kind: 'entries' } {
   const count = flights[at + FLIGHT.NOTE]!;
-  const known = cargo?.[flights[at + FLIGHT.ID]!];
+  const known = messageContents?.[flights[at + FLIGHT.ID]!];
   if (!known) return { kind: 'entries', tiles: [], count };
 
   const { index, term, commit } = known;

@@ -9,7 +9,7 @@ import type { Held } from './held';
 import type { Palette } from '../draw/palette';
 
 export type Traffic = Pick<Frame, 'now' | 'replicas' | 'flights' | 'progress'> & {
-  [Part in 'names' | 'cargo' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
+  [Part in 'names' | 'messageContents' | 'followed' | 'entryTerms' | 'cuts']?: Frame[Part] | undefined;
 } & {
   repairs?: Repair[] | undefined;
   /** The ID of a message that has just arrived, but is still drawn, because a report is about it. */
@@ -22,14 +22,14 @@ export function trafficOf({
   flights,
   progress,
   names,
-  cargo,
+  messageContents,
   followed,
   entryTerms,
   cuts,
   mechanisms,
 }: Frame): Traffic {
   const repairs = mechanisms?.repairs;
-  return { now, replicas, flights, progress, names, cargo, followed, entryTerms, cuts, repairs };
+  return { now, replicas, flights, progress, names, messageContents, followed, entryTerms, cuts, repairs };
 }
 
 export type Picture = Traffic & {

@@ -6,7 +6,7 @@
 import { grouped, grown, type Box, type Shape } from '../draw/shapes';
 import type { Layout, Point } from '../layout/geometry';
 import { centerOf, nearestReplicaIn, pointBox, touches } from '../layout/label-layout';
-import { discardedBody } from './cargo';
+import { discardedBody } from './message-content';
 import {
   briefFlight,
   isProbe,
@@ -57,11 +57,11 @@ const JUST_SENT = 0.25;
 const REPLY_ROOM = 40;
 const REPLY_GAP = 3;
 
-export const isQuiet = ({ cargo }: Flight): boolean =>
-  cargo.kind === 'heartbeat' || cargo.kind === 'heartbeat-reply';
+export const isQuiet = ({ content }: Flight): boolean =>
+  content.kind === 'heartbeat' || content.kind === 'heartbeat-reply';
 
-const isBesideItsRow = ({ cargo, progress }: Flight, { trays }: Layout): boolean =>
-  cargo.kind === 'reply' && trays?.view === 'table' && progress < JUST_SENT;
+const isBesideItsRow = ({ content, progress }: Flight, { trays }: Layout): boolean =>
+  content.kind === 'reply' && trays?.view === 'table' && progress < JUST_SENT;
 
 /** `labels` are the boxes of the stage's labels, which are kept free where there is room. */
 export function restingPose(
@@ -189,10 +189,10 @@ function discardedIn(
   const repeatsStubs = layout.trays?.view === 'table' && rejected.filter(isProbe).length > 1;
 
   for (const flight of rejected) {
-    const { cargo, to } = flight;
-    if (cargo.kind !== 'entries' || (repeatsStubs && isProbe(flight))) continue;
+    const { content, to } = flight;
+    if (content.kind !== 'entries' || (repeatsStubs && isProbe(flight))) continue;
 
-    const entry: Tile | Stub = cargo.tiles[0] ?? cargo.previous ?? { state: 'committed' };
+    const entry: Tile | Stub = content.tiles[0] ?? content.previous ?? { state: 'committed' };
     all.push({
       replica: to,
       slot: placeFlight(flight, scene, layout, words).box,
@@ -252,8 +252,8 @@ function onItsLink(
     return { flight, placed: placeFlight(flight, scene, layout, words), opacity: 1 };
   };
 
-  const { cargo, isBlocked, progress } = original;
-  const isCopy = cargo.kind === 'entries' || cargo.kind === 'vote-request';
+  const { content, isBlocked, progress } = original;
+  const isCopy = content.kind === 'entries' || content.kind === 'vote-request';
   const start =
     isCopy && !isBlocked ? Math.max(FANNED_OUT[layout.trays?.view ?? 'ring'], progress) : progress;
 
@@ -261,7 +261,7 @@ function onItsLink(
   const keepsLevel = !original.isDot && (isAtRow || !original.isBrief);
   let leeway = LEEWAY.usual;
   if (isBlocked) leeway = LEEWAY.blocked;
-  else if (cargo.kind === 'reply' && layout.trays?.view === 'table' && keepsLevel)
+  else if (content.kind === 'reply' && layout.trays?.view === 'table' && keepsLevel)
     leeway = LEEWAY.replyInTable;
 
   const shares = [start];

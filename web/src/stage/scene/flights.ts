@@ -5,7 +5,7 @@ import { textWidth } from '../draw/text';
 import { clamp, laneBetween, type Layout, type Point } from '../layout/geometry';
 import { centerOf, pointBox } from '../layout/label-layout';
 import { pathThrough } from '../layout/partition';
-import { bodyOf, type Body } from './cargo';
+import { bodyOf, type Body } from './message-content';
 import { eased, ON_LINK, pathOf, TO_ROW, type Path } from './path';
 import { WORDS, type Flight, type Scene, type Words } from './scene';
 import { centered, cornerOf } from './tile';
@@ -18,30 +18,30 @@ const FRAME_ROOM = 7;
 export const NARROW = 560;
 
 /** An AppendEntries that only asks for a consistency check. */
-export const isProbe = ({ cargo }: Flight): boolean => cargo.kind === 'entries' && cargo.count === 0;
+export const isProbe = ({ content }: Flight): boolean => content.kind === 'entries' && content.count === 0;
 
 /** With its tiles as a counted stack. */
 export function stackedFlight(flight: Flight): Flight {
-  const { cargo } = flight;
-  if (cargo.kind !== 'entries' || cargo.tiles.length < 2) return flight;
+  const { content } = flight;
+  if (content.kind !== 'entries' || content.tiles.length < 2) return flight;
 
-  const count = cargo.count ?? cargo.tiles.length;
-  return { ...flight, cargo: { ...cargo, tiles: cargo.tiles.slice(0, 1), count } };
+  const count = content.count ?? content.tiles.length;
+  return { ...flight, content: { ...content, tiles: content.tiles.slice(0, 1), count } };
 }
 
 /** In its narrowest form. */
 export function briefFlight(flight: Flight): Flight {
-  const { cargo } = flight;
-  if (cargo.kind === 'reply') return { ...flight, cargo: { ...cargo, word: '' } };
-  if (cargo.kind !== 'entries') return { ...flight, isBrief: true };
+  const { content } = flight;
+  if (content.kind === 'reply') return { ...flight, content: { ...content, word: '' } };
+  if (content.kind !== 'entries') return { ...flight, isBrief: true };
 
   // Without entries, the stub is all that the message carries.
-  return isProbe(flight) ? flight : { ...flight, cargo: { ...cargo, previous: undefined } };
+  return isProbe(flight) ? flight : { ...flight, content: { ...content, previous: undefined } };
 }
 
 /** Tiles in motion are a little larger, and tilted. */
-const isLifted = ({ cargo, staysOnLink }: Flight, { reducedMotion }: Scene): boolean =>
-  cargo.kind === 'entries' && !reducedMotion && !staysOnLink;
+const isLifted = ({ content, staysOnLink }: Flight, { reducedMotion }: Scene): boolean =>
+  content.kind === 'entries' && !reducedMotion && !staysOnLink;
 
 export interface PlacedFlight extends Point, Pick<Path, 'pointAt' | 'linkAt' | 'target'> {
   body: Body;
@@ -179,11 +179,11 @@ export function trailShapes(shown: ShownFlight, layout: Layout): Shape[] {
 
 /** The outline says where the entry belongs, and not whether the receiver will accept it. */
 export function slotShapes({ flight, placed }: ShownFlight, scene: Scene, layout: Layout): Shape[] {
-  const { cargo, to, bounce, loss } = flight;
+  const { content, to, bounce, loss } = flight;
   const { target, body } = placed;
-  if (!target || !body.wake || cargo.kind !== 'entries' || isProbe(flight)) return [];
+  if (!target || !body.wake || content.kind !== 'entries' || isProbe(flight)) return [];
   if (bounce !== undefined || loss !== undefined || layout.trays?.hasStubs) return [];
-  if (scene.replicas[to]?.log?.tiles[(cargo.first ?? 0) - scene.first]) return [];
+  if (scene.replicas[to]?.log?.tiles[(content.first ?? 0) - scene.first]) return [];
 
   return [{ kind: 'rect', ...grown(target, -1), radius: cornerOf(target), stroke: body.wake.fill, line: 2 }];
 }
@@ -259,7 +259,7 @@ function shortenCoveredBallots(all: ShownFlight[], scene: Scene, layout: Layout,
   const full: Box[] = [];
   for (const shown of all) {
     const { flight, placed } = shown;
-    if (flight.cargo.kind !== 'vote-request' || flight.isBrief || !flight.fansOut) continue;
+    if (flight.content.kind !== 'vote-request' || flight.isBrief || !flight.fansOut) continue;
 
     if (flight.isPointedAt || full.every((box) => gapBetween(box, placed.box) > 0)) {
       full.push(placed.box);
@@ -273,7 +273,7 @@ function shortenCoveredBallots(all: ShownFlight[], scene: Scene, layout: Layout,
 /** In a table, all copies of an entry start on the same path. So one tile leaves, and the others split off from it. */
 function hideCoveredCopies(all: ShownFlight[]): void {
   const leaving = all.filter(
-    ({ flight }) => flight.fansOut && flight.cargo.kind === 'entries' && flight.bounce === undefined,
+    ({ flight }) => flight.fansOut && flight.content.kind === 'entries' && flight.bounce === undefined,
   );
   const front: ShownFlight[] = [];
 

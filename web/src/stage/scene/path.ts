@@ -48,11 +48,11 @@ export function slotIn(
 }
 
 export function pathOf(flight: Flight, scene: Scene, layout: Layout): Path {
-  const { from, to, cargo, staysOnLink, isBlocked } = flight;
-  if (cargo.kind !== 'entries' || cargo.first === undefined) return pathThroughSlots(flight, layout);
+  const { from, to, content, staysOnLink, isBlocked } = flight;
+  if (content.kind !== 'entries' || content.first === undefined) return pathThroughSlots(flight, layout);
 
-  const source = staysOnLink ? undefined : slotIn(from, cargo.first, scene, layout);
-  const target = isBlocked ? undefined : slotIn(to, cargo.first, scene, layout);
+  const source = staysOnLink ? undefined : slotIn(from, content.first, scene, layout);
+  const target = isBlocked ? undefined : slotIn(to, content.first, scene, layout);
   return pathThroughSlots(flight, layout, source, target);
 }
 

@@ -95,7 +95,7 @@ export interface SceneClient {
   note?: Note | undefined;
 }
 
-export type Cargo =
+export type MessageContent =
   /** `first` is the first tile's index, which chooses its slot. `count` includes entries that are not listed; with 0, only the stub flies. */
   | {
       kind: 'entries';
@@ -115,7 +115,7 @@ export interface Flight {
   to: number;
   /** From 0 to 1. At 1, tiles lie exactly in their slots. */
   progress: number;
-  cargo: Cargo;
+  content: MessageContent;
   /** Above the message: "AppendEntries". */
   title?: string | undefined;
   /** Its title shows all the way. */

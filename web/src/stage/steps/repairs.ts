@@ -102,7 +102,7 @@ export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
     if (kind !== KIND.APPEND || from !== leader || !reaches(frame, from, to)) return [];
 
     const term = termOf(frame, from);
-    const wasCommitted = index <= (frame.cargo?.[message.id]?.commit ?? 0);
+    const wasCommitted = index <= (frame.messageContents?.[message.id]?.commit ?? 0);
     const fits = index === lastIndexOf(frame, to) + 1 && termOf(frame, to) <= term;
     const isRepaired = repairs.some(({ follower, step }) => follower === to && step !== 'accepted');
     if (!wasCommitted || !fits || isRepaired) return [];

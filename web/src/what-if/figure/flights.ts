@@ -3,7 +3,7 @@ import { KIND } from '../../engine/protocol/protocol';
 import type { WhatIfMessage, WhatIfState } from '../../engine/pkg/raft_playground';
 import { stubOf } from '../../stage/figure/refusal';
 import { WAITS_AT, type FigureFlight } from '../../stage/figure/waiting';
-import type { Cargo, Flight, Stub, Tile } from '../../stage/scene/scene';
+import type { MessageContent, Flight, Stub, Tile } from '../../stage/scene/scene';
 import { filled } from '../../ui/filled';
 import type { Moment } from './moment';
 import type { Words } from './words';
@@ -56,11 +56,11 @@ export function flightsOf(moment: Moment, clock: number, hasLogs: boolean, words
 
   const request = (message: WhatIfMessage) => {
     const stub = hasLogs ? namedEntry(message, before) : undefined;
-    return { from: message.from, to: message.to, cargo: requestCargo(message, stub) };
+    return { from: message.from, to: message.to, content: requestContent(message, stub) };
   };
   const latest = (message: WhatIfMessage) => {
     if (!isReply(message)) return request(message);
-    return { from: message.to, to: message.from, cargo: replyCargo(message, words) };
+    return { from: message.to, to: message.from, content: replyContent(message, words) };
   };
 
   const held = ({ slot, message }: Held): Flight => {
@@ -112,10 +112,13 @@ function bySlot({ atRest: one }: FigureFlight, { atRest: other }: FigureFlight):
 
 /** A message that stays in the picture takes its shortest form, so that it leaves the replicas in view. */
 function shortened(flight: Flight): Flight {
-  const { cargo } = flight;
-  if (cargo.kind === 'reply') return { ...flight, cargo: { ...cargo, word: '' } };
-  if (cargo.kind !== 'entries') return { ...flight, isBrief: true };
-  return { ...flight, cargo: { kind: 'entries', tiles: cargo.tiles.slice(0, 1), count: cargo.tiles.length } };
+  const { content } = flight;
+  if (content.kind === 'reply') return { ...flight, content: { ...content, word: '' } };
+  if (content.kind !== 'entries') return { ...flight, isBrief: true };
+  return {
+    ...flight,
+    content: { kind: 'entries', tiles: content.tiles.slice(0, 1), count: content.tiles.length },
+  };
 }
 
 /** The message that the network holds from this step on. */
@@ -124,10 +127,10 @@ function caughtBy(moment: Moment): Held | undefined {
   return moment.state.held.find(({ slot }) => !stillHeld.some((held) => held.slot === slot));
 }
 
-function requestCargo(
+function requestContent(
   { name, entries, logIndex, leaderCommit }: WhatIfMessage,
   stub: Stub | undefined,
-): Cargo {
+): MessageContent {
   if (name === 'RequestVote') return { kind: 'vote-request', last: stub };
   if (entries.length === 0) return { kind: 'heartbeat' };
 
@@ -139,7 +142,7 @@ function requestCargo(
 }
 
 /** Under changed rules a follower may accept entries without storing them, so the reply never says "stored". */
-function replyCargo({ name, accepted = false }: WhatIfMessage, { scene }: Words): Cargo {
+function replyContent({ name, accepted = false }: WhatIfMessage, { scene }: Words): MessageContent {
   const [yes, no] = name === 'RequestVote' ? [scene.granted, scene.denied] : [scene.accepted, scene.rejected];
   const messageKind = name === 'RequestVote' ? KIND.VOTE : KIND.APPEND_ANSWER;
   return { kind: 'reply', isYes: accepted, word: accepted ? yes : no, messageKind };

@@ -116,11 +116,11 @@ function countLandings(before: Scene, after: Scene, layout: FigureLayout): numbe
       if (!tile?.term || (old?.term === tile.term && old.command === tile.command)) continue;
 
       const hasLanded = before.flights.some((flight) => {
-        const { cargo, to } = flight;
-        if (to !== row || cargo.kind !== 'entries') return false;
+        const { content, to } = flight;
+        if (to !== row || content.kind !== 'entries') return false;
 
-        const carried = cargo.tiles[column + after.first - cargo.first!];
-        const slot = tileBox(layout.replicas[row]!, layout.trays!, cargo.first! - after.first);
+        const carried = content.tiles[column + after.first - content.first!];
+        const slot = tileBox(layout.replicas[row]!, layout.trays!, content.first! - after.first);
         const { x, y } = placeFlight(flight, before, layout);
         const distance = Math.hypot(x - slot.x - slot.width / 2, y - slot.y - slot.height / 2);
         return distance < 1 && carried?.term === tile.term && carried?.command === tile.command;
@@ -275,7 +275,7 @@ describe('the essay', () => {
     const take = takeOf(figure, 'off', () => instance);
     const { arrives } = take.film.messages.find(({ kind, lost }) => kind === 'copy' && lost)!;
     const lost = sceneAt(figure, take, arrives - 1).flights.filter(({ loss }) => loss !== undefined);
-    expect(lost).toMatchObject([{ from: 0, cargo: { tiles: [{ command: 'x=A' }] } }]);
+    expect(lost).toMatchObject([{ from: 0, content: { tiles: [{ command: 'x=A' }] } }]);
   });
 });
 

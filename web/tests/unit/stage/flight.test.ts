@@ -187,7 +187,7 @@ describe('the titles of messages', () => {
       from: nth % 5,
       to: (nth + 1 + below(4)) % 5,
       progress: (30 + below(70)) / 100,
-      cargo: { kind: 'reply', isYes: true, word: '' } as const,
+      content: { kind: 'reply', isYes: true, word: '' } as const,
       title: 'AppendEntries',
       isPointedAt,
     }));

@@ -16,7 +16,7 @@ async function recolored(kind: KindName, note: number) {
 
   const { shapeOf, signOf } = await import('../../../src/stage/messages/signs');
   const { flightsOf } = await import('../../../src/stage/messages/frame-flights');
-  const { bodyOf } = await import('../../../src/stage/scene/cargo');
+  const { bodyOf } = await import('../../../src/stage/scene/message-content');
 
   const flights = flightRecords([{ id: 1, from: 0, to: 1, kind, note, index: 9, sent: 0, arrives: 10 }]);
   const [flight] = flightsOf({ ...frameOf({}), flights });

@@ -6,7 +6,7 @@ import { layOutRegions } from '../../../src/stage/layout/region-geometry';
 import { flightShapes } from '../../../src/stage/scene/flights';
 import { layOutScene, type Cast } from '../../../src/stage/layout/layout';
 import { restingShapes } from '../../../src/stage/scene/resting';
-import type { Cargo, Scene, Tile } from '../../../src/stage/scene/scene';
+import type { MessageContent, Scene, Tile } from '../../../src/stage/scene/scene';
 import { trayBox } from '../../../src/stage/layout/trays';
 import { distance } from '../labeled-stage';
 import { randomBelow, seeds } from '../random';
@@ -18,7 +18,7 @@ const TILES: Tile[] = [
   { term: 12, command: 'x=1', state: 'unsynced' },
 ];
 const STUB = { index: 1234, term: 12 };
-const CARGO: Cargo[] = [
+const CONTENTS: MessageContent[] = [
   { kind: 'entries', tiles: TILES.slice(1), count: 9, previous: STUB },
   { kind: 'vote-request', last: STUB },
   { kind: 'reply', isYes: false, word: 'rejected' },
@@ -34,7 +34,7 @@ function smallestText(layout: Layout): number {
     })),
     clients: [],
     first: 1,
-    flights: CARGO.map((cargo) => ({ from: 0, to: 1, progress: 0.5, cargo, title: 'Title' })),
+    flights: CONTENTS.map((content) => ({ from: 0, to: 1, progress: 0.5, content, title: 'Title' })),
   };
   const sizesIn = (shape: Shape): number[] => {
     if (shape.kind === 'group') return shape.shapes.flatMap(sizesIn).map((size) => size * (shape.scale ?? 1));

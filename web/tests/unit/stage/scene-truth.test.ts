@@ -80,27 +80,28 @@ function checkFlights(frame: Frame, core: Core): void {
   const carried = offsetsIn(frame.flights).map((at) => core.message_tiles(frame.flights[at + FLIGHT.SLOT]!));
   expect(frame.entryTerms).toEqual(carried.map((tiles) => tiles?.entries[0]?.[0] ?? 0));
 
-  for (const { at, from, cargo } of flightsOf(trafficOf(frame))) {
+  for (const { at, from, content } of flightsOf(trafficOf(frame))) {
     const fields = new Map(core.message(frame.flights[at + FLIGHT.SLOT]!).fields);
     const number = (name: string) => Number(fields.get(name));
 
-    if (cargo.kind === 'vote-request')
-      expect(cargo.last).toEqual({
+    if (content.kind === 'vote-request')
+      expect(content.last).toEqual({
         index: number('lastLogIndex'),
         term: number('lastLogTerm'),
         isPending: number('lastLogIndex') > knownCommit(frame, from),
       });
-    if (cargo.kind === 'reply' && cargo.word === 'stored') expect(number('matchIndex')).toBeGreaterThan(0);
-    if (cargo.kind !== 'entries') continue;
+    if (content.kind === 'reply' && content.word === 'stored')
+      expect(number('matchIndex')).toBeGreaterThan(0);
+    if (content.kind !== 'entries') continue;
 
-    if (cargo.previous)
-      expect(cargo.previous).toMatchObject({ index: number('prevLogIndex'), term: number('prevLogTerm') });
-    expect(cargo.tiles).toHaveLength(Math.min(3, cargo.count!));
+    if (content.previous)
+      expect(content.previous).toMatchObject({ index: number('prevLogIndex'), term: number('prevLogTerm') });
+    expect(content.tiles).toHaveLength(Math.min(3, content.count!));
 
-    for (const [nth, { term, command, state }] of cargo.tiles.entries()) {
+    for (const [nth, { term, command, state }] of content.tiles.entries()) {
       const listed = fields.get('entries')!;
-      expect(cargo.first).toBe(number('prevLogIndex') + 1);
-      expect(state === 'committed').toBe(cargo.first! + nth <= number('leaderCommit'));
+      expect(content.first).toBe(number('prevLogIndex') + 1);
+      expect(state === 'committed').toBe(content.first! + nth <= number('leaderCommit'));
       expect(listed).toContain(`term ${term}`);
       if (!listed.includes('configuration')) expect(listed).toContain(command);
     }
@@ -139,14 +140,14 @@ test.each(['ring', 'table'] as const)('in a %s, a tile lands in its slot when th
   const frame = at(239_999);
   const [before, after] = [sceneOf(frame, replicaName), sceneOf(at(240_000), replicaName)];
 
-  const flights = flightsOf(frame).filter(({ cargo }) => cargo.kind === 'entries');
+  const flights = flightsOf(frame).filter(({ content }) => content.kind === 'entries');
   expect(flights).toHaveLength(4);
   for (const flight of flights) {
     const { box } = placeFlight(flight, before, layout);
     const slot = tileBox(layout.replicas[flight.to]!, layout.trays!, 1);
     expect(Math.hypot(box.x - slot.x, box.y - slot.y, box.width - slot.width)).toBeLessThan(0.5);
     expect(before.replicas[flight.to]!.log!.tiles[1]).toBeNull();
-    expect(flight.cargo).toMatchObject({ tiles: [after.replicas[flight.to]!.log!.tiles[1]] });
+    expect(flight.content).toMatchObject({ tiles: [after.replicas[flight.to]!.log!.tiles[1]] });
   }
 });
 
@@ -154,13 +155,13 @@ test('entries that a source does not describe are only counted, and head for no 
   const frame = sketched({
     flights: [{ id: 1, from: 0, to: 1, kind: 'APPEND', note: 2, sent: 0, arrives: 9 }],
   });
-  expect(flightsOf(frame)[0]!.cargo).toEqual({ kind: 'entries', tiles: [], count: 2 });
+  expect(flightsOf(frame)[0]!.content).toEqual({ kind: 'entries', tiles: [], count: 2 });
 });
 
 /** The put's four tiles, which leave at 220 ms and arrive at 240 ms. */
 function putInFlight(now: number, view: 'ring' | 'table', scenario = PUT) {
   const frame = opened(scenario).at(now);
-  const flights = flightsOf(trafficOf(frame)).filter(({ cargo }) => cargo.kind === 'entries');
+  const flights = flightsOf(trafficOf(frame)).filter(({ content }) => content.kind === 'entries');
   expect(flights).toHaveLength(4);
 
   const layout = layOutScene({ width: 1350, height: 508 }, { view, replicas: 5, clients: 1, columns: 4 });
@@ -294,7 +295,7 @@ test('three puts at once fly whole only on a large stage, and two on any', () =>
   const put = { at_ms: 201, do: 'request', client: 'C1', to: 'S1', op: 'put', key: 'y', value: '2' };
   const tilesOn = (width: number, ...puts: object[]) =>
     flightsOn(ringOn(width, 540), afterPut(...puts).at(230_000)).filter(
-      ({ cargo }) => cargo.kind === 'entries',
+      ({ content }) => content.kind === 'entries',
     );
 
   expect(tilesOn(1350, put, { ...put, at_ms: 202 })).toHaveLength(12);
@@ -322,7 +323,7 @@ test('a rejection of a leader whose term is over says so', () => {
     { at_ms: 222, do: 'time_out', replica: 'S3' },
     { at_ms: 238, do: 'heal' },
   );
-  expect(flightsOf(at(245_000)).map(({ cargo }) => cargo)).toContainEqual({
+  expect(flightsOf(at(245_000)).map(({ content }) => content)).toContainEqual({
     kind: 'reply',
     isYes: false,
     word: 'term 1 is over',
@@ -337,7 +338,7 @@ test('the full ballots of three candidates never cover each other', () => {
       { ...sceneOf(frame, replicaName), flights: flightsOf(frame) },
       ringOn(1350, 540),
     );
-    const full = shown.filter(({ flight }) => flight.cargo.kind === 'vote-request' && !flight.isBrief);
+    const full = shown.filter(({ flight }) => flight.content.kind === 'vote-request' && !flight.isBrief);
 
     expect(full).not.toEqual([]);
     for (const one of full)
@@ -390,7 +391,8 @@ test('in Figure 7, a single frame is enough to show the rejected stubs and the d
   const rejected = at(1_032_000);
   const stubs = discardedIn(rejected).rejected;
   expect(stubs.map(({ to }) => replicaName(to)).sort()).toEqual(['S2', 'S3', 'S6', 'S7']);
-  for (const { cargo } of stubs) expect(cargo).toMatchObject({ tiles: [], previous: { index: 10, term: 6 } });
+  for (const { content } of stubs)
+    expect(content).toMatchObject({ tiles: [], previous: { index: 10, term: 6 } });
   expect(rejected.caption!.text).toContain(`${replicaName(comparisonOf(rejected, {})!.replica)} rejects`);
 
   // S6's entries 6 and 7, and S7's entries 4 to 11.
@@ -405,7 +407,9 @@ test.each([8, 9, 12])('on a phone with a panel, %i replicas show their last entr
 test('on a phone, three entries fly as a counted stack', () => {
   const { scene } = putInFlight(230_000, 'ring');
   const tile = { term: 1, command: 'x=1', state: 'pending' } as const;
-  const flights = [{ ...scene.flights[0]!, cargo: { kind: 'entries' as const, tiles: [tile, tile, tile] } }];
+  const flights = [
+    { ...scene.flights[0]!, content: { kind: 'entries' as const, tiles: [tile, tile, tile] } },
+  ];
   const drawn = (width: number) => JSON.stringify(flightShapes({ ...scene, flights }, ringOn(width, 540)));
 
   expect(drawn(390)).toContain('3 entries');

@@ -251,7 +251,7 @@ test('a side that goes by an outdated configuration says whose it is', () => {
 
 test('the arrow ahead of a message ends at its receiver', () => {
   const layout = stageOf(900, 500, 3, 0);
-  const flights = [{ from: 2, to: 0, progress: 0.5, cargo: { kind: 'snapshot' } } as const];
+  const flights = [{ from: 2, to: 0, progress: 0.5, content: { kind: 'snapshot' } } as const];
   const head = flightShapes({ replicas: [], clients: [], first: 1, flights }, layout).find(
     (shape) => shape.kind === 'group',
   )!;

@@ -159,7 +159,7 @@ test('among 21 replicas on a phone, an answer is a sign where circles would hide
   const moments = duringPut({ replicas: 21, actions: [{ ...PUT, to: 'S10' }] }, PHONE, 'moving');
 
   for (const { wholes, covers } of moments) {
-    const pills = wholes.filter(({ whole }) => whole!.flight.cargo.kind === 'pill').map(boxOfMessage);
+    const pills = wholes.filter(({ whole }) => whole!.flight.content.kind === 'pill').map(boxOfMessage);
     expect(pills.filter((box) => covers.some((cover) => overlaps(cover, wordsIn(box))))).toEqual([]);
   }
 });

@@ -7,7 +7,7 @@ import type { TilesView } from '../../pkg/raft_playground';
 import { KIND, MAX_WHOLE } from '../../protocol/protocol';
 import type { EventOf, PlaybackEvent } from '../events';
 import { lastBy, type Message, type Standing, type Tape } from '../tape';
-import { appendCargo, voteCargo } from './cargo';
+import { appendContent, voteContent } from './message-content';
 import { Clients } from './clients';
 import { Elections } from './elections';
 import { Exchanges, isAppend, isBetweenMembers } from './exchanges';
@@ -27,15 +27,15 @@ function readerAt(tape: Tape, now: number): Reader {
 export const mechanismsAt = (tape: Tape, now: number): Mechanisms => readerAt(tape, now).at(now);
 
 /** What the messages in flight carry, by id, as far as the playback tells. */
-export function cargoAt(tape: Tape, now: number, flying: Message[]): Record<number, TilesView> {
+export function messageContentsAt(tape: Tape, now: number, flying: Message[]): Record<number, TilesView> {
   const reader = readerAt(tape, now);
-  const cargo: Record<number, TilesView> = {};
+  const messageContents: Record<number, TilesView> = {};
 
   for (const message of flying.slice(-MAX_WHOLE)) {
-    const carried = reader.cargoOf(message);
-    if (carried) cargo[message.event.id] = carried;
+    const carried = reader.contentOf(message);
+    if (carried) messageContents[message.event.id] = carried;
   }
-  return cargo;
+  return messageContents;
 }
 
 /** The leaders that are up, the one with the highest term first. */
@@ -59,7 +59,7 @@ class Reader {
   readonly #stores: Stores;
   readonly #clients: Clients;
   readonly #flying = new Map<number, Message>();
-  readonly #cargo = new WeakMap<Message, TilesView | undefined>();
+  readonly #messageContents = new WeakMap<Message, TilesView | undefined>();
   readonly #quorums: EventOf<'quorums'>[] = [];
   /** How many of the tape's events and messages it has read. */
   #events = 0;
@@ -81,11 +81,11 @@ class Reader {
   }
 
   /** Reads the body of an AppendEntries when a frame first shows it. */
-  cargoOf(message: Message): TilesView | undefined {
+  contentOf(message: Message): TilesView | undefined {
     const append = this.#replication.appendOf(message);
-    if (append && !this.#cargo.has(message))
-      this.#cargo.set(message, appendCargo(message, append, this.#senderOf(message)));
-    return this.#cargo.get(message);
+    if (append && !this.#messageContents.has(message))
+      this.#messageContents.set(message, appendContent(message, append, this.#senderOf(message)));
+    return this.#messageContents.get(message);
   }
 
   #senderOf({ from, at }: Message): Standing {
@@ -158,7 +158,10 @@ class Reader {
     this.#flying.set(message.event.id, message);
     this.#elections.sends(message);
     if (message.kind === KIND.REQUEST_VOTE || message.kind === KIND.PRE_VOTE)
-      this.#cargo.set(message, voteCargo(message, this.#senderOf(message), this.#exchanges.offset));
+      this.#messageContents.set(
+        message,
+        voteContent(message, this.#senderOf(message), this.#exchanges.offset),
+      );
     if (message.kind === KIND.INSTALL_SNAPSHOT) this.#replication.sendsSnapshot(message);
     const append = isAppend(message) ? this.#exchanges.read(message) : undefined;
     if (append) this.#replication.sends(message, append);

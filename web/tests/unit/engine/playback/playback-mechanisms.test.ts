@@ -328,11 +328,11 @@ test('timers are told from other variables', () => {
 });
 
 describe('the tiles of a message', () => {
-  function cargoOf(fields: object, rpc?: object) {
+  function contentOf(fields: object, rpc?: object) {
     const [send, receive] = message(10, 'ab', 'AppendEntries', fields);
     const leads = state(0, 'a', { role: 'leader', term: 2, commitIndex: 0 });
     const tape = tapeOf(log(0, 'a', 2), leads, { ...send, rpc } as PlaybackEvent, receive!);
-    return flightsOf(frame(tape, 15))[0]!.cargo;
+    return flightsOf(frame(tape, 15))[0]!.messageContents;
   }
   const START = { prevLogIndex: 0, prevLogTerm: 0 };
   const RPC = { kind: 'AppendEntries', isResponse: false, previous: [0, 0], entries: 1 };
@@ -340,7 +340,7 @@ describe('the tiles of a message', () => {
   test.each([0, -1])(
     "show the message, not its sender's log, with prevLogIndex %i at the start",
     (prevLogIndex) => {
-      expect(cargoOf({ ...START, prevLogIndex, entries: [{ Term: 7, Command: 101 }] })).toMatchObject({
+      expect(contentOf({ ...START, prevLogIndex, entries: [{ Term: 7, Command: 101 }] })).toMatchObject({
         first: 1,
         tiles: [{ term: 7, command: '101', state: 'pending' }],
       });
@@ -349,7 +349,7 @@ describe('the tiles of a message', () => {
 
   test('show what the rpc states', () => {
     const carries = [{ term: 2, text: 'x=1' }];
-    expect(cargoOf({}, { ...RPC, carries })).toMatchObject({
+    expect(contentOf({}, { ...RPC, carries })).toMatchObject({
       first: 1,
       tiles: [{ term: 2, command: 'x=1' }],
     });
@@ -359,12 +359,12 @@ describe('the tiles of a message', () => {
     'are unknown, but head for their slot, if an entry is %j',
     (entry) => {
       const unknown = { first: 1, count: 1, tiles: [] };
-      expect(cargoOf({ ...START, entries: [entry] })).toMatchObject(unknown);
-      expect(cargoOf({}, { ...RPC, carries: [entry] })).toMatchObject(unknown);
+      expect(contentOf({ ...START, entries: [entry] })).toMatchObject(unknown);
+      expect(contentOf({}, { ...RPC, carries: [entry] })).toMatchObject(unknown);
     },
   );
 
   test('head for no slot if the message names none', () => {
-    expect(cargoOf({ entries: [{ term: 2 }] })).toEqual({ kind: 'entries', tiles: [], count: 1 });
+    expect(contentOf({ entries: [{ term: 2 }] })).toEqual({ kind: 'entries', tiles: [], count: 1 });
   });
 });

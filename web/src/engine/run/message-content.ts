@@ -3,7 +3,7 @@ import type { Core } from '../core/core';
 import { flightOf } from '../protocol/packed';
 import { FLIGHT, KIND, MAX_WHOLE, type Frame } from '../protocol/protocol';
 
-export class CargoReader {
+export class MessageContentReader {
   #followed = -1;
 
   read(
@@ -11,19 +11,19 @@ export class CargoReader {
     flights: Float64Array,
     replicas: number,
     selected?: number,
-  ): Pick<Frame, 'cargo' | 'followed' | 'entryTerms'> {
+  ): Pick<Frame, 'content' | 'followed' | 'entryTerms'> {
     if (flightOf(flights, this.#followed) < 0) this.#followed = newestAcross(flights, replicas);
 
     const isFew = flights.length <= MAX_WHOLE * FLIGHT.STRIDE;
-    const cargo: NonNullable<Frame['cargo']> = {};
+    const messageContents: NonNullable<Frame['content']> = {};
     for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
       const id = flights[at + FLIGHT.ID]!;
       if (!isFew && id !== this.#followed && id !== selected) continue;
 
       const tiles = core.message_tiles(flights[at + FLIGHT.SLOT]!);
-      if (tiles) cargo[id] = tiles;
+      if (tiles) messageContents[id] = tiles;
     }
-    return { cargo, followed: this.#followed, entryTerms: entryTermsOf(core, flights, replicas) };
+    return { messageContents, followed: this.#followed, entryTerms: entryTermsOf(core, flights, replicas) };
   }
 }
 

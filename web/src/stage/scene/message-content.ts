@@ -14,7 +14,7 @@ import {
 } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { inkOf } from './message-kinds';
-import { filled, type Cargo, type Flight, type Stub, type Tile, type Words } from './scene';
+import { filled, type MessageContent, type Flight, type Stub, type Tile, type Words } from './scene';
 import { centered, cornerOf, LEAST_STUB, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
 import { TWO_LINES, type Sizes } from '../layout/trays';
 
@@ -45,7 +45,7 @@ const stubBox = ({ tile }: Sizes): Box =>
   around(Math.max(LEAST_STUB.width, tile.width), Math.max(LEAST_STUB.height, tile.height));
 
 export function bodyOf(flight: Flight, sender: string, sizes: Sizes, words: Words): Body {
-  const body = cargoBody(flight, sender, sizes, words);
+  const body = contentBody(flight, sender, sizes, words);
   if (flight.isDot && body.wake) return dotBody(body.ink, sizes);
   if (!flight.isBlocked || !body.wake) return body;
 
@@ -55,22 +55,28 @@ export function bodyOf(flight: Flight, sender: string, sizes: Sizes, words: Word
   return { ...body, shapes: [...body.shapes, grouped(tag.shapes, corner)] };
 }
 
-function cargoBody({ cargo, isBrief, fansOut }: Flight, sender: string, sizes: Sizes, words: Words): Body {
+function contentBody(
+  { content, isBrief, fansOut }: Flight,
+  sender: string,
+  sizes: Sizes,
+  words: Words,
+): Body {
   const isInTable = fansOut === true && 'view' in sizes && sizes.view === 'table';
 
-  switch (cargo.kind) {
+  switch (content.kind) {
     case 'entries':
-      return entriesBody(cargo, sizes, words, isInTable);
+      return entriesBody(content, sizes, words, isInTable);
     case 'vote-request': {
-      const ink = inkOf(cargo.isPreVote ? KIND.PRE_VOTE : KIND.REQUEST_VOTE);
-      if (isBrief || !cargo.last) return pillBody(cargo.isPreVote ? words.preVote : words.vote, ink, sizes);
-      return ballotBody(cargo, ink, sender, sizes, words);
+      const ink = inkOf(content.isPreVote ? KIND.PRE_VOTE : KIND.REQUEST_VOTE);
+      if (isBrief || !content.last)
+        return pillBody(content.isPreVote ? words.preVote : words.vote, ink, sizes);
+      return ballotBody(content, ink, sender, sizes, words);
     }
     case 'reply':
       // A table's links are close together, so most replies there have only their sign.
-      return replyBody(isBrief && isInTable ? { ...cargo, word: '' } : cargo, sizes);
+      return replyBody(isBrief && isInTable ? { ...content, word: '' } : content, sizes);
     case 'pill':
-      return pillBody(cargo.text, cargo.ink ?? inkOf(KIND.CLIENT_REQUEST), sizes);
+      return pillBody(content.text, content.ink ?? inkOf(KIND.CLIENT_REQUEST), sizes);
     case 'snapshot': {
       const box = around(1.6 * sizes.tile.width, sizes.tile.height);
       const shapes = [...shadowOf(box, cornerOf(box), 4), ...tileShapes({ state: 'snapshot' }, box, words)];
@@ -93,7 +99,7 @@ function dotBody(ink: Ink, sizes: Sizes): Body {
 }
 
 function entriesBody(
-  { tiles, count = tiles.length, previous }: Cargo & { kind: 'entries' },
+  { tiles, count = tiles.length, previous }: MessageContent & { kind: 'entries' },
   sizes: Sizes,
   words: Words,
   passesLogs: boolean,
@@ -201,7 +207,7 @@ export function pillBody(text: string, ink: Ink, sizes: Sizes, lines = PILL_LINE
 export const tagBody = (word: string, sizes: Sizes): Body =>
   pillBody(word, 'bad', { ...sizes, font: smallFont(sizes.tile) }, PILL_LINES.tag);
 
-function replyBody(reply: Cargo & { kind: 'reply' }, sizes: Sizes): Body {
+function replyBody(reply: MessageContent & { kind: 'reply' }, sizes: Sizes): Body {
   const { isYes, word, messageKind = KIND.APPEND_ANSWER } = reply;
   const type = { size: sizes.font, bold: true };
   const height = Math.round(1.9 * sizes.font);
@@ -225,7 +231,7 @@ function replyBody(reply: Cargo & { kind: 'reply' }, sizes: Sizes): Body {
 }
 
 function ballotBody(
-  { last, isPreVote }: Cargo & { kind: 'vote-request' },
+  { last, isPreVote }: MessageContent & { kind: 'vote-request' },
   ink: Ink,
   sender: string,
   sizes: Sizes,

@@ -14,7 +14,7 @@ const MAX_READ = 3;
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
 /** `sender` is the sender's state when the message left. */
-export function appendCargo({ rpc, event }: Message, { index, term }: Append, sender: Standing): TilesView {
+export function appendContent({ rpc, event }: Message, { index, term }: Append, sender: Standing): TilesView {
   const fields = fieldsOf(event.body);
   const entries =
     entriesIn(rpc?.carries, asStated) ??
@@ -56,7 +56,7 @@ function entriesIn(list: unknown, textOf: EntryReader): TilesView['entries'] | u
 }
 
 /** `offset` is 1 if the program is known to count entries from 0. */
-export function voteCargo({ rpc, event }: Message, sender: Standing, offset = 0): TilesView | undefined {
+export function voteContent({ rpc, event }: Message, sender: Standing, offset = 0): TilesView | undefined {
   const stated: unknown[] = Array.isArray(rpc?.last) ? rpc.last : [];
   if (isInteger(stated[0]) && isInteger(stated[1]))
     return { index: stated[0], term: stated[1], commit: 0, entries: [] };
