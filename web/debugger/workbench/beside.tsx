@@ -60,18 +60,22 @@ function EmptyStage() {
 }
 
 function BesideReplicas() {
-  const [tape, layout, frame] = [onStage.value?.player.tape, stageLayout.value, changedFrame.value];
-  if (!tape || !layout || layout.radius < SMALLEST || !frame) return null;
+  const [playbackIndex, layout, frame] = [
+    onStage.value?.player.playbackIndex,
+    stageLayout.value,
+    changedFrame.value,
+  ];
+  if (!playbackIndex || !layout || layout.radius < SMALLEST || !frame) return null;
   const { now } = frame;
   const taken = [...(placedLabels.value?.taken ?? [])];
-  const standings = tape.standingsAt(now);
+  const standings = playbackIndex.standingsAt(now);
   const middle = layout.replicas[0]!.x;
   return (
     <div class="beside" aria-hidden="true">
       {layout.replicas.map(({ x, y }, row) => {
-        const { variables, last } = variablesAt(tape, row, now, (change) => !isTimer(change));
+        const { variables, last } = variablesAt(playbackIndex, row, now, (change) => !isTimer(change));
         // The log has its tray, and its count here would include a placeholder.
-        const log = tape.interpreters[row]?.meanings.log;
+        const log = playbackIndex.interpreters[row]?.meanings.log;
         const changed = [...variables.values()].filter(
           ({ name }) => name !== log && last.changes.some((one) => one.name === name),
         );

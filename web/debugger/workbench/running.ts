@@ -1,7 +1,7 @@
 /** Runs the draft on the stage. */
 import { computed, effect, signal } from '@preact/signals';
 import type { Player, Source } from '../../src/engine/playback/player';
-import type { Tape } from '../../src/engine/playback/tape';
+import type { PlaybackIndex } from '../../src/engine/playback/playback-index';
 import { variablesIn, type Meanings } from '../../src/engine/playback/variables';
 import { savedReportIn } from '../grading/check/saved-failure';
 import { fingerprintOf, codeIn } from '../../src/files/program';
@@ -51,7 +51,7 @@ export const isOutdated = computed(
 );
 
 /** The version of this work that ran before the last edit, with its run. */
-export const previous = signal<{ program: SharedProgram; tape: Tape } | null>(null);
+export const previous = signal<{ program: SharedProgram; playbackIndex: PlaybackIndex } | null>(null);
 
 export const starting = signal(false);
 /** The share of a replay that is done. */
@@ -67,7 +67,8 @@ frame.subscribe((now) => {
   const hasMoved = now?.branch !== branch && onStage.peek() !== null;
   branch = now?.branch ?? 0;
   if (!hasMoved) return;
-  finding.value = onStage.peek()!.player.tape.events.find((event) => event.type === 'violation') ?? null;
+  finding.value =
+    onStage.peek()!.player.playbackIndex.events.find((event) => event.type === 'violation') ?? null;
   verdict.value = null;
 });
 
@@ -82,7 +83,7 @@ export function draftOnStage(): SharedProgram {
   const [program, stage] = [draft.peek()!, onStage.peek()];
   if (stage?.program.main !== program.main || !isSameRun(stage.program, program)) return program;
   // A typo that stops the program at its start must not lose the moment that it was run for.
-  const hasBegun = stage.player.tape.messages.length > 0;
+  const hasBegun = stage.player.playbackIndex.messages.length > 0;
   return {
     ...program,
     now: hasBegun ? (goingTo.peek() ?? stage.player.now) : stage.program.now,
@@ -194,7 +195,7 @@ async function start(program: SharedProgram, known: ShownFinding | null): Promis
     );
     last.value = { program, player };
     if (before && !isSameCode(before.program, program))
-      previous.value = { program: before.program, tape: before.player.tape };
+      previous.value = { program: before.program, playbackIndex: before.player.playbackIndex };
     change({ now: 0, actions: scriptOf(program) });
   } catch (failure) {
     // Opening other work closes the sandbox.

@@ -26,11 +26,14 @@ export function briefly({ name, text, items }: Variable, role?: Role): string {
 }
 
 export function Variables() {
-  const [tape, now] = [onStage.value?.player.tape, changedFrame.value?.now ?? 0];
-  if (tape === undefined)
+  const [playbackIndex, now] = [onStage.value?.player.playbackIndex, changedFrame.value?.now ?? 0];
+  if (playbackIndex === undefined)
     return <p class="bench-hint">Press Run to see the variables of each process, step by step.</p>;
-  const processes = tape.header.members.map((id, row) => ({ id, ...variablesAt(tape, row, now) }));
-  const standings = tape.standingsAt(now);
+  const processes = playbackIndex.header.members.map((id, row) => ({
+    id,
+    ...variablesAt(playbackIndex, row, now),
+  }));
+  const standings = playbackIndex.standingsAt(now);
   const names = [...new Set(processes.flatMap(({ variables }) => [...variables.keys()]))];
   const inspect = (row: number): void => {
     selected.value = { kind: 'replica', name: `S${row + 1}` };
@@ -45,7 +48,7 @@ export function Variables() {
             <Select
               key={meaning}
               label={meaning}
-              value={tape.interpreters[0]?.meanings[meaning] ?? ''}
+              value={playbackIndex.interpreters[0]?.meanings[meaning] ?? ''}
               options={[['', 'none'], ...names.map((name): [string, string] => [name, name])]}
               set={(name) => pointAt({ [meaning]: name })}
             />

@@ -65,7 +65,7 @@ const LONGEST_VALUE = 80;
 function fieldsOfProgram(id: number, sent: number): string {
   const message = playback
     .peek()
-    ?.tape.messagesIn(sent - 1, sent)
+    ?.playbackIndex.messagesIn(sent - 1, sent)
     .find(({ event }) => event.id === id);
   return Object.entries(fieldsOf(message?.event.body))
     .map(([name, value]) => {

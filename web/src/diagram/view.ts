@@ -57,7 +57,7 @@ const MARGIN = 0.02;
 
 /** Server logs record elections, which take seconds, but no messages. */
 export const hasRolesOnly = computed(
-  () => playback.value?.tape.messages.length === 0 && !playback.value.can('act'),
+  () => playback.value?.playbackIndex.messages.length === 0 && !playback.value.can('act'),
 );
 const ROLES_ONLY = { length: 16_000_000, nowAt: 0.5 };
 

@@ -7,7 +7,7 @@ import {
 } from '../../src/engine/pkg/raft_playground.js';
 import { readPlayback } from '../../src/engine/playback/format';
 import { mechanismsAt } from '../../src/engine/playback/mechanisms/mechanisms';
-import { Tape } from '../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../src/engine/playback/playback-index';
 import { call } from '../command-line';
 import { realCore } from '../unit/real-core';
 
@@ -15,12 +15,12 @@ const CHANGE = 'vote.upToDate = true';
 
 const whatIf = (change: string, ...options: string[]) => call(['what-if', '-', ...options], change);
 
-function tapeOf(text: string): Tape {
+function playbackIndexOf(text: string): PlaybackIndex {
   const playback = readPlayback(text);
   if ('message' in playback) throw new Error(`${playback.place}: ${playback.message}`);
-  const tape = new Tape(playback.header);
-  tape.append(playback.events);
-  return tape;
+  const playbackIndex = new PlaybackIndex(playback.header);
+  playbackIndex.append(playback.events);
+  return playbackIndex;
 }
 
 test('what-if --json has the verdict and the run', async () => {
@@ -38,7 +38,7 @@ test('what-if marks the step that differs, and writes a playback that ends in th
   const { stdout, stderr } = await whatIf(CHANGE, '--out', '-');
   expect(stderr).toContain(`+ ${CHANGE}\n\nLoses data.`);
   expect(stderr).toMatch(/! vote.upToDate: In Raft, S\d would have denied the vote/);
-  expect(tapeOf(stdout).violations).toMatchObject([{ invariant: 'StateMachineSafety' }]);
+  expect(playbackIndexOf(stdout).violations).toMatchObject([{ invariant: 'StateMachineSafety' }]);
 });
 
 test('what-if has a verdict for each size, and --replicas chooses one', async () => {
@@ -80,7 +80,7 @@ test("the stage shows the model's states, counts and captions after any moves", 
       random = (random * 48_271) % 2_147_483_647;
       game.moves.push(options[random % options.length]!.move);
     }
-    const tape = tapeOf(what_if_playback(game));
+    const playbackIndex = playbackIndexOf(what_if_playback(game));
     const { steps } = what_if_play(game);
     steps.slice(0, -1).forEach(({ state, caption }, nth) => {
       const [end, where] = [steps[nth + 1]!.at - 1, `seed ${seed}, step ${nth}`];
@@ -90,10 +90,12 @@ test("the stage shows the model's states, counts and captions after any moves", 
         commitIndex,
         log,
       }));
-      const shown = tape.standingsAt(end).map((one) => ({ ...one, log: one.log.slice(0, one.length) }));
+      const shown = playbackIndex
+        .standingsAt(end)
+        .map((one) => ({ ...one, log: one.log.slice(0, one.length) }));
       expect(shown, where).toMatchObject(replicas);
-      expect(mechanismsAt(tape, end), where).toMatchObject(state.mechanisms);
-      expect(tape.captions[nth]!.text, where).toContain(caption);
+      expect(mechanismsAt(playbackIndex, end), where).toMatchObject(state.mechanisms);
+      expect(playbackIndex.captions[nth]!.text, where).toContain(caption);
     });
   }
 });

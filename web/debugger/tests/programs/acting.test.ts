@@ -4,8 +4,8 @@ import type { Action } from '../../../src/engine/protocol/protocol';
 import { starter } from '../../runtimes/starters';
 import { goTo, judged, service, staged, testFile } from './run';
 
-const leaderOf = ({ tape, now }: Player): string => {
-  const terms = tape
+const leaderOf = ({ playbackIndex, now }: Player): string => {
+  const terms = playbackIndex
     .standingsAt(now)
     .map(({ role, term, downSince }) => (role === 'leader' && !downSince ? term! : 0));
   return `S${terms.indexOf(Math.max(1, ...terms)) + 1}`;
@@ -31,13 +31,13 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
     expect(leaderOf(player)).toBe('S0');
     await act(player, { ...REQUEST, op: 'get' });
     await goTo(player, 6);
-    expect(player.tape.operations.at(-1)?.answer).toMatchObject({ outcome: 'ok', value: 'red' });
+    expect(player.playbackIndex.operations.at(-1)?.answer).toMatchObject({ outcome: 'ok', value: 'red' });
   });
 
   test('a paused leader keeps its role until it resumes and hears of its successor', async () => {
     const player = await goTo(await staged(program), 2);
     const replica = leaderOf(player);
-    const standing = () => player.tape.standingsAt(player.now)[Number(replica.slice(1)) - 1];
+    const standing = () => player.playbackIndex.standingsAt(player.now)[Number(replica.slice(1)) - 1];
     await act(player, { do: 'pause', replica });
     expect(leaderOf(await goTo(player, 4))).not.toBe(replica);
     expect(standing()).toMatchObject({ role: 'leader', isPaused: true });
@@ -52,11 +52,13 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
     const action = { do: 'isolate', replica: leader } as const;
     await act(player, action);
     expect(leaderOf(await goTo(player, 5))).not.toBe(leader);
-    const branched = player.tape.events;
+    const branched = player.playbackIndex.events;
     await player.request({ type: 'go', to: 0, branch: 0 });
     expect(leaderOf(await goTo(player, 5))).toBe(leader);
-    expect(player.tape.events).toEqual((await goTo(await staged(program), 5)).tape.events);
-    expect(branched).toEqual((await goTo(await staged(program, {}, [{ at: 2e6, action }]), 5)).tape.events);
+    expect(player.playbackIndex.events).toEqual((await goTo(await staged(program), 5)).playbackIndex.events);
+    expect(branched).toEqual(
+      (await goTo(await staged(program, {}, [{ at: 2e6, action }]), 5)).playbackIndex.events,
+    );
   });
 
   test('watching a run does not change it', async () => {
@@ -68,14 +70,14 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
   test('one copy among ours follows, and leads', async () => {
     const roles = new Set<string | undefined>();
     for (let seed = 1; seed <= 20 && roles.size < 2; seed++) {
-      const { tape } = await goTo(
+      const { playbackIndex } = await goTo(
         await staged(program, { seed, amongOurs: true, test: testFile({ requests: 20, mix: 0.3 }) }),
         9,
       );
-      const [own, ...ours] = tape.standingsAt(9e6);
+      const [own, ...ours] = playbackIndex.standingsAt(9e6);
       roles.add(own?.role);
-      expect(tape.violations).toEqual([]);
-      expect(tape.tallies.at(-1)?.ok).toBe(20);
+      expect(playbackIndex.violations).toEqual([]);
+      expect(playbackIndex.tallies.at(-1)?.ok).toBe(20);
       expect(ours.map(({ commitIndex }) => commitIndex)).toEqual([own?.length, own?.length]);
     }
     expect(roles).toEqual(new Set(['follower', 'leader']));
@@ -84,11 +86,12 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
 
 test('a dropped message never arrives, a delayed one late, and undo takes it back', async () => {
   const player = await goTo(await staged(starter('javascript', 'complete'), { hop: 8000 }), 2);
-  const { at } = player.tape.messages[0]!;
+  const { at } = player.playbackIndex.messages[0]!;
   await player.request({ type: 'go', to: at + 1 });
   await act(player, { do: 'drop', message: 1 });
   await act(player, { do: 'delay', message: 2, by_ms: 10 });
-  const flights = async () => (await goTo(player, 2)).tape.messages.slice(0, 2).map(({ ends }) => ends - at);
+  const flights = async () =>
+    (await goTo(player, 2)).playbackIndex.messages.slice(0, 2).map(({ ends }) => ends - at);
   expect(await flights()).toEqual([1, 18_000]);
   await player.request({ type: 'undo' });
   expect(await flights()).toEqual([1, 8000]);

@@ -25,7 +25,9 @@ test('grade --virtual finds imported files, and gives the run and the verdict of
   const files = { ...starter('python', 'complete').files, kvstore };
   const test = testFile({ requests: 20, drops: 0.1 });
   const { report, events } = grade({ ...files, 'test.json': test }, '--virtual', '--', 'python3', 'kvstore');
-  expect(events).toEqual((await goTo(await staged({ main: 'kvstore', files }, { test }), 9)).tape.events);
+  expect(events).toEqual(
+    (await goTo(await staged({ main: 'kvstore', files }, { test }), 9)).playbackIndex.events,
+  );
   expect(report).toMatchObject((await service.verdict()).report);
 });
 

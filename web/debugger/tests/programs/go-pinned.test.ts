@@ -35,7 +35,7 @@ describe('the stored build of a Raft that votes for the longer log', () => {
 
   test('has the same events on the stage', async () => {
     const setup = { test: testOf(found.replicas), seed: found.seed, lab: found.lab! };
-    const { events } = (await goTo(await staged(program, setup, found.actions), 2.2)).tape;
+    const { events } = (await goTo(await staged(program, setup, found.actions), 2.2)).playbackIndex;
     expect(events.filter(({ type }) => type === 'violation')).toMatchObject([
       bug,
       { name: 'Committed entry lost', at: 2_119_942 },
@@ -68,7 +68,7 @@ test.each([
   });
   const { seed, replicas, kv, rawNode, actions } = found;
   const setup = { test: testOf(replicas), seed, ...(kv && { kv }), ...(rawNode && { rawNode }) };
-  const { events } = (await goTo(await staged(program, setup, actions), at / 1e6)).tape;
+  const { events } = (await goTo(await staged(program, setup, actions), at / 1e6)).playbackIndex;
   expect(events.find(({ type }) => type === 'violation')).toMatchObject({ name: title, at });
 });
 

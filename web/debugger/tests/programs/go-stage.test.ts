@@ -29,8 +29,8 @@ const program = await buildRaft(await readLab(folder)).finally(() => rmSync(fold
 
 const FREE_PLAY = { test: testOf(3), lab: { part: 'D', snapshotEvery: 2 } } as const;
 
-const eventsOf = <Type extends PlaybackEvent['type']>({ tape }: Player, type: Type) =>
-  tape.events.filter((event): event is EventOf<Type> => event.type === type);
+const eventsOf = <Type extends PlaybackEvent['type']>({ playbackIndex }: Player, type: Type) =>
+  playbackIndex.events.filter((event): event is EventOf<Type> => event.type === type);
 
 test('free play shows RPCs with their fields and lines, variables, printed lines, and logs past snapshots', async () => {
   const player = await goTo(await staged(program, FREE_PLAY), 5.5);
@@ -38,7 +38,7 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   const append = sends.find(({ name, body }) => name === 'AppendEntries' && body!.includes('v1'))!;
   expect(JSON.parse(append.body!)).toMatchObject({ Index: 0, Entries: [{ Command: 'v1' }] });
   expect(lines[append.place!.line - 1]).toContain('.Call(');
-  const standings = player.tape.standingsAt(player.now);
+  const standings = player.playbackIndex.standingsAt(player.now);
   // The first vote may be split. Go's maps and the timeouts draw from one generator, so that depends on the build.
   const term = standings[0]!.term!;
   const reply = sends.find(
@@ -52,7 +52,7 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   expect(eventsOf(player, 'note').map(({ text }) => text)).toEqual([`wins term ${term}`]);
   expect(standings.map(({ role }) => role!).sort()).toEqual(['follower', 'follower', 'leader']);
   expect(standings.map(({ snapshot }) => snapshot)).toEqual([4, 4, 4]);
-  const drawnAt = (now: number) => frameAt(player.tape, now, now, {}).mechanisms!;
+  const drawnAt = (now: number) => frameAt(player.playbackIndex, now, now, {}).mechanisms!;
   const winner = standings.findIndex(({ role }) => role === 'leader');
   expect(drawnAt(reply.at).tallies).toContainEqual({
     candidate: winner,
@@ -68,7 +68,7 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
 
 test('a peer that does not lead refuses a command, and each command is given once', async () => {
   const player = await goTo(await staged(program, FREE_PLAY), 1.5);
-  const to = `S${player.tape.standingsAt(player.now).findIndex(({ role }) => role === 'follower') + 1}`;
+  const to = `S${player.playbackIndex.standingsAt(player.now).findIndex(({ role }) => role === 'follower') + 1}`;
   const start = (value: string) =>
     player.request({
       type: 'act',

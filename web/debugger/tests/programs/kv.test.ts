@@ -121,8 +121,8 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
         { test: testOf(replicas), seed, kv: kv! },
         actions,
       );
-      const { tape } = await goTo(player, fault.at / 1e6);
-      return check_linearizable(JSON.stringify({ operations: clerkOperationsOf(tape) })).verdict;
+      const { playbackIndex } = await goTo(player, fault.at / 1e6);
+      return check_linearizable(JSON.stringify({ operations: clerkOperationsOf(playbackIndex) })).verdict;
     };
     const name = design === 'appends' ? 'noTableOfDuplicates' : 'neverMaybe';
     const found = await firstBug(inVariant(program, name));
@@ -151,16 +151,16 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
         action: { do: 'call', client: 'C2', op, key: 'x', count: 1 },
       });
       const actions = [call('put', 1.5e6), call('append', 1.6e6), call('get', 1.7e6)] as unknown as Stamped[];
-      const { tape } = await goTo(
+      const { playbackIndex } = await goTo(
         await staged(inVariant(program, 'correct'), { test: testOf(3), kv: {} }, actions),
         1.99,
       );
-      expect(operationsOf(tape).filter(({ key }) => key === 'x')).toMatchObject([
+      expect(operationsOf(playbackIndex).filter(({ key }) => key === 'x')).toMatchObject([
         { client: 'C2', op: 'put', value: 'v2;', outcome: 'ok' },
         { op: 'append', value: 'v3;', outcome: 'ok' },
         { op: 'get', result: 'v2;v3;' },
       ]);
-      const { variables } = variablesAt(tape, 0, 1.99e6);
+      const { variables } = variablesAt(playbackIndex, 0, 1.99e6);
       expect(variables.get('kv.store')?.items?.get('x')).toBe('v2;v3;');
       expect(variables.get('kv.lastSeq')?.items?.size).toBe(2);
     });
@@ -174,18 +174,18 @@ describe.each(['appends', 'versions'] as Design[])('a service with %s', (design)
             action: { do: 'call', client: 'C2', op, key: 'y', count: 1 },
           }) as unknown as Stamped,
       );
-      const { tape } = await goTo(
+      const { playbackIndex } = await goTo(
         await staged(inVariant(program, 'correct'), { test: testOf(3), kv: {} }, actions),
         1.99,
       );
-      const { answers, mechanisms } = frameAt(tape, 1.99e6, 1.99e6, {});
+      const { answers, mechanisms } = frameAt(playbackIndex, 1.99e6, 1.99e6, {});
       expect(answers.filter(({ client }) => client === 'C2')).toMatchObject([
         { op: 'get y', result: 'ErrNoKey' },
         { op: 'put y=v2; if version 0', outcome: 'ok' },
         { op: 'get y', value: 'v2; version 1' },
       ]);
       expect(mechanisms!.stores!.map(({ values }) => values[0])).toEqual(Array(3).fill('v2 ver 1'));
-      const replies = tape.messages.filter(({ event }) => event.to === 'C2');
+      const replies = playbackIndex.messages.filter(({ event }) => event.to === 'C2');
       expect(replies.filter(({ note }) => note === 1).map(({ label }) => label)).toEqual([
         'ErrNoKey',
         'OK',

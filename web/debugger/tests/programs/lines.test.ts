@@ -6,7 +6,7 @@ import {
   originOfSend,
   timesOfSteps,
 } from '../../../src/engine/playback/origins';
-import { Tape } from '../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../src/engine/playback/playback-index';
 import { variablesAt } from '../../../src/engine/playback/views';
 import type { Stamped } from '../../../src/engine/protocol/protocol';
 import type { Program } from '../../../src/files/program';
@@ -37,12 +37,12 @@ describe.each([
     { at: 2_200_000, action: { do: 'crash', replica: 'S2' } },
     { at: 2_600_000, action: { do: 'restart', replica: 'S2' } },
   ];
-  const played = async () => (await goTo(await staged(program, { test: test_ }, actions), 4)).tape;
+  const played = async () => (await goTo(await staged(program, { test: test_ }, actions), 4)).playbackIndex;
 
   test('a replay finds the steps in which a line ran, and the values there', async () => {
-    const tape = await played();
+    const playbackIndex = await played();
     const find = replayOf(program, test_, actions);
-    const changes = tape.events
+    const changes = playbackIndex.events
       .filter((event) => event.type === 'variables')
       .filter(({ place }) => place?.line === line);
     const hits = await find({ file, line }, 4e6);
@@ -63,19 +63,21 @@ describe.each([
     const call = positionOf(steps, origin, origin.place.callers![0])!;
     expect(steps[call.step]!.lines[call.line]!.place.function).toBe(caller);
     const end = valuesAfter(steps.at(-1)!, steps.at(-1)!.lines.length - 1).variables;
-    expect(end).toEqual(variablesAt(tape, tape.addressOf(change.member), change.at).variables);
+    expect(end).toEqual(
+      variablesAt(playbackIndex, playbackIndex.addressOf(change.member), change.at).variables,
+    );
   });
 
   test('each message of a replica that restarts is found in its step, going forward and back', async () => {
-    const tape = await played();
+    const playbackIndex = await played();
     const find = replayOf(program, test_, actions);
-    const sent = tape.messages.filter(({ from }) => from === 1).map(({ event }) => event);
+    const sent = playbackIndex.messages.filter(({ from }) => from === 1).map(({ event }) => event);
     const afterRestart = sent.filter(({ at }) => at >= 2_600_000).slice(0, 6);
     for (const send of [...afterRestart, sent[2]!].filter(({ name }) => name !== 'hello')) {
       const steps = await find({ member: '0001', at: send.at });
       const { step, line: nth } = positionOf(steps, originOfSend(send)!)!;
       expect(effectsOf(steps[step]!, nth).at(-1)).toContain(`sends ${send.name} to `);
-      expect(timesOfSteps(tape, 1, 4e6)).toContain(send.at);
+      expect(timesOfSteps(playbackIndex, 1, 4e6)).toContain(send.at);
     }
     expect(afterRestart).toHaveLength(6);
   });
@@ -157,18 +159,26 @@ describe.each([
   });
 
   test('a log cell knows its lines, and a state between two lines is no event', async () => {
-    const { tape } = await goTo(await staged(program), 0.3);
-    const history = historyOfCell(tape, 0, 3e5, 2).map(({ what, origin }) => [what, origin?.place.line]);
+    const { playbackIndex } = await goTo(await staged(program), 0.3);
+    const history = historyOfCell(playbackIndex, 0, 3e5, 2).map(({ what, origin }) => [
+      what,
+      origin?.place.line,
+    ]);
     expect(history).toEqual([
       ['written', undefined],
       ['replaced', 11],
       ['changed', 13],
       ['removed', 14],
     ]);
-    const electionsOf = ({ lines }: Tape) =>
+    const electionsOf = ({ lines }: PlaybackIndex) =>
       lines.map(({ text }) => text).filter((text) => text.startsWith('0000 becomes'));
-    expect(electionsOf(tape)).toEqual(['0000 becomes leader in term 1', '0000 becomes follower in term 4']);
-    expect(tape.standingsAt(3e5)[0]).toMatchObject({ length: 1 });
-    expect(electionsOf(new Tape(tape.header, tape.events))).toEqual(electionsOf(tape));
+    expect(electionsOf(playbackIndex)).toEqual([
+      '0000 becomes leader in term 1',
+      '0000 becomes follower in term 4',
+    ]);
+    expect(playbackIndex.standingsAt(3e5)[0]).toMatchObject({ length: 1 });
+    expect(electionsOf(new PlaybackIndex(playbackIndex.header, playbackIndex.events))).toEqual(
+      electionsOf(playbackIndex),
+    );
   });
 });

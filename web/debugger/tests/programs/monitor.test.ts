@@ -135,7 +135,7 @@ test('a stored story replays on the stage, and is only fixed if its case is reac
   const player = await staged(minority, { ...stored, test: read.test!.text, variables: {} }, stored.actions);
   await goTo(player, stored.fault.at / 1e6 + 0.1);
   const { at, name, text, place } = stored.fault;
-  expect(player.tape.events.find(({ type }) => type === 'violation')).toMatchObject({
+  expect(player.playbackIndex.events.find(({ type }) => type === 'violation')).toMatchObject({
     at,
     name,
     text,

@@ -41,11 +41,13 @@ test.each([
     'import threading\ngot = []\nthreading.Thread(target=lambda: got.append(sock.recv(99))).start()\nwhile not got: pass',
   ],
 ])('a program that %s gets its datagram at once', async (_, waits) => {
-  const { tape } = await ran(
+  const { playbackIndex } = await ran(
     `\nif me == '0001': time.sleep(0.5); send('0000', 'ping')\n${waits}\nprint('got it')`,
   );
-  expect(tape.lines.map(({ text }) => text)).toEqual([expect.stringContaining('0000: got it')]);
-  expect(tape.lines[0]!.at - tape.messages[0]!.arrives).toSatisfy((us: number) => us >= 0 && us < 200);
+  expect(playbackIndex.lines.map(({ text }) => text)).toEqual([expect.stringContaining('0000: got it')]);
+  expect(playbackIndex.lines[0]!.at - playbackIndex.messages[0]!.arrives).toSatisfy(
+    (us: number) => us >= 0 && us < 200,
+  );
 });
 
 test('time passes for loops that watch the clock or count their naps', async () => {
@@ -70,7 +72,7 @@ print(event.wait(0.2), clock())
 with concurrent.futures.ThreadPoolExecutor(2) as pool: list(pool.map(time.sleep, [0.4, 0.4]))
 print(clock(), threading.active_count())`);
   expect(printed(player)).toEqual(['timer 0.3', 'False 0.5', '0.9 1']);
-  expect(player.tape.violations[0]?.text).toContain(
+  expect(player.playbackIndex.violations[0]?.text).toContain(
     'raises ZeroDivisionError: division by zero. (main.py:5)',
   );
 });
@@ -103,7 +105,7 @@ seen.append(me)
 logging.error('%s %s', seen, ' '.join(parser.parse_args().words))`;
   const player = await ran(code, { 'raft/state.py': 'seen = []' });
   expect(printed(player, '0002')).toEqual(["0002 ['0002'] 4002 0002 0000 0001"]);
-  expect(player.tape.lines[0]?.text).toContain('(main.py:9)');
+  expect(player.playbackIndex.lines[0]?.text).toContain('(main.py:9)');
   expect(printed(await ran(code, { 'raft/state.py': 'seen = [1]' }))[0]).toContain("[1, '0000']");
 });
 
@@ -112,7 +114,7 @@ test('all randomness comes from the seed', async () => {
 import random, uuid, os, secrets
 for one in random.random(), random.Random().random(), uuid.uuid4(), os.urandom(8), secrets.token_hex(): print(one)`;
   const first = await ran(code);
-  expect((await ran(code)).tape.events).toEqual(first.tape.events);
+  expect((await ran(code)).playbackIndex.events).toEqual(first.playbackIndex.events);
   expect(
     new Set([...printed(first), ...printed(first, '0001'), ...printed(await ran(code, {}, 2))]).size,
   ).toBe(15);
@@ -131,7 +133,7 @@ test.each([
     'never yields control. (main.py:5)',
   ],
 ])('a failure is told with its line: %j', async (code, expected) => {
-  expect((await ran(code)).tape.violations[0]?.text).toContain(expected);
+  expect((await ran(code)).playbackIndex.violations[0]?.text).toContain(expected);
 });
 
 test.each([
@@ -172,22 +174,22 @@ class Replica:
     self.log[28:] = [Entry(3, set())]
     send('FFFF', 'ping')
 Replica().run()`);
-  expect(player.tape.standingsAt(0.4e6)[0]).toMatchObject({
+  expect(player.playbackIndex.standingsAt(0.4e6)[0]).toMatchObject({
     role: 'follower',
     term: 3,
     votedFor: null,
     length: 30,
   });
-  expect(player.tape.standingsAt(1e6)[0]).toMatchObject({
+  expect(player.playbackIndex.standingsAt(1e6)[0]).toMatchObject({
     role: 'leader',
     votedFor: '0000',
     commitIndex: 1,
     length: 29,
   });
-  expect(variablesAt(player.tape, 0, 1e6).last.changes.flatMap(({ items }) => items ?? [])).toEqual([
+  expect(variablesAt(player.playbackIndex, 0, 1e6).last.changes.flatMap(({ items }) => items ?? [])).toEqual([
     [0, "Entry(term=1, acks={'0000'})"],
     [28, 'Entry(term=3, acks={})'],
   ]);
   player.interpret({ term: 'epoch' });
-  expect(player.tape.standingsAt(1e6)[0]?.term).toBe(9);
+  expect(player.playbackIndex.standingsAt(1e6)[0]?.term).toBe(9);
 });

@@ -179,21 +179,23 @@ test('on the stage, a member is added and takes over, and the run is the same ea
         await staged(program, { test: testFile({ replicas: 5 }), rawNode: { spares: 2 } }, [...orders]),
         3,
       )
-    ).tape;
-  const tape = await play();
-  const standings = tape.standingsAt(3e6);
+    ).playbackIndex;
+  const playbackIndex = await play();
+  const standings = playbackIndex.standingsAt(3e6);
   expect(standings.map(({ membership }) => membership)).toEqual(['none', 'voter', 'voter', 'voter', 'none']);
   expect(standings[3]).toMatchObject({ role: 'leader' });
   expect(standings[3]!.log.map((entry) => entry?.text)).toEqual(
     expect.arrayContaining(['c1', 'add 4', 'remove 1']),
   );
   // A new node has nothing until its snapshot comes, and the founders begin with one.
-  expect(tape.standingsAt(1000).map(({ length, snapshot }) => length - snapshot)).toEqual([0, 0, 0, 0, 0]);
-  const filled = tape.standings[3]!.find(({ length }) => length > 0)!;
+  expect(playbackIndex.standingsAt(1000).map(({ length, snapshot }) => length - snapshot)).toEqual([
+    0, 0, 0, 0, 0,
+  ]);
+  const filled = playbackIndex.standings[3]!.find(({ length }) => length > 0)!;
   expect(filled.snapshot).toBe(filled.length);
   expect(standings[3]!.voters).toEqual([['Node 2', 'Node 3', 'Node 4']]);
-  const snapshot = tape.messages.find(({ event }) => event.name === 'MsgSnap')!.event;
+  const snapshot = playbackIndex.messages.find(({ event }) => event.name === 'MsgSnap')!.event;
   expect(snapshot).toMatchObject({ to: 'Node 4', place: { function: 'sendAppend' } });
-  expect(JSON.stringify(tape.variables[3])).toMatch(/"Progress".*match=\d+ next=\d+/);
-  expect((await play()).events).toEqual(tape.events);
+  expect(JSON.stringify(playbackIndex.variables[3])).toMatch(/"Progress".*match=\d+ next=\d+/);
+  expect((await play()).events).toEqual(playbackIndex.events);
 });

@@ -89,13 +89,13 @@ export async function goTo(player: Player, seconds: number): Promise<Player> {
     before = player.now;
     await player.request({ type: 'go', to: seconds * 1e6 });
   }
-  expect(player.tape.events.map(eventChecker(player.header)).filter(Boolean)).toEqual([]);
+  expect(player.playbackIndex.events.map(eventChecker(player.header)).filter(Boolean)).toEqual([]);
   return player;
 }
 
 /** What a copy has printed. */
-export const printed = ({ tape }: Player, id = '0000'): string[] =>
-  tape.events.flatMap((event) => (event.type === 'note' && event.member === id ? event.text : []));
+export const printed = ({ playbackIndex }: Player, id = '0000'): string[] =>
+  playbackIndex.events.flatMap((event) => (event.type === 'note' && event.member === id ? event.text : []));
 
 export async function judged(program: Program, test: string, more: Flat = {}) {
   await service.start(setupOf(program, { test, ...more }), false);

@@ -67,7 +67,7 @@ test('the stage shows the fault that the search found, at the same moment', asyn
     found.actions,
   );
   await goTo(player, found.fault.at / 1e6 + 0.1);
-  expect(player.tape.events.find(({ type }) => type === 'violation')).toMatchObject({
+  expect(player.playbackIndex.events.find(({ type }) => type === 'violation')).toMatchObject({
     at: found.fault.at,
     name: found.fault.name,
     text: found.fault.text,

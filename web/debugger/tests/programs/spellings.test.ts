@@ -15,8 +15,12 @@ async function pictures(index: string, term: string, entries: string) {
     { checks: [] },
     withLaggingFollower('course'),
   );
-  const { tape } = await goTo(player, 5);
-  return tape.messages.map(({ at, kind, note }) => ({ kind, note, ...mechanismsAt(tape, at) }));
+  const { playbackIndex } = await goTo(player, 5);
+  return playbackIndex.messages.map(({ at, kind, note }) => ({
+    kind,
+    note,
+    ...mechanismsAt(playbackIndex, at),
+  }));
 }
 
 let usual: Awaited<ReturnType<typeof pictures>>;

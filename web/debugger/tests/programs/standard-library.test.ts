@@ -20,7 +20,7 @@ async function ran(code: string, seconds = 0.1) {
 
 test('the checks that hold in CPython hold in virtual time', async () => {
   const player = await ran(`if me == '0000': import checks; checks.run()`, 1);
-  expect(player.tape.violations.map(({ text }) => text)).toEqual([]);
+  expect(player.playbackIndex.violations.map(({ text }) => text)).toEqual([]);
   expect(printed(player)).toEqual(['to stderr', 'to stdout', 'all checks hold']);
 });
 
@@ -36,27 +36,27 @@ test.each([
   ['time.clock_settime(0, 0)', 'Unavailable: the clock'],
   ['import asyncio; asyncio.run(None)', 'Unavailable: asyncio'],
 ])('%s raises an OSError at its line', async (call, error) => {
-  const { tape } = await ran(`try: ${call}\nexcept OSError: print('an OSError'); raise`);
-  expect(tape.lines[0]?.text).toContain('an OSError');
-  expect(tape.violations[0]?.text).toContain(`raises ${error}`);
-  expect(tape.violations[0]?.text).toContain('(main.py:2)');
+  const { playbackIndex } = await ran(`try: ${call}\nexcept OSError: print('an OSError'); raise`);
+  expect(playbackIndex.lines[0]?.text).toContain('an OSError');
+  expect(playbackIndex.violations[0]?.text).toContain(`raises ${error}`);
+  expect(playbackIndex.violations[0]?.text).toContain('(main.py:2)');
 });
 
 test('a TCP connection is refused, even to a port that listens', async () => {
   const server = createServer((connection) => connection.destroy()).listen(0, '127.0.0.1');
   await once(server, 'listening');
   const { port } = server.address() as AddressInfo;
-  const { tape } = await ran(`socket.create_connection(('127.0.0.1', ${port}))`).finally(() =>
+  const { playbackIndex } = await ran(`socket.create_connection(('127.0.0.1', ${port}))`).finally(() =>
     server.close(),
   );
-  expect(tape.violations[0]?.text).toMatch(/raises NetworkRefused: only UDP.*\(main.py:2\)/);
+  expect(playbackIndex.violations[0]?.text).toMatch(/raises NetworkRefused: only UDP.*\(main.py:2\)/);
 });
 
 test('a message to a wrong port fails and names the port, and other datagrams are only lost', async () => {
   const player = await ran(`
 sock.sendto(b'requests:1|c', ('localhost', 8125))
 sock.sendto(json.dumps(dict(src=me, dst='FFFF', leader='FFFF', type='hello')).encode(), ('localhost', 8319))`);
-  expect(player.tape.violations[0]?.text).toMatch(/raises ConnectionRefusedError: .*port 8319/);
+  expect(player.playbackIndex.violations[0]?.text).toMatch(/raises ConnectionRefusedError: .*port 8319/);
 });
 
 test('other hosts are refused', async () => {

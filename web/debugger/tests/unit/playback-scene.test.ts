@@ -1,6 +1,6 @@
 /** At seeded random moments of a program's run, the scene shows what the playback tells, and nothing more. */
 import { expect, test } from 'vitest';
-import { Tape } from '../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../src/engine/playback/playback-index';
 import { frameAt } from '../../../src/engine/playback/views';
 import { entryText } from '../../../src/engine/playback/words';
 import { commandOf } from '../../../src/stage/replicas/entries';
@@ -21,13 +21,14 @@ const PROGRAMS = {
   ),
 };
 
-const frameOf = (tape: Tape, now: number) => frameAt(tape, now, now, { trays: { count: 2 } });
+const frameOf = (playbackIndex: PlaybackIndex, now: number) =>
+  frameAt(playbackIndex, now, now, { trays: { count: 2 } });
 
 /** Returns whether two trays show different commands at one index. */
-function checkTrays(tape: Tape, now: number): boolean {
-  const { replicas, first } = sceneOf(frameOf(tape, now), String);
+function checkTrays(playbackIndex: PlaybackIndex, now: number): boolean {
+  const { replicas, first } = sceneOf(frameOf(playbackIndex, now), String);
 
-  for (const [row, { term, log, length, commitIndex = 0 }] of tape.standingsAt(now).entries()) {
+  for (const [row, { term, log, length, commitIndex = 0 }] of playbackIndex.standingsAt(now).entries()) {
     const told = log.slice(0, length).map((entry, nth) => ({
       term: entry!.term,
       command: commandOf(entryText(entry!.text)) || undefined,
@@ -42,19 +43,22 @@ function checkTrays(tape: Tape, now: number): boolean {
 }
 
 /** Returns how many messages carry entries. */
-function checkFlights(tape: Tape, now: number): number {
-  const frame = frameOf(tape, now);
+function checkFlights(playbackIndex: PlaybackIndex, now: number): number {
+  const frame = frameOf(playbackIndex, now);
   const flights = flightsOf(frame, [], null);
   expect(frame.entryTerms).toBeUndefined();
 
   for (const { id, from, to, content } of flights) {
-    const { event, rpc } = tape.messages.find((message) => message.event.id === id)!;
+    const { event, rpc } = playbackIndex.messages.find((message) => message.event.id === id)!;
     if (!rpc) continue;
 
-    expect([tape.header.members[from], tape.header.members[to]]).toEqual([event.from, event.to]);
+    expect([playbackIndex.header.members[from], playbackIndex.header.members[to]]).toEqual([
+      event.from,
+      event.to,
+    ]);
 
     // These programs send what their own logs hold, so a tile read from a message must look like the sender's.
-    const { log, length } = tape.standingsAt(event.at)[from]!;
+    const { log, length } = playbackIndex.standingsAt(event.at)[from]!;
     if (content.kind === 'entries') {
       const previous = rpc.previous![0];
       const sent = log.slice(previous, previous + Math.min(3, rpc.entries!));
@@ -74,18 +78,24 @@ function checkFlights(tape: Tape, now: number): number {
 const RUNS = seeds(2).flatMap((seed) => (['correct', 'buggy'] as const).map((kind) => ({ kind, seed })));
 
 test.each(RUNS)('a $kind program with seed $seed', { timeout: 120_000 }, async ({ kind, seed }) => {
-  const { tape } = await goTo(await staged(PROGRAMS[kind], { seed, test: testFile({ requests: 20 }) }), 4);
+  const { playbackIndex } = await goTo(
+    await staged(PROGRAMS[kind], { seed, test: testFile({ requests: 20 }) }),
+    4,
+  );
   const below = randomBelow(seed);
-  const moments = Array.from({ length: 120 }, () => tape.messages[below(tape.messages.length)]!.at);
+  const moments = Array.from(
+    { length: 120 },
+    () => playbackIndex.messages[below(playbackIndex.messages.length)]!.at,
+  );
 
-  const withDifferentLogs = moments.filter((now) => checkTrays(tape, now));
+  const withDifferentLogs = moments.filter((now) => checkTrays(playbackIndex, now));
   expect(withDifferentLogs.length > 0).toBe(kind === 'buggy');
-  expect(moments.filter((now) => checkFlights(tape, now) > 0)).not.toEqual([]);
+  expect(moments.filter((now) => checkFlights(playbackIndex, now) > 0)).not.toEqual([]);
 
   // Messages alone do not tell what a replica has stored.
-  const traffic = new Tape(
-    tape.header,
-    tape.events.filter(({ type }) => type === 'send' || type === 'receive'),
+  const traffic = new PlaybackIndex(
+    playbackIndex.header,
+    playbackIndex.events.filter(({ type }) => type === 'send' || type === 'receive'),
   );
   for (const { term, log } of sceneOf(frameOf(traffic, Math.max(...moments)), String).replicas) {
     expect([term, log!.last, log!.tiles]).toEqual([undefined, null, [null, null]]);

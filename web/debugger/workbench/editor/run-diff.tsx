@@ -3,7 +3,7 @@ import { MergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { useEffect, useRef } from 'preact/hooks';
-import type { Message, Tape } from '../../../src/engine/playback/tape';
+import type { Message, PlaybackIndex } from '../../../src/engine/playback/playback-index';
 import { editing, editorRoot } from '../../../src/ui/editor';
 import { ms, plural } from '../../../src/ui/format';
 import { Marked } from '../../../src/panels/inspector/playback';
@@ -28,7 +28,11 @@ export function RunDiff() {
     <div class="bench-page">
       <h3>The runs</h3>
       {isSameRun(before.program, now.program) ? (
-        <Runs before={before.tape} now={now.player.tape} end={changedFrame.value?.end ?? 0} />
+        <Runs
+          before={before.playbackIndex}
+          now={now.player.playbackIndex}
+          end={changedFrame.value?.end ?? 0}
+        />
       ) : (
         <p>The runs used different tests or seeds, so only the code can be compared.</p>
       )}
@@ -45,7 +49,7 @@ const SAME_TIME = 1000;
 const isSame = (one: Message, other: Message | undefined): boolean =>
   one.to === other?.to && one.event.body === other.event.body && Math.abs(one.at - other.at) < SAME_TIME;
 
-function Runs({ before, now, end }: { before: Tape; now: Tape; end: number }) {
+function Runs({ before, now, end }: { before: PlaybackIndex; now: PlaybackIndex; end: number }) {
   const until = Math.min(end, before.events.at(-1)?.at ?? 0);
   let same = 0;
   while (same < before.messages.length && isSame(before.messages[same]!, now.messages[same])) same++;

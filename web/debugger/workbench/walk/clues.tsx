@@ -13,10 +13,12 @@ const ABOUT_ENTRIES = ['Entries refused', 'Wrong entries', 'Wrong last entry', '
 
 /** The finding's run has to be on the stage. */
 export function Clues({ finding: { name, replica, at } }: { finding: FindingReport }) {
-  const tape = onStage.value?.player.tape;
-  // The tape grows with the frames.
-  if (!tape || !changedFrame.value || replica === undefined || isOutdated.value) return null;
-  const lost = ABOUT_ENTRIES.includes(name) ? lostEntry(tape, tape.addressOf(replica), at) : undefined;
+  const playbackIndex = onStage.value?.player.playbackIndex;
+  // The playback index grows with the frames.
+  if (!playbackIndex || !changedFrame.value || replica === undefined || isOutdated.value) return null;
+  const lost = ABOUT_ENTRIES.includes(name)
+    ? lostEntry(playbackIndex, playbackIndex.addressOf(replica), at)
+    : undefined;
   const walk = (): void => {
     tab.value = 'Code';
     void walkStep(replica, at);

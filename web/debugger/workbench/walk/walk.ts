@@ -87,11 +87,11 @@ async function stepsAt(member: string, at: number): Promise<ProbedStep[] | null>
   const found = await find({ member, at }, at);
   if (found === null) return null;
   const sent = new Set(found.steps.flatMap(({ sends }) => sends));
-  const onTape = onStage
+  const inPlayback = onStage
     .peek()!
-    .player.tape.messages.filter(({ event }) => event.at === at && event.from === member);
+    .player.playbackIndex.messages.filter(({ event }) => event.at === at && event.from === member);
   const steps = found.steps.filter(({ lines }) => lines.length > 0);
-  const isSame = onTape.every(({ event }) => sent.has(event.body ?? ''));
+  const isSame = inPlayback.every(({ event }) => sent.has(event.body ?? ''));
   if (isSame && steps.length > 0) return steps;
   walk.value = null;
   remark.value =
@@ -148,9 +148,12 @@ export function walkStep(member: string, at: number): Promise<void> {
 
 /** The last step up to the moment on the stage: of the selected replica, or else of any. */
 export async function walkLastStep(): Promise<void> {
-  const [{ tape, now }, pick] = [onStage.peek()!.player, selected.peek()];
-  const { members } = tape.header;
-  const all = members.map((member, row) => ({ member, at: timesOfSteps(tape, row, now).at(-1) ?? -1 }));
+  const [{ playbackIndex, now }, pick] = [onStage.peek()!.player, selected.peek()];
+  const { members } = playbackIndex.header;
+  const all = members.map((member, row) => ({
+    member,
+    at: timesOfSteps(playbackIndex, row, now).at(-1) ?? -1,
+  }));
   const own = onStage.peek()!.program.amongOurs ? all.slice(0, 1) : all;
   const { member, at } =
     (pick?.kind === 'replica' ? own[rowOf(pick.name)] : undefined) ??
@@ -162,13 +165,13 @@ export async function walkLastStep(): Promise<void> {
 
 /** The same process's step before or after this one. */
 export async function walkOn(direction: -1 | 1): Promise<void> {
-  const [{ steps, step }, { tape }] = [walk.peek()!, onStage.peek()!.player];
+  const [{ steps, step }, { playbackIndex }] = [walk.peek()!, onStage.peek()!.player];
   const { member, at } = steps[0]!;
   if (steps[step + direction]) {
     show(steps, { step: step + direction, line: 0 });
     return;
   }
-  const times = timesOfSteps(tape, tape.addressOf(member), frame.peek()!.end);
+  const times = timesOfSteps(playbackIndex, playbackIndex.addressOf(member), frame.peek()!.end);
   const next = direction > 0 ? times.find((one) => one > at) : times.findLast((one) => one < at);
   if (next !== undefined) await walkAt(member, next, direction > 0 ? first : last);
   else

@@ -1,7 +1,7 @@
 /** Find in a playback: words of its events and messages, or a known field such as `S1.term >= 3`. */
 import type { Found, Valued } from '../protocol/find-protocol';
 import type { BadInput } from '../protocol/protocol';
-import { countBy, lastBy, type Standing, type Tape } from './tape';
+import { countBy, lastBy, type Standing, type PlaybackIndex } from './playback-index';
 
 const FIELDS = ['role', 'term', 'votedFor', 'leader', 'commitIndex'] as const;
 
@@ -10,17 +10,19 @@ const WRONG: BadInput = {
   message: `in this run you can search for text, or compare one field, as in S1.term >= 3. The fields are ${FIELDS.join(', ')}`,
 };
 
-export function findIn(tape: Tape, predicate: string): Found[] | BadInput {
+export function findIn(playbackIndex: PlaybackIndex, predicate: string): Found[] | BadInput {
   const words = /^says "(.*)"$/s.exec(predicate)?.[1]?.replace(/\\(.)/g, '$1');
-  const matches = words === undefined ? becomesTrue(tape, predicate) : saying(tape, words.toLowerCase());
+  const matches =
+    words === undefined ? becomesTrue(playbackIndex, predicate) : saying(playbackIndex, words.toLowerCase());
   return (
     matches
       ?.filter(({ at }, nth) => at !== matches[nth - 1]?.at)
-      .map(({ at, text }) => ({ at, processed: countBy(tape.events, at), description: text })) ?? WRONG
+      .map(({ at, text }) => ({ at, processed: countBy(playbackIndex.events, at), description: text })) ??
+    WRONG
   );
 }
 
-function saying({ lines, messages }: Tape, words: string): { at: number; text: string }[] {
+function saying({ lines, messages }: PlaybackIndex, words: string): { at: number; text: string }[] {
   const has = (text = ''): boolean => text.toLowerCase().includes(words);
   // Every message has a field "leader", so only values count.
   const sent = messages
@@ -29,24 +31,29 @@ function saying({ lines, messages }: Tape, words: string): { at: number; text: s
   return [...lines.filter(({ text }) => has(text)), ...sent].sort((one, other) => one.at - other.at);
 }
 
-function fieldOf(tape: Tape, expression: string) {
+function fieldOf(playbackIndex: PlaybackIndex, expression: string) {
   const [, who, name = ''] = /^(.+)\.(\w+)$/.exec(expression.trim()) ?? [];
   const field = FIELDS.find((known) => known.toLowerCase() === name.replace('_', '').toLowerCase());
   const standings =
-    tape.standings[tape.header.members.findIndex((one) => [one, tape.keyOf(one)].includes(who ?? ''))];
+    playbackIndex.standings[
+      playbackIndex.header.members.findIndex((one) => [one, playbackIndex.keyOf(one)].includes(who ?? ''))
+    ];
   const read = (standing: Standing): string =>
     standing[field!] === null ? 'none' : String(standing[field!] ?? 'unknown');
   return field && standings && { standings, read };
 }
 
-function becomesTrue(tape: Tape, predicate: string): { at: number; text: string }[] | undefined {
+function becomesTrue(
+  playbackIndex: PlaybackIndex,
+  predicate: string,
+): { at: number; text: string }[] | undefined {
   const [, left = '', sign = '', right = ''] = /^([^<>=!]+)([<>=!]=?)\s*(\S+)$/.exec(predicate) ?? [];
-  const field = fieldOf(tape, left);
+  const field = fieldOf(playbackIndex, left);
   if (field === undefined) return undefined;
   const holds = field.standings.map((standing) => {
     const value = field.read(standing);
     if (value === 'unknown') return false;
-    if (value === right || tape.keyOf(value) === right) return sign.endsWith('=') && sign !== '!=';
+    if (value === right || playbackIndex.keyOf(value) === right) return sign.endsWith('=') && sign !== '!=';
     return (
       sign === '!=' || (sign.startsWith('<') && +value < +right) || (sign.startsWith('>') && +value > +right)
     );
@@ -56,7 +63,7 @@ function becomesTrue(tape: Tape, predicate: string): { at: number; text: string 
     .map((standing) => ({ at: standing.at, text: `${left.trim()} is ${field.read(standing)}` }));
 }
 
-export function valueAt(tape: Tape, now: number, expression: string): Valued {
-  const field = fieldOf(tape, expression);
+export function valueAt(playbackIndex: PlaybackIndex, now: number, expression: string): Valued {
+  const field = fieldOf(playbackIndex, expression);
   return field ? { value: field.read(lastBy(field.standings, now)!) } : { wrong: WRONG.message };
 }

@@ -1,4 +1,4 @@
-/** Finds an event that cannot apply to what came before it. The tape would have to drop it. */
+/** Finds an event that cannot apply to what came before it. The playback index would have to drop it. */
 import { continuesLog, type PlaybackEvent } from './events';
 
 export interface Misfit {
@@ -12,7 +12,7 @@ export function firstMisfit(events: readonly PlaybackEvent[]): Misfit | undefine
   const sent = new Set<number>();
   const requested = new Set<number>();
 
-  // A program's variables may hold its log, and only the tape can interpret them.
+  // A program's variables may hold its log, and only the playback index can interpret them.
   const withVariables = new Set<string>();
 
   for (const event of events) {

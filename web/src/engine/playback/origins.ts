@@ -1,7 +1,7 @@
 /** Which line of a program made what the stage shows, and when its processes took steps. */
 import { OUTCOME } from '../protocol/outcomes';
 import type { EventOf, LogEntry, SourceLocation } from './events';
-import { countBy, type Tape } from './tape';
+import { countBy, type PlaybackIndex } from './playback-index';
 import { apply, isPlaceholder, termOf, type Variables } from './variables';
 
 /** A line that ran in a step, with what it did there: the datagram that it sent, or the variable that it changed. */
@@ -19,16 +19,16 @@ export function originOfChange(event: EventOf<'variables'> | undefined, name: st
 }
 
 /** A member's changes from its last start up to `now`. */
-function changesOfLife(tape: Tape, row: number, now: number): EventOf<'variables'>[] {
-  const all = tape.variables[row] ?? [];
+function changesOfLife(playbackIndex: PlaybackIndex, row: number, now: number): EventOf<'variables'>[] {
+  const all = playbackIndex.variables[row] ?? [];
   const past = all.slice(0, countBy(all, now));
   return past.slice(past.findLastIndex(({ type }) => type === 'restart') + 1) as EventOf<'variables'>[];
 }
 
 /** The last change of each item of a collection. */
-export function originsOfItems(tape: Tape, row: number, now: number, name: string) {
+export function originsOfItems(playbackIndex: PlaybackIndex, row: number, now: number, name: string) {
   const origins = new Map<number | string, Origin | undefined>();
-  for (const event of changesOfLife(tape, row, now))
+  for (const event of changesOfLife(playbackIndex, row, now))
     for (const change of event.changes)
       if (change.name === name)
         for (const [key] of change.items ?? []) origins.set(key, originOfChange(event, name));
@@ -43,13 +43,18 @@ export interface CellChange {
 }
 
 /** What has happened at one index of a member's log since its last start. */
-export function historyOfCell(tape: Tape, row: number, now: number, index: number): CellChange[] {
-  const name = tape.interpreters[row]?.meanings.log ?? '';
-  if (name === '') return historyInLogEvents(tape, row, now, index);
+export function historyOfCell(
+  playbackIndex: PlaybackIndex,
+  row: number,
+  now: number,
+  index: number,
+): CellChange[] {
+  const name = playbackIndex.interpreters[row]?.meanings.log ?? '';
+  if (name === '') return historyInLogEvents(playbackIndex, row, now, index);
   const variables: Variables = new Map();
   const history: CellChange[] = [];
   let before: string | undefined;
-  for (const event of changesOfLife(tape, row, now)) {
+  for (const event of changesOfLife(playbackIndex, row, now)) {
     const changes = event.changes.filter((change) => change.name === name);
     if (changes.length === 0) continue;
     for (const change of changes) apply(variables, change);
@@ -65,21 +70,26 @@ export function historyOfCell(tape: Tape, row: number, now: number, index: numbe
 
 /** The entry that a member's log had and no longer has, just after its end. */
 export function lostEntry(
-  tape: Tape,
+  playbackIndex: PlaybackIndex,
   row: number,
   now: number,
 ): (CellChange & { index: number }) | undefined {
-  const index = (tape.standingsAt(now)[row]?.length ?? 0) + 1;
-  const last = historyOfCell(tape, row, now, index).at(-1);
+  const index = (playbackIndex.standingsAt(now)[row]?.length ?? 0) + 1;
+  const last = historyOfCell(playbackIndex, row, now, index).at(-1);
   return last?.what === 'removed' ? { ...last, index } : undefined;
 }
 
 /** A Raft in Go reports its log as a whole, with the real index of each entry. */
-function historyInLogEvents(tape: Tape, row: number, now: number, index: number): CellChange[] {
-  const member = tape.header.members[row]!;
+function historyInLogEvents(
+  playbackIndex: PlaybackIndex,
+  row: number,
+  now: number,
+  index: number,
+): CellChange[] {
+  const member = playbackIndex.header.members[row]!;
   let history: CellChange[] = [];
   let before: LogEntry | undefined;
-  for (const event of tape.events.slice(0, countBy(tape.events, now))) {
+  for (const event of playbackIndex.events.slice(0, countBy(playbackIndex.events, now))) {
     if (event.type === 'restart' && event.member === member) [history, before] = [[], undefined];
     if (event.type !== 'log' || event.member !== member || event.from > index) continue;
     const { at, place } = event;
@@ -99,9 +109,11 @@ function kindOf(before: string | undefined, after: string | undefined): CellChan
 }
 
 /** The times up to `end` at which a member received or sent something, or changed a variable; in order. */
-export function timesOfSteps(tape: Tape, row: number, end: number): number[] {
-  const times = new Set(tape.variables[row]?.flatMap(({ type, at }) => (type === 'variables' ? at : [])));
-  for (const { from, to, at, ends, outcome } of tape.messages) {
+export function timesOfSteps(playbackIndex: PlaybackIndex, row: number, end: number): number[] {
+  const times = new Set(
+    playbackIndex.variables[row]?.flatMap(({ type, at }) => (type === 'variables' ? at : [])),
+  );
+  for (const { from, to, at, ends, outcome } of playbackIndex.messages) {
     if (from === row) times.add(at);
     if (to === row && outcome === OUTCOME.DELIVERED) times.add(ends);
   }

@@ -22,7 +22,7 @@ import type {
 import type { Reply, Request } from '../protocol/requests';
 import { clientsOnStage, wallClock, type Header, type Playback, type PlaybackEvent } from './events';
 import { findIn, valueAt } from './find';
-import { countBy, lastBy, Tape, type Message } from './tape';
+import { countBy, lastBy, PlaybackIndex, type Message } from './playback-index';
 import { MEANINGS, type Meanings } from './variables';
 import {
   clerkOperationsOf,
@@ -92,9 +92,9 @@ export interface Options {
 }
 
 /** What a `Player` keeps of a branch. */
-interface Taped {
-  tape: Tape;
-  /** The tape is complete up to `end`, and nothing happens from there until `next`. */
+interface BranchPlayback {
+  playbackIndex: PlaybackIndex;
+  /** The playback index is complete up to `end`, and nothing happens from there until `next`. */
   end: number;
   next: number;
   over: boolean;
@@ -108,9 +108,9 @@ export class Player {
   readonly #options: Options;
   readonly #settings: Settings;
   #meanings: Meanings;
-  readonly #branches: Branches<Taped>;
+  readonly #branches: Branches<BranchPlayback>;
   /** The branch that the source is on, and how much of it has run. */
-  #live: { branch: Branch & Taped; now: number; actions: number; events: number; over: boolean };
+  #live: { branch: Branch & BranchPlayback; now: number; actions: number; events: number; over: boolean };
   #watch: Watch = {};
   #last: Frame | undefined;
   #searches = 0;
@@ -130,17 +130,17 @@ export class Player {
       ...{ title, about, seed, replicas: members.length, clients: clientsOnStage(header) },
       ...{ voters: null, rules: [], warnings: [], end_ms: end === undefined ? null : end / 1000 },
     };
-    this.#branches = new Branches(actions, this.#taped(events));
+    this.#branches = new Branches(actions, this.#branchPlayback(events));
     if (!source) Object.assign(this.#branch, { end, over: true });
     this.#live = { branch: this.#branch, now: -1, actions: 0, events: 0, over: false };
   }
 
-  get #branch(): Branch & Taped {
+  get #branch(): Branch & BranchPlayback {
     return this.#branches.current;
   }
 
-  get tape(): Tape {
-    return this.#branch.tape;
+  get playbackIndex(): PlaybackIndex {
+    return this.#branch.playbackIndex;
   }
 
   /** Whether it offers an action, or with "act" any. It offers nothing else that needs our own replicas. */
@@ -178,14 +178,14 @@ export class Player {
   keptAt(now: number): Message | undefined {
     const { keptMessage } = this.#options;
     if (keptMessage === undefined) return undefined;
-    return this.tape
+    return this.playbackIndex
       .messagesIn(now - 1, now)
       .find(({ event, ends }) => event.id === keptMessage && ends === now);
   }
 
   /** Whether the stage hides a client. The course starts eight, and a short run of a program uses few of them. */
   isIdle(client: number, now: number): boolean {
-    const first = this.tape.firstRequests.get(this.header.clients?.[client] ?? '') ?? Infinity;
+    const first = this.playbackIndex.firstRequests.get(this.header.clients?.[client] ?? '') ?? Infinity;
     return this.can('act') && first > now;
   }
 
@@ -197,7 +197,7 @@ export class Player {
   interpret(meanings: Meanings): void {
     this.#meanings = meanings;
     for (const branch of this.#branches.all.values())
-      branch.tape = new Tape(this.header, branch.tape.events, meanings);
+      branch.playbackIndex = new PlaybackIndex(this.header, branch.playbackIndex.events, meanings);
   }
 
   /** Replies come in the order of the requests. */
@@ -208,13 +208,13 @@ export class Player {
   }
 
   async #answer(request: Request): Promise<Reply> {
-    const { tape, now } = this;
+    const { playbackIndex, now } = this;
     switch (request.type) {
       case 'restart':
         this.now = 0;
         // The first one puts it on the stage, with the actions that it came with.
         if (this.#last !== undefined && this.#branch.actions.length > 0) {
-          this.#branches.restart(this.#taped([]));
+          this.#branches.restart(this.#branchPlayback([]));
           await this.#catchUp();
         }
         return { ...this.#moved(), type: 'opened', settings: this.#settings };
@@ -226,18 +226,20 @@ export class Player {
       case 'step':
         for (
           let before = -1;
-          this.now > before && countBy(tape.events, this.now) === countBy(tape.events, now);
+          this.now > before && countBy(playbackIndex.events, this.now) === countBy(playbackIndex.events, now);
         ) {
           before = this.now;
           await this.#goTo(Infinity, true);
         }
         return { type: 'frame', frame: this.#frame(now) };
       case 'back':
-        this.now = lastBy(tape.events, (lastBy(tape.events, now)?.at ?? 0) - 1)?.at ?? 0;
+        this.now = lastBy(playbackIndex.events, (lastBy(playbackIndex.events, now)?.at ?? 0) - 1)?.at ?? 0;
         return this.#moved();
       case 'go':
         this.#branches.current = this.#branches.all.get(request.branch ?? -1) ?? this.#branch;
-        await this.#goTo(Math.floor(request.to ?? this.tape.events[(request.processed ?? 0) - 1]?.at ?? 0));
+        await this.#goTo(
+          Math.floor(request.to ?? this.playbackIndex.events[(request.processed ?? 0) - 1]?.at ?? 0),
+        );
         return this.#moved();
       case 'jump':
         return this.#moved(await this.#jump(request.to, request.back === true));
@@ -259,20 +261,22 @@ export class Player {
         const branch = this.#branches.all.get(request.branch ?? -1) ?? this.#branch;
         return {
           type: 'glance',
-          glance: glanceAt(branch.tape, Math.max(0, Math.min(request.to, branch.end))),
+          glance: glanceAt(branch.playbackIndex, Math.max(0, Math.min(request.to, branch.end))),
         };
       }
       case 'entry':
-        return { type: 'entry', entry: entryAt(tape, now, request.replica, request.index) };
+        return { type: 'entry', entry: entryAt(playbackIndex, now, request.replica, request.index) };
       case 'past': {
-        const operations = this.presentation.service ? clerkOperationsOf(tape) : operationsOf(tape);
+        const operations = this.presentation.service
+          ? clerkOperationsOf(playbackIndex)
+          : operationsOf(playbackIndex);
         const [entries, report] = [
           new Float64Array(operations.length),
           await this.#options.check(operations),
         ];
         return {
           type: 'past',
-          past: { at: this.#branch.end, operations, entries, faults: [...tape.faults], report },
+          past: { at: this.#branch.end, operations, entries, faults: [...playbackIndex.faults], report },
         };
       }
       case 'ask':
@@ -288,8 +292,8 @@ export class Player {
 
   #frame(since = this.now): Frame {
     const { now } = this;
-    const { tape, end, number, over } = this.#branch;
-    const seen = frameAt(tape, now, since, this.#watch, this.keptAt(now));
+    const { playbackIndex, end, number, over } = this.#branch;
+    const seen = frameAt(playbackIndex, now, since, this.#watch, this.keptAt(now));
     return (this.#last = { ...seen, end, branch: number, next: now, over: over && now >= end });
   }
 
@@ -302,7 +306,7 @@ export class Player {
     const [since, before] = [this.now, this.#last];
     const { to, untilEvent } = this.#options.pace?.(this, wanted) ?? { to: wanted, untilEvent: false };
     await this.#goTo(Math.max(to, since), untilEvent);
-    const broken = this.tape.violations[0]?.at ?? -1;
+    const broken = this.playbackIndex.violations[0]?.at ?? -1;
     if (broken > since) this.now = Math.min(this.now, broken);
     const frame = this.#frame(since);
     // Panels skip frames that share their records.
@@ -310,10 +314,10 @@ export class Player {
     return frame;
   }
 
-  /** Beyond the end of the tape it only goes as far as the source gets in one call. */
+  /** Beyond the end of the playback index it only goes as far as the source gets in one call. */
   async #goTo(wanted: number, untilEvent = false): Promise<void> {
     const branch = this.#branch;
-    const { events } = branch.tape;
+    const { events } = branch.playbackIndex;
     const to = untilEvent ? Math.min(wanted, events[countBy(events, this.now)]?.at ?? Infinity) : wanted;
     await this.#extend(to, untilEvent);
     this.now = Math.max(0, Math.min(to, branch.end));
@@ -353,8 +357,8 @@ export class Player {
     const { branch } = live;
     const nextAction = (): number => branch.actions[live.actions]?.at ?? Infinity;
     const { now, next, over, events } = await source.run(Math.min(to, nextAction()), untilEvent);
-    // A replay repeats the events that the tape has.
-    branch.tape.append(events.slice(Math.max(0, branch.tape.events.length - live.events)));
+    // A replay repeats the events that the playback index has.
+    branch.playbackIndex.append(events.slice(Math.max(0, branch.playbackIndex.events.length - live.events)));
     live.events += events.length;
     Object.assign(live, { now, over });
     if (now >= branch.end || over)
@@ -367,11 +371,14 @@ export class Player {
   }
 
   /** The data of a branch that starts now. By default it shares all earlier events with this one. */
-  #taped(
-    events: readonly PlaybackEvent[] = this.tape.events.slice(0, countBy(this.tape.events, this.now - 1)),
-  ): Taped {
+  #branchPlayback(
+    events: readonly PlaybackEvent[] = this.playbackIndex.events.slice(
+      0,
+      countBy(this.playbackIndex.events, this.now - 1),
+    ),
+  ): BranchPlayback {
     return {
-      tape: new Tape(this.header, events, this.#meanings),
+      playbackIndex: new PlaybackIndex(this.header, events, this.#meanings),
       end: this.now,
       next: this.now,
       over: false,
@@ -383,7 +390,7 @@ export class Player {
     const [before, at] = [this.#branch, this.now];
     const done = countBy(before.actions, at);
     if (at < before.end || done < before.actions.length)
-      this.#branches.fork({ now: at, processed: 0 }, done, this.#taped());
+      this.#branches.fork({ now: at, processed: 0 }, done, this.#branchPlayback());
     await this.#catchUp();
     const why = await this.#options.source!.act(action);
     if (why !== null) {
@@ -403,7 +410,7 @@ export class Player {
     const done = countBy(this.#branch.actions, this.now);
     if (done === 0) return false;
     this.now = this.#branch.actions[done - 1]!.at;
-    this.#branches.undo({ now: this.now, processed: 0 }, done, this.#taped());
+    this.#branches.undo({ now: this.now, processed: 0 }, done, this.#branchPlayback());
     await this.#catchUp();
     return true;
   }
@@ -417,11 +424,11 @@ export class Player {
   }
 
   async #jump(to: Landmark, back: boolean): Promise<boolean> {
-    const { tape, actions } = this.#branch;
+    const { playbackIndex, actions } = this.#branch;
     const marks = {
-      election: tape.elections,
-      commit: tape.commits,
-      violation: tape.violations,
+      election: playbackIndex.elections,
+      commit: playbackIndex.commits,
+      violation: playbackIndex.violations,
       action: actions,
     }[to];
     const nth = back ? countBy(marks, this.now - 1) - 1 : countBy(marks, this.now);
@@ -432,10 +439,10 @@ export class Player {
   }
 
   #timeline(): Reply {
-    return this.#branches.reply(({ end, tape }) => ({
+    return this.#branches.reply(({ end, playbackIndex }) => ({
       end,
-      marks: marksOf(tape),
-      leaderships: leadershipsOf(tape),
+      marks: marksOf(playbackIndex),
+      leaderships: leadershipsOf(playbackIndex),
     }));
   }
 
@@ -444,20 +451,23 @@ export class Player {
     const reply = (answer: InquiryAnswer): Reply => ({ type: 'ask', answer });
     switch (inquiry.ask) {
       case 'stretch':
-        return reply(stretchOf(branch.tape, branch.end, inquiry));
+        return reply(stretchOf(branch.playbackIndex, branch.end, inquiry));
       case 'find': {
         const { beyond = 0, predicate } = inquiry;
         await this.#extend(beyond);
-        const all = findIn(branch.tape, predicate);
+        const all = findIn(branch.playbackIndex, predicate);
         if (!Array.isArray(all)) return reply({ ask: 'wrong', why: all });
         const done = branch.over || branch.end >= beyond || all.some(({ at }) => at > this.now);
         const [found, full] = [all.slice(0, MAX_FOUND), all.length > MAX_FOUND];
         return reply({ ask: 'find', search: --this.#searches, found, upTo: branch.end, done, full });
       }
       case 'values':
-        return reply({ ask: 'values', values: inquiry.of.map((one) => valueAt(branch.tape, this.now, one)) });
+        return reply({
+          ask: 'values',
+          values: inquiry.of.map((one) => valueAt(branch.playbackIndex, this.now, one)),
+        });
       case 'events':
-        return reply({ ask: 'events', events: linesAt(branch.tape, this.now, inquiry) });
+        return reply({ ask: 'events', events: linesAt(branch.playbackIndex, this.now, inquiry) });
       case 'complete':
         return reply({ ask: 'complete', begun: 0, words: [] });
       case 'tour':

@@ -1,4 +1,4 @@
-/** What the page's panels ask of a run, answered from a tape. A number that the source does not tell is −1. */
+/** What the page's panels ask of a run, answered from a playback index. A number that the source does not tell is −1. */
 import { firstInTrays } from '../run/followed-index';
 import { OUTCOME } from '../protocol/outcomes';
 import { CELLS, SHADE, STATE, type Stretch, type StretchInquiry } from '../protocol/diagram-protocol';
@@ -21,7 +21,7 @@ import { MARKED } from '../protocol/marks';
 import { clientsOnStage, type EventOf, type Role, type VariableChange } from './events';
 import { messageContentsAt, mechanismsAt } from './mechanisms/mechanisms';
 import { fieldsOf } from './messages';
-import { countBy, lastBy, type Message, type Standing, type Tape } from './tape';
+import { countBy, lastBy, type Message, type Standing, type PlaybackIndex } from './playback-index';
 import { apply, type Variables } from './variables';
 import { entryText, outcomeText, requestText, withVersion } from './words';
 
@@ -35,14 +35,17 @@ const MAX_PER_FRAME = { events: 500, answers: 20, dropped: 200, labels: 500 };
 const NOTHING = new Float64Array(0);
 
 /** Its trays tell only where each log ends. */
-export function glanceAt(tape: Tape, now: number): Glance {
-  const cluster = clusterAt(tape, now);
-  return { ...cluster, trays: traysOf(tape.standingsAt(now), cluster.replicas, { first: 1, count: 0 }) };
+export function glanceAt(playbackIndex: PlaybackIndex, now: number): Glance {
+  const cluster = clusterAt(playbackIndex, now);
+  return {
+    ...cluster,
+    trays: traysOf(playbackIndex.standingsAt(now), cluster.replicas, { first: 1, count: 0 }),
+  };
 }
 
-function clusterAt(tape: Tape, now: number): Glance {
-  const replicas = new Float64Array(tape.standings.length * REPLICA.STRIDE);
-  tape
+function clusterAt(playbackIndex: PlaybackIndex, now: number): Glance {
+  const replicas = new Float64Array(playbackIndex.standings.length * REPLICA.STRIDE);
+  playbackIndex
     .standingsAt(now)
     .forEach(
       (
@@ -65,22 +68,29 @@ function clusterAt(tape: Tape, now: number): Glance {
         record[REPLICA.UP] = Number(downSince === undefined);
         record[REPLICA.ROLE] = ROLES.indexOf(role);
         record[REPLICA.TERM] = term ?? -1;
-        record[REPLICA.VOTED_FOR] = tape.addressOf(votedFor);
-        record[REPLICA.LEADER] = tape.addressOf(leader);
+        record[REPLICA.VOTED_FOR] = playbackIndex.addressOf(votedFor);
+        record[REPLICA.LEADER] = playbackIndex.addressOf(leader);
         record[REPLICA.COMMIT] = record[REPLICA.COMMIT_AT_CRASH] = Math.min(commitIndex ?? 0, length);
         record[REPLICA.FIRST] = snapshot + 1;
         record[REPLICA.LAST] = record[REPLICA.DURABLE] = length;
         record[REPLICA.DOWN_SINCE] = downSince ?? -1;
         record[REPLICA.MEMBERSHIP] = MEMBERSHIPS[membership ?? 'voter'];
         record[REPLICA.NOTE] = isPaused ? NOTE.PAUSED : 0;
-        record[REPLICA.REPLACED] = Number(role === 'leader' && hasLaterLeader(tape, term, since, now));
+        record[REPLICA.REPLACED] = Number(
+          role === 'leader' && hasLaterLeader(playbackIndex, term, since, now),
+        );
       },
     );
-  return { now, hash: '', replicas, cuts: Uint32Array.from(lastBy(tape.links, now)!.cuts) };
+  return { now, hash: '', replicas, cuts: Uint32Array.from(lastBy(playbackIndex.links, now)!.cuts) };
 }
 
 /** Whether a later term than `term` was won between two times. */
-function hasLaterLeader({ elections }: Tape, term: number | undefined, from: number, to: number): boolean {
+function hasLaterLeader(
+  { elections }: PlaybackIndex,
+  term: number | undefined,
+  from: number,
+  to: number,
+): boolean {
   if (term === undefined) return false;
   const between = elections.slice(countBy(elections, from - 1), countBy(elections, to));
   return between.some((election) => election.term !== undefined && election.term > term);
@@ -95,23 +105,23 @@ const recordOf = (
 
 /** The frame at `now`, with the messages dropped after `since`. `kept` has just arrived, but is still drawn. */
 export function frameAt(
-  tape: Tape,
+  playbackIndex: PlaybackIndex,
   now: number,
   since: number,
   watch: Watch,
   kept?: Message,
 ): Omit<Frame, 'end' | 'branch' | 'next' | 'over'> {
-  const flying = tape.messagesIn(now, now);
+  const flying = playbackIndex.messagesIn(now, now);
   if (kept) flying.unshift(kept);
 
-  const dropped = tape
+  const dropped = playbackIndex
     .messagesIn(since, now)
     .filter(({ ends, outcome }) => ends <= now && outcome !== OUTCOME.DELIVERED);
-  const { ok, failed, redirected } = lastBy(tape.tallies, now)!;
-  const [violation] = tape.violations;
-  const glance = clusterAt(tape, now);
+  const { ok, failed, redirected } = lastBy(playbackIndex.tallies, now)!;
+  const [violation] = playbackIndex.violations;
+  const glance = clusterAt(playbackIndex, now);
 
-  const messageContents = messageContentsAt(tape, now, flying);
+  const messageContents = messageContentsAt(playbackIndex, now, flying);
   const flights = flying.flatMap((message, slot) => {
     const carried = message.kind === KIND.APPEND ? messageContents[message.event.id] : undefined;
     return recordOf(message, slot, carried && carried.index + 1);
@@ -119,47 +129,47 @@ export function frameAt(
 
   return {
     ...glance,
-    clients: clientsOnStage(tape.header),
+    clients: clientsOnStage(playbackIndex.header),
     flights: Float64Array.from(flights),
     names: flying.map(({ event, label }) => label ?? event.name),
-    mechanisms: mechanismsAt(tape, now),
+    mechanisms: mechanismsAt(playbackIndex, now),
     dropped: Float64Array.from(
       dropped.slice(-MAX_PER_FRAME.dropped).flatMap((one) => [...recordOf(one, 0), one.ends, one.outcome]),
     ),
     progress: NOTHING,
-    events: countBy(tape.lines, now),
+    events: countBy(playbackIndex.lines, now),
     counters: {
-      processed: countBy(tape.events, now),
-      messages: countBy(tape.messages, now),
-      requests: countBy(tape.operations, now),
-      committed: lastBy(tape.commits, now)!.index,
+      processed: countBy(playbackIndex.events, now),
+      messages: countBy(playbackIndex.messages, now),
+      requests: countBy(playbackIndex.operations, now),
+      committed: lastBy(playbackIndex.commits, now)!.index,
       ...{ ok, failed, redirected },
     },
     violation: violation !== undefined && violation.at <= now ? violation : null,
-    answers: answersAt(tape, now),
-    caption: lastBy(tape.captions, now) ?? null,
+    answers: answersAt(playbackIndex, now),
+    caption: lastBy(playbackIndex.captions, now) ?? null,
     ...(watch.message !== undefined && {
       message: messageView(
-        tape,
+        playbackIndex,
         flying.find(({ event }) => event.id === watch.message),
       ),
     }),
     messageContents,
     followed: flying.find(({ kind }) => kind === KIND.APPEND)?.event.id ?? -1,
-    ...(watch.trays && { trays: traysOf(tape.standingsAt(now), glance.replicas, watch.trays) }),
-    hasNoLogs: !tape.standings.some((own) => own.findLast(({ length }) => length > 0)),
-    ...(watch.events && { eventList: linesAt(tape, now, watch.events) }),
+    ...(watch.trays && { trays: traysOf(playbackIndex.standingsAt(now), glance.replicas, watch.trays) }),
+    hasNoLogs: !playbackIndex.standings.some((own) => own.findLast(({ length }) => length > 0)),
+    ...(watch.events && { eventList: linesAt(playbackIndex, now, watch.events) }),
   };
 }
 
-function answersAt(tape: Tape, now: number): Frame['answers'] {
-  const count = countBy(tape.operations, now);
+function answersAt(playbackIndex: PlaybackIndex, now: number): Frame['answers'] {
+  const count = countBy(playbackIndex.operations, now);
   const first = Math.max(0, count - MAX_PER_FRAME.answers);
-  return tape.operations.slice(first, count).map(({ request, doubt, answer = doubt }, nth) => {
+  return playbackIndex.operations.slice(first, count).map(({ request, doubt, answer = doubt }, nth) => {
     const heard = answer !== undefined && answer.at <= now ? answer : undefined;
     return {
       number: first + nth,
-      client: tape.keyOf(request.client),
+      client: playbackIndex.keyOf(request.client),
       op: requestText(request),
       outcome: heard === undefined || heard.outcome === 'unknown' ? '' : heard.outcome,
       value:
@@ -167,21 +177,29 @@ function answersAt(tape: Tape, now: number): Frame['answers'] {
           ? withVersion(heard.value, heard.version)
           : null,
       result: outcomeText(request, heard, (value) => value),
-      from: tape.keyOf(heard?.from) || null,
+      from: playbackIndex.keyOf(heard?.from) || null,
       asked: request.at,
       answered: heard?.at ?? null,
     };
   });
 }
 
-function messageView(tape: Tape, message: Message | undefined): MessageView | null {
+function messageView(playbackIndex: PlaybackIndex, message: Message | undefined): MessageView | null {
   if (message === undefined) return null;
   const { id, from, to, name, at, body } = message.event;
   const fields = Object.entries(fieldsOf(body)).map(([key, value]): [string, string] => [
     key,
     JSON.stringify(value),
   ]);
-  return { id, from: tape.keyOf(from), to: tape.keyOf(to), name, sent: at, due: message.ends, fields };
+  return {
+    id,
+    from: playbackIndex.keyOf(from),
+    to: playbackIndex.keyOf(to),
+    name,
+    sent: at,
+    due: message.ends,
+    fields,
+  };
 }
 
 function traysOf(
@@ -202,7 +220,11 @@ function traysOf(
   return { first, logs };
 }
 
-export function linesAt({ lines }: Tape, now: number, filter: NonNullable<Watch['events']>): EventView[] {
+export function linesAt(
+  { lines }: PlaybackIndex,
+  now: number,
+  filter: NonNullable<Watch['events']>,
+): EventView[] {
   const { count, before = Infinity, replica, kinds } = filter;
   const found: EventView[] = [];
   for (
@@ -216,8 +238,13 @@ export function linesAt({ lines }: Tape, now: number, filter: NonNullable<Watch[
   return found.reverse();
 }
 
-export function entryAt(tape: Tape, now: number, replica: string, index: number): EntryView | null {
-  const entries = tape
+export function entryAt(
+  playbackIndex: PlaybackIndex,
+  now: number,
+  replica: string,
+  index: number,
+): EntryView | null {
+  const entries = playbackIndex
     .standingsAt(now)
     .map(({ log, length, snapshot }) => (index > snapshot && index <= length ? log[index - 1] : undefined));
   const entry = entries[rowOf(replica)];
@@ -232,12 +259,12 @@ export function entryAt(tape: Tape, now: number, replica: string, index: number)
 
 /** A member's variables, and the last step that changed any of those that count. */
 export function variablesAt(
-  tape: Tape,
+  playbackIndex: PlaybackIndex,
   row: number,
   now: number,
   counts: (change: VariableChange) => boolean = () => true,
 ) {
-  const steps = tape.variables[row] ?? [];
+  const steps = playbackIndex.variables[row] ?? [];
   const variables: Variables = new Map();
   /** The last change of each variable. */
   const changedBy = new Map<string, EventOf<'variables'>>();
@@ -260,9 +287,9 @@ export function variablesAt(
   return { variables, changedBy, last };
 }
 
-export function operationsOf(tape: Tape): HistoryOperation[] {
-  return tape.operations.map(({ request: { client, op, key, value, expected, at }, answer }) => ({
-    client: tape.keyOf(client),
+export function operationsOf(playbackIndex: PlaybackIndex): HistoryOperation[] {
+  return playbackIndex.operations.map(({ request: { client, op, key, value, expected, at }, answer }) => ({
+    client: playbackIndex.keyOf(client),
     op,
     key,
     ...(value !== undefined && { value }),
@@ -278,8 +305,8 @@ export function operationsOf(tape: Tape): HistoryOperation[] {
  * A clerk starts its next operation in the very microsecond in which the last one returns, and the checker takes equal
  * times for an overlap. No request reaches a server that quickly, so it may count as starting a microsecond later.
  */
-export function clerkOperationsOf(tape: Tape): HistoryOperation[] {
-  const operations = operationsOf(tape);
+export function clerkOperationsOf(playbackIndex: PlaybackIndex): HistoryOperation[] {
+  const operations = operationsOf(playbackIndex);
   const returnTimes = new Set(operations.map(({ returned }) => returned));
   for (const operation of operations) {
     const takesTime = operation.returned !== operation.invoked;
@@ -289,7 +316,7 @@ export function clerkOperationsOf(tape: Tape): HistoryOperation[] {
 }
 
 /** As `MARK` lays them out. */
-export function marksOf({ elections, faults, pauses, violations }: Tape): Float64Array {
+export function marksOf({ elections, faults, pauses, violations }: PlaybackIndex): Float64Array {
   const marks: { at: number; what: number; term?: number | undefined }[] = [
     ...elections.map(({ at, term }) => ({ at, term, what: MARKED.ELECTION })),
     ...violations.map(({ at }) => ({ at, what: MARKED.VIOLATION })),
@@ -310,7 +337,7 @@ export function marksOf({ elections, faults, pauses, violations }: Tape): Float6
 }
 
 /** As `LEADERSHIP` lays them out. A source may not tell when a leader steps down, so each lasts until the next. */
-export function leadershipsOf({ elections }: Pick<Tape, 'elections'>): Float64Array {
+export function leadershipsOf({ elections }: Pick<PlaybackIndex, 'elections'>): Float64Array {
   const wins: { at: number; term: number }[] = [];
   for (const { at, term = 0 } of elections) {
     // Delayed votes can still elect the leader of an earlier term.
@@ -319,24 +346,24 @@ export function leadershipsOf({ elections }: Pick<Tape, 'elections'>): Float64Ar
   return Float64Array.from(wins.flatMap(({ at, term }, nth) => [term, at, wins[nth + 1]?.at ?? Infinity]));
 }
 
-export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): Stretch {
+export function stretchOf(playbackIndex: PlaybackIndex, upTo: number, inquiry: StretchInquiry): Stretch {
   const { from, to, mostArrows } = inquiry;
-  const messages = tape.messagesIn(from - 1, to);
+  const messages = playbackIndex.messagesIn(from - 1, to);
   const arrows = messages.length > mostArrows ? [] : messages;
-  const bands = tape.links.flatMap(({ at, cuts }, nth) => {
-    const until = tape.links[nth + 1]?.at ?? upTo;
+  const bands = playbackIndex.links.flatMap(({ at, cuts }, nth) => {
+    const until = playbackIndex.links[nth + 1]?.at ?? upTo;
     return cuts.some(Boolean) && at <= to && until >= from ? [at, until, ...cuts] : [];
   });
   return {
     ...{ ask: 'stretch', from, to, upTo, done: true },
     arrows: Float64Array.from(arrows.flatMap((one) => recordOf(one, one.ends > upTo ? -1 : one.outcome))),
     names: arrows.map(({ event }) => event.name),
-    cells: arrows === messages ? NOTHING : cellsOf(tape, messages, inquiry),
+    cells: arrows === messages ? NOTHING : cellsOf(playbackIndex, messages, inquiry),
     spans: Float64Array.from(
-      tape.standings.flatMap((own, row) => spansOf(own, row, from, Math.min(to, upTo), upTo)),
+      playbackIndex.standings.flatMap((own, row) => spansOf(own, row, from, Math.min(to, upTo), upTo)),
     ),
     waits: NOTHING,
-    incidents: tape.pauses
+    incidents: playbackIndex.pauses
       .filter(({ at, until }) => at <= to && until >= from)
       .map(({ row, at, until }) => {
         return {
@@ -344,24 +371,28 @@ export function stretchOf(tape: Tape, upTo: number, inquiry: StretchInquiry): St
           from: at,
           to: until,
           label: 'frozen',
-          text: `${tape.header.members[row]} is paused`,
+          text: `${playbackIndex.header.members[row]} is paused`,
         };
       }),
     bands: Float64Array.from(bands),
-    labels: tape.bands
+    labels: playbackIndex.bands
       .filter(({ at, until = upTo }) => at <= to && until >= from)
       .slice(-MAX_PER_FRAME.labels)
       .map(({ at, until = upTo, text, member }) => ({
         from: at,
         to: until,
         text,
-        row: tape.header.members.indexOf(member ?? ''),
+        row: playbackIndex.header.members.indexOf(member ?? ''),
       })),
     operations: { places: NOTHING, texts: [] },
   };
 }
 
-function cellsOf({ header }: Tape, messages: Message[], { from, to, parts }: StretchInquiry): Float64Array {
+function cellsOf(
+  { header }: PlaybackIndex,
+  messages: Message[],
+  { from, to, parts }: StretchInquiry,
+): Float64Array {
   const members = header.members.length;
   const rows = members + (header.clients?.length ?? 0);
   const width = Math.ceil((to - from + 1) / parts);

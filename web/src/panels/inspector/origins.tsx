@@ -16,8 +16,9 @@ export function OriginLink({ origin, alone = false }: { origin: Origin; alone?: 
   return Link ? <Link {...origin} alone={alone} /> : <span>{placeName(origin.place)}</span>;
 }
 
-export function SentBy({ player: { tape }, id }: { player: Player; id: number }) {
-  const sendOf = (wanted: number) => tape.messages.findLast(({ event }) => event.id === wanted)?.event;
+export function SentBy({ player: { playbackIndex }, id }: { player: Player; id: number }) {
+  const sendOf = (wanted: number) =>
+    playbackIndex.messages.findLast(({ event }) => event.id === wanted)?.event;
   let send = sendOf(id);
   // A copy that was made by hand leaves at a time when the program did nothing.
   for (const { at, action } of actions.value.toReversed())
@@ -46,8 +47,8 @@ interface Cell {
 }
 
 /** A removed entry has no cell to click, so the cells above and below it tell of the removal. */
-export function WrittenBy({ player: { tape, header }, now, replica, index }: Cell) {
-  const histories = header.members.map((_, row) => historyOfCell(tape, row, now, index));
+export function WrittenBy({ player: { playbackIndex, header }, now, replica, index }: Cell) {
+  const histories = header.members.map((_, row) => historyOfCell(playbackIndex, row, now, index));
   const own = histories[rowOf(replica)] ?? [];
   // Bookkeeping must not push the write out of the list.
   const ownChanges = own

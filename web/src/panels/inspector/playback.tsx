@@ -36,14 +36,16 @@ interface Moment {
   now: number;
 }
 
-function Cluster({ player: { header, tape }, now }: Moment) {
-  const rows = tape.standingsAt(now).map(({ role = 'up', term, downSince }, row): [string, preact.VNode] => [
-    header.members[row]!,
-    <Go to={{ kind: 'replica', name: replicaName(row) }}>
-      {downSince === undefined ? role : 'down'}
-      {term === undefined ? '' : `, term ${term}`}
-    </Go>,
-  ]);
+function Cluster({ player: { header, playbackIndex }, now }: Moment) {
+  const rows = playbackIndex
+    .standingsAt(now)
+    .map(({ role = 'up', term, downSince }, row): [string, preact.VNode] => [
+      header.members[row]!,
+      <Go to={{ kind: 'replica', name: replicaName(row) }}>
+        {downSince === undefined ? role : 'down'}
+        {term === undefined ? '' : `, term ${term}`}
+      </Go>,
+    ]);
   return (
     <>
       <header class="card-head">
@@ -61,10 +63,15 @@ function Cluster({ player: { header, tape }, now }: Moment) {
 /** The store of a key-value service, its table of duplicates, and its other maps. */
 const isTable = (name: string): boolean => name.startsWith('kv.');
 
-function Member({ player: { header, tape, presentation }, now, replica }: Moment & { replica: string }) {
+function Member({
+  player: { header, playbackIndex, presentation },
+  now,
+  replica,
+}: Moment & { replica: string }) {
   const row = rowOf(replica);
-  const { role, term, votedFor, leader, commitIndex, downSince, isPaused } = tape.standingsAt(now)[row] ?? {};
-  const { variables: all, changedBy, last } = variablesAt(tape, row, now);
+  const { role, term, votedFor, leader, commitIndex, downSince, isPaused } =
+    playbackIndex.standingsAt(now)[row] ?? {};
+  const { variables: all, changedBy, last } = variablesAt(playbackIndex, row, now);
   const named = (isOfService: boolean): Variables =>
     new Map([...all].filter(([name]) => isOfService === (!!presentation.service && isTable(name))));
   const [tables, variables] = [named(true), named(false)];
@@ -106,7 +113,7 @@ function Member({ player: { header, tape, presentation }, now, replica }: Moment
             variables={variables}
             changes={last.changes}
             originOf={(name) => originOfChange(changedBy.get(name), name)}
-            originsIn={(name) => originsOfItems(tape, row, now, name)}
+            originsIn={(name) => originsOfItems(playbackIndex, row, now, name)}
           />
         </>
       ) : null}

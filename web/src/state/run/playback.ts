@@ -46,12 +46,12 @@ export function setSpeedOfRun(wanted: number): void {
 }
 
 function pace(player: Player, to: number): { to: number; untilEvent: boolean } {
-  const { tape, now } = player;
-  const [first] = tape.messages;
+  const { playbackIndex, now } = player;
+  const [first] = playbackIndex.messages;
   const hop = first === undefined ? 0 : first.arrives - first.at;
   const isProgram = player.can('act') || player.header.yours !== undefined || (hop > 0 && hop < VISIBLE / 20);
   if (!isProgram || !lingers.peek() || !playing.peek() || speed.peek() >= 1) return { to, untilEvent: false };
-  const flies = tape.messagesIn(now, now).some(({ at }) => now - at < hop);
+  const flies = playbackIndex.messagesIn(now, now).some(({ at }) => now - at < hop);
   const factor = flies ? Math.min(1, hop / VISIBLE) : Math.min(HURRY, 1 / speed.peek());
   return { to: now + Math.ceil((to - now) * factor), untilEvent: true };
 }

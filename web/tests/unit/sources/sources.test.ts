@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { requestText } from '../../../src/engine/playback/words';
 import { check_linearizable } from '../../../src/engine/pkg/raft_playground.js';
 import { linesOf } from '../../../src/engine/playback/format';
-import { Tape } from '../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../src/engine/playback/playback-index';
 import { operationsOf } from '../../../src/engine/playback/views';
 import { Queue } from '../../../src/engine/run/queue';
 import { bandsOf } from '../../../src/panels/history/bands';
@@ -14,16 +14,16 @@ import { realCore } from '../real-core';
 
 const instance = (await realCore())();
 
-async function tapeOf(...texts: string[]): Promise<Tape> {
+async function playbackIndexOf(...texts: string[]): Promise<PlaybackIndex> {
   const inputs = texts.map((text) => ({ name: 'file', bytes: bytesOfBlob(new Blob([text])) }));
   const { playback } = await openSources(inputs, (history, options) =>
     Promise.resolve(check_linearizable(history, options)),
   );
-  return new Tape(playback.header, playback.events);
+  return new PlaybackIndex(playback.header, playback.events);
 }
 
 test('a Jepsen history keeps its times, and its nemesis steps become bands', async () => {
-  const tape = await tapeOf(`
+  const playbackIndex = await playbackIndexOf(`
     {:process 0 :type :invoke :f :write :value 1 :time 1000}
     {:process :nemesis :type :info :f :start-partition :time 2000}
     {:process :nemesis :type :info :f :start-partition :value [:isolated {"n1" #{"n2"}}] :time 3000}
@@ -31,8 +31,8 @@ test('a Jepsen history keeps its times, and its nemesis steps become bands', asy
     {:process :nemesis :type :info :f :start :value :all :time 5000}
     {:process 0 :type :ok :f :write :value 1 :time 6000}
     {:process :nemesis :type :info :f :stop-partition :time 7000}`);
-  expect(operationsOf(tape)).toMatchObject([{ invoked: 1, returned: 6 }]);
-  expect(bandsOf(tape.faults)).toMatchObject([
+  expect(operationsOf(playbackIndex)).toMatchObject([{ invoked: 1, returned: 6 }]);
+  expect(bandsOf(playbackIndex.faults)).toMatchObject([
     { from: 2, to: 7, text: 'start-partition isolated n1: n2' },
     { from: 4, to: 5, text: 'kill n3' },
   ]);
@@ -48,22 +48,24 @@ test('a log without times keeps its order, and so its verdict', async () => {
     '1 :invoke :read nil',
     '1 :ok :read 1',
   ];
-  const tape = await tapeOf(lines.map((line) => `INFO  jepsen.util - ${line}\n`).join(''));
-  expect(check_linearizable({ operations: operationsOf(tape) }).verdict).toBe('not linearizable');
-  expect(bandsOf(tape.faults)).toMatchObject([{ from: 2000, to: Infinity, text: 'start' }]);
+  const playbackIndex = await playbackIndexOf(lines.map((line) => `INFO  jepsen.util - ${line}\n`).join(''));
+  expect(check_linearizable({ operations: operationsOf(playbackIndex) }).verdict).toBe('not linearizable');
+  expect(bandsOf(playbackIndex.faults)).toMatchObject([{ from: 2000, to: Infinity, text: 'start' }]);
 });
 
 test('annotations come in the history or beside it', async () => {
   const operations = [
     { client: 'a', op: 'put', key: 'x', value: '1', invoked: 1, returned: 9, outcome: 'ok' },
   ];
-  const tape = await tapeOf(
+  const playbackIndex = await playbackIndexOf(
     JSON.stringify({ operations, annotations: [{ start: 2, end: 4, description: 'cut' }] }),
     JSON.stringify([{ Tag: 'n1', Start: 5, End: 7, Description: 'down' }]),
   );
-  expect(bandsOf(tape.faults).map(({ text }) => text)).toEqual(['cut', 'n1: down']);
-  await expect(tapeOf('{"operations": [], "annotations": [1]}')).rejects.toThrow('annotations[0] must look');
-  await expect(tapeOf('{"operations": [{}]}')).rejects.toThrow('operations[0]');
+  expect(bandsOf(playbackIndex.faults).map(({ text }) => text)).toEqual(['cut', 'n1: down']);
+  await expect(playbackIndexOf('{"operations": [], "annotations": [1]}')).rejects.toThrow(
+    'annotations[0] must look',
+  );
+  await expect(playbackIndexOf('{"operations": [{}]}')).rejects.toThrow('operations[0]');
 });
 
 test('a run of our own, written as a playback, ends with the same terms and logs', async () => {
@@ -73,24 +75,26 @@ test('a run of our own, written as a playback, ends with the same terms and logs
   );
   core.keep_journal('ndjson');
   const queue = new Queue(core, instance.memory);
-  const tape = await tapeOf([...linesOf(playbackOfRun(core, () => queue.runUntil(3e6, 1), 3e6))].join(''));
-  const standings = tape.standingsAt(3e6);
+  const playbackIndex = await playbackIndexOf(
+    [...linesOf(playbackOfRun(core, () => queue.runUntil(3e6, 1), 3e6))].join(''),
+  );
+  const standings = playbackIndex.standingsAt(3e6);
   expect(standings.some(({ length }) => length > 0)).toBe(true);
   for (const [row, { log, length }] of standings.entries()) {
     const entries = [1, 2, 3, 4, 5, 6].flatMap((index) => core.entry(`S${row + 1}`, index) ?? []);
     expect(entries).toMatchObject(log.slice(0, length));
   }
-  expect(tape.faults).toEqual(expect.arrayContaining(core.faults()));
-  expect(operationsOf(tape)).toHaveLength(core.history().operations.length);
+  expect(playbackIndex.faults).toEqual(expect.arrayContaining(core.faults()));
+  expect(operationsOf(playbackIndex)).toHaveLength(core.history().operations.length);
 });
 
 test('a Jepsen history gets no verdict on the page if a read of nil decides it', async () => {
   const write = '0 :invoke :write 1\n0 :ok :write 1\n';
   const read = '1 :invoke :read nil\n1 :ok :read nil\n';
 
-  const lostWrite = await tapeOf(write + read);
+  const lostWrite = await playbackIndexOf(write + read);
   expect(lostWrite.header.doubt).toContain('--nil empty');
   expect(operationsOf(lostWrite).at(-1)).toMatchObject({ op: 'get', outcome: 'ok', result: null });
   expect(requestText({ op: 'get', key: '' })).toBe('get register');
-  expect((await tapeOf(read + write)).header.doubt).toBeUndefined();
+  expect((await playbackIndexOf(read + write)).header.doubt).toBeUndefined();
 });

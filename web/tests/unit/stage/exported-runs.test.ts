@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { rpcOf } from '../../../src/engine/playback/guessed-rpc';
 import { mechanismsAt } from '../../../src/engine/playback/mechanisms/mechanisms';
-import { Tape } from '../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../src/engine/playback/playback-index';
 import { Queue } from '../../../src/engine/run/queue';
 import { Simulator } from '../../../src/engine/simulator';
 import { playbackOfRun } from '../../../src/sources/own-run';
@@ -15,14 +15,14 @@ const MOMENTS = 60;
 
 const instance = (await realCore())();
 
-function exported(text: string): Tape {
+function exported(text: string): PlaybackIndex {
   const core = instance.open(text, undefined);
   core.keep_journal('ndjson');
   const queue = new Queue(core, instance.memory);
   const { header, events } = playbackOfRun(core, () => queue.runUntil(END, 1), END);
   const inOrder = [...events].sort((one, other) => one.at - other.at);
   core.free();
-  return new Tape(header, inOrder);
+  return new PlaybackIndex(header, inOrder);
 }
 
 // The inference assumes Raft's rules.
@@ -44,16 +44,16 @@ test('each bundled run has the same commit notes live and as a playback', () => 
   );
   const states = new Set<string>();
   for (const { id, text } of withAllRules) {
-    const tape = exported(text);
-    expect(tape.messages.filter(({ event }) => rpcOf(event) !== event.rpc)).toEqual([]);
+    const playbackIndex = exported(text);
+    expect(playbackIndex.messages.filter(({ event }) => rpcOf(event) !== event.rpc)).toEqual([]);
 
     simulator.answer({ type: 'open', text });
     // The live run pauses at a violation, before the other events of that instant.
-    const end = tape.violations[0]?.at ?? END;
-    const times = [...new Set(tape.events.map(({ at }) => at))].filter((at) => at < end);
+    const end = playbackIndex.violations[0]?.at ?? END;
+    const times = [...new Set(playbackIndex.events.map(({ at }) => at))].filter((at) => at < end);
     const stride = Math.ceil(times.length / MOMENTS);
     for (const to of times.filter((_, nth) => nth % stride === 0)) {
-      const { commits: shown = [] } = mechanismsAt(tape, to);
+      const { commits: shown = [] } = mechanismsAt(playbackIndex, to);
       let live = frameOf(simulator.answer({ type: 'advance', to })).mechanisms?.commits ?? [];
       if (WITH_FEWER_NOTES.includes(id) && shown.length === 0) live = [];
       expect({ id, to, notes: new Set(shown) }).toEqual({ id, to, notes: new Set(live) });
@@ -91,7 +91,7 @@ test('entries that a playback repeats or removes copy no log, and a changed one 
     write(4, 2, 'y'),
     write(5, 3, 'other'),
   ];
-  const standings = new Tape({ title: '', members: ['a'] }, writes).standings[0]!.slice(-5);
+  const standings = new PlaybackIndex({ title: '', members: ['a'] }, writes).standings[0]!.slice(-5);
 
   const texts = standings.map(({ log, length }) =>
     log

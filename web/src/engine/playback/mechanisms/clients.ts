@@ -2,7 +2,7 @@
 import type { ClientFacts, Missed, RequestRow } from '../../protocol/mechanisms';
 import { CLIENT_BASE } from '../../protocol/protocol';
 import type { EventOf } from '../events';
-import { countBy, lastBy, type Tape } from '../tape';
+import { countBy, lastBy, type PlaybackIndex } from '../playback-index';
 import { onStage, outcomeText, requestText } from '../words';
 
 interface Operation {
@@ -81,19 +81,19 @@ class Writes {
 }
 
 export class Clients {
-  readonly #tape: Tape;
+  readonly #playbackIndex: PlaybackIndex;
   readonly #open = new Map<number, Operation>();
   readonly #writesByKey = new Map<string, Writes>();
   /** For each client, in the order of time. */
   readonly #clients: { asked: Operation[]; heard: Heard[] }[];
 
-  constructor(tape: Tape) {
-    this.#tape = tape;
-    this.#clients = (tape.header.clients ?? []).map(() => ({ asked: [], heard: [] }));
+  constructor(playbackIndex: PlaybackIndex) {
+    this.#playbackIndex = playbackIndex;
+    this.#clients = (playbackIndex.header.clients ?? []).map(() => ({ asked: [], heard: [] }));
   }
 
   #of({ client }: EventOf<'request'>) {
-    return this.#clients[this.#tape.addressOf(client) - CLIENT_BASE];
+    return this.#clients[this.#playbackIndex.addressOf(client) - CLIENT_BASE];
   }
 
   asks(request: EventOf<'request'>): void {
@@ -118,7 +118,7 @@ export class Clients {
 
     const isRead = outcome === 'ok' && request.op === 'get' && value !== undefined;
     const stale = isRead ? writes.missedBy(operation, value ?? '') : undefined;
-    const from = this.#tape.addressOf(answer.from);
+    const from = this.#playbackIndex.addressOf(answer.from);
     this.#of(request)?.heard.push({
       at,
       row: { ...rowOf(request, answer), ...(stale && { stale }) },

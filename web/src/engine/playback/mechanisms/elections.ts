@@ -1,7 +1,7 @@
 /** The votes that each candidate has received, and those that it was denied. */
 import type { Denial, Tally } from '../../protocol/mechanisms';
 import { KIND } from '../../protocol/protocol';
-import { countBy, lastBy, type Message, type Standing, type Tape } from '../tape';
+import { countBy, lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
 import type { Exchange } from './exchanges';
 import { countsOf, isUp, termAt } from './standings';
 
@@ -23,20 +23,20 @@ const lastEntry = (standing: Standing): [number, number] => [
 ];
 
 export class Elections {
-  readonly #tape: Tape;
+  readonly #playbackIndex: PlaybackIndex;
   /** For each member, in the order of time. */
   readonly #steps: Step[][];
   /** The grants that are on their way, with the candidacy that they are for. */
   readonly #grants = new Map<Message, number>();
   readonly #understood = new WeakSet<Message>();
 
-  constructor(tape: Tape) {
-    this.#tape = tape;
-    this.#steps = tape.standings.map(() => []);
+  constructor(playbackIndex: PlaybackIndex) {
+    this.#playbackIndex = playbackIndex;
+    this.#steps = playbackIndex.standings.map(() => []);
   }
 
   #standing(row: number, at: number): Standing {
-    return lastBy(this.#tape.standings[row]!, at)!;
+    return lastBy(this.#playbackIndex.standings[row]!, at)!;
   }
 
   sends({ kind, from, at }: Message): void {
@@ -51,7 +51,7 @@ export class Elections {
       this.#standing(reply.from, reply.at),
     ];
     const hasNotedVote =
-      this.#tape.addressOf(voter.votedFor) === request.from && voter.term === candidate.term;
+      this.#playbackIndex.addressOf(voter.votedFor) === request.from && voter.term === candidate.term;
     if (verdict === undefined && !hasNotedVote) return;
     this.#understood.add(reply);
     // A pre-vote that a candidate is granted is no vote.
@@ -69,7 +69,7 @@ export class Elections {
     if (candidate.term === undefined || voter.term === undefined) return { ...who, reason: 'unknown' };
     const term = candidate.term + Number(request.kind === KIND.PRE_VOTE);
     if (voter.term > term) return { ...who, reason: 'term' };
-    const votedFor = this.#tape.addressOf(voter.votedFor);
+    const votedFor = this.#playbackIndex.addressOf(voter.votedFor);
     if (voter.term === term && votedFor >= 0 && votedFor !== request.from)
       return { ...who, reason: 'voted', votedFor };
     const [candidateLast, voterLast] = [lastEntry(candidate), lastEntry(onArrival)];
@@ -106,7 +106,7 @@ export class Elections {
       }
       denials.push(...[...denied.values()].filter(({ voter }) => !voters.includes(voter)));
       const isKnown = steps.some(({ is }) => is === 'asks') && steps.every(({ is }) => is !== 'unreadable');
-      const counts = countsOf(this.#tape, all, own, voters);
+      const counts = countsOf(this.#playbackIndex, all, own, voters);
       if (isKnown && counts) tallies.push({ candidate, counts });
     });
     return { tallies, denials };

@@ -1,6 +1,6 @@
 /** Pairs the RPCs between members with their replies, and reads what an AppendEntries asks the follower to check. */
 import { KIND } from '../../protocol/protocol';
-import type { Message } from '../tape';
+import type { Message } from '../playback-index';
 
 export interface Exchange {
   request: Message;

@@ -1,12 +1,12 @@
 /**
- * What the stage draws of stores, votes, repairs and commits, from a tape. Whatever the events do not establish is left
+ * What the stage draws of stores, votes, repairs and commits, from a playback index. Whatever the events do not establish is left
  * out. Each event is read once, when a frame first needs it.
  */
 import type { Commit, Mechanisms } from '../../protocol/mechanisms';
 import type { TilesView } from '../../pkg/raft_playground';
 import { KIND, MAX_WHOLE } from '../../protocol/protocol';
 import type { EventOf, PlaybackEvent } from '../events';
-import { lastBy, type Message, type Standing, type Tape } from '../tape';
+import { lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
 import { appendContent, voteContent } from './message-content';
 import { Clients } from './clients';
 import { Elections } from './elections';
@@ -15,20 +15,25 @@ import { Replication } from './replication';
 import { isUp, termAt } from './standings';
 import { Stores } from './stores';
 
-const readers = new WeakMap<Tape, Reader>();
+const readers = new WeakMap<PlaybackIndex, Reader>();
 
-function readerAt(tape: Tape, now: number): Reader {
-  const reader = readers.get(tape) ?? new Reader(tape);
-  readers.set(tape, reader);
+function readerAt(playbackIndex: PlaybackIndex, now: number): Reader {
+  const reader = readers.get(playbackIndex) ?? new Reader(playbackIndex);
+  readers.set(playbackIndex, reader);
   reader.readUpTo(now);
   return reader;
 }
 
-export const mechanismsAt = (tape: Tape, now: number): Mechanisms => readerAt(tape, now).at(now);
+export const mechanismsAt = (playbackIndex: PlaybackIndex, now: number): Mechanisms =>
+  readerAt(playbackIndex, now).at(now);
 
 /** What the messages in flight carry, by id, as far as the playback tells. */
-export function messageContentsAt(tape: Tape, now: number, flying: Message[]): Record<number, TilesView> {
-  const reader = readerAt(tape, now);
+export function messageContentsAt(
+  playbackIndex: PlaybackIndex,
+  now: number,
+  flying: Message[],
+): Record<number, TilesView> {
+  const reader = readerAt(playbackIndex, now);
   const messageContents: Record<number, TilesView> = {};
 
   for (const message of flying.slice(-MAX_WHOLE)) {
@@ -52,7 +57,7 @@ function withCopies(commit: Omit<Commit, 'stored'>, all: Standing[]): Commit {
 }
 
 class Reader {
-  readonly #tape: Tape;
+  readonly #playbackIndex: PlaybackIndex;
   readonly #exchanges = new Exchanges();
   readonly #elections: Elections;
   readonly #replication: Replication;
@@ -61,22 +66,22 @@ class Reader {
   readonly #flying = new Map<number, Message>();
   readonly #messageContents = new WeakMap<Message, TilesView | undefined>();
   readonly #quorums: EventOf<'quorums'>[] = [];
-  /** How many of the tape's events and messages it has read. */
+  /** How many of the playback index's events and messages it has read. */
   #events = 0;
   #messages = 0;
   /** From when on the requests have shown how many entries they carry. */
   #seesEntriesFrom = Infinity;
 
-  constructor(tape: Tape) {
-    this.#tape = tape;
-    this.#elections = new Elections(tape);
-    this.#replication = new Replication(tape);
-    this.#stores = new Stores(tape);
-    this.#clients = new Clients(tape);
+  constructor(playbackIndex: PlaybackIndex) {
+    this.#playbackIndex = playbackIndex;
+    this.#elections = new Elections(playbackIndex);
+    this.#replication = new Replication(playbackIndex);
+    this.#stores = new Stores(playbackIndex);
+    this.#clients = new Clients(playbackIndex);
   }
 
   readUpTo(now: number): void {
-    const { events } = this.#tape;
+    const { events } = this.#playbackIndex;
     while ((events[this.#events]?.at ?? Infinity) <= now) this.#take(events[this.#events++]!);
   }
 
@@ -89,11 +94,11 @@ class Reader {
   }
 
   #senderOf({ from, at }: Message): Standing {
-    return lastBy(this.#tape.standings[from]!, at)!;
+    return lastBy(this.#playbackIndex.standings[from]!, at)!;
   }
 
   at(now: number): Mechanisms {
-    const all = this.#tape.standingsAt(now);
+    const all = this.#playbackIndex.standingsAt(now);
     const leaders = leadersIn(all);
     const { clients, staleOf } = this.#clients.at(now);
     const stores = this.#stores.at(now, all);
@@ -122,7 +127,7 @@ class Reader {
   #take(event: PlaybackEvent): void {
     switch (event.type) {
       case 'send':
-        this.#sends(this.#tape.messages[this.#messages++]!);
+        this.#sends(this.#playbackIndex.messages[this.#messages++]!);
         break;
       case 'receive':
         this.#arrives(event.id, event.at);

@@ -3,7 +3,7 @@ import type { TilesView } from '../../pkg/raft_playground';
 import type { LogEntry } from '../events';
 import { isObject } from '../format';
 import { fieldLike, fieldsOf } from '../messages';
-import type { Message, Standing } from '../tape';
+import type { Message, Standing } from '../playback-index';
 import { entryText } from '../words';
 import type { Append } from './exchanges';
 import { termAt } from './standings';

@@ -1,7 +1,7 @@
 /** How a leader repairs each follower's log, and which copies it knows about. Each step is checked against the logs. */
 import { commitOf } from '../../run/counted-entry';
 import type { Commit, Repair } from '../../protocol/mechanisms';
-import { lastBy, type Message, type Standing, type Tape } from '../tape';
+import { lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
 import { entryText } from '../words';
 import type { Append, Exchange } from './exchanges';
 import { isUp, quorumsOf, termAt } from './standings';
@@ -23,7 +23,7 @@ const differs = (follower: Standing, { index, term }: Append): boolean =>
   index > 0 && termAt(follower, index) !== term;
 
 export class Replication {
-  readonly #tape: Tape;
+  readonly #playbackIndex: PlaybackIndex;
   readonly #appends = new WeakMap<Message, Append>();
   /** For each follower, in the order of time. */
   readonly #repairs: (OfLeader & { repair?: Repair })[][];
@@ -34,16 +34,16 @@ export class Replication {
   /** When a leader last got a reply that we could not follow, for each leader and follower. */
   readonly #doubts: OfLeader[][][];
 
-  constructor(tape: Tape) {
-    const { standings } = tape;
-    this.#tape = tape;
+  constructor(playbackIndex: PlaybackIndex) {
+    const { standings } = playbackIndex;
+    this.#playbackIndex = playbackIndex;
     this.#repairs = standings.map(() => []);
     this.#matches = standings.map(() => standings.map(() => []));
     this.#doubts = standings.map(() => standings.map(() => []));
   }
 
   #standing(row: number, at: number): Standing {
-    return lastBy(this.#tape.standings[row]!, at)!;
+    return lastBy(this.#playbackIndex.standings[row]!, at)!;
   }
 
   /** The unfinished repair of a follower by this leader. */
@@ -133,7 +133,7 @@ export class Replication {
   }
 
   repairsAt(now: number, all: Standing[], leader: number): Repair[] {
-    const flying = this.#tape
+    const flying = this.#playbackIndex
       .messagesIn(now, now)
       .filter((one) => one.from === leader && this.#appends.has(one));
     return all.flatMap((own, follower): Repair[] => {
@@ -152,7 +152,7 @@ export class Replication {
   commitAt(now: number, all: Standing[], leader: number): Commit | undefined {
     const own = all[leader]!;
     const { commitIndex, term: ownTerm, length, since } = own;
-    const quorums = quorumsOf(this.#tape, all, own);
+    const quorums = quorumsOf(this.#playbackIndex, all, own);
     if (commitIndex === undefined || ownTerm === undefined || quorums === undefined) return undefined;
     const doubted: number[] = [];
     const matched = all.map((_, row) => {

@@ -1,6 +1,6 @@
 /** Questions about the members at one moment. */
 import type { Count } from '../../protocol/mechanisms';
-import type { Standing, Tape } from '../tape';
+import type { Standing, PlaybackIndex } from '../playback-index';
 
 /** 0 if the log has no such entry. */
 export const termAt = ({ log, length }: Standing, index: number): number =>
@@ -9,20 +9,25 @@ export const termAt = ({ log, length }: Standing, index: number): number =>
 export const isUp = ({ downSince }: Standing): boolean => downSince === undefined;
 
 /** Each set of voters that a member goes by. Undefined if members change, and it has not told its own. */
-export function quorumsOf(tape: Tape, all: Standing[], own: Standing) {
+export function quorumsOf(playbackIndex: PlaybackIndex, all: Standing[], own: Standing) {
   const hasOtherMembers = all.some(({ membership = 'voter' }) => membership !== 'voter');
-  const sets = own.voters ?? (hasOtherMembers ? [] : [tape.header.members]);
+  const sets = own.voters ?? (hasOtherMembers ? [] : [playbackIndex.header.members]);
   if (sets.length === 0) return undefined;
   return sets.map((names) => ({
-    voters: names.reduce((bits, name) => bits | (1 << tape.addressOf(name)), 0),
+    voters: names.reduce((bits, name) => bits | (1 << playbackIndex.addressOf(name)), 0),
     needs: Math.floor(names.length / 2) + 1,
     of: names.length,
   }));
 }
 
 /** Counts `rows` in each of those sets. */
-export function countsOf(tape: Tape, all: Standing[], own: Standing, rows: number[]): Count[] | undefined {
-  return quorumsOf(tape, all, own)?.map(({ voters, needs, of }) => {
+export function countsOf(
+  playbackIndex: PlaybackIndex,
+  all: Standing[],
+  own: Standing,
+  rows: number[],
+): Count[] | undefined {
+  return quorumsOf(playbackIndex, all, own)?.map(({ voters, needs, of }) => {
     const has = new Set(rows.filter((row) => (voters >> row) & 1)).size;
     return { has, needs, of };
   });

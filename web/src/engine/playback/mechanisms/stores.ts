@@ -1,7 +1,7 @@
 /** Each member's store: as a `store` event tells it, or as a variable shows the values that clients have put. */
 import type { StoreFacts } from '../../protocol/mechanisms';
 import type { EventOf, VariableChange } from '../events';
-import { countBy, lastBy, type Standing, type Tape } from '../tape';
+import { countBy, lastBy, type Standing, type PlaybackIndex } from '../playback-index';
 import { onStage } from '../words';
 import { isUp } from './standings';
 
@@ -26,7 +26,7 @@ interface Store {
 const unquoted = (text: string): string => text.replace(/^(['"])(.*)\1$/s, '$2');
 
 export class Stores {
-  readonly #tape: Tape;
+  readonly #playbackIndex: PlaybackIndex;
   readonly #stores: Store[];
   /** The values that clients have put, by key. */
   readonly #put = new Map<string, Set<string>>();
@@ -37,9 +37,9 @@ export class Stores {
   /** Whether the source reports its stores itself. */
   #isReported = false;
 
-  constructor(tape: Tape) {
-    this.#tape = tape;
-    this.#stores = tape.standings.map(() => ({
+  constructor(playbackIndex: PlaybackIndex) {
+    this.#playbackIndex = playbackIndex;
+    this.#stores = playbackIndex.standings.map(() => ({
       values: new Map(),
       applied: [],
       variables: new Map(),
@@ -52,14 +52,14 @@ export class Stores {
   }
 
   restarts({ at, member }: EventOf<'crash' | 'restart'>): void {
-    const store = this.#stores[this.#tape.addressOf(member)]!;
+    const store = this.#stores[this.#playbackIndex.addressOf(member)]!;
     store.applied.push({ at, index: 0 });
     store.holders.clear();
     for (const changes of store.values.values()) changes.push({ at, text: '' });
   }
 
   reports({ at, member, key, value = '', version, applied }: EventOf<'store'>): void {
-    const row = this.#tape.addressOf(member);
+    const row = this.#playbackIndex.addressOf(member);
     this.#isReported = true;
     if (applied !== undefined) this.#stores[row]!.applied.push({ at, index: applied });
     if (key !== undefined)
@@ -69,7 +69,7 @@ export class Stores {
   /** A map that holds a client's value under that client's key is the store. */
   changes({ at, member, changes }: EventOf<'variables'>): void {
     if (this.#isReported) return;
-    const row = this.#tape.addressOf(member);
+    const row = this.#playbackIndex.addressOf(member);
     const { variables, holders } = this.#stores[row]!;
     for (const change of changes) {
       const { name, items = [] } = change;
@@ -111,7 +111,7 @@ export class Stores {
 
   /** The member has applied at least the entry that holds this value. */
   #noteApplied(row: number, at: number, value: string): void {
-    const { log, length, commitIndex = length } = lastBy(this.#tape.standings[row]!, at)!;
+    const { log, length, commitIndex = length } = lastBy(this.#playbackIndex.standings[row]!, at)!;
     const { applied } = this.#stores[row]!;
     const from = applied.at(-1)?.index ?? 0;
     const entries = log.slice(from, Math.min(length, commitIndex, from + MAX_LOOKED_AT));
@@ -124,7 +124,9 @@ export class Stores {
   #isObserved(row: number, now: number): boolean {
     const { variables, applied } = this.#stores[row]!;
     if (this.#isReported)
-      return (this.#tape.variables[row]![0]?.at ?? Infinity) <= now || lastBy(applied, now) !== undefined;
+      return (
+        (this.#playbackIndex.variables[row]![0]?.at ?? Infinity) <= now || lastBy(applied, now) !== undefined
+      );
 
     // A replica of ours among the program's shows its log, but not its store.
     return [...this.#names].some((name) => (variables.get(name) ?? Infinity) <= now);
@@ -132,7 +134,7 @@ export class Stores {
 
   at(now: number, all: Standing[]): { keys: string[]; stores: StoreFacts[] } | undefined {
     if (now < this.#seenAt) return undefined;
-    const { operations } = this.#tape;
+    const { operations } = this.#playbackIndex;
     const count = countBy(operations, now);
     const recent = operations
       .slice(Math.max(0, count - MAX_LOOKED_AT), count)

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { EventOf, PlaybackEvent } from '../../../../src/engine/playback/events';
 import { linesOf, readPlayback } from '../../../../src/engine/playback/format';
-import { Tape } from '../../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../../src/engine/playback/playback-index';
 import { isTimer } from '../../../../src/engine/playback/variables';
 import { entryAt, frameAt } from '../../../../src/engine/playback/views';
 import { entryText } from '../../../../src/engine/playback/words';
@@ -37,18 +37,19 @@ const log = (at: number, member: string, ...terms: number[]): EventOf<'log'> => 
 });
 
 /** It passes through a file, so the format must allow each event. */
-function tapeOf(...events: (PlaybackEvent | PlaybackEvent[])[]): Tape {
+function playbackIndexOf(...events: (PlaybackEvent | PlaybackEvent[])[]): PlaybackIndex {
   const read = readPlayback([...linesOf({ header, events: events.flat() })].join(''));
   if (!('events' in read)) throw new Error(`${read.place}: ${read.message}`);
-  return new Tape(header, read.events);
+  return new PlaybackIndex(header, read.events);
 }
 
-const frame = (tape: Tape, now: number) => frameAt(tape, now, now, { trays: { first: 1, count: 3 } });
-const drawn = (tape: Tape, now: number) => frame(tape, now).mechanisms!;
+const frame = (playbackIndex: PlaybackIndex, now: number) =>
+  frameAt(playbackIndex, now, now, { trays: { first: 1, count: 3 } });
+const drawn = (playbackIndex: PlaybackIndex, now: number) => frame(playbackIndex, now).mechanisms!;
 
 describe('an election', () => {
   const election = (reply: string, fields: object, voter: Partial<EventOf<'state'>>, ...voterLog: number[]) =>
-    tapeOf(
+    playbackIndexOf(
       log(0, 'a', 1),
       log(0, 'b', ...voterLog),
       state(10, 'a', { role: 'candidate', term: 3, votedFor: 'a' }),
@@ -58,8 +59,8 @@ describe('an election', () => {
     );
 
   test('counts a vote when it arrives', () => {
-    const tape = election('Vote', { granted: true }, { votedFor: 'a' });
-    expect([30, 29].map((now) => drawn(tape, now).tallies)).toEqual(
+    const playbackIndex = election('Vote', { granted: true }, { votedFor: 'a' });
+    expect([30, 29].map((now) => drawn(playbackIndex, now).tallies)).toEqual(
       [2, 1].map((has) => [{ candidate: 0, counts: [{ has, needs: 2, of: 3 }] }]),
     );
   });
@@ -70,8 +71,8 @@ describe('an election', () => {
     [{}, [1, 2], { reason: 'log', candidateLast: [1, 1], voterLast: [2, 2] }],
     [{}, [1], { reason: 'unknown' }],
   ])('gives a denial the reason that the voter’s state %j and log %j bear out', (voter, voterLog, reason) => {
-    const tape = election('Vote', { granted: false }, voter, ...voterLog);
-    expect(drawn(tape, 30).denials).toEqual([{ voter: 1, candidate: 0, ...reason }]);
+    const playbackIndex = election('Vote', { granted: false }, voter, ...voterLog);
+    expect(drawn(playbackIndex, 30).denials).toEqual([{ voter: 1, candidate: 0, ...reason }]);
   });
 
   test.each([
@@ -89,7 +90,7 @@ describe.each([1, 0])('a repair in a program that counts entries from %i', (firs
       prev_log_term: term,
       entries: Array.from({ length: entries }, () => ({})),
     });
-  const tape = tapeOf(
+  const playbackIndex = playbackIndexOf(
     log(0, 'a', 1, 3, 4),
     log(0, 'b', 1, 2),
     state(0, 'a', { role: 'leader', term: 4, commitIndex: 1 }),
@@ -105,7 +106,7 @@ describe.each([1, 0])('a repair in a program that counts entries from %i', (firs
   );
 
   test('has each step, also when going back', () => {
-    const steps = [135, 125, 115, 105].map((now) => drawn(tape, now).repairs![0]).reverse();
+    const steps = [135, 125, 115, 105].map((now) => drawn(playbackIndex, now).repairs![0]).reverse();
     expect(steps).toMatchObject([
       { step: 'check', index: 2, leaderTerm: 3, followerTerm: 2 },
       { step: 'rejected', index: 2, began: 110 },
@@ -119,11 +120,11 @@ describe.each([1, 0])('a repair in a program that counts entries from %i', (firs
         began: 110,
       },
     ]);
-    expect([drawn(tape, 50).repairs, drawn(tape, 200).repairs]).toEqual([[], []]);
+    expect([drawn(playbackIndex, 50).repairs, drawn(playbackIndex, 200).repairs]).toEqual([[], []]);
   });
 
   test('counts a copy when its acknowledgment arrives', () => {
-    expect([135, 145, 155].map((now) => drawn(tape, now).commits![0])).toMatchObject([
+    expect([135, 145, 155].map((now) => drawn(playbackIndex, now).commits![0])).toMatchObject([
       { index: 3, holders: [0], state: 'counting' },
       { index: 3, holders: [0, 1], state: 'counting' },
       { index: 3, holders: [0, 1], state: 'committed' },
@@ -132,13 +133,13 @@ describe.each([1, 0])('a repair in a program that counts entries from %i', (firs
 });
 
 test('requests whose fields cannot be read give no repair and no count', () => {
-  const tape = tapeOf(
+  const playbackIndex = playbackIndexOf(
     log(0, 'a', 1),
     state(0, 'a', { role: 'leader', term: 1, commitIndex: 0 }),
     message(10, 'ab', 'AppendEntries', { after: [0, 0], entries: [{}] }),
     message(20, 'ba', 'AppendReply', { success: true }),
   );
-  expect(drawn(tape, 40)).toMatchObject({ repairs: [], commits: [] });
+  expect(drawn(playbackIndex, 40)).toMatchObject({ repairs: [], commits: [] });
 });
 
 describe('a message with an rpc', () => {
@@ -149,7 +150,7 @@ describe('a message with an rpc', () => {
 
   test('is paired by its call, whatever its name and body are', () => {
     const request = { kind: 'AppendEntries', isResponse: false, previous: [0, 0] };
-    const tape = tapeOf(
+    const playbackIndex = playbackIndexOf(
       log(0, 'a', 1),
       state(0, 'a', { role: 'leader', term: 1, commitIndex: 0 }),
       typed(10, 'ab', { ...request, call: '1', entries: 1 }),
@@ -157,13 +158,13 @@ describe('a message with an rpc', () => {
       log(25, 'b', 1),
       typed(25, 'ba', { kind: 'AppendEntries', isResponse: true, call: '1', accepted: true }),
     );
-    expect(drawn(tape, 40).commits).toMatchObject([{ index: 1, holders: [0, 1] }]);
+    expect(drawn(playbackIndex, 40).commits).toMatchObject([{ index: 1, holders: [0, 1] }]);
   });
 
   test.each([7, null, { kind: 'AppendEntries', isResponse: false, previous: 3 }])(
     'is guessed if its file uses that field for %j',
     (rpc) => {
-      expect(tapeOf(typed(0, 'ab', rpc, 'RequestVote')).messages[0]!.kind).toBe(KIND.REQUEST_VOTE);
+      expect(playbackIndexOf(typed(0, 'ab', rpc, 'RequestVote')).messages[0]!.kind).toBe(KIND.REQUEST_VOTE);
     },
   );
 });
@@ -180,7 +181,7 @@ const holds = (at: number, member: string, name: string, value: string): Playbac
 });
 
 test('a variable with the clients’ values is the store, and a read of an overwritten value is stale', () => {
-  const tape = tapeOf(
+  const playbackIndex = playbackIndexOf(
     put(0, 1, 'old'),
     holds(10, 'a', 'data', 'old'),
     holds(10, 'b', 'data', 'old'),
@@ -191,25 +192,25 @@ test('a variable with the clients’ values is the store, and a read of an overw
     { at: 70, type: 'answer', id: 3, outcome: 'ok', value: 'old', from: 'b' },
   );
   const stale = { key: 'x', value: 'new' };
-  expect(drawn(tape, 70)).toMatchObject({
+  expect(drawn(playbackIndex, 70)).toMatchObject({
     keys: ['x'],
     stores: [{ values: ['new'] }, { values: ['old'], stale }],
     clients: [{ current: { result: 'old', stale } }],
   });
-  expect(drawn(tape, 65).clients).toEqual([
+  expect(drawn(playbackIndex, 65).clients).toEqual([
     { client: 0, current: { op: 'get x', outcome: '', result: 'waiting' } },
   ]);
-  expect(drawn(tape, 5).stores).toBeUndefined();
+  expect(drawn(playbackIndex, 5).stores).toBeUndefined();
 });
 
 test('a member without the store’s variable is not drawn with an empty store', () => {
-  const tape = tapeOf(
+  const playbackIndex = playbackIndexOf(
     { at: 0, type: 'variables', member: 'b', changes: [{ name: 'data', text: 'dict', size: 0 }] },
     { at: 0, type: 'variables', member: 'c', changes: [{ name: 'term', text: '1' }] },
     put(0, 1, 'one'),
     holds(10, 'a', 'data', 'one'),
   );
-  expect(drawn(tape, 20).stores).toMatchObject([
+  expect(drawn(playbackIndex, 20).stores).toMatchObject([
     { replica: 0, values: ['one'] },
     { replica: 1, values: [''] },
   ]);
@@ -217,14 +218,19 @@ test('a member without the store’s variable is not drawn with an empty store',
 
 test('a key leaves the store when the last map that holds it loses it', () => {
   const valuesAfter = (...changes: EventOf<'variables'>['changes']) => {
-    const tape = tapeOf(put(0, 1, 'one'), holds(10, 'a', 'batch', 'one'), holds(11, 'a', 'data', 'one'), {
-      at: 20,
-      type: 'variables',
-      member: 'a',
-      changes,
-    });
-    expect(drawn(tape, 15).stores?.[0]?.values).toEqual(['one']);
-    return drawn(tape, 20).stores?.[0]?.values;
+    const playbackIndex = playbackIndexOf(
+      put(0, 1, 'one'),
+      holds(10, 'a', 'batch', 'one'),
+      holds(11, 'a', 'data', 'one'),
+      {
+        at: 20,
+        type: 'variables',
+        member: 'a',
+        changes,
+      },
+    );
+    expect(drawn(playbackIndex, 15).stores?.[0]?.values).toEqual(['one']);
+    return drawn(playbackIndex, 20).stores?.[0]?.values;
   };
   const emptyBatch = { name: 'batch', text: 'dict', size: 0, whole: true };
   const data = { name: 'data', text: 'dict', size: 0 };
@@ -240,7 +246,7 @@ test('a read is not stale if the puts overlap', () => {
     { at: 60, type: 'request', id: 3, client: 'k', op: 'get', key: 'x' },
     { at: 70, type: 'answer', id: 3, outcome: 'ok', value: 'one' },
   ];
-  expect(drawn(tapeOf(put(0, 1, 'one'), put(10, 2, 'two'), get), 70).clients).toEqual([
+  expect(drawn(playbackIndexOf(put(0, 1, 'one'), put(10, 2, 'two'), get), 70).clients).toEqual([
     { client: 0, current: { op: 'get x', outcome: 'ok', result: 'one' } },
   ]);
 });
@@ -251,8 +257,8 @@ test('a read of a value that was put twice is stale only if both puts were overw
       { at: 200, type: 'request', id: 9, client: 'k', op: 'get', key: 'x' },
       { at: 210, type: 'answer', id: 9, outcome: 'ok', value: 'one' },
     ];
-    const tape = tapeOf(put(0, 1, 'one'), put(30, 2, 'two'), ...writes, get);
-    return drawn(tape, 210).clients?.[0]?.current.stale;
+    const playbackIndex = playbackIndexOf(put(0, 1, 'one'), put(30, 2, 'two'), ...writes, get);
+    return drawn(playbackIndex, 210).clients?.[0]?.current.stale;
   };
   const again = put(60, 3, 'one');
   const unanswered = again.slice(0, 1);
@@ -271,7 +277,7 @@ test.each([
   [{ Err: 2 }, KIND.CLIENT_REQUEST, 0, 'GetReply'],
 ])('the reply %j of a Go service is drawn by its fields', (fields, kind, note, label) => {
   const request: PlaybackEvent = { at: 0, type: 'request', id: 1, client: 'k', op: 'get', key: 'x' };
-  const { flights, names } = frame(tapeOf(request, message(10, 'ak', 'GetReply', fields)), 15);
+  const { flights, names } = frame(playbackIndexOf(request, message(10, 'ak', 'GetReply', fields)), 15);
   expect([flights[FLIGHT.KIND], flights[FLIGHT.NOTE], names]).toEqual([kind, note, [label]]);
 });
 
@@ -279,28 +285,28 @@ test.each([
   ['fail', 'ErrVersion'],
   ['unknown', 'ErrMaybe'],
 ] as const)('a Put with a version that ends as %s reads %s', (outcome, error) => {
-  const tape = tapeOf(
+  const playbackIndex = playbackIndexOf(
     { at: 0, type: 'request', id: 1, client: 'k', op: 'compare_and_set', key: 'x', value: 'v3;', version: 2 },
     { at: 10, type: 'answer', id: 1, outcome, error },
   );
-  expect(frame(tape, 10).answers).toMatchObject([
+  expect(frame(playbackIndex, 10).answers).toMatchObject([
     { op: 'put x=v3; if version 2', result: error, answered: 10 },
   ]);
-  expect(drawn(tape, 10).clients).toMatchObject([
+  expect(drawn(playbackIndex, 10).clients).toMatchObject([
     { current: { op: 'put x=v3, if version 2', result: error } },
   ]);
-  expect(tape.lines.at(-1)!.text).toBe(`Client k hears ${error} for put x=v3; if version 2`);
+  expect(playbackIndex.lines.at(-1)!.text).toBe(`Client k hears ${error} for put x=v3; if version 2`);
 });
 
 test('the entries of a snapshot are not drawn', () => {
-  const tape = tapeOf({ ...log(0, 'a', 1, 1, 2), snapshot: 2 });
-  const { replicas } = frame(tape, 0);
-  const { tiles } = sceneOf(frame(tape, 0), String).replicas[0]!.log!;
-  expect([tiles.map((tile) => tile?.term ?? 0), replicas[REPLICA.FIRST], entryAt(tape, 0, 'S1', 2)]).toEqual([
-    [0, 0, 2],
-    3,
-    null,
-  ]);
+  const playbackIndex = playbackIndexOf({ ...log(0, 'a', 1, 1, 2), snapshot: 2 });
+  const { replicas } = frame(playbackIndex, 0);
+  const { tiles } = sceneOf(frame(playbackIndex, 0), String).replicas[0]!.log!;
+  expect([
+    tiles.map((tile) => tile?.term ?? 0),
+    replicas[REPLICA.FIRST],
+    entryAt(playbackIndex, 0, 'S1', 2),
+  ]).toEqual([[0, 0, 2], 3, null]);
 });
 
 test.each([
@@ -331,8 +337,8 @@ describe('the tiles of a message', () => {
   function contentOf(fields: object, rpc?: object) {
     const [send, receive] = message(10, 'ab', 'AppendEntries', fields);
     const leads = state(0, 'a', { role: 'leader', term: 2, commitIndex: 0 });
-    const tape = tapeOf(log(0, 'a', 2), leads, { ...send, rpc } as PlaybackEvent, receive!);
-    return flightsOf(frame(tape, 15))[0]!.messageContents;
+    const playbackIndex = playbackIndexOf(log(0, 'a', 2), leads, { ...send, rpc } as PlaybackEvent, receive!);
+    return flightsOf(frame(playbackIndex, 15))[0]!.messageContents;
   }
   const START = { prevLogIndex: 0, prevLogTerm: 0 };
   const RPC = { kind: 'AppendEntries', isResponse: false, previous: [0, 0], entries: 1 };

@@ -5,7 +5,7 @@ import { findIn } from '../../../../src/engine/playback/find';
 import { linesOf, readPlayback } from '../../../../src/engine/playback/format';
 import { guessedRpc } from '../../../../src/engine/playback/guessed-rpc';
 import { signOf } from '../../../../src/engine/playback/messages';
-import { Tape } from '../../../../src/engine/playback/tape';
+import { PlaybackIndex } from '../../../../src/engine/playback/playback-index';
 import { Interpreter } from '../../../../src/engine/playback/variables';
 import { frameAt, stretchOf } from '../../../../src/engine/playback/views';
 import { KIND, REPLICA } from '../../../../src/engine/protocol/protocol';
@@ -30,11 +30,11 @@ const RUN: Playback = {
   ],
 };
 
-const tape = new Tape(RUN.header, RUN.events);
+const playbackIndex = new PlaybackIndex(RUN.header, RUN.events);
 const WATCH = { trays: { first: 1, count: 2 }, events: { count: 9 }, message: 1 };
 
 test("each tray shows its own replica's entry, even if a bug gave two entries one index and term", () => {
-  const buggy = new Tape(RUN.header, [
+  const buggy = new PlaybackIndex(RUN.header, [
     { at: 1, type: 'log', member: 'a', from: 1, entries: [{ term: 1, text: 'x=1' }] },
     { at: 1, type: 'log', member: 'b', from: 1, entries: [{ term: 1, text: 'x=2' }] },
     { at: 2, type: 'state', member: 'b', commitIndex: 1 },
@@ -51,7 +51,7 @@ test("each tray shows its own replica's entry, even if a bug gave two entries on
 test('every moment is reproduced, and unreported state is unknown', () => {
   const termsOf = ({ trays }: ReturnType<typeof frameAt>) =>
     trays!.logs.flatMap(({ entries }) => entries.map(([term]) => term));
-  const [late, early] = [frameAt(tape, 60, 25, WATCH), frameAt(tape, 25, 25, WATCH)];
+  const [late, early] = [frameAt(playbackIndex, 60, 25, WATCH), frameAt(playbackIndex, 25, 25, WATCH)];
   expect([termsOf(early), early.names, early.message?.fields]).toEqual([
     [1, 1, 0, 0],
     ['copy'],
@@ -62,10 +62,10 @@ test('every moment is reproduced, and unreported state is unknown', () => {
 });
 
 test('Find takes words and known fields', () => {
-  expect(findIn(tape, 'says "PLUM"')).toMatchObject([{ at: 20, description: 'a sends copy to b' }]);
-  expect(findIn(tape, 'a.term >= 2')).toMatchObject([{ at: 50 }]);
-  expect(findIn(tape, 'S1.role = leader')).toMatchObject([{ at: 10 }]);
-  expect(findIn(tape, 'leaders > 1')).toHaveProperty('message');
+  expect(findIn(playbackIndex, 'says "PLUM"')).toMatchObject([{ at: 20, description: 'a sends copy to b' }]);
+  expect(findIn(playbackIndex, 'a.term >= 2')).toMatchObject([{ at: 50 }]);
+  expect(findIn(playbackIndex, 'S1.role = leader')).toMatchObject([{ at: 10 }]);
+  expect(findIn(playbackIndex, 'leaders > 1')).toHaveProperty('message');
 });
 
 test.each([
@@ -154,10 +154,11 @@ test.each(seeds(3))('a damaged file is refused with a place, or plays (seed %i)'
     expect('files' in program ? program.main : program.place).not.toBe('');
     if ('place' in read) expect(read.place).toMatch(/^line \d+$/);
     else {
-      const tape = new Tape(read.header, read.events);
-      expect(frameAt(tape, below(70), 0, WATCH).replicas.every(Number.isFinite)).toBe(true);
+      const playbackIndex = new PlaybackIndex(read.header, read.events);
+      expect(frameAt(playbackIndex, below(70), 0, WATCH).replicas.every(Number.isFinite)).toBe(true);
       expect(
-        stretchOf(tape, 70, { ask: 'stretch', from: 0, to: 70, mostArrows: below(2), parts: 4 }).done,
+        stretchOf(playbackIndex, 70, { ask: 'stretch', from: 0, to: 70, mostArrows: below(2), parts: 4 })
+          .done,
       ).toBe(true);
     }
   }
@@ -170,7 +171,7 @@ test('a snapshot beyond the end of a log replaces that log', () => {
     { at: 3, type: 'log', member: 'a', from: 50_000_002, entries: entries(4) },
   ];
   const trays = { first: 50_000_000, count: 3 };
-  const [log] = frameAt(new Tape(RUN.header, events), 3, 3, { trays }).trays!.logs;
+  const [log] = frameAt(new PlaybackIndex(RUN.header, events), 3, 3, { trays }).trays!.logs;
 
   expect(log).toMatchObject({
     index: 50_000_002,

@@ -86,7 +86,7 @@ interface EventDetails {
 
 const LOSSES = { lost: OUTCOME.LOST, cut: OUTCOME.CUT, down: OUTCOME.DOWN, dropped: OUTCOME.DROPPED };
 
-export class Tape {
+export class PlaybackIndex {
   readonly header: Header;
   readonly events: PlaybackEvent[] = [];
   /** For each member. */
