@@ -68,7 +68,7 @@ function BesideReplicas() {
   if (!playbackIndex || !layout || layout.radius < SMALLEST || !frame) return null;
   const { now } = frame;
   const taken = [...(placedLabels.value?.taken ?? [])];
-  const standings = playbackIndex.standingsAt(now);
+  const replicaStates = playbackIndex.replicaStatesAt(now);
   const middle = layout.replicas[0]!.x;
   return (
     <div class="beside" aria-hidden="true">
@@ -81,7 +81,7 @@ function BesideReplicas() {
         );
         const isLeft = x < middle - 1;
         const lines = Math.min(MAX_SHOWN, changed.length);
-        if (lines === 0 || standings[row]?.downSince !== undefined) return null;
+        if (lines === 0 || replicaStates[row]?.downSince !== undefined) return null;
 
         const outline = trayOutlines(layout)[row] ?? outlinesOf(layout)[row]!;
         const boxes = [WIDEST, NARROWEST].flatMap((width) => {
@@ -105,7 +105,7 @@ function BesideReplicas() {
           >
             {changed.slice(0, lines).map((variable) => (
               <p key={variable.name}>
-                {variable.name.replace(/.*\./, '')} <b>{briefly(variable, standings[row]?.role)}</b>
+                {variable.name.replace(/.*\./, '')} <b>{briefly(variable, replicaStates[row]?.role)}</b>
               </p>
             ))}
           </div>

@@ -33,7 +33,7 @@ export function Variables() {
     id,
     ...variablesAt(playbackIndex, row, now),
   }));
-  const standings = playbackIndex.standingsAt(now);
+  const replicaStates = playbackIndex.replicaStatesAt(now);
   const names = [...new Set(processes.flatMap(({ variables }) => [...variables.keys()]))];
   const inspect = (row: number): void => {
     selected.value = { kind: 'replica', name: `S${row + 1}` };
@@ -84,7 +84,7 @@ export function Variables() {
                 const value = variable && (
                   <Marked
                     when={last.changes.some((one) => one.name === name)}
-                    text={briefly(variable, standings[row]?.role)}
+                    text={briefly(variable, replicaStates[row]?.role)}
                   />
                 );
                 return origin ? (

@@ -26,7 +26,7 @@ import { Announcer } from '../panels/announcer';
 import { clusterStatus } from '../stage/guide/narration';
 import { comparedStores, newestOf } from '../stage/labels/store-cards';
 import { cardSentences } from '../stage/view/cards';
-import { standing } from '../stage/view/entry-tip';
+import { entryStatus } from '../stage/view/entry-tip';
 import { inDueOrder } from '../stage/input/message-lines';
 import { sentenceOf } from '../stage/messages/message-names';
 import { networkOf, networkSentences } from '../stage/network/network';
@@ -408,7 +408,7 @@ function Entry({
   }
 
   const ownState = index <= commitIndexOf(now, row) ? 'committed' : 'not known to be committed';
-  const state = playback.value ? ownState : standing(now, row, index);
+  const state = playback.value ? ownState : entryStatus(now, row, index);
   return (
     <>
       <span translate={false}>{entryText(found)}</span> <small>{`term ${found.term}, ${state}`}</small>

@@ -133,7 +133,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
       )}
       {hasControls && <FaultsMenu />}
       {takesOrders ? <Orders /> : null}
-      {can('explain') && !embedded && <Standing />}
+      {can('explain') && !embedded && <LeaderStatus />}
     </>
   );
 }
@@ -211,7 +211,7 @@ function QuickRequests({ refusal, hasField }: { refusal: string | undefined; has
 }
 
 /** Who leads, and "Why?", where the sentence below the stage does not have them. */
-function Standing() {
+function LeaderStatus() {
   const text = useComputed(() => {
     const now = changedFrame.value;
     if (!now) return null;
@@ -223,7 +223,7 @@ function Standing() {
   if (text === null) return null;
 
   return (
-    <button class="quiet standing" onClick={() => (question.value = { about: 'leader' })}>
+    <button class="quiet leader-status" onClick={() => (question.value = { about: 'leader' })}>
       {text} <b>Why?</b>
     </button>
   );

@@ -34,7 +34,7 @@ export class EngineWorker {
   #ahead = false;
   #recording: Recording | null = null;
   /** The last request of each type that has a lasting effect, for a new worker. */
-  readonly #standing = new Map<string, Request>();
+  readonly #lastingRequests = new Map<string, Request>();
   /** Workers lost since the last frame arrived. */
   #lost = 0;
   #gone: Error | null = null;
@@ -103,7 +103,7 @@ export class EngineWorker {
       this.#frame = answer.frame;
       this.#lost = 0;
     }
-    if (body.type === 'watch' || body.type === 'hold') this.#standing.set(body.type, body);
+    if (body.type === 'watch' || body.type === 'hold') this.#lastingRequests.set(body.type, body);
     if (answer.type === 'opened') {
       const text = body.type === 'open' ? body.text : (this.#recording?.text ?? '');
       this.#recording = { text, seed: answer.settings.seed, actions: answer.actions };
@@ -123,7 +123,7 @@ export class EngineWorker {
     const replay = this.#lost === 1 ? { actions, to: this.#frame.now } : undefined;
     this.#worker = this.#start();
     // The new worker refuses these, as it has no run yet, but they take effect from then on.
-    for (const body of this.#standing.values())
+    for (const body of this.#lastingRequests.values())
       this.#worker.call('handle', [body], { limit: this.#limitOf(body) }).catch(() => undefined);
     const reply = await this.request({ type: 'open', text, seed, ...replay });
     return reply.type === 'opened'

@@ -91,7 +91,7 @@ test("the stage shows the model's states, counts and captions after any moves", 
         log,
       }));
       const shown = playbackIndex
-        .standingsAt(end)
+        .replicaStatesAt(end)
         .map((one) => ({ ...one, log: one.log.slice(0, one.length) }));
       expect(shown, where).toMatchObject(replicas);
       expect(mechanismsAt(playbackIndex, end), where).toMatchObject(state.mechanisms);

@@ -48,7 +48,7 @@ export async function textsOnStage(she: Person): Promise<DrawnText[]> {
   await she.seesPictures(4);
 
   const written = await she.page
-    .locator(':is(.scene text, .say p, .say p *, .standing):visible')
+    .locator(':is(.scene text, .say p, .say p *, .leader-status):visible')
     .evaluateAll((all) =>
       all.map((one) => {
         const matrix = one instanceof SVGTextElement ? one.getScreenCTM() : null;

@@ -6,7 +6,7 @@ import { goTo, judged, service, staged, testFile } from './run';
 
 const leaderOf = ({ playbackIndex, now }: Player): string => {
   const terms = playbackIndex
-    .standingsAt(now)
+    .replicaStatesAt(now)
     .map(({ role, term, downSince }) => (role === 'leader' && !downSince ? term! : 0));
   return `S${terms.indexOf(Math.max(1, ...terms)) + 1}`;
 };
@@ -37,13 +37,13 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
   test('a paused leader keeps its role until it resumes and hears of its successor', async () => {
     const player = await goTo(await staged(program), 2);
     const replica = leaderOf(player);
-    const standing = () => player.playbackIndex.standingsAt(player.now)[Number(replica.slice(1)) - 1];
+    const replicaState = () => player.playbackIndex.replicaStatesAt(player.now)[Number(replica.slice(1)) - 1];
     await act(player, { do: 'pause', replica });
     expect(leaderOf(await goTo(player, 4))).not.toBe(replica);
-    expect(standing()).toMatchObject({ role: 'leader', isPaused: true });
+    expect(replicaState()).toMatchObject({ role: 'leader', isPaused: true });
     await act(player, { do: 'resume', replica });
     await goTo(player, 5);
-    expect(standing()).toMatchObject({ role: 'follower', isPaused: false });
+    expect(replicaState()).toMatchObject({ role: 'follower', isPaused: false });
   });
 
   test('acting in the past starts a branch, the same as a run with that action, and the old one goes on', async () => {
@@ -74,7 +74,7 @@ describe.each(['python', 'javascript'] as const)('%s', (language) => {
         await staged(program, { seed, amongOurs: true, test: testFile({ requests: 20, mix: 0.3 }) }),
         9,
       );
-      const [own, ...ours] = playbackIndex.standingsAt(9e6);
+      const [own, ...ours] = playbackIndex.replicaStatesAt(9e6);
       roles.add(own?.role);
       expect(playbackIndex.violations).toEqual([]);
       expect(playbackIndex.tallies.at(-1)?.ok).toBe(20);

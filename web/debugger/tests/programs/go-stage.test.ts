@@ -38,9 +38,9 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   const append = sends.find(({ name, body }) => name === 'AppendEntries' && body!.includes('v1'))!;
   expect(JSON.parse(append.body!)).toMatchObject({ Index: 0, Entries: [{ Command: 'v1' }] });
   expect(lines[append.place!.line - 1]).toContain('.Call(');
-  const standings = player.playbackIndex.standingsAt(player.now);
+  const replicaStates = player.playbackIndex.replicaStatesAt(player.now);
   // The first vote may be split. Go's maps and the timeouts draw from one generator, so that depends on the build.
-  const term = standings[0]!.term!;
+  const term = replicaStates[0]!.term!;
   const reply = sends.find(
     ({ name, body }) => name === 'RequestVoteReply' && body!.includes(`"Term":${term},`),
   )!;
@@ -50,10 +50,10 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   )!;
   expect(lines[change.place!.line - 1]).toMatch(/Unlock|Wait|^\s*(\}|return)$/);
   expect(eventsOf(player, 'note').map(({ text }) => text)).toEqual([`wins term ${term}`]);
-  expect(standings.map(({ role }) => role!).sort()).toEqual(['follower', 'follower', 'leader']);
-  expect(standings.map(({ snapshot }) => snapshot)).toEqual([4, 4, 4]);
+  expect(replicaStates.map(({ role }) => role!).sort()).toEqual(['follower', 'follower', 'leader']);
+  expect(replicaStates.map(({ snapshot }) => snapshot)).toEqual([4, 4, 4]);
   const drawnAt = (now: number) => frameAt(player.playbackIndex, now, now, {}).mechanisms!;
-  const winner = standings.findIndex(({ role }) => role === 'leader');
+  const winner = replicaStates.findIndex(({ role }) => role === 'leader');
   expect(drawnAt(reply.at).tallies).toContainEqual({
     candidate: winner,
     counts: [{ has: 1, needs: 2, of: 3 }],
@@ -62,13 +62,13 @@ test('free play shows RPCs with their fields and lines, variables, printed lines
   expect(drawnAt(append.at).clients).toEqual([
     { client: 0, current: { op: 'Start v1', outcome: '', result: 'waiting' } },
   ]);
-  for (const { log, commitIndex } of standings)
+  for (const { log, commitIndex } of replicaStates)
     expect([log.map((entry) => entry?.text), commitIndex]).toEqual([['v1', 'v2', 'v3', 'v4', 'v5'], 5]);
 });
 
 test('a peer that does not lead refuses a command, and each command is given once', async () => {
   const player = await goTo(await staged(program, FREE_PLAY), 1.5);
-  const to = `S${player.playbackIndex.standingsAt(player.now).findIndex(({ role }) => role === 'follower') + 1}`;
+  const to = `S${player.playbackIndex.replicaStatesAt(player.now).findIndex(({ role }) => role === 'follower') + 1}`;
   const start = (value: string) =>
     player.request({
       type: 'act',

@@ -176,7 +176,7 @@ describe.each([
       '0000 becomes leader in term 1',
       '0000 becomes follower in term 4',
     ]);
-    expect(playbackIndex.standingsAt(3e5)[0]).toMatchObject({ length: 1 });
+    expect(playbackIndex.replicaStatesAt(3e5)[0]).toMatchObject({ length: 1 });
     expect(electionsOf(new PlaybackIndex(playbackIndex.header, playbackIndex.events))).toEqual(
       electionsOf(playbackIndex),
     );

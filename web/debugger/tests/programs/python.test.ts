@@ -174,13 +174,13 @@ class Replica:
     self.log[28:] = [Entry(3, set())]
     send('FFFF', 'ping')
 Replica().run()`);
-  expect(player.playbackIndex.standingsAt(0.4e6)[0]).toMatchObject({
+  expect(player.playbackIndex.replicaStatesAt(0.4e6)[0]).toMatchObject({
     role: 'follower',
     term: 3,
     votedFor: null,
     length: 30,
   });
-  expect(player.playbackIndex.standingsAt(1e6)[0]).toMatchObject({
+  expect(player.playbackIndex.replicaStatesAt(1e6)[0]).toMatchObject({
     role: 'leader',
     votedFor: '0000',
     commitIndex: 1,
@@ -191,5 +191,5 @@ Replica().run()`);
     [28, 'Entry(term=3, acks={})'],
   ]);
   player.interpret({ term: 'epoch' });
-  expect(player.playbackIndex.standingsAt(1e6)[0]?.term).toBe(9);
+  expect(player.playbackIndex.replicaStatesAt(1e6)[0]?.term).toBe(9);
 });

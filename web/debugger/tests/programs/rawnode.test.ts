@@ -181,19 +181,25 @@ test('on the stage, a member is added and takes over, and the run is the same ea
       )
     ).playbackIndex;
   const playbackIndex = await play();
-  const standings = playbackIndex.standingsAt(3e6);
-  expect(standings.map(({ membership }) => membership)).toEqual(['none', 'voter', 'voter', 'voter', 'none']);
-  expect(standings[3]).toMatchObject({ role: 'leader' });
-  expect(standings[3]!.log.map((entry) => entry?.text)).toEqual(
+  const replicaStates = playbackIndex.replicaStatesAt(3e6);
+  expect(replicaStates.map(({ membership }) => membership)).toEqual([
+    'none',
+    'voter',
+    'voter',
+    'voter',
+    'none',
+  ]);
+  expect(replicaStates[3]).toMatchObject({ role: 'leader' });
+  expect(replicaStates[3]!.log.map((entry) => entry?.text)).toEqual(
     expect.arrayContaining(['c1', 'add 4', 'remove 1']),
   );
   // A new node has nothing until its snapshot comes, and the founders begin with one.
-  expect(playbackIndex.standingsAt(1000).map(({ length, snapshot }) => length - snapshot)).toEqual([
+  expect(playbackIndex.replicaStatesAt(1000).map(({ length, snapshot }) => length - snapshot)).toEqual([
     0, 0, 0, 0, 0,
   ]);
-  const filled = playbackIndex.standings[3]!.find(({ length }) => length > 0)!;
+  const filled = playbackIndex.replicaStates[3]!.find(({ length }) => length > 0)!;
   expect(filled.snapshot).toBe(filled.length);
-  expect(standings[3]!.voters).toEqual([['Node 2', 'Node 3', 'Node 4']]);
+  expect(replicaStates[3]!.voters).toEqual([['Node 2', 'Node 3', 'Node 4']]);
   const snapshot = playbackIndex.messages.find(({ event }) => event.name === 'MsgSnap')!.event;
   expect(snapshot).toMatchObject({ to: 'Node 4', place: { function: 'sendAppend' } });
   expect(JSON.stringify(playbackIndex.variables[3])).toMatch(/"Progress".*match=\d+ next=\d+/);

@@ -28,7 +28,7 @@ const frameOf = (playbackIndex: PlaybackIndex, now: number) =>
 function checkTrays(playbackIndex: PlaybackIndex, now: number): boolean {
   const { replicas, first } = sceneOf(frameOf(playbackIndex, now), String);
 
-  for (const [row, { term, log, length, commitIndex = 0 }] of playbackIndex.standingsAt(now).entries()) {
+  for (const [row, { term, log, length, commitIndex = 0 }] of playbackIndex.replicaStatesAt(now).entries()) {
     const told = log.slice(0, length).map((entry, nth) => ({
       term: entry!.term,
       command: commandOf(entryText(entry!.text)) || undefined,
@@ -58,7 +58,7 @@ function checkFlights(playbackIndex: PlaybackIndex, now: number): number {
     ]);
 
     // These programs send what their own logs hold, so a tile read from a message must look like the sender's.
-    const { log, length } = playbackIndex.standingsAt(event.at)[from]!;
+    const { log, length } = playbackIndex.replicaStatesAt(event.at)[from]!;
     if (content.kind === 'entries') {
       const previous = rpc.previous![0];
       const sent = log.slice(previous, previous + Math.min(3, rpc.entries!));

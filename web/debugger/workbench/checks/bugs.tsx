@@ -17,7 +17,7 @@ import { PlaceLink } from '../walk/place';
 import { lookOf } from '../frame/main-action';
 import { BugReport } from './bug-report';
 import css from './bugs.css?inline';
-import { areAllFixed, isSameBug, knownBugs, standingOf, type KnownBug } from './known-bugs';
+import { areAllFixed, isSameBug, knownBugs, statusOfBug, type KnownBug } from './known-bugs';
 import { codeOf, isOfThisCode, isOnStage, searchPanel, version } from './panel';
 import { checkBugs, isChecking, obstacle } from './recheck';
 import { findInProgram, keepOpenBug } from './search';
@@ -133,13 +133,13 @@ function CheckResult() {
 }
 
 function BadgeOf({ bug }: { bug: KnownBug }) {
-  const standing = standingOf(bug);
-  if (standing === 'found') return <Badge kind={bug.isNew ? 'new' : 'fails'} />;
-  return <Badge kind={standing === 'unchecked' && isChecking.value ? 'checking' : standing} />;
+  const status = statusOfBug(bug);
+  if (status === 'found') return <Badge kind={bug.isNew ? 'new' : 'fails'} />;
+  return <Badge kind={status === 'unchecked' && isChecking.value ? 'checking' : status} />;
 }
 
 function countOf(bugs: readonly KnownBug[]): string {
-  const fixed = bugs.filter((bug) => standingOf(bug) === 'fixed').length;
+  const fixed = bugs.filter((bug) => statusOfBug(bug) === 'fixed').length;
   return `${plural(bugs.length, 'bug')}${isSearching() ? ' so far' : ''}${fixed > 0 ? `, ${fixed} fixed` : ''}`;
 }
 
@@ -157,7 +157,7 @@ function open(found: FoundSchedule): void {
 }
 
 function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
-  const isUndecided = bugs.some((bug) => ['unchecked', 'not-known'].includes(standingOf(bug)));
+  const isUndecided = bugs.some((bug) => ['unchecked', 'not-known'].includes(statusOfBug(bug)));
   return (
     <section class="bug-list" aria-label="Bugs">
       <div class="bench-row">
@@ -184,7 +184,7 @@ function BugList({ bugs }: { bugs: readonly KnownBug[] }) {
               </span>{' '}
               <BadgeOf bug={bug} />
             </button>
-            {standingOf(bug) === 'not-known' && bug.check?.verdict === 'not-known' ? (
+            {statusOfBug(bug) === 'not-known' && bug.check?.verdict === 'not-known' ? (
               <p>{bug.check.why}</p>
             ) : null}
           </li>
@@ -201,7 +201,7 @@ function remarkOn(found: FoundSchedule, bug: KnownBug | undefined): string | nul
   const replay = waitsForRun ? 'Press Run to replay it on the stage.' : '';
 
   if (isOfThisCode(found)) return waitsForRun ? `This report is from an earlier run. ${replay}` : null;
-  if (bug && standingOf(bug) === 'fixed') return 'This report is about your code before the fix.';
+  if (bug && statusOfBug(bug) === 'fixed') return 'This report is about your code before the fix.';
   if (codeOf.has(found)) return 'This report is about your code before your last change.';
   return `This report is from an earlier run, possibly of different code. ${replay}`;
 }
@@ -258,7 +258,7 @@ function OpenBug({ found }: { found: FoundSchedule }) {
 export function BugStrip() {
   const [bugs, hindrance] = [knownBugs.value, currentObstacle()];
   // Until the first edit, a step's status line says all of this, and the editor needs the room.
-  const isSaid = isStep() && bugs.every((bug) => standingOf(bug) === 'found');
+  const isSaid = isStep() && bugs.every((bug) => statusOfBug(bug) === 'found');
   if (bugs.length === 0 || tab.value === 'Bugs' || isSaid) return null;
   return (
     <section class="bug-strip" aria-label="Known bugs">

@@ -19,15 +19,15 @@ export interface KnownBug extends ProgramBug {
 export const knownBugs = signal<readonly KnownBug[]>([]);
 
 /** "found": the search saw it in this very code. "unchecked": nothing is known about this code. */
-export type Standing = Recheck['verdict'] | 'found' | 'unchecked';
+export type BugStatus = Recheck['verdict'] | 'found' | 'unchecked';
 
-export function standingOf({ found, check }: KnownBug): Standing {
+export function statusOfBug({ found, check }: KnownBug): BugStatus {
   if (check?.version === version.value) return check.verdict;
   return isOfThisCode(found) ? 'found' : 'unchecked';
 }
 
 export const areAllFixed = computed(
-  () => knownBugs.value.length > 0 && knownBugs.value.every((bug) => standingOf(bug) === 'fixed'),
+  () => knownBugs.value.length > 0 && knownBugs.value.every((bug) => statusOfBug(bug) === 'fixed'),
 );
 
 /** Go numbers the closures of a function, as in "ticker.func1". */

@@ -15,7 +15,7 @@ import {
   loadBugs,
   openBugOfDraft,
   setBugs,
-  standingOf,
+  statusOfBug,
   type KnownBug,
 } from './known-bugs';
 import { isOfThisCode, isOnStage, runAgain, searchPanel, version } from './panel';
@@ -69,7 +69,7 @@ function showOpenBug(isDone: boolean): void {
 
 export function checkIfOutdated(): void {
   const isBusy = isChecking.peek() || searchPanel.progress.peek() !== null;
-  const isOutdated = knownBugs.peek().some((bug) => standingOf(bug) === 'unchecked');
+  const isOutdated = knownBugs.peek().some((bug) => statusOfBug(bug) === 'unchecked');
   if (isOutdated && !isBusy && obstacle.peek()?.version !== version.peek()) void checkBugs();
 }
 

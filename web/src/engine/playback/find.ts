@@ -1,7 +1,7 @@
 /** Find in a playback: words of its events and messages, or a known field such as `S1.term >= 3`. */
 import type { Found, Valued } from '../protocol/find-protocol';
 import type { BadInput } from '../protocol/protocol';
-import { countBy, lastBy, type Standing, type PlaybackIndex } from './playback-index';
+import { countBy, lastBy, type ReplicaState, type PlaybackIndex } from './playback-index';
 
 const FIELDS = ['role', 'term', 'votedFor', 'leader', 'commitIndex'] as const;
 
@@ -34,13 +34,13 @@ function saying({ lines, messages }: PlaybackIndex, words: string): { at: number
 function fieldOf(playbackIndex: PlaybackIndex, expression: string) {
   const [, who, name = ''] = /^(.+)\.(\w+)$/.exec(expression.trim()) ?? [];
   const field = FIELDS.find((known) => known.toLowerCase() === name.replace('_', '').toLowerCase());
-  const standings =
-    playbackIndex.standings[
+  const replicaStates =
+    playbackIndex.replicaStates[
       playbackIndex.header.members.findIndex((one) => [one, playbackIndex.keyOf(one)].includes(who ?? ''))
     ];
-  const read = (standing: Standing): string =>
-    standing[field!] === null ? 'none' : String(standing[field!] ?? 'unknown');
-  return field && standings && { standings, read };
+  const read = (replicaState: ReplicaState): string =>
+    replicaState[field!] === null ? 'none' : String(replicaState[field!] ?? 'unknown');
+  return field && replicaStates && { replicaStates, read };
 }
 
 function becomesTrue(
@@ -50,20 +50,20 @@ function becomesTrue(
   const [, left = '', sign = '', right = ''] = /^([^<>=!]+)([<>=!]=?)\s*(\S+)$/.exec(predicate) ?? [];
   const field = fieldOf(playbackIndex, left);
   if (field === undefined) return undefined;
-  const holds = field.standings.map((standing) => {
-    const value = field.read(standing);
+  const holds = field.replicaStates.map((replicaState) => {
+    const value = field.read(replicaState);
     if (value === 'unknown') return false;
     if (value === right || playbackIndex.keyOf(value) === right) return sign.endsWith('=') && sign !== '!=';
     return (
       sign === '!=' || (sign.startsWith('<') && +value < +right) || (sign.startsWith('>') && +value > +right)
     );
   });
-  return field.standings
+  return field.replicaStates
     .filter((_, nth) => holds[nth] && !holds[nth - 1])
-    .map((standing) => ({ at: standing.at, text: `${left.trim()} is ${field.read(standing)}` }));
+    .map((replicaState) => ({ at: replicaState.at, text: `${left.trim()} is ${field.read(replicaState)}` }));
 }
 
 export function valueAt(playbackIndex: PlaybackIndex, now: number, expression: string): Valued {
   const field = fieldOf(playbackIndex, expression);
-  return field ? { value: field.read(lastBy(field.standings, now)!) } : { wrong: WRONG.message };
+  return field ? { value: field.read(lastBy(field.replicaStates, now)!) } : { wrong: WRONG.message };
 }

@@ -74,7 +74,7 @@ export function lostEntry(
   row: number,
   now: number,
 ): (CellChange & { index: number }) | undefined {
-  const index = (playbackIndex.standingsAt(now)[row]?.length ?? 0) + 1;
+  const index = (playbackIndex.replicaStatesAt(now)[row]?.length ?? 0) + 1;
   const last = historyOfCell(playbackIndex, row, now, index).at(-1);
   return last?.what === 'removed' ? { ...last, index } : undefined;
 }

@@ -45,10 +45,10 @@ export function countBy(items: readonly Timed[], now: number): number {
 export const lastBy = <T extends Timed>(items: readonly T[], now: number): T | undefined =>
   items[countBy(items, now) - 1];
 
-export interface Standing extends Timed, MemberState {
+export interface ReplicaState extends Timed, MemberState {
   downSince?: number;
   isPaused?: boolean;
-  /** Later standings append to the same array, so only `length` of its entries count. Compacted ones may be missing. */
+  /** Later states append to the same array, so only `length` of its entries count. Compacted ones may be missing. */
   log: (LogEntry | undefined)[];
   length: number;
   /** The last entry that its snapshot has replaced. */
@@ -90,7 +90,7 @@ export class PlaybackIndex {
   readonly header: Header;
   readonly events: PlaybackEvent[] = [];
   /** For each member. */
-  readonly standings: Standing[][];
+  readonly replicaStates: ReplicaState[][];
   readonly variables: EventOf<'variables' | 'restart'>[][];
   readonly interpreters: Interpreter[];
   readonly messages: Message[] = [];
@@ -125,7 +125,7 @@ export class PlaybackIndex {
     this.#chosen = chosen;
     clients.forEach((name, nth) => this.#addresses.set(name, CLIENT_BASE + nth));
     members.forEach((name, nth) => this.#addresses.set(name, nth));
-    this.standings = members.map(() => [{ at: -1, log: [], length: 0, snapshot: 0, since: -1 }]);
+    this.replicaStates = members.map(() => [{ at: -1, log: [], length: 0, snapshot: 0, since: -1 }]);
     this.variables = members.map(() => []);
     this.interpreters = members.map((name) => new Interpreter(name, members, chosen));
     this.links = [{ at: -1, cuts: members.map(() => 0) }];
@@ -143,8 +143,8 @@ export class PlaybackIndex {
     return address < 0 ? '' : addressName(address);
   }
 
-  standingsAt(now: number): Standing[] {
-    return this.standings.map((standings) => lastBy(standings, now)!);
+  replicaStatesAt(now: number): ReplicaState[] {
+    return this.replicaStates.map((replicaStates) => lastBy(replicaStates, now)!);
   }
 
   /** The messages that were sent by `to` and had not ended by `from`. */
@@ -265,11 +265,11 @@ export class PlaybackIndex {
 
   #change(member: string, state: MemberState, details: EventDetails): void {
     const { at } = details;
-    const standings = this.standings[this.addressOf(member)]!;
-    const before = standings.at(-1)!;
+    const replicaStates = this.replicaStates[this.addressOf(member)]!;
+    const before = replicaStates.at(-1)!;
     const now = { ...before, ...state, at };
     const changed = (Object.keys(state) as (keyof MemberState)[]).filter((key) => now[key] !== before[key]);
-    if (changed.length > 0) standings.push(now);
+    if (changed.length > 0) replicaStates.push(now);
     const { role, term, votedFor, commitIndex = 0 } = now;
     const inTerm = term === undefined ? '' : ` in term ${term}`;
     const isNewTerm = changed.includes('term');
@@ -294,13 +294,13 @@ export class PlaybackIndex {
     member: string,
     { from, entries, snapshot }: Pick<EventOf<'log'>, 'from' | 'entries' | 'snapshot'>,
   ): void {
-    const standings = this.standings[this.addressOf(member)]!;
-    const before = standings.at(-1)!;
+    const replicaStates = this.replicaStates[this.addressOf(member)]!;
+    const before = replicaStates.at(-1)!;
     // The stage cannot show a log with a gap. `readPlayback` refuses a file that has one.
     const compacted = snapshot ?? before.snapshot;
     if (!continuesLog(from, before.length, compacted)) return;
 
-    // Earlier standings share the array, so only an entry that really changes needs a copy.
+    // Earlier states share the array, so only an entry that really changes needs a copy.
     let { log } = before;
 
     // A snapshot from the leader replaces the whole log. Its entries are unknown, and the array has holes for them.
@@ -314,23 +314,23 @@ export class PlaybackIndex {
     }
 
     const length = from - 1 + entries.length;
-    standings.push({ ...before, at, log, length, snapshot: Math.min(compacted, length) });
+    replicaStates.push({ ...before, at, log, length, snapshot: Math.min(compacted, length) });
   }
 
   #power(event: EventOf<'crash' | 'restart'>): void {
     const { at, type, member } = event;
     const row = this.addressOf(member);
-    const standing: Standing = { ...this.standings[row]!.at(-1)!, at, downSince: at };
-    delete standing.isPaused;
+    const replicaState: ReplicaState = { ...this.replicaStates[row]!.at(-1)!, at, downSince: at };
+    delete replicaState.isPaused;
     this.#endPause(row, at);
     if (type === 'restart') {
-      delete standing.downSince;
-      delete standing.role;
-      delete standing.leader;
+      delete replicaState.downSince;
+      delete replicaState.role;
+      delete replicaState.leader;
       this.variables[row]!.push({ at, type, member });
       this.interpreters[row] = new Interpreter(member, this.header.members, this.#chosen);
     }
-    this.standings[row]!.push(standing);
+    this.replicaStates[row]!.push(replicaState);
     this.faults.push({ what: type, at, replica: this.keyOf(member) });
     this.#addLine('fault', member, `${member} ${type === 'crash' ? 'crashes' : 'restarts'}`, event);
   }
@@ -339,7 +339,7 @@ export class PlaybackIndex {
     const [row, isPaused] = [this.addressOf(member), type === 'pause'];
     this.#endPause(row, at);
     if (isPaused) this.pauses.push({ row, at, until: Infinity });
-    this.standings[row]!.push({ ...this.standings[row]!.at(-1)!, at, isPaused });
+    this.replicaStates[row]!.push({ ...this.replicaStates[row]!.at(-1)!, at, isPaused });
     this.#addLine('fault', member, `${member} ${isPaused ? 'is paused' : 'resumes'}`, { at });
   }
 

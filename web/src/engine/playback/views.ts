@@ -21,7 +21,7 @@ import { MARKED } from '../protocol/marks';
 import { clientsOnStage, type EventOf, type Role, type VariableChange } from './events';
 import { messageContentsAt, mechanismsAt } from './mechanisms/mechanisms';
 import { fieldsOf } from './messages';
-import { countBy, lastBy, type Message, type Standing, type PlaybackIndex } from './playback-index';
+import { countBy, lastBy, type Message, type ReplicaState, type PlaybackIndex } from './playback-index';
 import { apply, type Variables } from './variables';
 import { entryText, outcomeText, requestText, withVersion } from './words';
 
@@ -39,14 +39,14 @@ export function glanceAt(playbackIndex: PlaybackIndex, now: number): Glance {
   const cluster = clusterAt(playbackIndex, now);
   return {
     ...cluster,
-    trays: traysOf(playbackIndex.standingsAt(now), cluster.replicas, { first: 1, count: 0 }),
+    trays: traysOf(playbackIndex.replicaStatesAt(now), cluster.replicas, { first: 1, count: 0 }),
   };
 }
 
 function clusterAt(playbackIndex: PlaybackIndex, now: number): Glance {
-  const replicas = new Float64Array(playbackIndex.standings.length * REPLICA.STRIDE);
+  const replicas = new Float64Array(playbackIndex.replicaStates.length * REPLICA.STRIDE);
   playbackIndex
-    .standingsAt(now)
+    .replicaStatesAt(now)
     .forEach(
       (
         {
@@ -156,8 +156,8 @@ export function frameAt(
     }),
     messageContents,
     followed: flying.find(({ kind }) => kind === KIND.APPEND)?.event.id ?? -1,
-    ...(watch.trays && { trays: traysOf(playbackIndex.standingsAt(now), glance.replicas, watch.trays) }),
-    hasNoLogs: !playbackIndex.standings.some((own) => own.findLast(({ length }) => length > 0)),
+    ...(watch.trays && { trays: traysOf(playbackIndex.replicaStatesAt(now), glance.replicas, watch.trays) }),
+    hasNoLogs: !playbackIndex.replicaStates.some((own) => own.findLast(({ length }) => length > 0)),
     ...(watch.events && { eventList: linesAt(playbackIndex, now, watch.events) }),
   };
 }
@@ -203,12 +203,12 @@ function messageView(playbackIndex: PlaybackIndex, message: Message | undefined)
 }
 
 function traysOf(
-  standings: Standing[],
+  replicaStates: ReplicaState[],
   replicas: Float64Array,
   wanted: NonNullable<Watch['trays']>,
 ): NonNullable<Frame['trays']> {
   const first = wanted.first ?? firstInTrays({ replicas }, wanted.count);
-  const logs = standings.map(({ log, length }) => {
+  const logs = replicaStates.map(({ log, length }) => {
     const entries = Array.from({ length: wanted.count }, (_, column): [number, string] => {
       const entry = first + column <= length ? log[first + column - 1] : undefined;
       return entry ? [entry.term, entryText(entry.text)] : [0, ''];
@@ -245,7 +245,7 @@ export function entryAt(
   index: number,
 ): EntryView | null {
   const entries = playbackIndex
-    .standingsAt(now)
+    .replicaStatesAt(now)
     .map(({ log, length, snapshot }) => (index > snapshot && index <= length ? log[index - 1] : undefined));
   const entry = entries[rowOf(replica)];
   if (entry === undefined) return null;
@@ -360,7 +360,7 @@ export function stretchOf(playbackIndex: PlaybackIndex, upTo: number, inquiry: S
     names: arrows.map(({ event }) => event.name),
     cells: arrows === messages ? NOTHING : cellsOf(playbackIndex, messages, inquiry),
     spans: Float64Array.from(
-      playbackIndex.standings.flatMap((own, row) => spansOf(own, row, from, Math.min(to, upTo), upTo)),
+      playbackIndex.replicaStates.flatMap((own, row) => spansOf(own, row, from, Math.min(to, upTo), upTo)),
     ),
     waits: NOTHING,
     incidents: playbackIndex.pauses
@@ -411,9 +411,15 @@ function cellsOf(
 }
 
 /** As `SPAN` lays them out. There is none while the role is unknown. */
-function spansOf(standings: Standing[], row: number, from: number, to: number, upTo: number): number[] {
+function spansOf(
+  replicaStates: ReplicaState[],
+  row: number,
+  from: number,
+  to: number,
+  upTo: number,
+): number[] {
   const starts: { at: number; state: number; term: number }[] = [];
-  for (const { at, role, term = 0, downSince } of standings) {
+  for (const { at, role, term = 0, downSince } of replicaStates) {
     const state = downSince === undefined ? ROLES.indexOf(role) : STATE.DOWN;
     const last = starts.at(-1);
     if (last?.state !== state || last.term !== term) starts.push({ at, state, term });

@@ -11,11 +11,11 @@ export class MessageContentReader {
     flights: Float64Array,
     replicas: number,
     selected?: number,
-  ): Pick<Frame, 'content' | 'followed' | 'entryTerms'> {
+  ): Pick<Frame, 'messageContents' | 'followed' | 'entryTerms'> {
     if (flightOf(flights, this.#followed) < 0) this.#followed = newestAcross(flights, replicas);
 
     const isFew = flights.length <= MAX_WHOLE * FLIGHT.STRIDE;
-    const messageContents: NonNullable<Frame['content']> = {};
+    const messageContents: NonNullable<Frame['messageContents']> = {};
     for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) {
       const id = flights[at + FLIGHT.ID]!;
       if (!isFew && id !== this.#followed && id !== selected) continue;

@@ -38,7 +38,7 @@ interface Moment {
 
 function Cluster({ player: { header, playbackIndex }, now }: Moment) {
   const rows = playbackIndex
-    .standingsAt(now)
+    .replicaStatesAt(now)
     .map(({ role = 'up', term, downSince }, row): [string, preact.VNode] => [
       header.members[row]!,
       <Go to={{ kind: 'replica', name: replicaName(row) }}>
@@ -70,7 +70,7 @@ function Member({
 }: Moment & { replica: string }) {
   const row = rowOf(replica);
   const { role, term, votedFor, leader, commitIndex, downSince, isPaused } =
-    playbackIndex.standingsAt(now)[row] ?? {};
+    playbackIndex.replicaStatesAt(now)[row] ?? {};
   const { variables: all, changedBy, last } = variablesAt(playbackIndex, row, now);
   const named = (isOfService: boolean): Variables =>
     new Map([...all].filter(([name]) => isOfService === (!!presentation.service && isTable(name))));

@@ -29,7 +29,7 @@ import { isActivityAddress, openView, routeOf } from './routes';
 import { RunHistory, type Browser, type HistoryEntry, type Page } from './run-history';
 
 /** Min real ms between URL updates. Browsers limit the rate, and a playing run outdates the URL anyway. */
-const UPDATE_INTERVAL_MS = { playing: 2000, standing: 300 } as const;
+const UPDATE_INTERVAL_MS = { playing: 2000, paused: 300 } as const;
 
 /** The sessionStorage key of the run's fragment, while a view has the address bar. */
 const COVERED_RUN = 'raft-playground.covered-run';
@@ -159,7 +159,7 @@ function followChanges(): void {
         later = undefined;
         if (goingTo.peek() === null) void runHistory.record();
       },
-      playing.value ? UPDATE_INTERVAL_MS.playing : UPDATE_INTERVAL_MS.standing,
+      playing.value ? UPDATE_INTERVAL_MS.playing : UPDATE_INTERVAL_MS.paused,
     );
   });
 
@@ -193,7 +193,7 @@ function throttled(work: () => void): () => void {
       const isDue = state === 'due';
       state = 'idle';
       if (isDue) call();
-    }, UPDATE_INTERVAL_MS.standing);
+    }, UPDATE_INTERVAL_MS.paused);
   }
   return call;
 }

@@ -5,7 +5,7 @@ import { firstIndexOf, lastIndexOf, replicaName } from '../../engine/protocol/pa
 import { entry } from '../../state/run/moment';
 import { frame, shownName } from '../../state/run/run';
 import { hovered, selected } from '../../state/run/selection';
-import { holdersOf, standing } from './entry-tip';
+import { holdersOf, entryStatus } from './entry-tip';
 import { clamp } from '../layout/geometry';
 import { stageLayout } from './stage-view';
 import { scrolledTo } from '../../state/controls/view-choice';
@@ -43,7 +43,7 @@ async function move([rows, entries]: [number, number]): Promise<void> {
   if (first !== now.trays.first) scrolledTo.value = first;
 
   const found = await entry(replica, index);
-  const state = standing(now, row, index);
+  const state = entryStatus(now, row, index);
   const missing = index < firstIndexOf(now, row) ? 'in the snapshot' : 'no entry';
   spoken.value = `${shownName(replica)}, index ${index}: ${found ? `${found.text}, term ${found.term}, ${state}, ${holdersOf(found)}` : missing}`;
 }

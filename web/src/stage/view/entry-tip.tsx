@@ -14,7 +14,7 @@ import { tileBox } from '../layout/trays';
 import { stageLayout } from './stage-view';
 
 /** The state of an entry in the log of one replica. */
-export function standing(now: Frame, row: number, index: number): string {
+export function entryStatus(now: Frame, row: number, index: number): string {
   if (index <= lastAppliedOf(now, row)) return 'applied';
   if (isCommitted(now, row, index)) return 'committed';
   if (!isUp(now, row)) return 'on disk';
@@ -64,7 +64,7 @@ export function EntryTip() {
   return (
     <div class="entry-tip" aria-hidden="true" style={style}>
       <b translate={false}>{shortened(text, 200)}</b>
-      <span>{`index ${index}, term ${term}, ${standing(now, row, index)}`}</span>
+      <span>{`index ${index}, term ${term}, ${entryStatus(now, row, index)}`}</span>
       <span>{holdersOf(shown)}</span>
     </div>
   );

@@ -20,7 +20,7 @@ import { identityOf } from '../../share/assignment-id';
 import { browserVersionOf, knownIdentity, openAssignment } from './assignments';
 import { type FeedbackMessage, feedback, withWarnings } from './form-message';
 import { bundled } from './set-up';
-import { askAbout, compareWithFile, openInForm, standingOf } from './versions';
+import { askAbout, compareWithFile, openInForm, relationOf } from './versions';
 
 const NEW_QUESTIONS =
   'Its changed questions count as new ones, so earlier answers keep their earlier key. To see or correct that key, edit the task.';
@@ -85,8 +85,8 @@ async function loadCourse(file: File): Promise<FeedbackMessage | null> {
   if ('place' in read) return { text: `${file.name}: ${read.place}: ${read.message}`, good: false };
 
   const course = { ...read, file: file.name };
-  const standing = await standingOf(course);
-  if (standing !== 'unclear' && standing !== 'declined') return openInForm(course, standing === 'same');
+  const relation = await relationOf(course);
+  if (relation !== 'unclear' && relation !== 'declined') return openInForm(course, relation === 'same');
 
   // She opened the file on purpose, so an earlier answer does not hold.
   openAssignment(identityOf(course));

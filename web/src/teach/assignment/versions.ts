@@ -78,9 +78,9 @@ function droppedVersionOf(identity: string): Course | null {
 }
 
 /** `first`: the page has no other version. `same`: both grade alike. `unclear`: only the teacher can choose. */
-export type Standing = 'first' | 'newer' | 'same' | 'declined' | 'unclear';
+export type VersionRelation = 'first' | 'newer' | 'same' | 'declined' | 'unclear';
 
-export async function standingOf(file: CourseFile): Promise<Standing> {
+export async function relationOf(file: CourseFile): Promise<VersionRelation> {
   const stored = browserVersionOf(identityOf(file));
   const dropped = droppedVersionOf(identityOf(file));
   if (!stored && !dropped) return 'first';

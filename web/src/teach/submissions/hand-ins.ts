@@ -41,7 +41,7 @@ import { browserVersionOf, openAssignment } from '../assignment/assignments';
 import { formNow, idsInForm } from '../assignment/course-form';
 import type { FeedbackMessage } from '../assignment/form-message';
 import { addTaskFile } from '../assignment/read-files';
-import { addHistoryOf, askAbout, openInForm, standingOf, versionQuestions } from '../assignment/versions';
+import { addHistoryOf, askAbout, openInForm, relationOf, versionQuestions } from '../assignment/versions';
 import { lastSharedVersion } from '../salts/shared-version';
 
 /** The least time between table updates, in ms. An update's cost grows with the table, and so does the wait. */
@@ -253,7 +253,7 @@ async function takeFiles(found: Found): Promise<void> {
 async function takeCourse(course: CourseFile): Promise<void> {
   const identity = identityOf(course);
   const isStored = browserVersionOf(identity) !== null;
-  const standing = await standingOf(course);
+  const relation = await relationOf(course);
 
   async function useFile(): Promise<void> {
     if (!isStored) droppedCourse.value = course;
@@ -263,22 +263,22 @@ async function takeCourse(course: CourseFile): Promise<void> {
   }
 
   if (isStored) chooseOwn(identity);
-  if (standing === 'first' || standing === 'newer') return useFile();
+  if (relation === 'first' || relation === 'newer') return useFile();
 
-  if (standing === 'same') {
+  if (relation === 'same') {
     addHistoryOf(course);
     editNote.value = { text: `${course.file} grades like the version in use.`, good: true };
   }
-  if (standing === 'declined')
+  if (relation === 'declined')
     editNote.value = {
       text: `You kept this browser’s version instead of ${course.file}. To change that, open the file under “Your assignments”.`,
       good: true,
     };
-  if (standing === 'unclear') askAbout(course, () => useFile().then(judge));
+  if (relation === 'unclear') askAbout(course, () => useFile().then(judge));
 
   // The version in use may need this file's salt, but not another one.
   const key = isStored ? lastSharedVersion(identity)?.key : droppedCourse.value?.key;
-  if (standing === 'same' || key === course.key) await typeSaltOf(course);
+  if (relation === 'same' || key === course.key) await typeSaltOf(course);
 }
 
 async function typeSaltOf(course: Course): Promise<void> {

@@ -261,8 +261,8 @@ describe('browser storage', () => {
   test('restores an assignment’s history, the teacher’s choice of a version, and her marks', async () => {
     comesBack('teacher-history');
     const file = (name: string) => good(readCourseAndSalt(stored(`classes/marks-5/${name}`))).course;
-    const { standingOf } = await import('../../../src/teach/assignment/versions');
-    expect(await standingOf({ ...file('older.json'), file: 'older.json' })).toBe('declined');
+    const { relationOf } = await import('../../../src/teach/assignment/versions');
+    expect(await relationOf({ ...file('older.json'), file: 'older.json' })).toBe('declined');
 
     const { setUp } = await pageOfTeacher();
     expect((await setUp.courseSetUp())!.history).toEqual(file('assignment.json').history);

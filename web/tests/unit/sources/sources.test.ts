@@ -78,9 +78,9 @@ test('a run of our own, written as a playback, ends with the same terms and logs
   const playbackIndex = await playbackIndexOf(
     [...linesOf(playbackOfRun(core, () => queue.runUntil(3e6, 1), 3e6))].join(''),
   );
-  const standings = playbackIndex.standingsAt(3e6);
-  expect(standings.some(({ length }) => length > 0)).toBe(true);
-  for (const [row, { log, length }] of standings.entries()) {
+  const replicaStates = playbackIndex.replicaStatesAt(3e6);
+  expect(replicaStates.some(({ length }) => length > 0)).toBe(true);
+  for (const [row, { log, length }] of replicaStates.entries()) {
     const entries = [1, 2, 3, 4, 5, 6].flatMap((index) => core.entry(`S${row + 1}`, index) ?? []);
     expect(entries).toMatchObject(log.slice(0, length));
   }

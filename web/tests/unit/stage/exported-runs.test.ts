@@ -91,14 +91,14 @@ test('entries that a playback repeats or removes copy no log, and a changed one 
     write(4, 2, 'y'),
     write(5, 3, 'other'),
   ];
-  const standings = new PlaybackIndex({ title: '', members: ['a'] }, writes).standings[0]!.slice(-5);
+  const replicaStates = new PlaybackIndex({ title: '', members: ['a'] }, writes).replicaStates[0]!.slice(-5);
 
-  const texts = standings.map(({ log, length }) =>
+  const texts = replicaStates.map(({ log, length }) =>
     log
       .slice(0, length)
       .map((entry) => entry?.text)
       .join(' '),
   );
   expect(texts).toEqual(['x y', 'x y z', 'x', 'x y', 'x y other']);
-  expect(new Set(standings.slice(0, 4).map(({ log }) => log)).size).toBe(1);
+  expect(new Set(replicaStates.slice(0, 4).map(({ log }) => log)).size).toBe(1);
 });

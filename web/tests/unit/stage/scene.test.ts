@@ -3,7 +3,7 @@ import { isDeposed, leaderRow } from '../../../src/engine/protocol/packed';
 import { partsOf } from '../../../src/stage/steps/sentence';
 import { firstInTrays } from '../../../src/engine/run/followed-index';
 import { REPLICA, type Frame } from '../../../src/engine/protocol/protocol';
-import { standing } from '../../../src/stage/view/entry-tip';
+import { entryStatus } from '../../../src/stage/view/entry-tip';
 import { scrolledStart } from '../../../src/stage/layout/log-window';
 import { hueOf } from '../../../src/stage/draw/palette';
 import { askedIn } from '../../../src/stage/messages/picture';
@@ -60,7 +60,7 @@ describe('an entry', () => {
     [3, 'not known here to be committed'],
     [4, 'not known here to be committed, not on disk yet'],
   ])('at index %d is %s', (index, text) => {
-    expect(standing(frame, 0, index)).toBe(text);
+    expect(entryStatus(frame, 0, index)).toBe(text);
   });
 });
 

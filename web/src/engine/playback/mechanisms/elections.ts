@@ -1,9 +1,9 @@
 /** The votes that each candidate has received, and those that it was denied. */
 import type { Denial, Tally } from '../../protocol/mechanisms';
 import { KIND } from '../../protocol/protocol';
-import { countBy, lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
+import { countBy, lastBy, type Message, type ReplicaState, type PlaybackIndex } from '../playback-index';
 import type { Exchange } from './exchanges';
-import { countsOf, isUp, termAt } from './standings';
+import { countsOf, isUp, termAt } from './replica-states';
 
 /** What has happened to one candidacy. */
 type Step = { at: number; since: number } & (
@@ -14,12 +14,12 @@ type Step = { at: number; since: number } & (
   | { is: 'unreadable' }
 );
 
-const stands = (standing: Standing): boolean =>
-  isUp(standing) && (standing.role === 'candidate' || standing.role === 'pre-candidate');
+const stands = (replicaState: ReplicaState): boolean =>
+  isUp(replicaState) && (replicaState.role === 'candidate' || replicaState.role === 'pre-candidate');
 
-const lastEntry = (standing: Standing): [number, number] => [
-  standing.length,
-  termAt(standing, standing.length),
+const lastEntry = (replicaState: ReplicaState): [number, number] => [
+  replicaState.length,
+  termAt(replicaState, replicaState.length),
 ];
 
 export class Elections {
@@ -32,23 +32,23 @@ export class Elections {
 
   constructor(playbackIndex: PlaybackIndex) {
     this.#playbackIndex = playbackIndex;
-    this.#steps = playbackIndex.standings.map(() => []);
+    this.#steps = playbackIndex.replicaStates.map(() => []);
   }
 
-  #standing(row: number, at: number): Standing {
-    return lastBy(this.#playbackIndex.standings[row]!, at)!;
+  #replicaState(row: number, at: number): ReplicaState {
+    return lastBy(this.#playbackIndex.replicaStates[row]!, at)!;
   }
 
   sends({ kind, from, at }: Message): void {
-    const candidate = this.#standing(from, at);
+    const candidate = this.#replicaState(from, at);
     if ((kind === KIND.REQUEST_VOTE || kind === KIND.PRE_VOTE) && stands(candidate))
       this.#steps[from]!.push({ at, since: candidate.since, is: 'asks' });
   }
 
   answers({ request, received, reply, verdict }: Exchange): void {
     const [candidate, voter] = [
-      this.#standing(request.from, request.at),
-      this.#standing(reply.from, reply.at),
+      this.#replicaState(request.from, request.at),
+      this.#replicaState(reply.from, reply.at),
     ];
     const hasNotedVote =
       this.#playbackIndex.addressOf(voter.votedFor) === request.from && voter.term === candidate.term;
@@ -58,13 +58,13 @@ export class Elections {
     if (candidate.role !== (request.kind === KIND.PRE_VOTE ? 'pre-candidate' : 'candidate')) return;
     if (verdict !== false) this.#grants.set(reply, candidate.since);
     else {
-      const denial = this.#denial(request, candidate, voter, this.#standing(reply.from, received));
+      const denial = this.#denial(request, candidate, voter, this.#replicaState(reply.from, received));
       this.#steps[request.from]!.push({ at: reply.at, since: candidate.since, is: 'denied', denial });
     }
   }
 
   /** The reason is the first of Figure 2 that the voter's state bears out. */
-  #denial(request: Message, candidate: Standing, voter: Standing, onArrival: Standing): Denial {
+  #denial(request: Message, candidate: ReplicaState, voter: ReplicaState, onArrival: ReplicaState): Denial {
     const who = { voter: request.to, candidate: request.from };
     if (candidate.term === undefined || voter.term === undefined) return { ...who, reason: 'unknown' };
     const term = candidate.term + Number(request.kind === KIND.PRE_VOTE);
@@ -79,7 +79,7 @@ export class Elections {
 
   arrives(message: Message, at: number): void {
     const { kind, from, to, rpc } = message;
-    const [since, candidate] = [this.#grants.get(message), this.#standing(to, at)];
+    const [since, candidate] = [this.#grants.get(message), this.#replicaState(to, at)];
     if (since !== undefined) this.#steps[to]!.push({ at, since, is: 'granted', voter: from });
     this.#grants.delete(message);
     if (!stands(candidate) || this.#understood.has(message)) return;
@@ -89,7 +89,7 @@ export class Elections {
       this.#steps[to]!.push({ at, since: candidate.since, is: 'unreadable' });
   }
 
-  at(now: number, all: Standing[]): { tallies: Tally[]; denials: Denial[] } {
+  at(now: number, all: ReplicaState[]): { tallies: Tally[]; denials: Denial[] } {
     const tallies: Tally[] = [];
     const denials: Denial[] = [];
     all.forEach((own, candidate) => {

@@ -6,13 +6,13 @@ import type { Commit, Mechanisms } from '../../protocol/mechanisms';
 import type { TilesView } from '../../pkg/raft_playground';
 import { KIND, MAX_WHOLE } from '../../protocol/protocol';
 import type { EventOf, PlaybackEvent } from '../events';
-import { lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
+import { lastBy, type Message, type ReplicaState, type PlaybackIndex } from '../playback-index';
 import { appendContent, voteContent } from './message-content';
 import { Clients } from './clients';
 import { Elections } from './elections';
 import { Exchanges, isAppend, isBetweenMembers } from './exchanges';
 import { Replication } from './replication';
-import { isUp, termAt } from './standings';
+import { isUp, termAt } from './replica-states';
 import { Stores } from './stores';
 
 const readers = new WeakMap<PlaybackIndex, Reader>();
@@ -44,13 +44,15 @@ export function messageContentsAt(
 }
 
 /** The leaders that are up, the one with the highest term first. */
-function leadersIn(all: Standing[]): number[] {
-  const rows = all.flatMap((standing, row) => (standing.role === 'leader' && isUp(standing) ? row : []));
+function leadersIn(all: ReplicaState[]): number[] {
+  const rows = all.flatMap((replicaState, row) =>
+    replicaState.role === 'leader' && isUp(replicaState) ? row : [],
+  );
   return rows.sort((one, other) => (all[other]!.term ?? 0) - (all[one]!.term ?? 0));
 }
 
 /** A source states what its leader counts among all members. The logs tell which copies exist. */
-function withCopies(commit: Omit<Commit, 'stored'>, all: Standing[]): Commit {
+function withCopies(commit: Omit<Commit, 'stored'>, all: ReplicaState[]): Commit {
   const stored = all.flatMap((own, row) => (termAt(own, commit.index) === commit.term ? row : []));
   const counts = commit.counts.map((count) => ({ ...count, exist: Math.min(stored.length, count.of) }));
   return { ...commit, stored, counts };
@@ -93,12 +95,12 @@ class Reader {
     return this.#messageContents.get(message);
   }
 
-  #senderOf({ from, at }: Message): Standing {
-    return lastBy(this.#playbackIndex.standings[from]!, at)!;
+  #senderOf({ from, at }: Message): ReplicaState {
+    return lastBy(this.#playbackIndex.replicaStates[from]!, at)!;
   }
 
   at(now: number): Mechanisms {
-    const all = this.#playbackIndex.standingsAt(now);
+    const all = this.#playbackIndex.replicaStatesAt(now);
     const leaders = leadersIn(all);
     const { clients, staleOf } = this.#clients.at(now);
     const stores = this.#stores.at(now, all);

@@ -3,10 +3,10 @@ import type { TilesView } from '../../pkg/raft_playground';
 import type { LogEntry } from '../events';
 import { isObject } from '../format';
 import { fieldLike, fieldsOf } from '../messages';
-import type { Message, Standing } from '../playback-index';
+import type { Message, ReplicaState } from '../playback-index';
 import { entryText } from '../words';
 import type { Append } from './exchanges';
-import { termAt } from './standings';
+import { termAt } from './replica-states';
 
 /** The stage only counts further entries. */
 const MAX_READ = 3;
@@ -14,7 +14,11 @@ const MAX_READ = 3;
 const isInteger = (value: unknown): value is number => Number.isSafeInteger(value);
 
 /** `sender` is the sender's state when the message left. */
-export function appendContent({ rpc, event }: Message, { index, term }: Append, sender: Standing): TilesView {
+export function appendContent(
+  { rpc, event }: Message,
+  { index, term }: Append,
+  sender: ReplicaState,
+): TilesView {
   const fields = fieldsOf(event.body);
   const entries =
     entriesIn(rpc?.carries, asStated) ??
@@ -56,7 +60,11 @@ function entriesIn(list: unknown, textOf: EntryReader): TilesView['entries'] | u
 }
 
 /** `offset` is 1 if the program is known to count entries from 0. */
-export function voteContent({ rpc, event }: Message, sender: Standing, offset = 0): TilesView | undefined {
+export function voteContent(
+  { rpc, event }: Message,
+  sender: ReplicaState,
+  offset = 0,
+): TilesView | undefined {
   const stated: unknown[] = Array.isArray(rpc?.last) ? rpc.last : [];
   if (isInteger(stated[0]) && isInteger(stated[1]))
     return { index: stated[0], term: stated[1], commit: 0, entries: [] };

@@ -1,10 +1,10 @@
 /** How a leader repairs each follower's log, and which copies it knows about. Each step is checked against the logs. */
 import { commitOf } from '../../run/counted-entry';
 import type { Commit, Repair } from '../../protocol/mechanisms';
-import { lastBy, type Message, type Standing, type PlaybackIndex } from '../playback-index';
+import { lastBy, type Message, type ReplicaState, type PlaybackIndex } from '../playback-index';
 import { entryText } from '../words';
 import type { Append, Exchange } from './exchanges';
-import { isUp, quorumsOf, termAt } from './standings';
+import { isUp, quorumsOf, termAt } from './replica-states';
 
 /** `since` is when the leader took office. What belongs to an earlier leader no longer counts. */
 interface OfLeader {
@@ -15,11 +15,11 @@ interface OfLeader {
 
 const MAX_REMOVED_SHOWN = 20;
 
-const isOf = (step: OfLeader | undefined, leader: number, { since }: Standing): boolean =>
+const isOf = (step: OfLeader | undefined, leader: number, { since }: ReplicaState): boolean =>
   step?.leader === leader && step.since === since;
 
 /** The term of the entry that is checked. An empty prefix always matches. */
-const differs = (follower: Standing, { index, term }: Append): boolean =>
+const differs = (follower: ReplicaState, { index, term }: Append): boolean =>
   index > 0 && termAt(follower, index) !== term;
 
 export class Replication {
@@ -35,36 +35,36 @@ export class Replication {
   readonly #doubts: OfLeader[][][];
 
   constructor(playbackIndex: PlaybackIndex) {
-    const { standings } = playbackIndex;
+    const { replicaStates } = playbackIndex;
     this.#playbackIndex = playbackIndex;
-    this.#repairs = standings.map(() => []);
-    this.#matches = standings.map(() => standings.map(() => []));
-    this.#doubts = standings.map(() => standings.map(() => []));
+    this.#repairs = replicaStates.map(() => []);
+    this.#matches = replicaStates.map(() => replicaStates.map(() => []));
+    this.#doubts = replicaStates.map(() => replicaStates.map(() => []));
   }
 
-  #standing(row: number, at: number): Standing {
-    return lastBy(this.#playbackIndex.standings[row]!, at)!;
+  #replicaState(row: number, at: number): ReplicaState {
+    return lastBy(this.#playbackIndex.replicaStates[row]!, at)!;
   }
 
   /** The unfinished repair of a follower by this leader. */
-  #ongoing(follower: number, leader: number, own: Standing): Repair | undefined {
+  #ongoing(follower: number, leader: number, own: ReplicaState): Repair | undefined {
     const last = this.#repairs[follower]!.at(-1);
     return isOf(last, leader, own) && last!.repair?.step !== 'accepted' ? last!.repair : undefined;
   }
 
-  #checkOf({ from, to }: Message, { index, term }: Append, follower: Standing) {
+  #checkOf({ from, to }: Message, { index, term }: Append, follower: ReplicaState) {
     return { leader: from, follower: to, index, leaderTerm: term, followerTerm: termAt(follower, index) };
   }
 
   sends(request: Message, append: Append): void {
     const { from, to, at } = request;
-    const leader = this.#standing(from, at);
+    const leader = this.#replicaState(from, at);
     // If the leader's own log disagrees, we have misread the fields or the log.
     if (leader.role !== 'leader' || termAt(leader, append.index) !== append.term) return;
     this.#appends.set(request, append);
     const ongoing = this.#ongoing(to, from, leader);
     if (ongoing?.step !== 'rejected' || append.index >= ongoing.index) return;
-    const check = this.#checkOf(request, append, this.#standing(to, at));
+    const check = this.#checkOf(request, append, this.#replicaState(to, at));
     const repair: Repair = {
       ...check,
       step: 'retry',
@@ -72,7 +72,7 @@ export class Replication {
       at,
       nextWas: ongoing.index + 1,
       skipsOnlyMismatches:
-        termAt(this.#standing(to, at), check.index + 1) !== termAt(leader, check.index + 1),
+        termAt(this.#replicaState(to, at), check.index + 1) !== termAt(leader, check.index + 1),
     };
     this.#repairs[to]!.push({ at, leader: from, since: leader.since, repair });
   }
@@ -84,15 +84,15 @@ export class Replication {
 
   /** A snapshot takes the place of the repair (§7). */
   sendsSnapshot({ from, to, at }: Message): void {
-    this.#repairs[to]!.push({ at, leader: from, since: this.#standing(from, at).since });
+    this.#repairs[to]!.push({ at, leader: from, since: this.#replicaState(from, at).since });
   }
 
   answers({ request, received, reply, verdict }: Exchange): void {
     const append = this.#appends.get(request);
     if (append === undefined) return;
     const { from, to } = request;
-    const leader = this.#standing(from, request.at);
-    const [before, after] = [this.#standing(to, received - 1), this.#standing(to, reply.at)];
+    const leader = this.#replicaState(from, request.at);
+    const [before, after] = [this.#replicaState(to, received - 1), this.#replicaState(to, reply.at)];
     const end = append.index + append.entries;
     const isAccepted =
       verdict !== false && !differs(after, { ...append, index: end, term: termAt(leader, end) });
@@ -120,7 +120,7 @@ export class Replication {
     const { from: follower, to: leader } = reply;
     const known = this.#acknowledgments.get(reply);
     if (known === undefined) {
-      this.#doubts[leader]![follower]!.push({ at, leader, since: this.#standing(leader, at).since });
+      this.#doubts[leader]![follower]!.push({ at, leader, since: this.#replicaState(leader, at).since });
       return;
     }
     const matches = this.#matches[leader]![follower]!;
@@ -132,7 +132,7 @@ export class Replication {
       matches.push({ at, leader, since: known.since, match: Math.max(before, known.match) });
   }
 
-  repairsAt(now: number, all: Standing[], leader: number): Repair[] {
+  repairsAt(now: number, all: ReplicaState[], leader: number): Repair[] {
     const flying = this.#playbackIndex
       .messagesIn(now, now)
       .filter((one) => one.from === leader && this.#appends.has(one));
@@ -149,7 +149,7 @@ export class Replication {
     });
   }
 
-  commitAt(now: number, all: Standing[], leader: number): Commit | undefined {
+  commitAt(now: number, all: ReplicaState[], leader: number): Commit | undefined {
     const own = all[leader]!;
     const { commitIndex, term: ownTerm, length, since } = own;
     const quorums = quorumsOf(this.#playbackIndex, all, own);
@@ -177,8 +177,8 @@ export class Replication {
 
 /** What a follower has removed and appended after the entry `index`. */
 function changesOf(
-  before: Standing,
-  after: Standing,
+  before: ReplicaState,
+  after: ReplicaState,
   index: number,
 ): Pick<Repair, 'removed' | 'removedEntries' | 'appended'> {
   let unchanged = index;

@@ -1,9 +1,9 @@
 /** Each member's store: as a `store` event tells it, or as a variable shows the values that clients have put. */
 import type { StoreFacts } from '../../protocol/mechanisms';
 import type { EventOf, VariableChange } from '../events';
-import { countBy, lastBy, type Standing, type PlaybackIndex } from '../playback-index';
+import { countBy, lastBy, type ReplicaState, type PlaybackIndex } from '../playback-index';
 import { onStage } from '../words';
-import { isUp } from './standings';
+import { isUp } from './replica-states';
 
 const MAX_KEYS = 3;
 /** How far back we look for the keys that were used last, and for the entry that holds a value. */
@@ -39,7 +39,7 @@ export class Stores {
 
   constructor(playbackIndex: PlaybackIndex) {
     this.#playbackIndex = playbackIndex;
-    this.#stores = playbackIndex.standings.map(() => ({
+    this.#stores = playbackIndex.replicaStates.map(() => ({
       values: new Map(),
       applied: [],
       variables: new Map(),
@@ -111,7 +111,7 @@ export class Stores {
 
   /** The member has applied at least the entry that holds this value. */
   #noteApplied(row: number, at: number, value: string): void {
-    const { log, length, commitIndex = length } = lastBy(this.#playbackIndex.standings[row]!, at)!;
+    const { log, length, commitIndex = length } = lastBy(this.#playbackIndex.replicaStates[row]!, at)!;
     const { applied } = this.#stores[row]!;
     const from = applied.at(-1)?.index ?? 0;
     const entries = log.slice(from, Math.min(length, commitIndex, from + MAX_LOOKED_AT));
@@ -132,7 +132,7 @@ export class Stores {
     return [...this.#names].some((name) => (variables.get(name) ?? Infinity) <= now);
   }
 
-  at(now: number, all: Standing[]): { keys: string[]; stores: StoreFacts[] } | undefined {
+  at(now: number, all: ReplicaState[]): { keys: string[]; stores: StoreFacts[] } | undefined {
     if (now < this.#seenAt) return undefined;
     const { operations } = this.#playbackIndex;
     const count = countBy(operations, now);

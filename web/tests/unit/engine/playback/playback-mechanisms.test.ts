@@ -338,7 +338,7 @@ describe('the tiles of a message', () => {
     const [send, receive] = message(10, 'ab', 'AppendEntries', fields);
     const leads = state(0, 'a', { role: 'leader', term: 2, commitIndex: 0 });
     const playbackIndex = playbackIndexOf(log(0, 'a', 2), leads, { ...send, rpc } as PlaybackEvent, receive!);
-    return flightsOf(frame(playbackIndex, 15))[0]!.messageContents;
+    return flightsOf(frame(playbackIndex, 15))[0]!.content;
   }
   const START = { prevLogIndex: 0, prevLogTerm: 0 };
   const RPC = { kind: 'AppendEntries', isResponse: false, previous: [0, 0], entries: 1 };

@@ -1,15 +1,15 @@
 /** Questions about the members at one moment. */
 import type { Count } from '../../protocol/mechanisms';
-import type { Standing, PlaybackIndex } from '../playback-index';
+import type { ReplicaState, PlaybackIndex } from '../playback-index';
 
 /** 0 if the log has no such entry. */
-export const termAt = ({ log, length }: Standing, index: number): number =>
+export const termAt = ({ log, length }: ReplicaState, index: number): number =>
   index <= length ? (log[index - 1]?.term ?? 0) : 0;
 
-export const isUp = ({ downSince }: Standing): boolean => downSince === undefined;
+export const isUp = ({ downSince }: ReplicaState): boolean => downSince === undefined;
 
 /** Each set of voters that a member goes by. Undefined if members change, and it has not told its own. */
-export function quorumsOf(playbackIndex: PlaybackIndex, all: Standing[], own: Standing) {
+export function quorumsOf(playbackIndex: PlaybackIndex, all: ReplicaState[], own: ReplicaState) {
   const hasOtherMembers = all.some(({ membership = 'voter' }) => membership !== 'voter');
   const sets = own.voters ?? (hasOtherMembers ? [] : [playbackIndex.header.members]);
   if (sets.length === 0) return undefined;
@@ -23,8 +23,8 @@ export function quorumsOf(playbackIndex: PlaybackIndex, all: Standing[], own: St
 /** Counts `rows` in each of those sets. */
 export function countsOf(
   playbackIndex: PlaybackIndex,
-  all: Standing[],
-  own: Standing,
+  all: ReplicaState[],
+  own: ReplicaState,
   rows: number[],
 ): Count[] | undefined {
   return quorumsOf(playbackIndex, all, own)?.map(({ voters, needs, of }) => {
