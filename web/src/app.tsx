@@ -14,7 +14,10 @@ import { applyTheme } from './state/browser/theme';
 const RunBar = onDemand(() => import('./app/run-bar').then((m) => m.RunBar), onceRunning);
 const Toolbar = onDemand(() => import('./app/toolbar').then((m) => m.Toolbar), onceRunning);
 const Panels = onDemand(() => import('./app/panels').then((m) => m.Panels), onceRunning);
-const Transport = onDemand(() => import('./panels/transport').then((m) => m.Transport), onceRunning);
+const PlayControlsBar = onDemand(
+  () => import('./panels/play-controls').then((m) => m.PlayControlsBar),
+  onceRunning,
+);
 const Globals = onDemand(() => import('./app/globals').then((m) => m.Globals), onceRunning, PendingPlace);
 const Dialogs = onDemand(() => import('./app/dialogs').then((m) => m.Dialogs));
 
@@ -40,7 +43,7 @@ export function App() {
         )}
       </StageArea>
       <Panels />
-      <Transport allowsChart={!inStory.value} />
+      <PlayControlsBar allowsChart={!inStory.value} />
       {openDialog.value ? <Dialogs /> : null}
       <Globals />
       <PendingAddress />

@@ -30,7 +30,7 @@ export class Person {
   readonly request: Locator;
   readonly events: Locator;
   readonly logs: Locator;
-  readonly transport: Locator;
+  readonly playControls: Locator;
   readonly toolbar: Locator;
   readonly settings: Locator;
   readonly history: Locator;
@@ -47,7 +47,7 @@ export class Person {
     this.request = page.getByRole('textbox', { name: 'Request', exact: true });
     this.events = page.getByRole('region', { name: 'Events' });
     this.logs = this.stage.getByRole('application', { name: /^Log entries/ });
-    this.transport = page.getByRole('contentinfo', { name: 'Playback controls' });
+    this.playControls = page.getByRole('contentinfo', { name: 'Playback controls' });
     this.toolbar = page.locator('.toolbar');
     this.settings = page.getByRole('dialog', { name: 'Settings' });
     this.history = page.getByRole('region', { name: 'Request history' });
@@ -89,7 +89,7 @@ export class Person {
 
   /** The virtual time on the clock, in ms. */
   async clock(): Promise<number> {
-    return Number(await this.transport.locator('.digits').getAttribute('data-us')) / 1000;
+    return Number(await this.playControls.locator('.digits').getAttribute('data-us')) / 1000;
   }
 
   async untilClock(ms: number): Promise<void> {
@@ -97,12 +97,12 @@ export class Person {
   }
 
   async hash(): Promise<string> {
-    return this.transport.locator('.hash .mono').innerText();
+    return this.playControls.locator('.hash .mono').innerText();
   }
 
   /** Reads a counter in the bottom bar: "Messages" or "Events". */
   async counter(name: string): Promise<number> {
-    const text = this.transport.locator('.counters div', { hasText: name }).locator('dd');
+    const text = this.playControls.locator('.counters div', { hasText: name }).locator('dd');
     return Number((await text.innerText()).replaceAll(',', ''));
   }
 
@@ -219,21 +219,21 @@ export class Person {
   }
 
   async pause(): Promise<void> {
-    await this.transport.getByRole('button', { name: 'Pause' }).click();
+    await this.playControls.getByRole('button', { name: 'Pause' }).click();
     await this.standsStill();
   }
 
   async play(): Promise<void> {
-    await this.transport.getByRole('button', { name: 'Play' }).click();
+    await this.playControls.getByRole('button', { name: 'Play' }).click();
   }
 
   async step(): Promise<void> {
-    await this.transport.getByRole('button', { name: 'Step', exact: true }).click();
+    await this.playControls.getByRole('button', { name: 'Step', exact: true }).click();
   }
 
   /** Sets the speed by its name: "1/20", "100". */
   async setSpeed(wanted: string): Promise<void> {
-    await this.transport.getByLabel('Speed').selectOption({ label: `${wanted}× speed` });
+    await this.playControls.getByLabel('Speed').selectOption({ label: `${wanted}× speed` });
   }
 
   /** Types a line into the request field, wherever that is, and sends it. */
@@ -284,7 +284,7 @@ export class Person {
   async standsStill(): Promise<void> {
     const isStill = () =>
       this.page.evaluate(async () => {
-        const still = (): boolean => document.querySelector('.transport[data-still="true"]') !== null;
+        const still = (): boolean => document.querySelector('.play-controls[data-still="true"]') !== null;
         // A panel may react to the last frame with more requests, which are drawn in later frames.
         for (let i = 0; i < 3 && (i === 0 || still()); i++) await new Promise(requestAnimationFrame);
         return still();
@@ -331,7 +331,7 @@ export class Person {
       .click();
     await this.seesRun(title);
     // A tour waits at its start.
-    const play = this.transport.getByRole('button', { name: 'Play' });
+    const play = this.playControls.getByRole('button', { name: 'Play' });
     if (await play.isVisible()) await play.click();
   }
 

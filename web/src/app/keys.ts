@@ -12,7 +12,7 @@ import {
   playback,
   step,
   toggle,
-  transport,
+  playControls,
 } from '../state/run/run';
 import { question, selected } from '../state/run/selection';
 import { neighbouringSpeed, singleKeys } from '../state/run/preferences';
@@ -128,7 +128,7 @@ export const BINDINGS: Record<KeyName, Binding> = {
   speed: {
     on: ['+', '=', '-', '−'],
     run: (key) =>
-      transport.choose(neighbouringSpeed(transport.speed.value, key === '+' || key === '=' ? 1 : -1)),
+      playControls.choose(neighbouringSpeed(playControls.speed.value, key === '+' || key === '=' ? 1 : -1)),
   },
   restart: { on: ['r'], run: () => void startOver() },
   nextCaption: { on: ['n'], run: nextCaption },
@@ -218,7 +218,7 @@ function withMessage(what: 'deliver' | 'drop'): void {
 
 /** Elements that take letters as input. */
 const FIELDS =
-  'input:not([type="range"], [type="checkbox"], [type="radio"]), textarea, select:not(.transport > *), [contenteditable]';
+  'input:not([type="range"], [type="checkbox"], [type="radio"]), textarea, select:not(.play-controls > *), [contenteditable]';
 /** These need only the arrows, so Space still plays after the speed was set. */
 const SLIDERS = '[type="range"], select';
 const CONTROLS = 'button, a, [type="checkbox"], [type="radio"], [role="button"]';

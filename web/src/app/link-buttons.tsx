@@ -6,7 +6,7 @@ import { hidesAnswers, isReplaying } from '../stage/guide/narration';
 import { endsAtQuestions } from '../state/run/limits';
 import { isLinkUnchanged, linkedRun, noteArrival } from '../state/run/linked-run';
 import { goTo } from '../state/run/moment';
-import { actions, ask, changes, frame, play, playing, transport } from '../state/run/run';
+import { actions, ask, changes, frame, play, playing, playControls } from '../state/run/run';
 import { embedded } from '../state/browser/storage';
 import { ActionMenu } from './action-menu';
 import css from './link-buttons.css?inline';
@@ -34,7 +34,7 @@ async function watchFrom(at: number): Promise<void> {
   if (changes.peek() !== recording) return;
 
   watched = recording;
-  transport.stopsAt = linkedRun.peek()!.moment.now;
+  playControls.stopsAt = linkedRun.peek()!.moment.now;
   play();
 }
 
@@ -70,10 +70,10 @@ frame.subscribe((shown) => {
   if (watched === null || !shown) return;
 
   const isSameRun = watched === changes.peek();
-  if (isSameRun && shown.now < transport.stopsAt) return;
+  if (isSameRun && shown.now < playControls.stopsAt) return;
 
   watched = null;
-  transport.stopsAt = Infinity;
+  playControls.stopsAt = Infinity;
   // In a paused run, the reader has gone past the moment by hand.
   if (!isSameRun || !playing.peek()) return;
 

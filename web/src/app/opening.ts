@@ -4,7 +4,7 @@ import { introductionRun } from '../state/controls/view-choice';
 import { embedded, readStorage, PANELS_KEY } from '../state/browser/storage';
 import { beginLoadingPlace, endLoadingPlace, leavesStage } from '../state/run/loading';
 import { importOrNotify } from '../state/browser/parts';
-import { ask, onceRunning, open, runsSeen, start, transport } from '../state/run/run';
+import { ask, onceRunning, open, runsSeen, start, playControls } from '../state/run/run';
 import { FIRST_SCENARIO, FREE_PLAY, newRun } from '../state/run/scenarios';
 
 /** Nothing is scripted, because the visitor drives the story. */
@@ -26,7 +26,7 @@ export async function playStory(): Promise<void> {
   if (await open(STORY)) return;
   inStory.value = true;
   introductionRun.value = runsSeen.peek();
-  transport.speedOverride.value = RACE_SPEED;
+  playControls.speedOverride.value = RACE_SPEED;
 }
 
 export function openPage(): void {

@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { SECTIONS } from '../site/sections';
 import { importOrNotify } from '../state/browser/parts';
-import { transport } from '../state/run/run';
+import { playControls } from '../state/run/run';
 import { PLACES, placeTitle, type PlaceName } from '../ui/dialogs';
 import { Loading } from '../ui/loading';
 import { ManualLink } from '../ui/manual-link';
@@ -67,7 +67,7 @@ export function Place({ name }: { name: PlaceName }) {
   const root = useRef<HTMLDivElement>(null);
   // Read before the content's effects run, since they may move the focus.
   const opener = useRef(document.activeElement).current;
-  useLayoutEffect(() => transport.suspend(), []);
+  useLayoutEffect(() => playControls.suspend(), []);
   useLayoutEffect(() => {
     const place = root.current!;
     // With `:has(.site-place)` instead, any change in the page would restyle all of it.

@@ -9,7 +9,7 @@ import { openDialog } from '../ui/dialogs';
 import { bottomPanels, shown, view, workbench, settingsOpen } from '../panels/view';
 import { textOf, type Sentence } from '../stage/steps/sentence';
 import { importOrNotify } from '../state/browser/parts';
-import { act, actions, frame, play, playing, runsSeen, transport } from '../state/run/run';
+import { act, actions, frame, play, playing, runsSeen, playControls } from '../state/run/run';
 import { beatOf, CHAPTERS, followsStory, type Beat } from './beats';
 import { inStory } from './opening';
 import css from './story.css?inline';
@@ -52,7 +52,7 @@ function direct(): () => void {
   const before = choices();
   ownSummary.value = sentenceOf;
   const ends = [
-    effect(() => void (transport.speedOverride.value = beat.value.speed)),
+    effect(() => void (playControls.speedOverride.value = beat.value.speed)),
     effect(() => {
       if (choices() !== before) leave();
     }),
@@ -62,7 +62,7 @@ function direct(): () => void {
   ];
   return () => {
     for (const end of ends) end();
-    transport.speedOverride.value = null;
+    playControls.speedOverride.value = null;
     ownSummary.value = null;
   };
 }

@@ -3,8 +3,8 @@ import { effect, signal } from '@preact/signals';
 import type { AdviceView } from '../engine/pkg/raft_playground';
 import type { Action } from '../engine/protocol/protocol';
 import { goTo } from '../state/run/moment';
-import { act, changes, frame, pause, play, playing, runsSeen, transport } from '../state/run/run';
-import { SETTLED_SPEED } from '../state/run/transport';
+import { act, changes, frame, pause, play, playing, runsSeen, playControls } from '../state/run/run';
+import { SETTLED_SPEED } from '../state/run/play-controls';
 
 /** The longest that the reader waits for the answer, in µs of real time. A client's next retry may be far away. */
 const PLAYING_TIME = 4_000_000;
@@ -38,26 +38,26 @@ async function playTo(until: number): Promise<void> {
   const speed = Math.max(SETTLED_SPEED, (until - frame.peek()!.now) / PLAYING_TIME);
 
   // Guided pace would stop for every step on the way.
-  const wantedGuide = transport.wantsGuide.peek();
-  transport.wantsGuide.value = false;
-  transport.speedOverride.value = speed;
-  transport.stopsAt = until;
+  const wantedGuide = playControls.wantsGuide.peek();
+  playControls.wantsGuide.value = false;
+  playControls.speedOverride.value = speed;
+  playControls.stopsAt = until;
   play();
 
   let stopWatching: (() => void) | undefined;
   await new Promise<void>((resolve) => {
     stopWatching = effect(() => {
       const isUndisturbed =
-        playing.value && changes.value === recording && transport.speedOverride.value === speed;
+        playing.value && changes.value === recording && playControls.speedOverride.value === speed;
       if (!isUndisturbed || frame.value!.now >= until) resolve();
     });
   });
   stopWatching?.();
 
   if (changes.peek() === recording && frame.peek()!.now >= until) pause();
-  transport.stopsAt = Infinity;
-  if (transport.speedOverride.peek() !== speed) return;
+  playControls.stopsAt = Infinity;
+  if (playControls.speedOverride.peek() !== speed) return;
 
-  transport.speedOverride.value = null;
-  transport.wantsGuide.value = wantedGuide;
+  playControls.speedOverride.value = null;
+  playControls.wantsGuide.value = wantedGuide;
 }

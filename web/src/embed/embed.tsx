@@ -10,7 +10,7 @@ import { LEAST_RING_HEIGHT, leastTableHeight } from './least-height';
 import { Announcer } from '../panels/announcer';
 import { SeekProgress } from '../panels/seek-progress';
 import { Notices } from '../ui/notices';
-import { Transport } from '../panels/transport';
+import { PlayControlsBar } from '../panels/play-controls';
 import { ViolationBanner } from '../app/commentary';
 import { hidesMessages, showsMarkers } from '../state/controls/view-choice';
 import { StageArea } from '../app/stage-area';
@@ -102,7 +102,7 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
           </aside>
         ) : null}
       </div>
-      {has('transport') ? <Transport /> : null}
+      {has('transport') ? <PlayControlsBar /> : null}
       {hasStage ? null : <WholePage />}
       {hasStage ? null : <Notices />}
       {openDialog.value ? <Dialogs /> : null}

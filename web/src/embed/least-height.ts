@@ -4,7 +4,7 @@ import type { StageSize } from '../stage/layout/geometry';
 import { layOutStage, type LayoutOptions } from '../stage/layout/stage-layout';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 
-/** The smallest frame has this much room above its transport. */
+/** The smallest frame has this much room above its play controls. */
 export const LEAST_RING_HEIGHT = 160;
 
 const STEP = 8;

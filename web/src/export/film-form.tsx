@@ -2,7 +2,7 @@
 import { useState } from 'preact/hooks';
 import { Select } from '../ui/select';
 import { frame, settings, speed } from '../state/run/run';
-import { SPEEDS, speedName } from '../state/run/transport';
+import { SPEEDS, speedName } from '../state/run/play-controls';
 import { useId } from '../ui/use-id';
 import { filmType, saveFilm } from './recording';
 import { lengthOf, seconds, spanOf, type Span } from './span';

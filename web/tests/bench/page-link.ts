@@ -62,7 +62,7 @@ async function openLink({ browser, address }: Bench, moment: SharedMoment): Prom
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, serviceWorkers: 'block' });
   const before = await processorTimes(browser);
   await page.goto(address + fragment);
-  const arrived = `.transport[data-still="true"] .digits[data-us="${moment.now}"]`;
+  const arrived = `.play-controls[data-still="true"] .digits[data-us="${moment.now}"]`;
   await page.waitForFunction((selector) => document.querySelector(selector), arrived, {
     polling: 100,
     timeout: 300_000,

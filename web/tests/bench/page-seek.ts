@@ -52,7 +52,7 @@ interface Watched {
 async function watch(page: Page): Promise<void> {
   await page.evaluate(() => {
     const took: number[] = ((window as unknown as Watched).took = []);
-    const bar = document.querySelector<HTMLElement>('.transport')!;
+    const bar = document.querySelector<HTMLElement>('.play-controls')!;
     document.querySelector('.track')!.addEventListener(
       'pointerdown',
       () => {

@@ -101,7 +101,7 @@ test('an embed runs in another origin, and its link opens the full page at the s
   const { page, frame } = await embeds('?embed', { width: 320, height: 240 });
   await frame.getByRole('button', { name: /leader, term/ }).waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  await frame.locator('.transport[data-still="true"]').waitFor();
+  await frame.locator('.play-controls[data-still="true"]').waitFor();
   const clock = await frame.locator('.digits').innerText();
   const link = frame.getByRole('link', { name: 'Open in Raft Playground' });
   await link.hover();
@@ -128,7 +128,7 @@ test('panels without a stage take the full width', async ({ open }) => {
 const CONTENT: Record<Panel, [selector: string, height: number]> = {
   stage: ['.scene-field', 160],
   logs: ['.scene-field[data-logs^="table"]', 160],
-  transport: ['.transport', 36],
+  transport: ['.play-controls', 36],
   diagram: ['.diagram-field', 60],
   history: ['.history', 160],
   events: ['.embed-side [aria-label="Events"]', 120],
@@ -271,7 +271,7 @@ test('a finger scrolls the page around an embed, unless it drags the crown', asy
   const leader = frame.locator('[data-state="leader"] .body');
   await leader.waitFor();
   await frame.getByRole('button', { name: 'Pause' }).click();
-  await frame.locator('.transport[data-still="true"]').waitFor();
+  await frame.locator('.play-controls[data-still="true"]').waitFor();
   const circle = (await leader.boundingBox())!;
   const [x, y] = [circle.x + circle.width / 2, circle.y + circle.height / 2];
 

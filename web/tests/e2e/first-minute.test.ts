@@ -168,7 +168,7 @@ test.for([LAPTOP, PHONE])(
 test('violations and notices cause no layout shift', async ({ visit }) => {
   const she = await visit({ viewport: LAPTOP });
   await she.standsAt(1, votesTwice);
-  const parts = () => boxes(she.page.locator('.scene, .panel, .logs-panel, .transport'));
+  const parts = () => boxes(she.page.locator('.scene, .panel, .logs-panel, .play-controls'));
   const before = await parts();
   await she.play();
   await she.stage.getByRole('alert').getByText('Two votes in one term').waitFor();

@@ -123,7 +123,7 @@ test('Compare gives the run back as it was, and Add load keeps its branches', as
   await expect.poll(() => branchRows(she).count()).toBe(2);
 
   // The crash is still the reader's action, so starting over leaves it out.
-  await she.transport.getByRole('button', { name: 'Start the run over' }).click();
+  await she.playControls.getByRole('button', { name: 'Start the run over' }).click();
   await expect.poll(() => branchRows(she).count()).toBe(3);
   await expect.poll(() => she.clock()).toBe(300);
   await expect.poll(() => she.replica('S4').getAttribute('aria-label')).not.toContain('crashed');

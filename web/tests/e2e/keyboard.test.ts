@@ -24,7 +24,7 @@ test('a key pressed during loading takes effect once the cluster runs', async ({
   await she.settings.waitFor();
   await she.diagram.waitFor();
   await she.untilClock(10);
-  await she.transport.getByRole('button', { name: 'Pause' }).waitFor();
+  await she.playControls.getByRole('button', { name: 'Pause' }).waitFor();
 });
 
 test('the whole page works without a pointer', async ({ visit }) => {
@@ -259,7 +259,7 @@ test('Space presses a button focused by keyboard, but toggles play after a click
   const restart = she.inspector.getByRole('button', { name: 'Restart' });
   await restart.waitFor();
   await she.page.keyboard.press('Space');
-  await she.transport.getByRole('button', { name: 'Pause' }).waitFor();
+  await she.playControls.getByRole('button', { name: 'Pause' }).waitFor();
   await she.page.keyboard.press('Space');
   await she.standsStill();
   await expect.poll(() => said(she, 'S3')).toContain('crashed');
@@ -267,7 +267,7 @@ test('Space presses a button focused by keyboard, but toggles play after a click
   // A clicked replica is already selected, so Space toggles play there too.
   await she.clicks('S3');
   await she.page.keyboard.press('Space');
-  await she.transport.getByRole('button', { name: 'Pause' }).waitFor();
+  await she.playControls.getByRole('button', { name: 'Pause' }).waitFor();
   await she.page.keyboard.press('Space');
   await she.standsStill();
 

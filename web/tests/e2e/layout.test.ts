@@ -182,10 +182,10 @@ test('labels of cut links cover no replica or other label', async ({ visit }) =>
 test('notices cover nothing, even during an exercise', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(300, ORDERLY);
-  const all = '.scene, .toolbar, .logs-panel, .transport, .top, .tabs, .panel';
+  const all = '.scene, .toolbar, .logs-panel, .play-controls, .top, .tabs, .panel';
   for (const [name, [width, height]] of Object.entries({ ...SIZES, '844×390': [844, 390] as const })) {
     await she.page.setViewportSize({ width, height });
-    await she.transport.getByRole('button', { name: 'Undo' }).click();
+    await she.playControls.getByRole('button', { name: 'Undo' }).click();
     await she.seesNotice(/nothing to undo before this moment/);
     const covered = () => overlaps(she.page, '.notice', all);
     await expect.poll(covered, { message: name }).toEqual([]);
@@ -207,7 +207,7 @@ test('notices cover nothing, even during an exercise', async ({ visit }) => {
     await she.page.setViewportSize({ width, height });
     await she.page.keyboard.press('ControlOrMeta+z');
     await she.seesNotice(/nothing to undo before this moment/);
-    const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .scene, .transport');
+    const covered = () => overlaps(she.page, '.notice', '.guide-head, .guide-body, .scene, .play-controls');
     await expect.poll(covered, { message: name }).toEqual([]);
   }
 });
@@ -216,7 +216,7 @@ test('buttons in the bottom bar do not move when pressed', async ({ visit }) => 
   const she = await visit();
   const boxes = () =>
     she.page
-      .locator('.transport button, .transport .clock, .stage-box')
+      .locator('.play-controls button, .play-controls .clock, .stage-box')
       .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
   for (const width of [320, 360, 390, 768, 1024, 1440]) {
     await she.page.setViewportSize({ width, height: 844 });
@@ -225,7 +225,7 @@ test('buttons in the bottom bar do not move when pressed', async ({ visit }) => 
     await she.pause();
     await expect.poll(boxes, { message: `${width}` }).toEqual(playing);
     await she.play();
-    await she.transport.getByRole('button', { name: 'Pause' }).waitFor();
+    await she.playControls.getByRole('button', { name: 'Pause' }).waitFor();
   }
 });
 
@@ -245,7 +245,7 @@ test('the clock shows every digit of a long time', async ({ visit }) => {
   for (const width of [1440, 390, 320]) {
     await she.page.setViewportSize({ width, height: 844 });
     const hidden = () =>
-      she.transport.locator('.digits').evaluate((digits) => digits.scrollWidth - digits.clientWidth);
+      she.playControls.locator('.digits').evaluate((digits) => digits.scrollWidth - digits.clientWidth);
     await expect.poll(hidden, { message: `${width}` }).toBe(0);
   }
 });

@@ -9,7 +9,7 @@ test('showing or hiding a notice restyles only the elements that make room for i
   // The count grows with the run, so pause at a fixed moment.
   await she.standsAt(100, ORDERLY);
   const styled = await styledIn(she.page, async () => {
-    await she.transport.getByRole('button', { name: /^Run/ }).click();
+    await she.playControls.getByRole('button', { name: /^Run/ }).click();
     await she.seesNotice(/copied|hash/);
     await she.seesPictures(4);
     await she.notices.getByRole('button', { name: 'Dismiss' }).click();

@@ -25,7 +25,7 @@ test('an engineer learns which log is missing, adds it, and rebuilds what happen
   await expect.poll(() => answer.innerText()).toContain(WHY);
   await she.stage.getByRole('button', { name: 'm1, leader, term 2, up' }).waitFor();
   await answer.getByRole('button', { name: /slow fdatasync/ }).click();
-  await expect.poll(() => she.transport.innerText()).toContain('08:47:47.027');
+  await expect.poll(() => she.playControls.innerText()).toContain('08:47:47.027');
   await answer.getByRole('button', { name: 'Rebuild as a scenario' }).click();
   await expect.poll(() => answer.innerText()).toContain('m3 is elected');
   await expect.poll(async () => (await she.replicas())[0]).toMatch(/^S1,/);

@@ -69,7 +69,7 @@ async function setsOpen(she: Person, name: string, wanted: boolean): Promise<voi
 /** Runs in the page. Finds parts of the page that move, overlap or leave the window. */
 async function problemsOfLayout(): Promise<string[]> {
   const parts = `.top, .run-bar > *, .toolbar > *, .scene, .say, .left, .right, .sheet, .bottom-sheet,
-    #app > .bottom-panels > *, .transport, .tabs`;
+    #app > .bottom-panels > *, .play-controls, .tabs`;
   const measure = (selector: string) =>
     [...document.querySelectorAll(selector)]
       .filter((element) => element.checkVisibility({ visibilityProperty: true }))
@@ -167,7 +167,7 @@ test('zooming in folds the chart, and the logs stay if the reader opens it again
   await she.page.setViewportSize({ width: 683, height: 384 });
   await chart.waitFor({ state: 'hidden' });
 
-  await she.transport.getByRole('button', { name: 'What clients see' }).click();
+  await she.playControls.getByRole('button', { name: 'What clients see' }).click();
   await chart.waitFor();
   await she.seesPictures(3);
   await expect.poll(() => she.logsOnStage()).toMatch(/^ring of [34]$/);

@@ -3,7 +3,7 @@ import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test } from './browser';
 
-const track = (she: Person) => she.transport.getByRole('slider', { name: 'Time' });
+const track = (she: Person) => she.playControls.getByRole('slider', { name: 'Time' });
 
 /** Clicks the middle of the time line of a 300 ms run, and waits until the run is there. */
 async function goesToTheMiddle(she: Person): Promise<void> {
@@ -56,7 +56,7 @@ test('the marks of the time line are explained at every size', async ({ visit })
     [390, 844],
   ] as const) {
     await she.page.setViewportSize({ width, height });
-    await she.transport.getByRole('button', { name: 'Timeline legend' }).click();
+    await she.playControls.getByRole('button', { name: 'Timeline legend' }).click();
     await key.getByText('nothing is committed or answered').waitFor();
     const box = (await key.boundingBox())!;
     expect(Math.min(box.x, box.y, width - box.x - box.width, height - box.y - box.height)).toBeGreaterThan(0);

@@ -61,7 +61,7 @@ test('a paused run becomes a task, and a student’s answers reach the gradebook
   await expect.poll(() => ada.clock()).toBe(1700);
   await expect.poll(() => card.getByRole('button', { name: 'Show the answer' }).count()).toBe(0);
 
-  await ada.transport.getByRole('slider', { name: 'Time' }).press('Home');
+  await ada.playControls.getByRole('slider', { name: 'Time' }).press('Home');
   await actsOn(ada, 'S1', 't');
   await ada.seesNotice(/starts at 1,700.0 ms/);
   await press(card, 'Go to that moment');

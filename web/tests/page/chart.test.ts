@@ -26,7 +26,7 @@ test('an embed has no chart and no new menus, even under load', async ({ visit, 
   await chart(she).waitFor();
 
   const embed = await open({ at: `?embed${(await she.address()).hash}`, panels: null });
-  await embed.locator('.transport[data-still="true"] .digits[data-us="300000"]').waitFor();
+  await embed.locator('.play-controls[data-still="true"] .digits[data-us="300000"]').waitFor();
   await expect.poll(() => embed.locator('.client-chart, .chart-button').count()).toBe(0);
   await expect.poll(() => embed.getByRole('button', { name: /^(Load|Faults|Compare)$/ }).count()).toBe(0);
 });
@@ -44,7 +44,7 @@ test('an open chart does not follow the reader into a lesson', async ({ visit })
 test('the introduction has no chart and no new menus', async ({ visit }) => {
   const she = await visit({ panels: null });
   await she.page.getByRole('region', { name: 'Introduction' }).waitFor();
-  await she.transport.waitFor();
+  await she.playControls.waitFor();
 
   await expect.poll(() => she.page.locator('.client-chart, .chart-button').count()).toBe(0);
   await expect.poll(() => she.page.getByRole('button', { name: /^(Load|Faults|Compare)$/ }).count()).toBe(0);
@@ -115,7 +115,7 @@ test('two branches show which of them had an outage', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(1200, LOADED);
   for (let presses = 0; presses < 6; presses++) {
-    await she.transport.getByRole('slider', { name: 'Time' }).press('PageDown');
+    await she.playControls.getByRole('slider', { name: 'Time' }).press('PageDown');
     await she.standsStill();
   }
 
@@ -123,7 +123,7 @@ test('two branches show which of them had an outage', async ({ visit }) => {
   await she.page.keyboard.press('c');
   await she.play();
   await she.untilClock(1200);
-  await she.transport.getByRole('button', { name: 'Branches: 2' }).click();
+  await she.playControls.getByRole('button', { name: 'Branches: 2' }).click();
   await she.page.getByRole('button', { name: 'Side by side', exact: true }).first().click();
 
   await expect

@@ -4,7 +4,9 @@ import { ORDERLY } from '../clusters';
 import { Person } from '../person';
 import { test } from './page';
 
-test('an embed shows the stage and the transport by default, or else the named panels', async ({ open }) => {
+test('an embed shows the stage and the play controls by default, or else the named panels', async ({
+  open,
+}) => {
   for (const [at, shown] of Object.entries({
     '?embed': ['Stage', 'Playback controls'],
     '?embed=logs': ['Stage'],

@@ -32,7 +32,7 @@ test('the sentence, "Why?" and the screen reader tell one story, and the button 
 
   await she.stage.getByRole('button', { name: 'Heal the links' }).click();
   await reads(she, 'get x is answered: 1.');
-  await expect.poll(() => she.transport.getByLabel('Speed').inputValue()).toBe('guided');
+  await expect.poll(() => she.playControls.getByLabel('Speed').inputValue()).toBe('guided');
 
   await she.stage.getByRole('button', { name: /^List/ }).click();
   await she.stage.getByRole('menuitem', { name: /Go to the link’s moment/ }).click();

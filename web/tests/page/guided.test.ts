@@ -9,7 +9,7 @@ const spoken = (she: Person): Promise<string> => she.page.locator('.announcer').
 
 test('free play is guided: a step is spoken, and "Why?" explains it', async ({ visit }) => {
   const she = await visit({ isGuided: true, panels: '' });
-  await expect.poll(() => she.transport.getByLabel('Speed').inputValue()).toBe('guided');
+  await expect.poll(() => she.playControls.getByLabel('Speed').inputValue()).toBe('guided');
   await reads(she, /voted for S3/);
   await she.stage.getByRole('button', { name: /^Put/ }).click();
 
@@ -21,7 +21,7 @@ test('free play is guided: a step is spoken, and "Why?" explains it', async ({ v
 
 test("the tab remembers the reader's choice of pace", async ({ visit }) => {
   const she = await visit({ isGuided: true });
-  const speed = she.transport.getByLabel('Speed');
+  const speed = she.playControls.getByLabel('Speed');
 
   await she.setSpeed('1/4');
   await she.loadsAgain();

@@ -18,7 +18,7 @@ test('a dropped message never arrives', async ({ visit }) => {
   await she.inspector.getByText(/Dropped manually at 110\.000 ms/).waitFor();
   await expect.poll(() => she.inFlight()).toHaveLength(3);
   await expect.poll(async () => (await she.inFlight()).join()).not.toContain('S1 to S3');
-  await she.transport.getByRole('slider', { name: 'Time' }).press('Home');
+  await she.playControls.getByRole('slider', { name: 'Time' }).press('Home');
   await she.inspector.getByText(/not been sent yet/).waitFor();
 });
 

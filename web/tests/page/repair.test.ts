@@ -64,7 +64,7 @@ test('a scenario chooses the table, and the timeline has its terms', async ({ vi
   const she = await visit();
   await she.standsAt(1090, { ...FIGURE_7, captions: [] });
   await expect.poll(() => she.logsOnStage()).toMatch(/^table/);
-  await expect.poll(() => she.transport.locator('.term-band').count()).toBe(8);
+  await expect.poll(() => she.playControls.locator('.term-band').count()).toBe(8);
 
   await she.opens({ title: 'No view' });
   await expect.poll(() => she.logsOnStage()).toMatch(/^ring/);

@@ -78,7 +78,7 @@ test("a user's test files and the speed survive a reload, until the files are re
   await linkOf(she, 'pasted-1');
   await she.page.reload();
   await she.seesRun('pasted-1');
-  const speed = she.transport.getByLabel('Speed');
+  const speed = she.playControls.getByLabel('Speed');
   await expect.poll(() => speed.inputValue()).toBe('0.25');
 
   await she.page.keyboard.press('v');

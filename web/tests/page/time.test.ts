@@ -43,8 +43,8 @@ test('the same scenario with the same seed is the same run', async ({ visit }) =
   const she = await visit();
   await she.standsAt(400, ORDERLY);
   const once = await she.hash();
-  await she.transport.getByRole('button', { name: 'Start the run over' }).click();
-  await she.transport.getByRole('button', { name: 'Pause' }).waitFor();
+  await she.playControls.getByRole('button', { name: 'Start the run over' }).click();
+  await she.playControls.getByRole('button', { name: 'Pause' }).waitFor();
   await expect.poll(() => she.clock()).toBe(400);
   await expect.poll(() => she.hash()).toBe(once);
 });

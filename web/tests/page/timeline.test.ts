@@ -3,7 +3,7 @@ import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test, WITH_EVENTS } from './page';
 
-const track = (she: Person) => she.transport.getByRole('slider', { name: 'Time' });
+const track = (she: Person) => she.playControls.getByRole('slider', { name: 'Time' });
 const branches = (she: Person) => she.page.getByRole('region', { name: 'Branches' });
 
 async function crashesS2(she: Person): Promise<void> {
@@ -19,7 +19,7 @@ test('an event can be stepped back and replayed', async ({ visit }) => {
   const [events, hash] = [await she.counter('Events'), await she.hash()];
   await she.page.keyboard.press(',');
   await expect.poll(() => she.counter('Events')).toBe(events - 1);
-  await she.transport.getByRole('button', { name: 'Step back' }).click();
+  await she.playControls.getByRole('button', { name: 'Step back' }).click();
   await expect.poll(() => she.counter('Events')).toBe(events - 2);
   await she.step();
   await she.step();
@@ -33,7 +33,7 @@ test('an action in the past starts a branch, and the old branch stays intact', a
   while ((await she.clock()) >= 160) await she.page.keyboard.press(',');
   await she.standsStill();
   await crashesS2(she);
-  await she.transport.getByRole('button', { name: 'Branches: 2' }).click();
+  await she.playControls.getByRole('button', { name: 'Branches: 2' }).click();
   const rows = branches(she).getByRole('listitem');
   await expect.poll(() => rows.count()).toBe(2);
   await rows.first().getByRole('button', { name: 'Side by side' }).click();
@@ -75,7 +75,7 @@ test('shortcuts undo and redo actions', async ({ visit }) => {
 test('jumps reach the election from both directions', async ({ visit }) => {
   const she = await visit();
   await she.standsAt(300, ORDERLY);
-  await she.transport.getByRole('button', { name: 'Previous election' }).click();
+  await she.playControls.getByRole('button', { name: 'Previous election' }).click();
   await expect.poll(() => she.leaders()).toHaveLength(1);
   await she.standsStill();
   const elected = await she.clock();

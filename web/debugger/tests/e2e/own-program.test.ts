@@ -61,7 +61,7 @@ test('a failed seed opens before its failure, an edit reruns and compares it, an
   await reads(she, '.bench-status', /The stage shows seed 1 of crash-3\. Go to/);
   const status = await she.page.locator('.bench-status').innerText();
   const before = Number(/Go to ([\d,.]+)/.exec(status)![1]!.replace(',', '')) - 0.5;
-  const digits = she.transport.locator('.digits');
+  const digits = she.playControls.locator('.digits');
   const shownTime = async () => parseFloat((await digits.innerText()).replace(/[,\s]/g, ''));
   await expect.poll(shownTime).toBeCloseTo(before);
 

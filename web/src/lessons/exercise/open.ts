@@ -1,8 +1,8 @@
 /** Opens and leaves an exercise. */
 import { batch } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { play, transport } from '../../state/run/run';
-import { OPENING_SPEED } from '../../state/run/transport';
+import { play, playControls } from '../../state/run/run';
+import { OPENING_SPEED } from '../../state/run/play-controls';
 import { openDialog } from '../../ui/dialogs';
 import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answers/exercise-draft';
 import { migrate } from '../answers/migrate';
@@ -131,7 +131,7 @@ export async function reveal(at: CurrentExercise): Promise<void> {
 
   revealed.value = true;
   await openStage();
-  if (!transport.isGuided.peek()) transport.fix(OPENING_SPEED);
+  if (!playControls.isGuided.peek()) playControls.fix(OPENING_SPEED);
   play();
   await check(at);
 }

@@ -6,7 +6,7 @@ import { openText } from '../../panels/open-text';
 import { openDialog } from '../../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
-import { ask, frame, pause, playing, settings, notifyAboutRun, transport } from '../../state/run/run';
+import { ask, frame, pause, playing, settings, notifyAboutRun, playControls } from '../../state/run/run';
 import { loadLesson, type Lesson } from '../lesson/lesson';
 import { startOver } from './progress';
 import type { Owner } from '../../state/learner/student';
@@ -32,7 +32,7 @@ export function resetView(): void {
   view.value = null;
   workbench.value = null;
   settingsOpen.value = false;
-  transport.leaveToRule();
+  playControls.leaveToRule();
   clearForm();
 }
 

@@ -1,7 +1,7 @@
 /** Decides how long a run keeps its opening speed in lessons and exercises. */
 import { effect } from '@preact/signals';
 import { ROLE } from '../../engine/protocol/protocol';
-import { runsSeen, transport } from '../../state/run/run';
+import { runsSeen, playControls } from '../../state/run/run';
 import { lesson } from './current';
 import { isOnStage } from '../exercise/stage';
 
@@ -16,7 +16,7 @@ let run = runsSeen.peek();
 effect(() => {
   const isNew = run !== runsSeen.value;
   run = runsSeen.value;
-  if (isOnStage.value) transport.opensUntil = Infinity;
-  else if (lesson.value) transport.opensUntil = ROLE.CANDIDATE;
-  else if (isNew) transport.opensUntil = ROLE.LEADER;
+  if (isOnStage.value) playControls.opensUntil = Infinity;
+  else if (lesson.value) playControls.opensUntil = ROLE.CANDIDATE;
+  else if (isNew) playControls.opensUntil = ROLE.LEADER;
 });

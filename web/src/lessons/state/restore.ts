@@ -7,7 +7,7 @@ import type { SharedMoment } from '../../share/shared-run';
 import { storeOpenLesson } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
-import { actions, ask, frame, scenarioText, settings, transport, type At } from '../../state/run/run';
+import { actions, ask, frame, scenarioText, settings, playControls, type At } from '../../state/run/run';
 import { currentWork, restoreExercise, type ExerciseWork } from './resume';
 import { exercise, lesson, step } from './current';
 import { examine } from '../exercise/examiner';
@@ -118,6 +118,6 @@ async function reopenExercise(saved: SavedExercise): Promise<boolean> {
   if (!opened || hasBegun()) return false;
   restoreExercise({ ...opened, of: saved.exercise }, saved.beside, saved.base ?? '');
   // The run may have slowed down before the exercise loaded.
-  if (transport.chosen === null) transport.leaveToRule();
+  if (playControls.chosen === null) playControls.leaveToRule();
   return true;
 }

@@ -2,12 +2,12 @@
 import { isDown, isFrozen, replicaCount, replicaName } from '../../engine/protocol/packed';
 import { hasCutLinks } from '../../state/controls/broken';
 import { tune } from '../../state/controls/offers';
-import { act, frame, notifyAboutRun, play, settings, transport } from '../../state/run/run';
+import { act, frame, notifyAboutRun, play, settings, playControls } from '../../state/run/run';
 
 export const FULL_SPEED = {
   text: 'Play at 1× speed',
   press(): void {
-    transport.choose(1);
+    playControls.choose(1);
     play();
   },
 };

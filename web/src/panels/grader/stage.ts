@@ -1,9 +1,9 @@
 /** Opens a test's seed on the stage, shortly before its failure. */
 import { scenarioOf, type CourseTest } from '../../state/controls/grader';
 import { goTo, jump } from '../../state/run/moment';
-import { frame, notifyAboutRun, transport } from '../../state/run/run';
+import { frame, notifyAboutRun, playControls } from '../../state/run/run';
 import type { Finding } from '../../grading/tally';
-import { GRADER_SPEED } from '../../state/run/transport';
+import { GRADER_SPEED } from '../../state/run/play-controls';
 import { openDialog } from '../../ui/dialogs';
 import { ms } from '../../ui/format';
 import { openText } from '../open-text';
@@ -24,7 +24,7 @@ export async function openFinding(test: CourseTest, { seed, at, reasons }: Findi
 export async function openSeed(test: CourseTest, seed: number, to?: number): Promise<boolean> {
   const text = await scenarioOf(test, seed);
   if (text === null) return false;
-  transport.fix(GRADER_SPEED);
+  playControls.fix(GRADER_SPEED);
   const why = await openText(text, test.name, to === undefined ? {} : { to });
   if (why) return false;
   openDialog.value = null;
@@ -33,7 +33,7 @@ export async function openSeed(test: CourseTest, seed: number, to?: number): Pro
     if ((await jump('commit')) && (await jump('commit'))) {
       await goTo(Math.max(0, (frame.peek()?.now ?? 0) - BEFORE));
     }
-    transport.play();
+    playControls.play();
   }
   return true;
 }

@@ -2,15 +2,15 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect } from 'preact/hooks';
 import { presenting, focusRequestField, closePanel, shown, view } from '../view';
-import { act, playback, speed, notifyAboutMoment, transport } from '../../state/run/run';
+import { act, playback, speed, notifyAboutMoment, playControls } from '../../state/run/run';
 import { jumpTo } from '../../state/run/moment';
-import { speedName } from '../../state/run/transport';
+import { speedName } from '../../state/run/play-controls';
 import { hasLeftStory } from '../../state/controls/story';
 import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
 import { addStyles } from '../../add-styles';
 import { openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
-import { Buttons, Clock } from '../transport';
+import { Buttons, Clock } from '../play-controls';
 import { turnLesson } from './guide';
 import { PresenterHead } from './head';
 import css from './presenter.css?inline';
@@ -73,7 +73,7 @@ function toggleClient(): void {
 }
 
 const faster = (direction: 1 | -1) => () =>
-  transport.choose(neighbouringSpeed(transport.speed.value, direction));
+  playControls.choose(neighbouringSpeed(playControls.speed.value, direction));
 
 export function PresenterBar({ tools }: { tools: ComponentChildren }) {
   useLayoutEffect(followClicker, []);
@@ -103,7 +103,7 @@ function Controls() {
           −
         </button>
         <span class="presenter-speed">
-          {transport.isGuided.value && !playback.value ? 'Guided' : `${speedName(speed.value)}×`}
+          {playControls.isGuided.value && !playback.value ? 'Guided' : `${speedName(speed.value)}×`}
         </span>
         <button class="square" aria-label="Faster" title="Faster (+)" onClick={faster(1)}>
           +

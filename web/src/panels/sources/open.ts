@@ -12,7 +12,7 @@ import { goTo } from '../../state/run/moment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { setSpeedOfRun, showPlayback } from '../../state/run/playback';
-import { frame, playback, notifyAboutMoment, notifyAboutRun, transport } from '../../state/run/run';
+import { frame, playback, notifyAboutMoment, notifyAboutRun, playControls } from '../../state/run/run';
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
 import { openText } from '../open-text';
@@ -64,15 +64,15 @@ export function openLogsPanel(): void {
 const QUICK = 200_000;
 
 export async function openElsewhere(files: readonly File[]): Promise<void> {
-  const [before, wasPlaying] = [workbench.peek(), transport.playing.peek()];
+  const [before, wasPlaying] = [workbench.peek(), playControls.playing.peek()];
   // The stage would compete with the reading for the processor.
-  transport.pause();
+  playControls.pause();
   if (files.reduce((sum, { size }) => sum + size, 0) > QUICK) openLogsPanel();
   const outcome = await work({ files });
   if (!outcome || !('opened' in outcome)) {
     if (working.peek()) return;
     if (workbench.peek() === BENCH) workbench.value = before;
-    if (wasPlaying) transport.play();
+    if (wasPlaying) playControls.play();
     return;
   }
   const { report, notes, playback: read } = outcome.opened;
@@ -153,7 +153,7 @@ export async function showAt(wall: number): Promise<void> {
 
 export async function watch({ at, fault }: Loss): Promise<void> {
   await showAt(Math.min(at, fault?.from ?? at) - 1000);
-  transport.play();
+  playControls.play();
 }
 
 /** Losses in one scenario. */

@@ -1,4 +1,4 @@
-/** The time line in the transport bar: the whole run, its notable events and the current time. */
+/** The time line in the play controls: the whole run, its notable events and the current time. */
 import { computed, useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';

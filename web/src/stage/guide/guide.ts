@@ -7,7 +7,7 @@
  */
 
 import type { Frame } from '../../engine/protocol/protocol';
-import type { Pace } from '../../state/run/transport';
+import type { Pace } from '../../state/run/play-controls';
 import type { FullSeats } from '../labels/facts';
 import { LingeringSeats } from './lingering-seats';
 import { ReadingClock } from './reading-clock';

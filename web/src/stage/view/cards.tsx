@@ -2,7 +2,7 @@
 
 import { computed, effect, useSignalEffect } from '@preact/signals';
 import { canEditRegions, editRegions } from '../../state/places/region-editor';
-import { frame, transport } from '../../state/run/run';
+import { frame, playControls } from '../../state/run/run';
 import { embedded } from '../../state/browser/storage';
 import { captionAt } from '../../state/controls/tour';
 import { openDialog } from '../../ui/dialogs';
@@ -41,7 +41,7 @@ export const cardSentences = computed(() => contents.value[0].map(({ sentence })
 // A component's effect would run a picture too late.
 effect(() => void (toldStep.value = told.value));
 effect(() => {
-  const held = transport.isHolding.value ? frame.value : null;
+  const held = playControls.isHolding.value ? frame.value : null;
   holdsCaption.value = held !== null && captionAt(held) !== undefined;
 });
 

@@ -5,9 +5,19 @@ import type { Frame } from '../../engine/protocol/protocol';
 import { inquire } from '../inquiries/find';
 import { guard } from '../run/limits';
 import { goTo } from '../run/moment';
-import { ask, changes, frame, narration, play, playing, runsSeen, scenarioText, transport } from '../run/run';
+import {
+  ask,
+  changes,
+  frame,
+  narration,
+  play,
+  playing,
+  runsSeen,
+  scenarioText,
+  playControls,
+} from '../run/run';
 import { backToStory, hasLeftStory } from './story';
-import { OPENING_SPEED, SETTLED_SPEED, SPEEDS } from '../run/transport';
+import { OPENING_SPEED, SETTLED_SPEED, SPEEDS } from '../run/play-controls';
 
 /**
  * A moment to play to. If an event triggers it, `processed` identifies that event, since several may share its
@@ -96,7 +106,8 @@ export function syncTour(): () => void {
     if (step === null || now === null) return;
     if (isReached(step, now)) arrive(step);
     else if (!playing.value) playingTo.value = null;
-    else if (step.speedAt && transport.chosen === null) transport.speedOverride.value = step.speedAt(now.now);
+    else if (step.speedAt && playControls.chosen === null)
+      playControls.speedOverride.value = step.speedAt(now.now);
   });
   // The moment means nothing in another run.
   const leave = effect(() => {
@@ -104,7 +115,7 @@ export function syncTour(): () => void {
   });
   // However playing to the moment ends, restore the previous speed.
   const slow = effect(() => {
-    if (playingTo.value === null) transport.speedOverride.value = null;
+    if (playingTo.value === null) playControls.speedOverride.value = null;
   });
   const leaveEnding = effect(() => {
     if (!isEndingDue()) isAtEnding.value = false;
@@ -234,7 +245,7 @@ function walk(to: Step): void {
     void pauseAt(playingTo.value);
     return;
   }
-  const { speed, speedOverride } = transport;
+  const { speed, speedOverride } = playControls;
   if ([OPENING_SPEED, SETTLED_SPEED].includes(speed.value)) {
     speedOverride.value = speedFor(to.at - (frame.value?.now ?? 0));
   }

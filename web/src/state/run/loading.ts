@@ -1,13 +1,13 @@
 /** While the place that an address names is loading, the run on the stage waits out of sight. */
 import { signal } from '@preact/signals';
-import { transport } from './run';
+import { playControls } from './run';
 
 export const isPlaceLoading = signal(false);
 
 let resume: (() => void) | undefined;
 
 export function beginLoadingPlace(): void {
-  resume ??= transport.suspend();
+  resume ??= playControls.suspend();
   isPlaceLoading.value = true;
 }
 

@@ -6,7 +6,7 @@
 import { computed, effect, signal, type ReadonlySignal } from '@preact/signals';
 import { replicaCount } from '../../engine/protocol/packed';
 import type { Frame } from '../../engine/protocol/protocol';
-import { frame, playing, transport } from './run';
+import { frame, playing, playControls } from './run';
 
 /** Min time between text updates while the run plays, in ms. */
 const PACE = 100;
@@ -36,7 +36,7 @@ function paced(): ReadonlySignal<Frame | null> {
   let last = -Infinity;
   effect(() => {
     // This needs no timer: while the run plays, frames keep coming, and when it stops, the last one is shown.
-    const stands = !playing.value || transport.isHolding.value;
+    const stands = !playing.value || playControls.isHolding.value;
     const [before, next] = [shown.peek(), frame.value];
     if (next === before) return;
     const begins = next !== null && before !== null && next.events < before.events;

@@ -4,7 +4,7 @@ import { CoreWorker } from '../../engine/jobs/core-client';
 import type { HistoryOperation, LinearizabilityReport } from '../../engine/protocol/protocol';
 import type { Playback } from '../../engine/playback/events';
 import { Player, type Options } from '../../engine/playback/player';
-import { onceRunning, playBack, playing, runsSeen, settings, speed, transport } from './run';
+import { onceRunning, playBack, playing, runsSeen, settings, speed, playControls } from './run';
 
 /**
  * Whether slow motion slows down for a program's messages and speeds up between them: its waits are 1,000 hops
@@ -35,13 +35,13 @@ export async function showPlayback(playback: Playback, options: Partial<Options>
 
 /** Sets the speed of the run on screen. The next run gets its own speed back. */
 export function setSpeedOfRun(wanted: number): void {
-  const [before, run] = [transport.chosen, runsSeen.peek()];
-  transport.fix(wanted);
+  const [before, run] = [playControls.chosen, runsSeen.peek()];
+  playControls.fix(wanted);
   const stop = runsSeen.subscribe((seen) => {
     if (seen === run) return;
     stop();
-    if (before === null) transport.leaveToRule();
-    else transport.fix(before);
+    if (before === null) playControls.leaveToRule();
+    else playControls.fix(before);
   });
 }
 

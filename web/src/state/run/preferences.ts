@@ -1,8 +1,8 @@
 /** Choices that the browser remembers: the speed, and single-key shortcuts. */
 import { signal } from '@preact/signals';
 import { writeStorage, readStorage, SHORTCUTS_OFF_KEY, readStorageOnReload } from '../browser/storage';
-import { transport } from './run';
-import { SPEEDS } from './transport';
+import { playControls } from './run';
+import { SPEEDS } from './play-controls';
 
 const SPEED_KEY = 'raft-playground.speed';
 
@@ -11,16 +11,16 @@ const UNGUIDED_KEY = 'raft-playground.unguided';
 
 /** The tab keeps the reader's own choice of pace, and the speed for when the page is reloaded. */
 export function syncSpeedToStorage(): void {
-  if (readStorage(UNGUIDED_KEY, 'sessionStorage')) transport.wantsGuide.value = false;
-  transport.wantsGuide.subscribe((wants) =>
+  if (readStorage(UNGUIDED_KEY, 'sessionStorage')) playControls.wantsGuide.value = false;
+  playControls.wantsGuide.subscribe((wants) =>
     writeStorage(UNGUIDED_KEY, wants ? null : 'yes', 'sessionStorage'),
   );
 
   const before = Number(readStorageOnReload(SPEED_KEY));
-  if (SPEEDS.includes(before)) transport.choose(before);
+  if (SPEEDS.includes(before)) playControls.choose(before);
   addEventListener('pagehide', () => {
-    const isReaders = transport.chosen === transport.readersSpeed;
-    writeStorage(SPEED_KEY, isReaders ? (transport.chosen?.toString() ?? null) : null, 'sessionStorage');
+    const isReaders = playControls.chosen === playControls.readersSpeed;
+    writeStorage(SPEED_KEY, isReaders ? (playControls.chosen?.toString() ?? null) : null, 'sessionStorage');
   });
 }
 

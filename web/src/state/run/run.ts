@@ -10,7 +10,7 @@ import { dismissBad, dismissNews, ScopedNotices, notify, notifyError, type Remed
 import { importOrNotify } from '../browser/parts';
 import { FIRST_SCENARIO, isDemonstration } from './scenarios';
 import { question, selected, watched } from './selection';
-import { Transport } from './transport';
+import { PlayControls } from './play-controls';
 import { storyOf } from './variations';
 
 /** Answers requests: an `EngineWorker`, or a `Simulator` in a test. */
@@ -128,7 +128,7 @@ export const askForSavedRun = (): Promise<Reply | null> => answerTo({ type: 'sav
 const asking = signal(0);
 let replacing = 0;
 
-export const transport = new Transport({
+export const playControls = new PlayControls({
   onNextFrame: (callback) => requestAnimationFrame(callback),
   advance: async (to, untilEvent) => {
     await ask({ type: 'advance', to, ...(untilEvent && { untilEvent }) });
@@ -139,7 +139,7 @@ export const transport = new Transport({
   end: () => Math.round((settings.value?.end_ms ?? Infinity) * 1000),
 });
 
-export const { playing, speed } = transport;
+export const { playing, speed } = playControls;
 
 /** Whether the run is paused and no request is pending. */
 export const still = computed(() => !playing.value && asking.value === 0);
@@ -170,20 +170,20 @@ export async function start(
 }
 
 export function play(): void {
-  transport.play();
+  playControls.play();
 }
 
 export function pause(): void {
-  transport.pause();
+  playControls.pause();
 }
 
 /** Pauses a run that plays. Returns a function that resumes it, unless something else has paused it since. */
 export function pauseFor(): () => void {
   if (!playing.peek()) return () => undefined;
   pause();
-  const { timesPaused } = transport;
+  const { timesPaused } = playControls;
   return () => {
-    if (transport.timesPaused === timesPaused) play();
+    if (playControls.timesPaused === timesPaused) play();
   };
 }
 
@@ -206,7 +206,7 @@ export const actionsShown = (): Promise<unknown> => lastAction;
 /** Applies an action to the run. A refusal is both returned and shown. */
 export async function act(action: Action): Promise<BadInput | null> {
   // A notice takes room from the sentence, which is about to tell what this action does.
-  if (transport.isGuided.peek()) dismissNews();
+  if (playControls.isGuided.peek()) dismissNews();
 
   // Free play sends a few requests by itself, but only until the user takes over.
   const isFreePlay = isDemonstration(scenarioText.peek());
@@ -383,7 +383,7 @@ function isOnTheWay(answer: Reply & { type: 'frame' }, asked: Request): boolean 
 }
 
 const isDeferred = (next: Frame, asked: Request): boolean =>
-  asked.type === 'advance' && asked.untilEvent === true && transport.guide?.defers(next) === true;
+  asked.type === 'advance' && asked.untilEvent === true && playControls.guide?.defers(next) === true;
 
 const ofRun = new ScopedNotices();
 
@@ -419,7 +419,7 @@ function begin(
   player: Player | null,
   isSameRun = false,
 ): void {
-  transport.begin();
+  playControls.begin();
   dismissBad();
   if (!isSameRun) ofRun.end();
   batch(() => {
@@ -454,7 +454,7 @@ export function showFrame(next: Frame): void {
   const before = frame.value;
   undrawnFrame.value = null;
   frame.value = next;
-  transport.follow(next, before);
+  playControls.follow(next, before);
 }
 
 function refusal(answer: Reply | null): BadInput | null {

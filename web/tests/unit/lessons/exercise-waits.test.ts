@@ -37,7 +37,7 @@ test('the run keeps its speed, while another run slows down even with the exerci
   const { run } = await realPage();
   await import('../../../src/lessons/state/opening-speed');
   const { beginExercise } = await import('../exercise-modules');
-  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/transport');
+  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/play-controls');
   const text = run.scenarioText.value!;
   await beginExercise({ exercise: 'two-leaders' });
   await run.ask({ type: 'advance', to: 3_500_000 });
@@ -52,7 +52,7 @@ test('the run keeps its speed after the exercise closes, until another run opens
   const { run } = await realPage();
   await import('../../../src/lessons/state/opening-speed');
   const { beginExercise, leaveExercise } = await import('../exercise-modules');
-  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/transport');
+  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/play-controls');
   const { leaderRow } = await import('../../../src/engine/protocol/packed');
   const elects = async (): Promise<void> => {
     await run.ask({ type: 'advance', to: (run.frame.value?.now ?? 0) + 3_500_000 });

@@ -57,7 +57,7 @@ test('a notice says so if another version of the page gives a different run', as
 });
 
 test('the speed is restored, even if the run was already open', async () => {
-  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/transport');
+  const { OPENING_SPEED, SETTLED_SPEED } = await import('../../../src/state/run/play-controls');
   const [text, to] = [page.run.scenarioText.value!, 3_500_000];
   await page.run.open(text, { to });
   leaves();

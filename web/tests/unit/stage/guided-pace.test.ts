@@ -290,7 +290,7 @@ test.for(['at a fixed speed', 'under load', 'while the sentence is hidden'])(
   'nothing is held %s',
   async (when) => {
     const page = await settled();
-    if (when === 'at a fixed speed') page.run.transport.choose(0.05);
+    if (when === 'at a fixed speed') page.run.playControls.choose(0.05);
     else if (when === 'under load') await page.run.act({ do: 'tune', workload: { rate: 20 } });
     else page.narration.visibleLines.value = 0;
 

@@ -70,7 +70,7 @@ function useTrackBounds(box: RefObject<HTMLElement | null>): { left: number; wid
 
   useLayoutEffect(() => {
     const chart = box.current!.parentElement!;
-    const track = chart.closest('.transport')!.querySelector('.track')!;
+    const track = chart.closest('.play-controls')!.querySelector('.track')!;
     const sizes = new ResizeObserver(() => {
       const { left, width } = track.getBoundingClientRect();
       bounds.value = { left: left - chart.getBoundingClientRect().left, width };

@@ -126,7 +126,7 @@ describe('a tour', () => {
   });
 
   test('speeds up on the way to a distant caption', async () => {
-    const { speed, speedOverride } = page.run.transport;
+    const { speed, speedOverride } = page.run.playControls;
     await page.run.open(
       JSON.stringify({ ...TALE, end_ms: 4000, captions: [{ at_ms: 4000, text: 'Late.' }] }),
       {
@@ -140,7 +140,7 @@ describe('a tour', () => {
     page.run.pause();
     await until(() => expect(speedOverride.value).toBeNull());
     tour.toNextCaption();
-    page.run.transport.choose(0.001);
+    page.run.playControls.choose(0.001);
     expect(speedOverride.value, 'whoever chooses a speed has it').toBeNull();
     await plays();
     expect([speed.value, before]).toEqual([0.001, before]);

@@ -31,7 +31,7 @@ export interface Pace {
 
 /** Guided pace, which loads after the stage. */
 export interface Guide {
-  /** Lets `real` ms pass. Returns nothing if time should run at the transport's own speed. */
+  /** Lets `real` ms pass. Returns nothing if time should run at the play controls' own speed. */
   pace(real: number): Pace | undefined;
   /** Whether the guide keeps this frame, to show it later. */
   defers(frame: Frame): boolean;
@@ -54,7 +54,7 @@ export interface Ports {
  * Only one `advance` is open at a time, and its target counts from the frame on screen. So on a slow machine the run
  * is slower than asked, but it never gets ahead of what was shown.
  */
-export class Transport {
+export class PlayControls {
   readonly playing = signal(false);
   readonly speed = signal(OPENING_SPEED);
   /** Replaces the speed while the page plays to a moment by itself; null otherwise. */

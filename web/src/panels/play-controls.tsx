@@ -1,8 +1,18 @@
 /** The bottom bar: play, pause, step, clock, speed and time line. */
 import { useComputed, type ReadonlySignal } from '@preact/signals';
-import { frame, playback, playing, speed, step, still, toggle, transport, wallClock } from '../state/run/run';
+import {
+  frame,
+  playback,
+  playing,
+  speed,
+  step,
+  still,
+  toggle,
+  playControls,
+  wallClock,
+} from '../state/run/run';
 import { notify } from '../state/browser/notices';
-import { SPEEDS, speedName } from '../state/run/transport';
+import { SPEEDS, speedName } from '../state/run/play-controls';
 import { count, ms } from '../ui/format';
 import { Icon } from '../ui/icons';
 import { PlaybackButtons } from '../ui/playback-buttons';
@@ -17,17 +27,17 @@ import { isStageEmpty, timeTools } from './view';
 import { addStyles } from '../add-styles';
 import { startOver } from './settings/start-over';
 import { isFirstScreen } from './first-screen';
-import css from './transport.css?inline';
+import css from './play-controls.css?inline';
 
 addStyles(buttonsCss);
 addStyles(css);
 
-export function Transport({ allowsChart = false }: { allowsChart?: boolean }) {
+export function PlayControlsBar({ allowsChart = false }: { allowsChart?: boolean }) {
   const hasChart = allowsChart && canShowChart.value;
 
   return (
     <footer
-      class="transport"
+      class="play-controls"
       aria-label="Playback controls"
       data-region
       data-hides-steps={isFirstScreen.value}
@@ -106,9 +116,9 @@ const MENU_SPEEDS = [0.01, 0.05, 0.25, 1, 10, 100];
 const GUIDED = 'guided';
 
 function Speed() {
-  const value = transport.speedOverride.value ?? speed.value;
+  const value = playControls.speedOverride.value ?? speed.value;
   const current = SPEEDS.find((step) => step >= value * 0.9999) ?? value;
-  const isGuided = transport.isGuided.value && !playback.value;
+  const isGuided = playControls.isGuided.value && !playback.value;
 
   const offered = SPEEDS.filter((step) => (step === current && !isGuided) || MENU_SPEEDS.includes(step));
   const options = offered.map((step): [string, string] => [String(step), `${speedName(step)}× speed`]);
@@ -120,7 +130,9 @@ function Speed() {
       label="Speed"
       value={isGuided ? GUIDED : String(current)}
       options={options}
-      set={(chosen) => (chosen === GUIDED ? transport.chooseGuided() : transport.choose(Number(chosen)))}
+      set={(chosen) =>
+        chosen === GUIDED ? playControls.chooseGuided() : playControls.choose(Number(chosen))
+      }
     />
   );
 }

@@ -5,8 +5,8 @@ import {
   SETTLED_SPEED,
   speedName,
   SPEEDS,
-  Transport,
-} from '../../../../src/state/run/transport';
+  PlayControls,
+} from '../../../../src/state/run/play-controls';
 import { neighbouringSpeed } from '../../../../src/state/run/preferences';
 
 /** A page without a browser: the test triggers its repaints and the engine's answers. */
@@ -16,7 +16,7 @@ class FakePage {
   /** The furthest time that the engine reaches, whatever it is asked for. */
   reaches = Infinity;
   frame: Frame | null = frameAt(0);
-  readonly transport = new Transport({
+  readonly playControls = new PlayControls({
     onNextFrame: (callback) => (this.#callback = callback),
     advance: (to) => {
       this.asked.push(to);
@@ -41,7 +41,7 @@ class FakePage {
   async answer(change: Partial<Frame> = {}): Promise<void> {
     const before = this.frame;
     this.frame = { ...frameAt(Math.min(this.asked.at(-1)!, this.reaches)), ...change };
-    this.transport.follow(this.frame, before);
+    this.playControls.follow(this.frame, before);
     this.#resolve?.();
     await Promise.resolve();
     await Promise.resolve();
@@ -67,15 +67,15 @@ beforeEach(() => {
 
 describe('playing', () => {
   beforeEach(() => {
-    page.transport.choose(1);
-    page.transport.play();
+    page.playControls.choose(1);
+    page.playControls.play();
     page.repaint();
   });
 
   test('turns real time into virtual time at the speed', async () => {
     page.repaint(16);
     await page.answer();
-    page.transport.choose(0.5);
+    page.playControls.choose(0.5);
     page.repaint(16);
     expect(page.asked).toEqual([16_000, 24_000]);
   });
@@ -104,7 +104,7 @@ describe('playing', () => {
   });
 
   test('slow motion loses no time to rounding', async () => {
-    page.transport.choose(0.001);
+    page.playControls.choose(0.001);
     for (let i = 0; i < 1000; i++) {
       page.repaint(8.4);
       await page.answer();
@@ -115,7 +115,7 @@ describe('playing', () => {
 
   test('stops asking and repainting when paused', async () => {
     page.repaint(16);
-    page.transport.pause();
+    page.playControls.pause();
     await page.answer();
     page.repaint(16);
     expect(page.asked.length).toBe(1);
@@ -125,16 +125,16 @@ describe('playing', () => {
   test('paused time does not count', async () => {
     page.repaint(16);
     await page.answer();
-    page.transport.pause();
+    page.playControls.pause();
     page.repaint(16);
-    page.transport.play();
+    page.playControls.play();
     page.repaint(50);
     page.repaint(16);
     expect(page.asked).toEqual([16_000, 32_000]);
   });
 
   test('a second press of play changes nothing', () => {
-    page.transport.play();
+    page.playControls.play();
     page.repaint(16);
     page.repaint(16);
     expect(page.asked.length).toBe(1);
@@ -144,12 +144,12 @@ describe('playing', () => {
     const violation = { invariant: 'ElectionSafety', at: 1, text: '', replicas: [] };
     page.repaint(16);
     await page.answer({ violation });
-    expect(page.transport.playing.value).toBe(false);
-    page.transport.play();
+    expect(page.playControls.playing.value).toBe(false);
+    page.playControls.play();
     page.repaint(16);
     page.repaint(16);
     await page.answer({ violation });
-    expect(page.transport.playing.value).toBe(true);
+    expect(page.playControls.playing.value).toBe(true);
   });
 
   test('pauses exactly at the end of the scenario, and can go on beyond', async () => {
@@ -159,9 +159,9 @@ describe('playing', () => {
     page.repaint(16);
     await page.answer();
     expect(page.asked).toEqual([16_000, 20_000]);
-    expect(page.transport.playing.value).toBe(false);
+    expect(page.playControls.playing.value).toBe(false);
     page.repaint(0);
-    page.transport.play();
+    page.playControls.play();
     page.repaint(16);
     page.repaint(16);
     expect(page.asked.at(-1)).toBe(36_000);
@@ -171,11 +171,11 @@ describe('playing', () => {
 describe('a run that is over before its time', () => {
   test('pauses every time it is played', async () => {
     for (let times = 0; times < 2; times++) {
-      page.transport.play();
+      page.playControls.play();
       page.repaint(16);
       page.repaint(16);
       await page.answer({ now: 9_000, over: true });
-      expect(page.transport.playing.value).toBe(false);
+      expect(page.playControls.playing.value).toBe(false);
       page.repaint(0);
     }
   });
@@ -185,52 +185,52 @@ describe('the opening rule', () => {
   const leader = frameAt(1, ROLE.LEADER);
 
   test('opens at a quarter and settles at a twentieth with the first leader', () => {
-    const { transport } = page;
-    expect(transport.speed.value).toBe(OPENING_SPEED);
-    transport.follow(frameAt(1, ROLE.CANDIDATE), null);
-    expect(transport.speed.value).toBe(OPENING_SPEED);
-    transport.follow(leader, null);
-    expect(transport.speed.value).toBe(SETTLED_SPEED);
-    transport.follow(frameAt(2), leader);
-    expect(transport.speed.value).toBe(SETTLED_SPEED);
+    const { playControls } = page;
+    expect(playControls.speed.value).toBe(OPENING_SPEED);
+    playControls.follow(frameAt(1, ROLE.CANDIDATE), null);
+    expect(playControls.speed.value).toBe(OPENING_SPEED);
+    playControls.follow(leader, null);
+    expect(playControls.speed.value).toBe(SETTLED_SPEED);
+    playControls.follow(frameAt(2), leader);
+    expect(playControls.speed.value).toBe(SETTLED_SPEED);
   });
 
   test('ends with the first candidate when elections are being watched', () => {
-    const { transport } = page;
-    transport.opensUntil = ROLE.CANDIDATE;
-    transport.follow(frameAt(1, ROLE.FOLLOWER), null);
-    expect(transport.speed.value).toBe(OPENING_SPEED);
-    transport.follow(frameAt(1, ROLE.CANDIDATE), null);
-    expect(transport.speed.value).toBe(SETTLED_SPEED);
-    transport.follow(frameAt(2, ROLE.FOLLOWER), null);
-    expect(transport.speed.value, 'while nobody leads or stands').toBe(OPENING_SPEED);
+    const { playControls } = page;
+    playControls.opensUntil = ROLE.CANDIDATE;
+    playControls.follow(frameAt(1, ROLE.FOLLOWER), null);
+    expect(playControls.speed.value).toBe(OPENING_SPEED);
+    playControls.follow(frameAt(1, ROLE.CANDIDATE), null);
+    expect(playControls.speed.value).toBe(SETTLED_SPEED);
+    playControls.follow(frameAt(2, ROLE.FOLLOWER), null);
+    expect(playControls.speed.value, 'while nobody leads or stands').toBe(OPENING_SPEED);
   });
 
   test('applies again to the next run', () => {
-    page.transport.follow(leader, null);
-    page.transport.begin();
-    expect(page.transport.speed.value).toBe(OPENING_SPEED);
+    page.playControls.follow(leader, null);
+    page.playControls.begin();
+    expect(page.playControls.speed.value).toBe(OPENING_SPEED);
   });
 
   test('ends with any choice of speed, even the same speed', () => {
-    page.transport.choose(OPENING_SPEED);
-    page.transport.follow(leader, null);
-    expect(page.transport.speed.value).toBe(OPENING_SPEED);
+    page.playControls.choose(OPENING_SPEED);
+    page.playControls.follow(leader, null);
+    expect(page.playControls.speed.value).toBe(OPENING_SPEED);
   });
 
   test('applies again on request', () => {
-    page.transport.choose(5);
-    page.transport.leaveToRule();
-    page.transport.begin();
-    page.transport.follow(leader, null);
-    expect(page.transport.speed.value).toBe(SETTLED_SPEED);
+    page.playControls.choose(5);
+    page.playControls.leaveToRule();
+    page.playControls.begin();
+    page.playControls.follow(leader, null);
+    expect(page.playControls.speed.value).toBe(SETTLED_SPEED);
   });
 
   test('also ends when the signal is set directly', () => {
-    page.transport.speed.value = 5;
-    page.transport.follow(leader, null);
-    page.transport.begin();
-    expect(page.transport.speed.value).toBe(5);
+    page.playControls.speed.value = 5;
+    page.playControls.follow(leader, null);
+    page.playControls.begin();
+    expect(page.playControls.speed.value).toBe(5);
   });
 });
 
@@ -257,9 +257,9 @@ describe('speeds', () => {
   });
 
   test('a choice is kept within the scale', () => {
-    page.transport.choose(1e9);
-    expect(page.transport.speed.value).toBe(100);
-    page.transport.choose(0);
-    expect(page.transport.speed.value).toBe(0.001);
+    page.playControls.choose(1e9);
+    expect(page.playControls.speed.value).toBe(100);
+    page.playControls.choose(0);
+    expect(page.playControls.speed.value).toBe(0.001);
   });
 });
