@@ -31,7 +31,7 @@ import {
   rowsOf,
   classTableOf,
   type ClassTable,
-  type Syllabus,
+  type GradingOptions,
 } from '../../src/grading/class/class-table/class-table';
 import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { BYTE_ORDER_MARK } from '../../src/grading/csv';
@@ -82,7 +82,7 @@ export interface GradeOutput extends MatchChoices {
   graded?: Graded;
   countsLatest: boolean;
   acceptsOtherVersions: boolean;
-  skipped?: Syllabus['skipped'];
+  skipped?: GradingOptions['skipped'];
   classList?: ListOptions;
   /** Known once the submissions are. */
   gradebook?: Gradebook;
@@ -289,12 +289,12 @@ export function assignmentOf(results: readonly Result[]): AssignmentSummary | un
   return all[0];
 }
 
-export function syllabusOf(
+export function gradingOptionsOf(
   results: readonly Result[],
   marks: Marks,
   wanted?: GradeOutput,
   titles: ReadonlyMap<string, string> = new Map(),
-): Syllabus & { marks: Marks } {
+): GradingOptions & { marks: Marks } {
   return {
     ...tasksOf(results, titles),
     marks,
@@ -312,11 +312,11 @@ export function withMatchOptions(results: readonly Result[], marks: Marks, wante
   refuseDoubtfulColumns(wanted);
 
   const sheetWith = (all: Marks): ClassTable =>
-    classTableOf(rowsOf(results), syllabusOf(results, all, wanted));
+    classTableOf(rowsOf(results), gradingOptionsOf(results, all, wanted));
   return withChosenMatches(marks, wanted, wanted.gradebook?.roster ?? null, sheetWith);
 }
 
-function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): Syllabus {
+function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): GradingOptions {
   const { points, names, latest } = results.find(({ assignment }) => assignment)?.assignment ?? {};
   if (points) return { set: Object.keys(points), titles, points, assignments: names, latestIn: latest };
   const known = results.filter(({ exercise, verdict }) => exercise !== '' && verdict !== 'unknown-exercise');
@@ -336,12 +336,12 @@ export function missingResults(results: readonly Result[], marks: Marks, grades?
   if (![...marks.values()].some(({ kind }) => kind === 'missing')) return [];
 
   const assignment = assignmentOf(results);
-  const syllabus = syllabusOf(results, marks, grades);
+  const gradingOptions = gradingOptionsOf(results, marks, grades);
   const hasPoints = results.some(({ max_points }) => max_points !== undefined);
 
-  return missingWithPoints(classTableOf(rowsOf(results), syllabus)).map((result) => ({
+  return missingWithPoints(classTableOf(rowsOf(results), gradingOptions)).map((result) => ({
     ...result,
-    ...(hasPoints && { max_points: pointsOf(syllabus.points, result.exercise) }),
+    ...(hasPoints && { max_points: pointsOf(gradingOptions.points, result.exercise) }),
     ...(assignment && { assignment }),
   }));
 }
@@ -404,7 +404,7 @@ export async function writeGrades(
   const rows = rowsOf(results);
   const roster = gradebook?.roster ?? null;
   const sheetWith = (shown: ReadonlyMap<string, string>): ClassTable =>
-    classTableOf(rows, syllabusOf(results, marks, wanted, shown));
+    classTableOf(rows, gradingOptionsOf(results, marks, wanted, shown));
 
   const sheet = sheetWith(titles);
   warnOfRemarks(sheet, wanted);

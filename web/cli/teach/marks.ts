@@ -17,7 +17,7 @@ import {
   rowsOf,
   classTableOf,
   type Row,
-  type Syllabus,
+  type GradingOptions,
 } from '../../src/grading/class/class-table/class-table';
 import type { Result } from '../../src/grading/results';
 import { kindOf } from '../../src/share/format';
@@ -39,15 +39,18 @@ export async function readMarks(files: readonly string[] = []): Promise<Marks> {
 }
 
 /** The results with their students' marks. */
-export function applyMarks(results: readonly Result[], syllabus: Syllabus & { marks: Marks }): Result[] {
-  const all = [...syllabus.marks.values()];
+export function applyMarks(
+  results: readonly Result[],
+  gradingOptions: GradingOptions & { marks: Marks },
+): Result[] {
+  const all = [...gradingOptions.marks.values()];
   const unused = countUnusedMarks(results, all);
   if (unused > 0) warn(`Marks for a task or question that none of these submissions has: ${unused}`);
 
-  if (results.some(({ shard }) => shard) && all.length > 0) return markedShard(results, syllabus, all);
+  if (results.some(({ shard }) => shard) && all.length > 0) return markedShard(results, gradingOptions, all);
   if (all.length === 0 && !results.some(({ items }) => items)) return [...results];
 
-  const { files, unclearMarks } = classTableOf(rowsOf(results), syllabus);
+  const { files, unclearMarks } = classTableOf(rowsOf(results), gradingOptions);
   warnOfUnmarked(files);
   if (unclearMarks.length > 0)
     warn(
@@ -59,13 +62,17 @@ export function applyMarks(results: readonly Result[], syllabus: Syllabus & { ma
 }
 
 /** A namesake may be in another shard, so only an account is enough to apply a student's mark. */
-function markedShard(results: readonly Result[], syllabus: Syllabus, marks: readonly Mark[]): Result[] {
+function markedShard(
+  results: readonly Result[],
+  gradingOptions: GradingOptions,
+  marks: readonly Mark[],
+): Result[] {
   const rows = rowsOf(results);
   const accounts = new Set(rows.flatMap(({ uploaders }) => uploaders.map(({ key }) => key)));
   const isSure = (mark: Mark): boolean =>
     mark.kind === 'accepted' || (mark.kind !== 'match' && accounts.has(mark.uploader ?? ''));
 
-  const { files } = classTableOf(rows, { ...syllabus, marks: latestMarks(marks.filter(isSure)) });
+  const { files } = classTableOf(rows, { ...gradingOptions, marks: latestMarks(marks.filter(isSure)) });
   return withMarksForMerge(files, marks);
 }
 

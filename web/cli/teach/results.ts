@@ -17,7 +17,7 @@ import { checkWritable, writeText } from '../files';
 import {
   gradeOptions,
   missingResults,
-  syllabusOf,
+  gradingOptionsOf,
   withMatchOptions,
   withRosterFor,
   writeGrades,
@@ -79,7 +79,7 @@ export async function outputResults(
     grades = undefined;
   }
 
-  const results = applyMarks(unmarked, syllabusOf(unmarked, marks, grades));
+  const results = applyMarks(unmarked, gradingOptionsOf(unmarked, marks, grades));
   const all = [...results, ...missingResults(unmarked, marks, grades)];
   // What one shard lacks may be in another. Only `merge` can tell, from the JSON.
   const isShard = results.some(({ shard }) => shard);

@@ -84,12 +84,12 @@ function totalOf(
   const texts = all.filter((one) => one.assignment === assignment).flatMap(({ files }) => files);
   const results = texts.map((text, nth) => ({ ...resultOf(text, verdicts), file: `${nth}.json` }));
 
-  const syllabus = {
+  const gradingOptions = {
     set: idsOfTasks(assignment),
     titles: new Map(),
     assignments: [nameOfAssignment(assignment)],
   };
-  const row = classTableOf(rowsOf(results), syllabus).students.find((student) => student.name === name);
+  const row = classTableOf(rowsOf(results), gradingOptions).students.find((student) => student.name === name);
   return row ? row.total : 0;
 }
 

@@ -23,8 +23,8 @@ const CLASS = [submission('a', 'Ann Lee', 1), submission('b', 'Bo Ng', 2), submi
 function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
   const roster = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
-  const syllabus = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
-  const sheet = classTableOf(rows, { ...syllabus, classList: roster });
+  const gradingOptions = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
+  const sheet = classTableOf(rows, { ...gradingOptions, classList: roster });
 
   const totals = roster.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
   return {

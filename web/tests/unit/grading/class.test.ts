@@ -16,7 +16,7 @@ import {
   rowsOf,
   classTableOf,
   skippedFile,
-  type Syllabus,
+  type GradingOptions,
 } from '../../../src/grading/class/class-table/class-table';
 import { cluesOf } from '../../../src/grading/class/students/students';
 import { unjudged, type Result } from '../../../src/grading/results';
@@ -42,10 +42,10 @@ const puzzles = (file: string, tag: string, ...scores: (number | null)[]): Resul
   })),
 });
 
-const sheet = (results: Result[], more: Partial<Syllabus> = {}) =>
+const sheet = (results: Result[], more: Partial<GradingOptions> = {}) =>
   classTableOf(rowsOf(results), { set: ['set'], titles: new Map(), points: { set: 5 }, ...more });
 
-const summary = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
+const summary = (results: Result[], more: Partial<GradingOptions> = {}): string[] =>
   sheet(results, more).students.map(({ name, total, remarks }) =>
     [name, total ?? 'blank', ...remarks.map(({ kind }) => kind)].join(' | '),
   );

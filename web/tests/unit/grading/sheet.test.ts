@@ -3,7 +3,11 @@ import { readClassList, type ClassList } from '../../../src/grading/class/class-
 import { unjudged, type Result } from '../../../src/grading/results';
 import { codeHandInFile } from '../../../src/share/shared-program';
 import { answerIn } from '../../../src/grading/answer';
-import { rowsOf, classTableOf, type Syllabus } from '../../../src/grading/class/class-table/class-table';
+import {
+  rowsOf,
+  classTableOf,
+  type GradingOptions,
+} from '../../../src/grading/class/class-table/class-table';
 import { tableAsCsv } from '../../../src/grading/class/class-table/table-csv';
 import { randomBelow, seeds } from '../random';
 import { realCore } from '../real-core';
@@ -22,7 +26,7 @@ const result = (tag: string, exercise: string, score: number, more: Partial<Resu
 
 const titles = new Map(Object.entries({ vote: 'Vote', split: 'Split', extra: 'Extra' }));
 
-const lines = (results: Result[], more: Partial<Syllabus> = {}): string[] =>
+const lines = (results: Result[], more: Partial<GradingOptions> = {}): string[] =>
   tableAsCsv(classTableOf(rowsOf(results), { set: ['split', 'vote'], titles, ...more }))
     .trimEnd()
     .split('\r\n');

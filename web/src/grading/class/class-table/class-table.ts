@@ -102,7 +102,7 @@ export interface ClassTable {
   unclearMarks: UnclearMark[];
 }
 
-export interface Syllabus {
+export interface GradingOptions {
   classList?: ClassList | null | undefined;
   /** The ids of the assignment's tasks; null without an assignment, and then all that were handed in count. */
   set: readonly string[] | null;
@@ -128,7 +128,7 @@ export interface Syllabus {
 
 export const percent = (score: number): string => `${Math.round(score * 100)} %`;
 
-function columnsOf(rows: readonly Row[], { set, titles, points }: Syllabus): Column[] {
+function columnsOf(rows: readonly Row[], { set, titles, points }: GradingOptions): Column[] {
   const submitted = new Set(
     rows
       .map(({ exercise }) => exercise)
@@ -178,13 +178,13 @@ function otherUploads(rows: readonly Row[], skipped: readonly Result[] = []): Ro
     );
 }
 
-export function classTableOf(rows: readonly Row[], syllabus: Syllabus): ClassTable {
-  const { assignments, classList = null, marks = NO_MARKS } = syllabus;
+export function classTableOf(rows: readonly Row[], gradingOptions: GradingOptions): ClassTable {
+  const { assignments, classList = null, marks = NO_MARKS } = gradingOptions;
   const all = withExportsJoined(rows, assignments);
-  const uploads = uploadsOf([...all, ...otherUploads(rows, syllabus.skipped)]);
+  const uploads = uploadsOf([...all, ...otherUploads(rows, gradingOptions.skipped)]);
   const matches = [...marks.values()].filter((mark) => mark.kind === 'match');
   const theClass = studentsOf(uploads, classList, matches, assignments);
-  const { byStudent, unclear } = ownersOf(marks, theClass, syllabus.startedAt);
+  const { byStudent, unclear } = ownersOf(marks, theClass, gradingOptions.startedAt);
 
   // The members of a team share their files, which are marked once.
   const marked = new Map<Placed, Row>();
@@ -193,7 +193,7 @@ export function classTableOf(rows: readonly Row[], syllabus: Syllabus): ClassTab
     if (!marked.has(file)) {
       const upload = uploadOf.get(file)?.[0]!.keys[0];
       const decided = withMarks({ ...withNewerQuestions(file, assignments), upload }, own, marks);
-      marked.set(file, syllabus.keepsAnswers ? withAnswersKept(decided) : decided);
+      marked.set(file, gradingOptions.keepsAnswers ? withAnswersKept(decided) : decided);
     }
     return marked.get(file)!;
   }
@@ -209,10 +209,10 @@ export function classTableOf(rows: readonly Row[], syllabus: Syllabus): ClassTab
 
   const columns = columnsOf(
     identified.flatMap(({ student }) => student.files),
-    syllabus,
+    gradingOptions,
   );
   const students = identified.map(({ student, own, doubts }) =>
-    graded(student, own, doubts, columns, syllabus),
+    graded(student, own, doubts, columns, gradingOptions),
   );
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
@@ -258,7 +258,7 @@ export const hasOrderedConflict = ({ cells }: Student): boolean =>
 export const hasWorseAnswerCounted = ({ cells }: Student): boolean =>
   cells.some((cell) => cell?.hasConflict && cell.rule !== 'latest');
 
-function countsLatestOf(files: readonly Row[], { countsLatest, latestIn }: Syllabus): boolean {
+function countsLatestOf(files: readonly Row[], { countsLatest, latestIn }: GradingOptions): boolean {
   if (countsLatest) return true;
 
   // An autograder may have shown each result at once, so that a student could try every answer.
@@ -337,13 +337,13 @@ function graded(
   own: Marks,
   doubts: readonly UnclearMark[],
   columns: readonly Column[],
-  syllabus: Syllabus,
+  gradingOptions: GradingOptions,
 ): Student {
   const byTask = indexBy(student.files, ({ exercise }) => [exercise]);
   const cells = columns.map(({ id }) => {
     const files = byTask.get(id) ?? excused(student, id, own);
     if (!files) return null;
-    return { ...counted(files, countsLatestOf(files, syllabus) ? uploadOrderOf : undefined), files };
+    return { ...counted(files, countsLatestOf(files, gradingOptions) ? uploadOrderOf : undefined), files };
   });
 
   const missing: string[] = [];
@@ -352,7 +352,7 @@ function graded(
     const cell = cells[nth];
     if (counts && !cell) missing.push(title);
     // Without an assignment, an unknown task says nothing about versions.
-    if (cell && (counts || syllabus.set)) answered.push({ ...cell, title, points, isAssigned: counts });
+    if (cell && (counts || gradingOptions.set)) answered.push({ ...cell, title, points, isAssigned: counts });
   }
   const assigned = answered.filter(({ isAssigned }) => isAssigned);
   const earned = rounded(assigned.reduce((sum, { result, points }) => sum + pointsEarned(result, points), 0));
@@ -378,7 +378,7 @@ function graded(
       ({ result, files }) =>
         hasUnansweredPuzzle(result) ||
         hasUnansweredQuestion(result) ||
-        (result.score < 1 && canBeReplaced(files, syllabus)),
+        (result.score < 1 && canBeReplaced(files, gradingOptions)),
     );
   const unnamed = (byTask.get('') ?? []).filter(({ file }) => !isReceipt(file));
   const unreadable = unnamed.map(({ file, reason }) => `${file} (${reason})`);
@@ -413,21 +413,21 @@ function graded(
   }
 
   const newer = answered.some(({ result }) => !result.override && result.items?.some(awaitsNewerKey));
-  if (newer || student.files.some((file) => isFromUnknownVersion(file, syllabus.assignments))) {
-    const isAccepted = !newer && (syllabus.acceptsOtherVersion?.(student.files) ?? false);
+  if (newer || student.files.some((file) => isFromUnknownVersion(file, gradingOptions.assignments))) {
+    const isAccepted = !newer && (gradingOptions.acceptsOtherVersion?.(student.files) ?? false);
     const outcome = isAccepted ? 'You accepted the total.' : 'The total stays blank.';
     remarks.push({ kind: 'unknown version', text: `${UNKNOWN_VERSION} ${outcome}` });
     isBlank ||= !isAccepted;
   }
 
-  const unseen = unseenTasks(student.files, syllabus.assignments).filter(
+  const unseen = unseenTasks(student.files, gradingOptions.assignments).filter(
     (id) => !answered.some(({ result }) => result.exercise === id),
   );
   const added = columns.filter(({ id }) => unseen.includes(id)).map(({ title }) => title);
-  const otherAssignment = otherAssignmentReason(student.files, syllabus.assignments);
+  const otherAssignment = otherAssignmentReason(student.files, gradingOptions.assignments);
   const otherVersion = otherAssignment ?? otherVersionReason(answered, added);
   if (otherVersion !== null) {
-    const isAccepted = syllabus.acceptsOtherVersion?.(student.files) ?? false;
+    const isAccepted = gradingOptions.acceptsOtherVersion?.(student.files) ?? false;
     const outcome = isAccepted ? 'You accepted that.' : 'The total stays blank until you accept that.';
     remarks.push({
       kind: otherAssignment ? 'other assignment' : 'other version',
@@ -440,9 +440,9 @@ function graded(
 }
 
 /** Whether a later upload would count instead of these. */
-const canBeReplaced = (files: readonly Row[], syllabus: Syllabus): boolean =>
-  syllabus.countsLatest === true ||
-  (countsLatestOf(files, syllabus) && files.every((file) => uploadOrderOf(file) !== undefined));
+const canBeReplaced = (files: readonly Row[], gradingOptions: GradingOptions): boolean =>
+  gradingOptions.countsLatest === true ||
+  (countsLatestOf(files, gradingOptions) && files.every((file) => uploadOrderOf(file) !== undefined));
 
 const hasUnansweredQuestion = ({ items = [] }: Row): boolean =>
   items.some(({ answer, share }) => answer === '' && share !== 1);

@@ -91,8 +91,8 @@ test.each<[string, AssignmentName | undefined, number | null, string[]]>([
     reason: '',
     ...(made_for && { made_for }),
   };
-  const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
-  const [student] = classTableOf(rowsOf([{ ...result, verdict: 'solved' }]), syllabus).students;
+  const gradingOptions = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
+  const [student] = classTableOf(rowsOf([{ ...result, verdict: 'solved' }]), gradingOptions).students;
   expect([student!.total, student!.remarks.map(({ kind }) => kind)]).toEqual([total, kinds]);
 });
 
@@ -121,10 +121,10 @@ test.each<[string, Result[], number | null, string[]]>([
   ],
   ['fills a gap in this submission', [answer('6.zip/b.json', 'b', NEXT_WEEK)], null, ['other assignment']],
 ])('work for next week that %s', (_, others, total, kinds) => {
-  const syllabus = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
+  const gradingOptions = { set: GRADED.tasks, titles: new Map(), assignments: [GRADED] };
   const { students, columns, strays } = classTableOf(
     rowsOf([answer('6.zip/a.json', 'a'), ...others]),
-    syllabus,
+    gradingOptions,
   );
 
   expect(students).toMatchObject([{ total, remarks: kinds.map((kind) => ({ kind })) }]);
