@@ -83,7 +83,7 @@ export interface GradeOutput extends MatchChoices {
   countsLatest: boolean;
   acceptsOtherVersions: boolean;
   skipped?: GradingOptions['skipped'];
-  classList?: ListOptions;
+  listOptions?: ListOptions;
   /** Known once the submissions are. */
   gradebook?: Gradebook;
 }
@@ -92,23 +92,23 @@ export interface GradeOutput extends MatchChoices {
 interface ListOptions {
   file: string;
   /** A workbook has one for each sheet. */
-  rosters: ClassList[];
+  classLists: ClassList[];
   columnName: string | undefined;
   studentColumns: readonly string[] | undefined;
   assignment: AssignmentSummary | undefined;
 }
 
 interface Gradebook {
-  roster: ClassList;
+  classList: ClassList;
   column: GradeColumn;
   choice: ColumnChoice | undefined;
 }
 
-function columnIn(roster: ClassList, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
-  if (name !== undefined) return columnNamed(roster, name);
+function columnIn(classList: ClassList, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
+  if (name !== undefined) return columnNamed(classList, name);
 
   const most = rounded(Object.values(assignment?.points ?? {}).reduce((sum, points) => sum + points, 0));
-  return columnFor(roster, assignment?.title ?? '', most);
+  return columnFor(classList, assignment?.title ?? '', most);
 }
 
 function columnList(rows: ClassList['rows'], header: number): string {
@@ -142,21 +142,22 @@ function choiceIn({ rows, header: known }: ClassList, names: readonly string[], 
   return { header, columns: [...new Set(columns)].sort((one, other) => one - other) };
 }
 
-async function readRosters(
+async function readClassLists(
   file: string,
   sheet: string | undefined,
   gradesFile: string,
 ): Promise<ClassList[]> {
-  const rosters = await reading(file, async () => classListsInFile(await bytesOf(file, MAX_LIST_BYTES)));
-  if ('place' in rosters) throw new Failure(plain(`${file}: ${rosters.place}: ${rosters.message}`));
+  const classLists = await reading(file, async () => classListsInFile(await bytesOf(file, MAX_LIST_BYTES)));
+  if ('place' in classLists) throw new Failure(plain(`${file}: ${classLists.place}: ${classLists.message}`));
 
-  const names = rosters.flatMap(({ worksheet }) => worksheet?.name ?? []);
+  const names = classLists.flatMap(({ worksheet }) => worksheet?.name ?? []);
   if (names.length > 0 && /\.xls\w?$/i.test(gradesFile))
     throw new Failure('the filled gradebook is a CSV file, so give --grades a name that ends in .csv');
-  if (sheet === undefined) return rosters;
+  if (sheet === undefined) return classLists;
   if (names.length === 0) throw new Failure(plain(`--sheet needs a workbook, but ${file} is a text file`));
 
-  const named = rosters[names.findIndex((name) => name.trim().toLowerCase() === sheet.trim().toLowerCase())];
+  const named =
+    classLists[names.findIndex((name) => name.trim().toLowerCase() === sheet.trim().toLowerCase())];
   if (named) return [named];
 
   const choices = names.map((name) => `"${name}"`).join(', ');
@@ -184,12 +185,12 @@ function maximumIn({ 'out-of': text, scale }: Values<typeof gradeOptions>): numb
   throw new Failure('--out-of must be a number above 0, such as 100');
 }
 
-/** Reads the roster and chooses its column, so that a mistake shows before any grading. */
+/** Reads the class list and chooses its column, so that a mistake shows before any grading. */
 export async function gradeOutputOf(
   values: Values<typeof gradeOptions>,
   assignment: AssignmentSummary | undefined,
 ): Promise<GradeOutput | undefined> {
-  const { grades: file, roster: rosterFile, column: name, 'student-column': studentColumns } = values;
+  const { grades: file, roster: classListFile, column: name, 'student-column': studentColumns } = values;
   const choices = {
     feedback: values.feedback,
     countsLatest: values.latest === true,
@@ -212,8 +213,8 @@ export async function gradeOutputOf(
     await createFeedbackFolder(choices.feedback);
   }
 
-  if (rosterFile === undefined) {
-    const forRoster = [
+  if (classListFile === undefined) {
+    const forClassList = [
       'sheet',
       'column',
       'student-column',
@@ -222,18 +223,18 @@ export async function gradeOutputOf(
       'scale',
       'decimal-mark',
     ] as const;
-    const misplaced = forRoster.find((option) => values[option] !== undefined && values[option] !== false);
+    const misplaced = forClassList.find((option) => values[option] !== undefined && values[option] !== false);
     if (misplaced) throw new Failure(`--${misplaced} needs --roster`);
     return file === undefined ? undefined : { file, ...choices };
   }
   if (file === undefined) throw new Failure('--roster needs --grades FILE, for the copy with the grades');
 
-  const rosters = await readRosters(rosterFile, values.sheet, file);
-  const classList = { file: rosterFile, rosters, columnName: name, studentColumns, assignment };
+  const classLists = await readClassLists(classListFile, values.sheet, file);
+  const listOptions = { file: classListFile, classLists, columnName: name, studentColumns, assignment };
 
   // Among several sheets, only the submissions can tell which one matters.
-  if (rosters.length === 1) gradebookOf(rosters[0]!, classList);
-  return { file, ...choices, classList };
+  if (classLists.length === 1) gradebookOf(classLists[0]!, listOptions);
+  return { file, ...choices, listOptions };
 }
 
 function gradebookOf(
@@ -241,40 +242,40 @@ function gradebookOf(
   { file, columnName, studentColumns, assignment }: ListOptions,
 ): Gradebook {
   const choice = studentColumns && choiceIn(read, studentColumns, file);
-  const roster = choice ? classListIn(read, cluesOf([], ''), choice) : read;
-  if ('place' in roster) throw new Failure(`${file}: ${roster.place}: ${roster.message}`);
+  const classList = choice ? classListIn(read, cluesOf([], ''), choice) : read;
+  if ('place' in classList) throw new Failure(`${file}: ${classList.place}: ${classList.message}`);
 
-  const refusal = refusalOf(roster);
+  const refusal = refusalOf(classList);
   if (refusal) throw new Failure(plain(`${file}: ${refusal}`));
 
-  const column = columnIn(roster, columnName, assignment);
-  const canAdd = canAddColumn(roster);
-  if (column !== null && (column.index !== null || canAdd)) return { roster, column, choice };
+  const column = columnIn(classList, columnName, assignment);
+  const canAdd = canAddColumn(classList);
+  if (column !== null && (column.index !== null || canAdd)) return { classList, column, choice };
 
-  const headings = gradeColumns(roster).map(({ heading }) => `"${plain(heading)}"`);
+  const headings = gradeColumns(classList).map(({ heading }) => `"${plain(heading)}"`);
   if (canAdd) headings.push('or a new name');
   throw new Failure(`${file}: choose the column for the grades with --column: ${headings.join(', ')}`);
 }
 
 /** The submissions' names show the right sheet. They may reveal its header, and with it a column for the grades. */
-export function withRosterFor(results: readonly Result[], wanted: GradeOutput): GradeOutput {
-  const { classList } = wanted;
-  if (!classList) return wanted;
+export function withClassListFor(results: readonly Result[], wanted: GradeOutput): GradeOutput {
+  const { listOptions } = wanted;
+  if (!listOptions) return wanted;
 
   const assignment = results.find((result) => result.assignment)?.assignment;
   const clues = cluesOf(rowsOf(results), assignment?.title ?? '');
 
-  const best = bestFitting(classList.rosters, clues);
+  const best = bestFitting(listOptions.classLists, clues);
   if (best.worksheet) {
-    const hint = classList.rosters.length > 1 ? '. To choose another, add --sheet NAME' : '';
-    warn(plain(`${classList.file}: reading the sheet “${best.worksheet.name}”${hint}`));
+    const hint = listOptions.classLists.length > 1 ? '. To choose another, add --sheet NAME' : '';
+    warn(plain(`${listOptions.file}: reading the sheet “${best.worksheet.name}”${hint}`));
   }
 
-  const earlier = gradebookOf(best, classList);
-  const roster = withClues(earlier.roster, clues, earlier.choice);
-  const column = columnIn(roster, classList.columnName, assignment) ?? earlier.column;
+  const earlier = gradebookOf(best, listOptions);
+  const classList = withClues(earlier.classList, clues, earlier.choice);
+  const column = columnIn(classList, listOptions.columnName, assignment) ?? earlier.column;
 
-  return { ...wanted, gradebook: { ...earlier, roster, column } };
+  return { ...wanted, gradebook: { ...earlier, classList, column } };
 }
 
 /** The assignment that `verify` was given. Shards of earlier releases do not name it. */
@@ -298,7 +299,7 @@ export function gradingOptionsOf(
   return {
     ...tasksOf(results, titles),
     marks,
-    classList: wanted?.gradebook?.roster,
+    classList: wanted?.gradebook?.classList,
     skipped: wanted?.skipped,
     countsLatest: wanted?.countsLatest,
     keepsAnswers: wanted?.acceptsOtherVersions,
@@ -313,7 +314,7 @@ export function withMatchOptions(results: readonly Result[], marks: Marks, wante
 
   const sheetWith = (all: Marks): ClassTable =>
     classTableOf(rowsOf(results), gradingOptionsOf(results, all, wanted));
-  return withChosenMatches(marks, wanted, wanted.gradebook?.roster ?? null, sheetWith);
+  return withChosenMatches(marks, wanted, wanted.gradebook?.classList ?? null, sheetWith);
 }
 
 function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): GradingOptions {
@@ -348,10 +349,10 @@ export function missingResults(results: readonly Result[], marks: Marks, grades?
 
 /** The page would ask which columns name the student. */
 function refuseDoubtfulColumns({ gradebook }: GradeOutput): void {
-  const doubts = gradebook && !gradebook.choice ? columnDoubts(gradebook.roster) : [];
+  const doubts = gradebook && !gradebook.choice ? columnDoubts(gradebook.classList) : [];
   if (doubts.length === 0) return;
 
-  const { rows, header } = gradebook!.roster;
+  const { rows, header } = gradebook!.classList;
   const advice = `No gradebook was written. Give --student-column the heading or number of each column with the students' own names or IDs: ${columnList(rows, header)}`;
   throw new Failure([...doubts, advice].map(plain).join('\n'));
 }
@@ -402,13 +403,13 @@ export async function writeGrades(
     warn('The assignment is unknown, so every submitted task counts. Pass it to verify with --exercise');
 
   const rows = rowsOf(results);
-  const roster = gradebook?.roster ?? null;
+  const classList = gradebook?.classList ?? null;
   const sheetWith = (shown: ReadonlyMap<string, string>): ClassTable =>
     classTableOf(rows, gradingOptionsOf(results, marks, wanted, shown));
 
   const sheet = sheetWith(titles);
   warnOfRemarks(sheet, wanted);
-  doubts.push(...waitingLines(sheet, roster));
+  doubts.push(...waitingLines(sheet, classList));
 
   await writeSheet(sheet, wanted);
   if (feedback === undefined) return;
@@ -420,16 +421,16 @@ export async function writeGrades(
   await writeFeedback(feedback, sheetWith(allTitles), assignment?.title ?? '', wanted.graded);
 }
 
-/** Says how the roster was read. */
-function notesOnColumns(roster: ClassList, { students }: ClassTable): string[] {
-  const used = nameOfColumns(roster.rows[roster.header] ?? [], roster.studentColumns, ', ');
+/** Says how the class list was read. */
+function notesOnColumns(classList: ClassList, { students }: ClassTable): string[] {
+  const used = nameOfColumns(classList.rows[classList.header] ?? [], classList.studentColumns, ', ');
   if (used === '') return ['No column is used to match students. Name one with --student-column NAME'];
 
   const notes = [`Students are matched by ${used}`];
 
   // Headings that we don't know look like a student who submitted nothing.
-  const first = students.find(({ entry }) => entry === roster.entries[0]);
-  if (roster.header < 0 && first?.submitters.length === 0) {
+  const first = students.find(({ entry }) => entry === classList.entries[0]);
+  if (classList.header < 0 && first?.submitters.length === 0) {
     notes.push(
       `“${first.name}” counts as a student, because no row of headings was recognized. If the list has one, give --student-column the headings of the students' columns`,
     );
@@ -439,7 +440,7 @@ function notesOnColumns(roster: ClassList, { students }: ClassTable): string[] {
 
 /** Returns what to ask the teacher, if the options and the list leave the column's maximum open. */
 function maximumFor(
-  { roster, column }: Gradebook,
+  { classList, column }: Gradebook,
   most: number,
   { outOf, scales }: GradeOutput,
 ): number | string {
@@ -447,10 +448,10 @@ function maximumFor(
   if (scales === false || column.index === null) return most;
 
   const asTheyAre = '--scale no to enter them as they are';
-  if (Number.isNaN(maximumOf(roster, column)))
+  if (Number.isNaN(maximumOf(classList, column)))
     return `The list states no maximum for "${column.heading}", and the totals are out of ${most}. Add --out-of with the column's maximum to scale them, or ${asTheyAre}.`;
 
-  const stated = proposedMaximum(roster, column, most);
+  const stated = proposedMaximum(classList, column, most);
   if (scales || stated === most) return stated;
   return `"${column.heading}" is out of ${stated}, but the totals are out of ${most}. Add --scale yes to scale them, or ${asTheyAre}.`;
 }
@@ -466,8 +467,8 @@ async function writeSheet(sheet: ClassTable, wanted: GradeOutput): Promise<void>
   const outOf = maximumFor(gradebook, sheet.most, wanted);
   if (typeof outOf === 'string') throw refusal(outOf);
 
-  const { roster, column } = gradebook;
-  const { text, filled, warnings, pasteAdvice } = fillGradebook(roster, sheet, column, {
+  const { classList, column } = gradebook;
+  const { text, filled, warnings, pasteAdvice } = fillGradebook(classList, sheet, column, {
     outOf,
     decimalMark,
   });
@@ -476,11 +477,11 @@ async function writeSheet(sheet: ClassTable, wanted: GradeOutput): Promise<void>
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
 
-  for (const note of notesOnColumns(roster, sheet)) warn(plain(note));
+  for (const note of notesOnColumns(classList, sheet)) warn(plain(note));
 
   if (pasteAdvice) warn(plain(pasteAdvice));
 
   const which = column.index === null ? 'the new column' : 'the column';
   const place = `${which} "${column.heading}", out of ${outOf}`;
-  warn(plain(`${filled} of ${roster.entries.length} students have a grade in ${place}`));
+  warn(plain(`${filled} of ${classList.entries.length} students have a grade in ${place}`));
 }

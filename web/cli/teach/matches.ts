@@ -45,19 +45,19 @@ export interface MatchChoices {
 export function withChosenMatches(
   marks: Marks,
   { matches, sameName, confirmsSuggestions }: MatchChoices,
-  roster: ClassList | null,
+  classList: ClassList | null,
   sheetWith: (marks: Marks) => ClassTable,
 ): Marks {
   const all = new Map(marks);
-  const workNow = () => matchedWorkIn(sheetWith(all), roster !== null);
+  const workNow = () => matchedWorkIn(sheetWith(all), classList !== null);
   function add(choices: readonly Chosen[]): void {
-    for (const decision of handMatches(choices, roster))
+    for (const decision of handMatches(choices, classList))
       all.set(keyOfMark(decision), { ...decision, at: Number.MAX_SAFE_INTEGER });
   }
 
   if (matches.length > 0) {
     const submitters = workNow().map(({ submitter }) => submitter);
-    const choiceOf = choiceReader(roster);
+    const choiceOf = choiceReader(classList);
     const read = matches.map((option) => readMatch(option, submitters, choiceOf));
 
     // A submitter's other uploads follow, unless another option names them.
@@ -97,35 +97,35 @@ function readMatch(
   return { submitter, uploads: submitter.uploads.filter(isInPath), choice: choices[0]! };
 }
 
-function choiceReader(roster: ClassList | null): (student: string) => Choice[] {
-  if (roster === null) {
+function choiceReader(classList: ClassList | null): (student: string) => Choice[] {
+  if (classList === null) {
     return (student) => {
       if (student === 'nobody') throw new Failure('--match PATH=nobody needs --roster');
       return [student === 'uploader' ? student : { student }];
     };
   }
 
-  const index = new ListIndex(roster);
-  const teamsNamed = teamFinder(roster);
+  const index = new ListIndex(classList);
+  const teamsNamed = teamFinder(classList);
   return (student) => {
     if (student === 'nobody') return [student];
     if (student.startsWith('team ') && teamsNamed(student.slice(5)).length > 0)
       return teamsNamed(student.slice(5));
 
-    const inRow = roster.entries.filter(({ row }) => student === `row ${row + 1}`);
+    const inRow = classList.entries.filter(({ row }) => student === `row ${row + 1}`);
     const rows = new Set([...inRow, ...index.withPlatformId([student]), ...index.exactly(student)]);
     return rows.size > 0 ? Array.from(rows, (entry) => ({ entries: [entry] })) : teamsNamed(student);
   };
 }
 
 /** Lists each total that waits, with the option that confirms each of its candidates. */
-export function waitingLines(sheet: ClassTable, roster: ClassList | null): string[] {
-  const all = matchedWorkIn(sheet, roster !== null);
+export function waitingLines(sheet: ClassTable, classList: ClassList | null): string[] {
+  const all = matchedWorkIn(sheet, classList !== null);
   const waiting = all.filter(({ waits }) => waits);
   if (waiting.length === 0) return [];
 
   // An ID still fits after the list is sorted again.
-  const choiceOf = choiceReader(roster);
+  const choiceOf = choiceReader(classList);
   function wordFor({ entries, team }: Recipient): string {
     if (team !== undefined) return `team ${team}`;
 
@@ -144,7 +144,7 @@ export function waitingLines(sheet: ClassTable, roster: ClassList | null): strin
     const who = submitter.uploader ? nameOfSubmitter(submitter) : submitter.path;
 
     const options = candidates.map((one) => `${option(wordFor(one))}   for ${labelOfRecipient(one)}`);
-    if (options.length === 0) options.push(option(roster || !hasClassmateName ? 'STUDENT' : 'uploader'));
+    if (options.length === 0) options.push(option(classList || !hasClassmateName ? 'STUDENT' : 'uploader'));
     if (caution) options.push(`  ${caution}`);
     return [`${who} (${earned} points, not entered) typed ${typed}${cause}:`, ...options];
   });

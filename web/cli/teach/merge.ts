@@ -114,7 +114,7 @@ async function mergeShards(
   if (sorted.every(isResult)) {
     if (wantsGrades) checkComplete(numbers, isLost);
 
-    // The core reads the names of uploads, and the numbers in a roster.
+    // The core reads the names of uploads, and the numbers in a class list.
     await loadCore();
     const grades = wantsGrades ? await gradeOutputOf(values, assignmentOf(sorted)) : undefined;
     checkMarkable(sorted, marksInFiles);

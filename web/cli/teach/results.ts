@@ -19,7 +19,7 @@ import {
   missingResults,
   gradingOptionsOf,
   withMatchOptions,
-  withRosterFor,
+  withClassListFor,
   writeGrades,
   type GradeOutput,
 } from './grades';
@@ -69,7 +69,7 @@ export async function outputResults(
   }: { titles?: ReadonlyMap<string, string>; marks?: Marks } = {},
 ): Promise<number> {
   const failures: string[] = [];
-  let grades = gradeOutput && withRosterFor(unmarked, gradeOutput);
+  let grades = gradeOutput && withClassListFor(unmarked, gradeOutput);
   let marks = storedMarks;
   try {
     if (grades) marks = withMatchOptions(unmarked, marks, grades);

@@ -63,7 +63,7 @@ export const verify = (projects?: WholeProjects): Command =>
         throw new Failure("a shard has only some of each student's files: pass --grades to merge instead");
       }
 
-      // The core reads the names of uploads, and the numbers in a roster or a points file.
+      // The core reads the names of uploads, and the numbers in a class list or a points file.
       await loadCore();
       return (await projects?.verify(positionals, values)) ?? verifyAnswers(positionals, values);
     },

@@ -37,7 +37,7 @@ import { view, type View } from './marking/queue';
 import { SaveMarksButton } from './marking/status';
 import { OtherAssignments } from './class-table/other-assignments';
 import { Feedback, FilePicker, GRADING_FILES } from './assignment/parts';
-import { RosterPart } from './class-table/roster-part';
+import { ClassListPart } from './class-table/class-list-part';
 import { SaltField } from './assignment/salt-field';
 import {
   canExport,
@@ -162,7 +162,7 @@ export function HandIns() {
           </div>
         ) : null}
       </div>
-      <RosterPart />
+      <ClassListPart />
       {results.value.length === 0 ? null : <Shown />}
       {results.value.length === 0 && busy ? (
         <div class="hand-ins-none">

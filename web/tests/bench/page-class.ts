@@ -12,7 +12,7 @@ const ANSWERS = [
 
 function filesOfClass(students: number) {
   const uploads: Record<string, Uint8Array> = {};
-  const roster = ['Student,ID,SIS Login ID,Section'];
+  const classList = ['Student,ID,SIS Login ID,Section'];
   for (let id = 1; id <= students; id++) {
     const files: Record<string, Uint8Array> = {};
     for (const answer of ANSWERS) {
@@ -21,11 +21,11 @@ function filesOfClass(students: number) {
       files[`${exercise}.json`] = strToU8(text);
     }
     uploads[`student${id}_${id}_900${id}_work.zip`] = zipSync(files);
-    roster.push(`Student ${id},${id},,A`);
+    classList.push(`Student ${id},${id},,A`);
   }
   return [
     { name: 'submissions.zip', mimeType: 'application/zip', buffer: Buffer.from(zipSync(uploads)) },
-    { name: 'gradebook.csv', mimeType: 'text/csv', buffer: Buffer.from(roster.join('\n')) },
+    { name: 'gradebook.csv', mimeType: 'text/csv', buffer: Buffer.from(classList.join('\n')) },
   ];
 }
 
@@ -37,9 +37,9 @@ async function timeClass({ browser, address }: Bench, students: number): Promise
   await page.getByRole('radio', { name: 'Submissions' }).check();
   const began = performance.now();
   await page.getByLabel('Choose files…', { exact: true }).last().setInputFiles(files);
-  await page.locator('.roster button.primary:enabled').waitFor();
+  await page.locator('.class-list-part button.primary:enabled').waitFor();
   const took = performance.now() - began;
-  const said = await page.locator('.roster').innerText();
+  const said = await page.locator('.class-list-part').innerText();
   if (!said.includes(`${students.toLocaleString('en')} of`)) throw new Error(`not all were graded: ${said}`);
   await page.close();
   return took;

@@ -33,12 +33,12 @@ import { isPrivateName } from '../../src/share/salt-spellings';
 import { copyLink, saveCourse } from '../../src/teach/assignment/share-course';
 import { courseSetUp } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
-import { confirmColumns, draftColumns, setRoster } from '../../src/teach/submissions/roster-state';
+import { confirmColumns, draftColumns, setClassList } from '../../src/teach/submissions/class-list-state';
 import {
   awaitsColumns,
   canExport,
   exportGradebook,
-  roster,
+  classList,
   sheet,
 } from '../../src/teach/submissions/sheet-state';
 import { answer as answerQuestion, versionQuestions } from '../../src/teach/assignment/versions';
@@ -580,12 +580,12 @@ test('a goal that was added later is not met by an earlier version', async () =>
 
 function confirmFirstColumns(): void {
   draftColumns.value = { header: 0, columns: [0, 1] };
-  confirmColumns(roster.value!);
+  confirmColumns(classList.value!);
 }
 
 test('pasted cells are saved with commas and a byte order mark', async () => {
   await upload('Ana', { when: '7' }, {});
-  setRoster('ID\tName\tGrade\n101\tAna\t\n102\tWu, Bo\t');
+  setClassList('ID\tName\tGrade\n101\tAna\t\n102\tWu, Bo\t');
   confirmFirstColumns();
   exportGradebook();
   expect(outputs.splice(0).at(-1)).toBe('\ufeffID,Name,Grade\r\n101,Ana,1\r\n102,"Wu, Bo",\r\n');
@@ -601,7 +601,7 @@ test('remembered columns are used without a question, unless the list raises a d
 
   await drop('three.csv', 'ID,Name,Partner\n301,Ana,Bo\n302,Bo,Ana\n');
   expect(awaitsColumns.value).toBe(true);
-  confirmColumns(roster.value!);
+  confirmColumns(classList.value!);
   expect(awaitsColumns.value).toBe(false);
 });
 
@@ -943,9 +943,9 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   }
 
   await writeFile(at('gradebook.csv'), GRADEBOOK);
-  const roster = ['--roster', at('gradebook.csv'), '--column', COLUMNS[0]!];
+  const classList = ['--roster', at('gradebook.csv'), '--column', COLUMNS[0]!];
   expect(totalsIn(await verified())).toEqual(expected());
-  expect(gradesIn(await gradesOf([...(await verifyCommand()), ...roster]))).toEqual(
+  expect(gradesIn(await gradesOf([...(await verifyCommand()), ...classList]))).toEqual(
     expectedGrades(COLUMNS[0]!),
   );
 });

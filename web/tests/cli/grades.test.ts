@@ -14,7 +14,7 @@ import { zipOf } from '../zips';
 
 const SET = 'puzzles-v1-winners-easy-3';
 const NAMES = ['Ann Lee', 'Bob Müller', 'Bob Stone', 'Carl Doe'];
-const ROSTER = `Name\n${NAMES.join('\n')}\nDana Roe\n`;
+const CLASS_LIST = `Name\n${NAMES.join('\n')}\nDana Roe\n`;
 
 let folder: string;
 let course: string;
@@ -90,7 +90,7 @@ test.each(cases)(
     }
 
     const verify = ['verify', ...paths, '--exercise', course];
-    const grades = ['--roster', await write('roster.csv', ROSTER), '--grades', '-'];
+    const grades = ['--roster', await write('roster.csv', CLASS_LIST), '--grades', '-'];
     const shards: string[] = [];
     for (const part of [2, 1]) {
       const { stdout } = await call([...verify, '--json', '--shard', `${part}/2`]);
@@ -258,7 +258,14 @@ test('a suggested match waits, and the printed option confirms it', async () => 
     'c.json': answered('Carl Doe', [true, true, false]),
   });
   const zip = await write('suggested/all.zip', uploads);
-  const verify = ['verify', zip, '--exercise', course, '--roster', await write('suggested/list.csv', ROSTER)];
+  const verify = [
+    'verify',
+    zip,
+    '--exercise',
+    course,
+    '--roster',
+    await write('suggested/list.csv', CLASS_LIST),
+  ];
   const graded = (...options: string[]) => call([...verify, '--grades', '-', ...options]);
   const totalsIn = ({ stdout }: { stdout: string }) => stdout.match(/(?<=,)\d?$/gm);
 

@@ -108,7 +108,7 @@ test('an embed runs in another origin, and its link opens the full page at the s
   await expect.poll(() => link.getAttribute('href')).toMatch(/\/#3\./);
   const [opened] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
   const she = new Person(opened);
-  await expect.poll(() => she.transport.locator('.digits').innerText()).toBe(clock);
+  await expect.poll(() => she.playControls.locator('.digits').innerText()).toBe(clock);
   expect(new URL(opened.url()).search).toBe('');
   await expect.poll(() => opened.evaluate(() => window.opener as unknown)).toBeNull();
 });

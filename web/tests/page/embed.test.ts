@@ -97,7 +97,7 @@ test('starting an embed over replays its author’s actions, and removes its rea
   await reader.stage.getByRole('button', { name: /^Crash/ }).click();
   await stateOf('S3').toContain('crashed');
 
-  await reader.transport.getByRole('button', { name: 'Start the run over' }).click();
+  await reader.playControls.getByRole('button', { name: 'Start the run over' }).click();
   await stateOf('S2').not.toContain('crashed');
 
   // The scenario pauses at its end, just before the author's action.

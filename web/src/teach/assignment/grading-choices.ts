@@ -16,7 +16,7 @@ interface Choices {
   countsLatest: boolean;
   /** Whether feedback has the right answers, with reasons and solutions. The teacher may want to use her tasks again. */
   showsAnswers: boolean;
-  /** By path, so that a decision outlasts adding a roster, but does not cover files that arrive later. */
+  /** By path, so that a decision outlasts adding a class list, but does not cover files that arrive later. */
   accepted: ReadonlySet<string>;
   /** When Gradescope shows results. */
   visibility: Visibility;

@@ -1,14 +1,14 @@
-/** Asks the teacher for the encoding of a roster that is not in Unicode. */
+/** Asks the teacher for the encoding of a class list that is not in Unicode. */
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { decodedAs, ENCODINGS, labelOfEncoding } from '../../files/encodings';
 import { Select } from '../../ui/select';
 import { wrong } from '../submissions/hand-ins';
 import {
   chooseEncoding,
-  rosterFile,
-  undecodedRoster,
-  type UndecodedRoster,
-} from '../submissions/roster-state';
+  classListFile,
+  undecodedClassList,
+  type UndecodedClassList,
+} from '../submissions/class-list-state';
 
 const MAX_SHOWN_LINES = 100;
 
@@ -18,15 +18,15 @@ function previewOf(text: string): string {
   return lines.slice(0, MAX_SHOWN_LINES).join('\n');
 }
 
-export function EncodingChoice({ of }: { of: UndecodedRoster }) {
+export function EncodingChoice({ of }: { of: UndecodedClassList }) {
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => box.current!.focus(), [of]);
 
-  const [encoding, setEncoding] = useState(rosterFile.value?.converted?.encoding ?? ENCODINGS[0]!);
+  const [encoding, setEncoding] = useState(classListFile.value?.converted?.encoding ?? ENCODINGS[0]!);
   const text = useMemo(() => decodedAs(of.bytes, encoding), [of, encoding]);
 
   return (
-    <section class="roster encoding-choice" aria-label="Choice of encoding" tabIndex={-1} ref={box}>
+    <section class="class-list-part encoding-choice" aria-label="Choice of encoding" tabIndex={-1} ref={box}>
       <p>
         <b>Which encoding does {of.name} have?</b> The file is not in UTF-8. Choose the one that spells all of
         the lines below correctly.
@@ -44,11 +44,11 @@ export function EncodingChoice({ of }: { of: UndecodedRoster }) {
       >
         Use this encoding
       </button>
-      <button class="quiet" onClick={() => (undecodedRoster.value = null)}>
+      <button class="quiet" onClick={() => (undecodedClassList.value = null)}>
         Cancel
       </button>
       {text === null ? (
-        <p class="roster-note" role="status">
+        <p class="class-list-note" role="status">
           This encoding does not fit the file.
         </p>
       ) : (

@@ -8,7 +8,7 @@ import {
 import type { ClassList } from '../../grading/class/class-list/class-list';
 import { useId } from '../../ui/use-id';
 import { choose } from '../assignment/grading-choices';
-import { decimalMark, setDecimalMark } from '../submissions/roster-state';
+import { decimalMark, setDecimalMark } from '../submissions/class-list-state';
 import { gradebook, gradeColumn, outOf, outOfText, sheet } from '../submissions/sheet-state';
 
 export function GradebookQuestions({ of }: { of: ClassList }) {

@@ -19,7 +19,7 @@ import {
 } from '../../grading/class/class-table/suggestions';
 import { labelOfRecipient, teamsOf, type Recipient } from '../../grading/class/students/teams';
 import { count, plural } from '../../ui/format';
-import { isComplete, matchedWork, roster } from '../submissions/sheet-state';
+import { isComplete, matchedWork, classList } from '../submissions/sheet-state';
 import { setMarks } from '../submissions/stored-marks';
 import { PAGE_SIZE } from './table';
 
@@ -37,7 +37,7 @@ export function Matches() {
   const decide: Decide = (choices) => {
     // The pressed button leaves with its row.
     box.current!.focus({ preventScroll: true });
-    setMarks(handMatches(choices, roster.value));
+    setMarks(handMatches(choices, classList.value));
   };
 
   const singles = singleSuggestions(all);
@@ -114,7 +114,7 @@ function MatchTable({ label, of, decide }: { label: string; of: readonly Matched
           <tr>
             <th scope="col">The student typed</th>
             <th scope="col">Upload</th>
-            <th scope="col">{roster.value ? 'Row' : 'Student'}</th>
+            <th scope="col">{classList.value ? 'Row' : 'Student'}</th>
           </tr>
         </thead>
         <tbody>
@@ -189,7 +189,7 @@ const rowOption = (work: MatchedWork, recipient: Recipient): Option => ({
 
 function Candidates({ work, decide }: ChoiceProps) {
   const options = work.candidates.map((one) => rowOption(work, one));
-  if (!roster.value && work.hasClassmateName)
+  if (!classList.value && work.hasClassmateName)
     options.push(optionFor(work, 'uploader', nameOfSubmitter(work.submitter)));
 
   return (
@@ -207,7 +207,7 @@ function Candidates({ work, decide }: ChoiceProps) {
 }
 
 function Settled({ work: { submitter, recipient, isByHand, label }, decide }: ChoiceProps) {
-  const withoutRow = roster.value ? NOBODY : label;
+  const withoutRow = classList.value ? NOBODY : label;
   return (
     <p>
       <span>{recipient ? labelOfRecipient(recipient) : withoutRow}</span>
@@ -250,15 +250,15 @@ function StudentChoice({ work, decide }: ChoiceProps) {
   useLayoutEffect(() => select.current?.focus(), [isOpen.value]);
 
   if (!isOpen.value) {
-    const withRoster = work.waits ? 'Choose the student…' : 'Change…';
+    const withClassList = work.waits ? 'Choose the student…' : 'Change…';
     return (
       <button class="go" onClick={() => (isOpen.value = true)}>
-        {roster.value ? withRoster : 'Same student as…'}
+        {classList.value ? withClassList : 'Same student as…'}
       </button>
     );
   }
 
-  const options = roster.value ? rowOptions(work, roster.value) : joinOptions(work);
+  const options = classList.value ? rowOptions(work, classList.value) : joinOptions(work);
   const option = options.find(({ label }) => label === chosen.value);
   const match = (): void => {
     isOpen.value = false;

@@ -13,7 +13,7 @@ import { KeepAllButton } from '../marking/class-answers';
 import { classQuestions } from '../marking/overrule';
 import { hasMarking, MarkingRemarks } from '../marking/status';
 import { UnclearMarks } from '../marking/unclear-marks';
-import { isComplete, roster, sheet } from '../submissions/sheet-state';
+import { isComplete, classList, sheet } from '../submissions/sheet-state';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
@@ -37,7 +37,7 @@ const HEADINGS: [Remark['kind'], string][] = [
 
 /** Work that waits for a match is in the table of matches instead. */
 function textsOf({ entry, remarks }: Student, kind: Remark['kind']): string[] {
-  if (kind === 'unclear match' && roster.value !== null && entry === null) return [];
+  if (kind === 'unclear match' && classList.value !== null && entry === null) return [];
   return remarks.filter((remark) => remark.kind === kind).map(({ text }) => text);
 }
 

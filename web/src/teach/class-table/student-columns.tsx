@@ -1,4 +1,4 @@
-/** Asks the teacher which columns of her roster name the student. */
+/** Asks the teacher which columns of her class list name the student. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { ClassList } from '../../grading/class/class-list/class-list';
 import {
@@ -12,7 +12,7 @@ import {
 import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
-import { confirmColumns, draftColumns } from '../submissions/roster-state';
+import { confirmColumns, draftColumns } from '../submissions/class-list-state';
 import { awaitsColumns, clues } from '../submissions/sheet-state';
 
 const SHOWN_ROWS = 3;

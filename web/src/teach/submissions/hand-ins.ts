@@ -31,7 +31,7 @@ import { judgeAll } from './judges';
 import { linkedExercises } from '../assignment/linked-exercises';
 import { storeFromFile } from './stored-marks';
 import { assignmentsAmong } from '../assignment/named-assignments';
-import { rostersAmong, setRoster, takeRoster } from './roster-state';
+import { classListsAmong, setClassList, takeClassList } from './class-list-state';
 import { fittingSalt, isSaltFile, saltInFile } from '../salts/salt-files';
 import { awaitingSalt, isBlank, formSalt, saltOf, storedSpelling, spellingOfKey } from '../salts/salts';
 import { bundled, dependsOnSalt, tasksSetUp } from '../assignment/set-up';
@@ -159,11 +159,11 @@ export async function take(found: Found): Promise<void> {
   if (!(await loadReader())) return;
 
   const saltFiles = found.files.filter(isSaltFile);
-  const rosters = rostersAmong(found.files).filter((file) => !saltFiles.includes(file));
-  wrong.value = await takeRoster(rosters);
-  const files = found.files.filter((file) => !rosters.includes(file) && !saltFiles.includes(file));
-  // A roster changes no verdict.
-  if (rosters.length > 0 && rosters.length === found.files.length) return;
+  const classLists = classListsAmong(found.files).filter((file) => !saltFiles.includes(file));
+  wrong.value = await takeClassList(classLists);
+  const files = found.files.filter((file) => !classLists.includes(file) && !saltFiles.includes(file));
+  // A class list changes no verdict.
+  if (classLists.length > 0 && classLists.length === found.files.length) return;
   preparing.value = 'Reading the files…';
   try {
     await takeFiles({ ...found, files });
@@ -460,7 +460,7 @@ export function clear(): void {
   handIns = new Map();
   submitters = new Map();
   batch(() => {
-    setRoster('');
+    setClassList('');
     forgetTableChoices();
     results.value = [];
     skippedFiles.value = [];

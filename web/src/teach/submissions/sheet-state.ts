@@ -37,8 +37,8 @@ import {
   decimalMark,
   draftColumns,
   forgetColumns,
-  rosterFile,
-} from './roster-state';
+  classListFile,
+} from './class-list-state';
 import { versionQuestions } from '../assignment/versions';
 import { marks } from './stored-marks';
 import { bundled, tasksSetUp } from '../assignment/set-up';
@@ -96,37 +96,39 @@ export const gradedNames = computed(() => {
 
 export const assignmentTitle = computed(() => (droppedCourse.value ?? setUpCourse.value)?.title ?? '');
 
-// As text, the clues stay equal when the files are graded again, so a large roster is not searched again.
+// As text, the clues stay equal when the files are graded again, so a large class list is not searched again.
 const cluesAsText = computed(() => JSON.stringify(cluesOf(unmarkedRows.value, assignmentTitle.value)));
 
 export const clues = computed(() => JSON.parse(cluesAsText.value) as Clues);
 
-const rosterAlone = computed(() =>
+const classListAlone = computed(() =>
   candidates.value.length > 0 ? bestFitting(candidates.value, clues.value) : null,
 );
 
 // Further submissions may fit another sheet.
-computed(() => rosterAlone.value?.worksheet?.name).subscribe(forgetColumns);
+computed(() => classListAlone.value?.worksheet?.name).subscribe(forgetColumns);
 
-const confirmedColumns = computed(() => rosterAlone.value && confirmedColumnsOf(rosterAlone.value));
+const confirmedColumns = computed(() => classListAlone.value && confirmedColumnsOf(classListAlone.value));
 
-const proposedRoster = computed(() => rosterAlone.value && withClues(rosterAlone.value, clues.value));
+const proposedClassList = computed(
+  () => classListAlone.value && withClues(classListAlone.value, clues.value),
+);
 
-export const roster = computed(() => {
-  const proposed = proposedRoster.value;
+export const classList = computed(() => {
+  const proposed = proposedClassList.value;
   const choice = draftColumns.value ?? confirmedColumns.value;
   return proposed && choice && !proposed.isSettled ? withClues(proposed, clues.value, choice) : proposed;
 });
 
 /** Whether the teacher has yet to say which columns name the student. Until then, no total is saved. */
 export const awaitsColumns = computed(() => {
-  if (roster.value === null || roster.value.isSettled) return false;
+  if (classList.value === null || classList.value.isSettled) return false;
 
   // Columns that were right for another class may be wrong for these submissions.
-  if (roster.value.doubts.some((doubt) => !confirmedDoubts.value.includes(doubt))) return true;
+  if (classList.value.doubts.some((doubt) => !confirmedDoubts.value.includes(doubt))) return true;
 
   // The proposal also stays if the remembered choice does not fit this file.
-  return draftColumns.value !== null || roster.value === proposedRoster.value;
+  return draftColumns.value !== null || classList.value === proposedClassList.value;
 });
 
 /** Whether the submissions name an assignment whose points are unknown here. Their totals would mean nothing. */
@@ -150,7 +152,7 @@ export const sheet = computed(() => {
     set: tasks && idsOfTasks(tasks),
     titles: titles.value,
     points: tasks?.points,
-    classList: roster.value,
+    classList: classList.value,
     skipped: isComplete.value ? skippedFiles.value : [],
     countsLatest: countsLatest.value,
     latestIn: tasks?.counts === 'latest' ? idsOfTasks(tasks) : [],
@@ -163,7 +165,7 @@ export const sheet = computed(() => {
 /** Every file, with its student's marks. */
 export const rows = computed(() => sheet.value.files);
 
-export const matchedWork = computed(() => matchedWorkIn(sheet.value, roster.value !== null));
+export const matchedWork = computed(() => matchedWorkIn(sheet.value, classList.value !== null));
 
 export function exportSheet(): void {
   download('sheet.csv', 'text/csv', `\ufeff${tableAsCsv(sheet.value)}`);
@@ -177,17 +179,17 @@ export const gradeColumn = computed(() => {
   if (choices.value.column) return choices.value.column;
 
   // The loaded gradebook predates the import of another assignment's grades, so their column still looks unused.
-  const likely = roster.value && columnFor(roster.value, assignmentTitle.value, sheet.value.most);
+  const likely = classList.value && columnFor(classList.value, assignmentTitle.value, sheet.value.most);
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
 /** The text in the field "This column is out of". The list only prefills it. */
 export const outOfText = computed(() => {
-  if (roster.value === null || gradeColumn.value === null) return '';
+  if (classList.value === null || gradeColumn.value === null) return '';
 
   const typed = choices.value.outOf;
   if (typed?.heading === gradeColumn.value.heading) return typed.text;
-  return String(proposedMaximum(roster.value, gradeColumn.value, sheet.value.most));
+  return String(proposedMaximum(classList.value, gradeColumn.value, sheet.value.most));
 });
 
 /** Null while the field holds no maximum. */
@@ -196,20 +198,20 @@ export const outOf = computed(() => {
   return number !== null && (number > 0 || number === sheet.value.most) ? number : null;
 });
 
-/** The roster with the grades, once everything is graded and its column is known. */
+/** The class list with the grades, once everything is graded and its column is known. */
 export const gradebook = computed(() => {
-  if (!canExport.value || roster.value === null || gradeColumn.value === null || outOf.value === null)
+  if (!canExport.value || classList.value === null || gradeColumn.value === null || outOf.value === null)
     return null;
 
   const answers = { outOf: outOf.value, decimalMark: decimalMark.value };
-  return fillGradebook(roster.value, sheet.value, gradeColumn.value, answers);
+  return fillGradebook(classList.value, sheet.value, gradeColumn.value, answers);
 });
 
 export function exportGradebook(): void {
   const text = gradebook.value?.text;
   if (!text || !canSaveTotals.value) return;
 
-  const stem = rosterFile.value?.name.replace(/\.\w+$/, '') ?? 'roster';
+  const stem = classListFile.value?.name.replace(/\.\w+$/, '') ?? 'roster';
   download(`${stem}-graded.csv`, 'text/csv', text);
   if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
 }

@@ -22,14 +22,14 @@ const CLASS = [submission('a', 'Ann Lee', 1), submission('b', 'Bo Ng', 2), submi
 
 function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
-  const roster = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
+  const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
   const gradingOptions = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
-  const sheet = classTableOf(rows, { ...gradingOptions, classList: roster });
+  const sheet = classTableOf(rows, { ...gradingOptions, classList: classList });
 
-  const totals = roster.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
+  const totals = classList.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
   return {
-    ...fillGradebook(roster, sheet, columnFor(roster, 'Week 3', 10)!, { outOf: 10 }),
-    roster,
+    ...fillGradebook(classList, sheet, columnFor(classList, 'Week 3', 10)!, { outOf: 10 }),
+    classList,
     sheet,
     totals,
   };
@@ -79,10 +79,10 @@ test.each([
   'Etunimi Sukunimi Tutor Email',
 ])('the names and the header are found under “%s”', (headings) => {
   for (const list of listsWith(headings)) {
-    const { totals, text, roster } = graded(list);
+    const { totals, text, classList } = graded(list);
     expect(totals, list).toEqual([1, 2, 3]);
     expect(text!.split('\n')[0], list).toMatch(/Week 3$/);
-    expect(roster.doubts, list).toEqual([]);
+    expect(classList.doubts, list).toEqual([]);
   }
 });
 
@@ -96,9 +96,9 @@ describe('a column of reviewers', () => {
   ])('makes “%s” match nobody, however few have submitted', (headings) => {
     for (const list of listsWith(headings)) {
       for (const results of [CLASS, CLASS.slice(0, 1)]) {
-        const { filled, roster } = graded(list, results);
+        const { filled, classList } = graded(list, results);
         expect(filled, list).toBe(0);
-        expect(roster.doubts[0], list).toContain('The columns disagree');
+        expect(classList.doubts[0], list).toContain('The columns disagree');
       }
     }
   });
@@ -119,26 +119,26 @@ describe('a column of reviewers', () => {
   });
 
   test('is named, and the teacher’s choice settles it', () => {
-    expect(graded(reviewers).roster.doubts).toEqual([
+    expect(graded(reviewers).classList.doubts).toEqual([
       'The columns disagree: “Ann Lee” is row 4 by “Revisor”, but row 2 by “Aluno”.',
     ]);
     expect(graded(reviewers, CLASS, { header: 0, columns: [1] }).totals).toEqual([1, 2, 3]);
   });
 
   test('loses against a heading that we know, with a doubt', () => {
-    const { totals, roster } = graded(reviewers.replace('Aluno', 'Name'));
-    expect([totals, roster.doubts.length]).toEqual([[1, 2, 3], 1]);
+    const { totals, classList } = graded(reviewers.replace('Aluno', 'Name'));
+    expect([totals, classList.doubts.length]).toEqual([[1, 2, 3], 1]);
   });
 
   test('is doubted if nobody fits the names under a heading that we know', () => {
-    expect(graded('Name,Revisor\nАнна Ли,Bo Ng\nБо Нг,Ann Lee').roster.doubts).toEqual([
+    expect(graded('Name,Revisor\nАнна Ли,Bo Ng\nБо Нг,Ann Lee').classList.doubts).toEqual([
       'Some submissions fit “Revisor”, but not “Name”.',
     ]);
   });
 
   test('is doubted if it only decides between two namesakes', () => {
     const list = 'Revisor,Aluno,ID\nBo Ng,Ann Lee,701\nAnn Lee,Ann Lee,702\nDee Fox,Bo Ng,703';
-    expect(graded(list, CLASS.slice(0, 1)).roster.doubts).toEqual([
+    expect(graded(list, CLASS.slice(0, 1)).classList.doubts).toEqual([
       'The columns disagree: “Ann Lee” is row 3 by “Revisor”, but row 2 by “Aluno”.',
     ]);
   });
@@ -216,8 +216,8 @@ test.each([
   ['Ann Lee\nNg, Bo', 'Ann Lee', 'Bo Ng'],
   ['ID;Adı;Soyadı\n7001;IŞIL;YILMAZ\n7002;ALİ;ÇELİK', 'Işıl Yılmaz', 'Ali Çelik'],
 ])('%j matches %s and %s without a doubt', (list, first, second) => {
-  const { totals, roster } = graded(list, [submission('a', first, 1), submission('b', second, 2)]);
-  expect([totals, roster.doubts]).toEqual([[1, 2], []]);
+  const { totals, classList } = graded(list, [submission('a', first, 1), submission('b', second, 2)]);
+  expect([totals, classList.doubts]).toEqual([[1, 2], []]);
 });
 
 test.each([

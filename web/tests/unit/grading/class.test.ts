@@ -50,13 +50,13 @@ const summary = (results: Result[], more: Partial<GradingOptions> = {}): string[
     [name, total ?? 'blank', ...remarks.map(({ kind }) => kind)].join(' | '),
   );
 
-const rosterOf = (text: string) => readClassList(text) as ClassList;
+const classListOf = (text: string) => readClassList(text) as ClassList;
 
 function filledIn(text: string, results: Result[], answers?: Partial<Answers>) {
-  const roster = withClues(rosterOf(text), cluesOf(rowsOf(results), 'Week 5'));
-  const column = columnFor(roster, 'Week 5', 5)!;
-  return fillGradebook(roster, sheet(results, { classList: roster }), column, {
-    outOf: proposedMaximum(roster, column, 5),
+  const classList = withClues(classListOf(text), cluesOf(rowsOf(results), 'Week 5'));
+  const column = columnFor(classList, 'Week 5', 5)!;
+  return fillGradebook(classList, sheet(results, { classList: classList }), column, {
+    outOf: proposedMaximum(classList, column, 5),
     ...answers,
   });
 }
@@ -109,9 +109,9 @@ describe('students', () => {
   });
 
   test('are never matched on part of a name or a shared name', () => {
-    const roster = rosterOf('Name,ID\nBob Stone,s1\nWei Li,s2\nWei Li,s3');
+    const classList = classListOf('Name,ID\nBob Stone,s1\nWei Li,s2\nWei Li,s3');
     const results = [puzzles('a', 'Bob', 1), puzzles('b', 'Li Wei', 1), puzzles('c', 'Wei Li (S3)', 0.5)];
-    expect(summary(results, { classList: roster })).toEqual([
+    expect(summary(results, { classList: classList })).toEqual([
       'Bob | 5 | unclear match',
       'Bob Stone | blank | no submission',
       'Li Wei | 5 | unclear match',
@@ -151,15 +151,17 @@ describe('students', () => {
       ...puzzles(`submission_${nth}/a.json`, name, 1),
       gradescope: { folder: `submission_${nth}`, submitters: [{ name, ids: [`${nth}@x.org`, sid] }] },
     });
-    const roster = rosterOf('Name,ID\nAnn Lee,1\nDana Lee,2');
-    expect(summary([upload(1, 'Ann Lee', '2'), upload(2, 'Eve Kim', '2')], { classList: roster })).toEqual([
-      'Ann Lee | blank | no submission',
-      'Ann Lee | 5 | unclear match',
-      'Dana Lee | blank | no submission',
-      'Eve Kim | 5 | unclear match',
-    ]);
+    const classList = classListOf('Name,ID\nAnn Lee,1\nDana Lee,2');
+    expect(summary([upload(1, 'Ann Lee', '2'), upload(2, 'Eve Kim', '2')], { classList: classList })).toEqual(
+      [
+        'Ann Lee | blank | no submission',
+        'Ann Lee | 5 | unclear match',
+        'Dana Lee | blank | no submission',
+        'Eve Kim | 5 | unclear match',
+      ],
+    );
     const namesakes = [upload(1, 'Ann Lee', '1'), upload(2, 'Ann Lee', '1')];
-    expect(summary(namesakes, { classList: roster })[0]).toBe('Ann Lee | blank | no submission');
+    expect(summary(namesakes, { classList: classList })[0]).toBe('Ann Lee | blank | no submission');
   });
 
   test.each([
@@ -172,7 +174,7 @@ describe('students', () => {
   });
 
   test('who number their own files are not taken for Canvas users', () => {
-    expect(summary([puzzles('hw_5_1_ann.json', 'Ann', 1)], { classList: rosterOf('Ann') })).toEqual([
+    expect(summary([puzzles('hw_5_1_ann.json', 'Ann', 1)], { classList: classListOf('Ann') })).toEqual([
       'Ann | 5',
     ]);
   });
@@ -192,9 +194,9 @@ describe('students', () => {
       { path: 'submission_metadata.yml', content: new Blob([yaml]) },
     ]);
     const gradescope = { folder: 'submission_7', submitters: submitters.get('submission_7')! };
-    const roster = rosterOf('Name,SID,Email\nA. Lee,007,\nRobert,,b@x.org');
+    const classList = classListOf('Name,SID,Email\nA. Lee,007,\nRobert,,b@x.org');
     expect(
-      summary([{ ...puzzles('submission_7/a.json', 'Ann', 1), gradescope }], { classList: roster }),
+      summary([{ ...puzzles('submission_7/a.json', 'Ann', 1), gradescope }], { classList: classList }),
     ).toEqual(['A. Lee | 5', 'Robert | 5']);
   });
 });
@@ -218,9 +220,9 @@ describe('the gradebook', () => {
       filled: 1,
       warnings: ['Lee, Ann (2) keeps the earlier “EX”.', 'Roe, Dana keeps the earlier “4”.'],
     });
-    expect(columnFor(rosterOf(canvas('')), 'Raft', 5), 'the column is not guessed').toBeNull();
+    expect(columnFor(classListOf(canvas('')), 'Raft', 5), 'the column is not guessed').toBeNull();
     expect(
-      columnFor(rosterOf(canvas('').replace('5.00,5.00', '5,9').replace('-1.00', '')), 'Raft', 5),
+      columnFor(classListOf(canvas('').replace('5.00,5.00', '5,9').replace('-1.00', '')), 'Raft', 5),
     ).toBeNull();
   });
 
@@ -243,7 +245,7 @@ describe('the gradebook', () => {
     ['Name,Week 5 due 1/12\nAnn Lee,', 4],
   ])('proposes the maximum that it states, and has no row of maxima as a student: %j', (list, grade) => {
     expect(filledIn(list, [puzzles('a', 'Ann Lee', 0.8)]).text).toBe(`${list}${grade}\n`);
-    expect(rosterOf(list).entries).toHaveLength(1);
+    expect(classListOf(list).entries).toHaveLength(1);
   });
 
   test('has no row of averages as a student, but has one who is called Max Marks', () => {
@@ -292,7 +294,7 @@ describe('the gradebook', () => {
     ['Surname\tFirst name\tGrade\nLee\tAnn\n', 'Surname\tFirst name\tGrade\nLee\tAnn\t2.5\n'],
     ['Learner,Email\nAnn Lee,a@x.org', 'Learner,Email,Week 5\nAnn Lee,a@x.org,2.5\n'],
     ['Ann Lee\nBob', 'Ann Lee,2.5\nBob,\n'],
-  ])('can be any roster: %j', (before, after) => {
+  ])('can be any class list: %j', (before, after) => {
     expect(filledIn(before, [uploads[0]!]).text).toBe(after);
   });
 
@@ -321,17 +323,17 @@ describe('the gradebook', () => {
         'Username,End-of-Line Indicator\n#a,#',
       ];
       for (let round = 0; round < 25; round++) {
-        const roster = readClassList(
+        const classList = readClassList(
           Array.from({ length: below(20) }, () => pieces[below(pieces.length)]).join(''),
         );
-        if ('place' in roster) continue;
+        if ('place' in classList) continue;
         const { text } = fillGradebook(
-          roster,
-          sheet(uploads, { classList: roster }),
-          columnFor(roster, '=x', 5) ?? newColumn(roster, '=x'),
+          classList,
+          sheet(uploads, { classList: classList }),
+          columnFor(classList, '=x', 5) ?? newColumn(classList, '=x'),
           { outOf: 5, decimalMark: '.' },
         );
-        const cells = Papa.parse<string[]>(text!, { delimiter: roster.delimiter }).data.flat();
+        const cells = Papa.parse<string[]>(text!, { delimiter: classList.delimiter }).data.flat();
         expect(cells.filter((cell) => cell.startsWith('='))).toEqual([]);
       }
     },
@@ -357,9 +359,9 @@ describe('Blackboard', () => {
   });
 
   test.each(['Week 5', 'Quiz_3_1'])('keeps usernames with underscores apart under the title %s', (title) => {
-    const roster = rosterOf('Name,Username,A |1\nAnn,ann_lee,\nBob,bob,\nCy,lee,');
+    const classList = classListOf('Name,Username,A |1\nAnn,ann_lee,\nBob,bob,\nCy,lee,');
     const results = [puzzles(attempt('ann_lee', title), 'Ann', 1), puzzles(attempt('bob', title), 'Bob', 0)];
-    expect(summary(results, { classList: roster })).toEqual([
+    expect(summary(results, { classList: classList })).toEqual([
       'Ann | 5',
       'Bob | 0',
       'Cy | blank | no submission',
@@ -478,7 +480,7 @@ describe('teams', () => {
     const rows = teams.map(
       (team, nth) => `Participant ${5 + nth},${['Ann Lee', 'Bo Wu', 'Cy Ng'][nth]},,${team},,5.00`,
     );
-    return rosterOf([`Identifier,Full name,Status,${heading},Grade,Maximum grade`, ...rows].join('\n'));
+    return classListOf([`Identifier,Full name,Status,${heading},Grade,Maximum grade`, ...rows].join('\n'));
   };
   const moodle = (one: string, other: string) => [
     puzzles(`${one}_assignsubmission_file/a.json`, 'Bo Wu', 1),
@@ -492,14 +494,14 @@ describe('teams', () => {
     ['Group', 'Ann & Bo', 'Blue', 'Ann amp; Bo_7', 'Blue_5'],
     ['Group', '第一组', 'Default group', '第一组_9', 'Default group'],
   ])('on Moodle share a grade: %s, %s', (heading, one, other, oneFolder, otherFolder) => {
-    const roster = worksheet(heading, one, one, other);
-    expect(summary(moodle(oneFolder, otherFolder), { classList: roster })).toEqual(GRADES);
+    const classList = worksheet(heading, one, one, other);
+    expect(summary(moodle(oneFolder, otherFolder), { classList: classList })).toEqual(GRADES);
   });
 
   test('that the worksheet lacks do not go to the participant with their number', () => {
-    const roster = rosterOf('Identifier,Status,Group,Grade,Maximum grade\nParticipant 5,,Blue,,5.00');
+    const classList = classListOf('Identifier,Status,Group,Grade,Maximum grade\nParticipant 5,,Blue,,5.00');
     const { students } = sheet([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], {
-      classList: roster,
+      classList: classList,
     });
     expect(students.find(({ entry }) => entry)!.total).toBeNull();
   });
@@ -516,7 +518,7 @@ describe('teams', () => {
       puzzles(`${prefix}2_LATE_103_9002_a.json`, '', 0.5),
     ];
     const gradebook = (heading: string) =>
-      rosterOf(
+      classListOf(
         `Student,ID,SIS Login ID,Section,${heading}\nAnn Lee,101,a,A,${name} 1\nBo Wu,102,b,A,${name} 1\nCy Ng,103,c,A,${name} 2`,
       );
     expect(summary(results, { classList: gradebook('Group') })).toEqual(GRADES.with(2, 'Cy Ng | 2.5 | late'));
@@ -528,10 +530,10 @@ describe('teams', () => {
 });
 
 test('a row whose name we cannot read takes the name of its uploader', () => {
-  const roster = rosterOf(
+  const classList = classListOf(
     'Identificador,Nome completo,Status,Nota,Nota máxima,Pode mudar,Envio,Comentários\n' +
       'Participante501,Ana Lima,Enviado,,"5,00",Sim,-,\n',
   );
   const upload = puzzles('Ana Lima_501_assignsubmission_file/a.json', 'Ana', 1);
-  expect(summary([upload], { classList: roster })).toEqual(['Ana Lima | 5']);
+  expect(summary([upload], { classList: classList })).toEqual(['Ana Lima | 5']);
 });

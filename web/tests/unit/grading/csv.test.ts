@@ -25,8 +25,8 @@ test('a cell with a million line breaks is guarded', () => {
 });
 
 test('empty rows keep their place, and fit nobody', () => {
-  const roster = readClassList(`Ann Lee,s1\n${',\n'.repeat(100_000)}Bo Ng,s2`) as ClassList;
-  const { fits, entries } = withClues(roster, { submitters: [['Bo Ng']], platforms: [], title: '' });
+  const classList = readClassList(`Ann Lee,s1\n${',\n'.repeat(100_000)}Bo Ng,s2`) as ClassList;
+  const { fits, entries } = withClues(classList, { submitters: [['Bo Ng']], platforms: [], title: '' });
 
   expect(entries.map(({ row }) => row)).toEqual([0, 100_001]);
   expect(fits[0]!.rowsByText.get('Bo Ng')).toEqual([100_001]);

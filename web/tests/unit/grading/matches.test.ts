@@ -32,17 +32,17 @@ const resultOf = ({ path, typed, points }: Upload): Result => ({
 
 function graded(list: string, uploads: readonly Upload[], choice?: ColumnChoice, marks?: Marks) {
   const rows = rowsOf(uploads.map(resultOf));
-  const roster = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
+  const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
   const sheet = classTableOf(rows, {
     set: ['task'],
     titles: new Map(),
     points: { task: 100 },
-    classList: roster,
+    classList: classList,
     marks,
   });
 
-  const totals = roster.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
-  return { roster, totals, work: matchedWorkIn(sheet, true) };
+  const totals = classList.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
+  return { classList, totals, work: matchedWorkIn(sheet, true) };
 }
 
 /** As they come back from "Save marks". */
@@ -77,8 +77,8 @@ test('nor is it if nobody chose the columns, unless they are in doubt', () => {
   let trusted = 0;
   for (const seed of SEEDS) {
     const { list, uploads, earned, story } = generated(seed, false);
-    const { roster, totals } = graded(list, uploads);
-    if (columnDoubts(roster).length > 0 || roster.header < 0) continue;
+    const { classList, totals } = graded(list, uploads);
+    if (columnDoubts(classList).length > 0 || classList.header < 0) continue;
 
     trusted += 1;
     expect(totals, story).toEqual(withBlanksFrom(totals, earned));
@@ -96,16 +96,16 @@ test('if every student typed the ID or a whole name that only they have, no tota
 test('once the teacher has confirmed what waits, every total is in its row', () => {
   for (const seed of SEEDS) {
     const { list, choice, uploads, earned, story } = generated(seed, false);
-    const { roster, work } = graded(list, uploads, choice);
+    const { classList, work } = graded(list, uploads, choice);
 
     const waiting = work.filter(({ waits }) => waits);
     const choices = waiting.map(({ submitter }): Parameters<typeof handMatches>[0][number] => {
       const { points } = uploads.find(({ path }) => path === submitter.files[0]!.file)!;
-      const entries = roster.entries.filter((_, row) => earned[row] === points);
+      const entries = classList.entries.filter((_, row) => earned[row] === points);
       if (entries.length === 0) return [submitter, 'nobody'];
       return [submitter, entries.length > 1 ? { entries, team: entries[0]!.team! } : { entries }];
     });
-    expect(graded(list, uploads, choice, savedMarks(choices, roster)).totals, story).toEqual(earned);
+    expect(graded(list, uploads, choice, savedMarks(choices, classList)).totals, story).toEqual(earned);
   }
 });
 
@@ -140,9 +140,9 @@ describe('two zips with one typed name', () => {
       }),
     );
     const rows = rowsOf(results);
-    const roster = list ? withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3')) : null;
+    const classList = list ? withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3')) : null;
 
-    const { students } = classTableOf(rows, { set: ['a', 'b'], titles: new Map(), classList: roster });
+    const { students } = classTableOf(rows, { set: ['a', 'b'], titles: new Map(), classList: classList });
     return students.filter(({ entry }) => entry || !list).map(({ total }) => total);
   }
 
@@ -175,9 +175,9 @@ describe('a match by hand', () => {
   const upload = (path: string, points = 5, typed = 'Bo Ng'): Upload => ({ path, typed, points });
 
   function marksFor(uploads: Upload[], row: number): Marks {
-    const { roster, work } = graded(LIST, uploads);
+    const { classList, work } = graded(LIST, uploads);
     const { submitter } = work.find((one) => one.submitter.files[0]!.file === uploads[0]!.path)!;
-    return savedMarks([[submitter, { entries: [roster.entries[row]!] }]], roster);
+    return savedMarks([[submitter, { entries: [classList.entries[row]!] }]], classList);
   }
 
   test('follows its row through a reordered list, but goes to no namesake', () => {

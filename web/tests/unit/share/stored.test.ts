@@ -287,15 +287,15 @@ describe('browser storage', () => {
 
   test('restores the columns that a teacher chose for a list with these headings', async () => {
     comesBack('teacher-columns-1.10');
-    const { candidates, confirmedColumnsOf, setRoster } =
-      await import('../../../src/teach/submissions/roster-state');
+    const { candidates, confirmedColumnsOf, setClassList } =
+      await import('../../../src/teach/submissions/class-list-state');
 
-    setRoster(
+    setClassList(
       "Another class\nS.No,Roll No,Name of the Student,Father's Name,Batch\n1,7001,Ann Lee,Al Lee,A1",
     );
     expect(confirmedColumnsOf(candidates.value[0]!)).toEqual({ header: 1, columns: [1, 2] });
 
-    setRoster('S.No,Name of the Student,Roll No\n1,Ann Lee,7001');
+    setClassList('S.No,Name of the Student,Roll No\n1,Ann Lee,7001');
     expect(confirmedColumnsOf(candidates.value[0]!)).toBeUndefined();
   });
 

@@ -68,8 +68,8 @@ test.each([
   ['Status', 'Submitted for grading - 3 mins 31 secs late', 'Submitted for grading - 2 days early'],
   ['Lateness (H:M:S)', '00:10:00', '00:00:00'],
 ])('the sheet shows the late mark in a gradebook’s column %s', (heading, late, onTime) => {
-  const roster = readClassList(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as ClassList;
-  const { students } = classTableOf([], { set: [], titles: new Map(), classList: roster });
+  const classList = readClassList(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as ClassList;
+  const { students } = classTableOf([], { set: [], titles: new Map(), classList: classList });
   expect(students.map(({ remarks }) => remarks.some(({ kind }) => kind === 'late'))).toEqual([true, false]);
 });
 
@@ -137,13 +137,13 @@ const inMoodle = (week: number, id: number): string =>
 const inBlackboard = (week: number): string =>
   `Week ${week}_dfox_attempt_2026-10-0${week}-10-00-00_hw.zip/answer.json`;
 
-function sheetOfTwoWeeks(own: string, other: string, roster?: ClassList) {
+function sheetOfTwoWeeks(own: string, other: string, classList?: ClassList) {
   const rows = rowsOf([answer(own, 'a'), answer(other, 'c', NEXT_WEEK)]);
   return classTableOf(rows, {
     set: GRADED.tasks,
     titles: new Map(),
     assignments: [GRADED],
-    classList: roster,
+    classList: classList,
   });
 }
 
@@ -151,8 +151,8 @@ test.each([
   [inMoodle(6, 601), inMoodle(7, 701)],
   [inBlackboard(6), inBlackboard(7)],
 ])('a student has one row, although %s and %s name her differently', (own, other) => {
-  for (const roster of [undefined, readClassList('Name,ID\nDana Fox,dfox') as ClassList]) {
-    expect(sheetOfTwoWeeks(own, other, roster)).toMatchObject({
+  for (const classList of [undefined, readClassList('Name,ID\nDana Fox,dfox') as ClassList]) {
+    expect(sheetOfTwoWeeks(own, other, classList)).toMatchObject({
       students: [{ total: 1, remarks: [{ kind: 'set aside' }] }],
       strays: [],
     });

@@ -16,11 +16,11 @@ const resultOf = (upload: string): Result => ({
   verdict: 'solved',
 });
 
-function pathsFor(uploads: string[], roster: ClassList | null = null): string[] {
+function pathsFor(uploads: string[], classList: ClassList | null = null): string[] {
   const { students } = classTableOf(rowsOf(uploads.map(resultOf)), {
     set: ['task'],
     titles: new Map(),
-    classList: roster,
+    classList: classList,
   });
   const withFiles = students.filter(({ files }) => files.length > 0);
   return feedbackPaths(withFiles);
@@ -55,18 +55,18 @@ Participant 5,Cy Wu,No submission,Blue,,100.00
 `) as ClassList;
 const TEAMS = readClassList('Name,Group\nAnn Lee,Red\nBo Ng,Red\n') as ClassList;
 
-test.each([WORKSHEET, TEAMS])('on Moodle, a team’s feedback keeps the team’s number', (roster) => {
-  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], roster)).toEqual([
+test.each([WORKSHEET, TEAMS])('on Moodle, a team’s feedback keeps the team’s number', (classList) => {
+  expect(pathsFor(['Red_5_assignsubmission_file/a.json'], classList)).toEqual([
     'Red_5_assignsubmission_file/feedback.html',
     'Red_5_assignsubmission_file/feedback-2.html',
   ]);
-  expect(pathsFor(['Green_5_assignsubmission_file/a.json'], roster)).toEqual([
+  expect(pathsFor(['Green_5_assignsubmission_file/a.json'], classList)).toEqual([
     'Green_5_assignsubmission_file/feedback.html',
   ]);
 });
 
-test.each([WORKSHEET, TEAMS])('a student’s own upload keeps its prefix with a roster', (roster) => {
-  expect(pathsFor(['Ann Lee_3_assignsubmission_file/a.json'], roster)).toEqual([
+test.each([WORKSHEET, TEAMS])('a student’s own upload keeps its prefix with a class list', (classList) => {
+  expect(pathsFor(['Ann Lee_3_assignsubmission_file/a.json'], classList)).toEqual([
     'Ann Lee_3_assignsubmission_file/feedback.html',
   ]);
 });

@@ -1,4 +1,4 @@
-/** The roster above the sheet: how to add one, which column gets the grades, and its download. */
+/** The class list above the sheet: how to add one, which column gets the grades, and its download. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { labelOfEncoding } from '../../files/encodings';
 import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook/gradebook';
@@ -15,13 +15,13 @@ import { wrong } from '../submissions/hand-ins';
 import { FilePicker } from '../assignment/parts';
 import {
   chooseSheet,
-  pastedRoster,
-  rosterError,
-  rosterFile,
-  setRoster,
-  takeRoster,
-  undecodedRoster,
-} from '../submissions/roster-state';
+  pastedClassList,
+  classListError,
+  classListFile,
+  setClassList,
+  takeClassList,
+  undecodedClassList,
+} from '../submissions/class-list-state';
 import {
   assignmentTitle,
   canSaveTotals,
@@ -29,29 +29,29 @@ import {
   gradebook,
   gradeColumn,
   outOf,
-  roster,
+  classList,
 } from '../submissions/sheet-state';
 import { EncodingChoice } from './encoding-choice';
 import { GradebookQuestions } from './gradebook-questions';
 import { StudentColumns } from './student-columns';
 
-export function RosterPart() {
-  const canAdd = rosterFile.value === null && results.value.length > 0;
+export function ClassListPart() {
+  const canAdd = classListFile.value === null && results.value.length > 0;
   return (
     <>
-      {undecodedRoster.value ? <EncodingChoice of={undecodedRoster.value} /> : null}
-      {canAdd ? <AddRoster /> : null}
-      {roster.value ? <Gradebook of={roster.value} /> : null}
+      {undecodedClassList.value ? <EncodingChoice of={undecodedClassList.value} /> : null}
+      {canAdd ? <AddClassList /> : null}
+      {classList.value ? <Gradebook of={classList.value} /> : null}
     </>
   );
 }
 
 async function takePicked(input: HTMLInputElement): Promise<void> {
-  wrong.value = await takeRoster(filesOfInput(input).files);
+  wrong.value = await takeClassList(filesOfInput(input).files);
 }
 
-function AddRoster() {
-  const error = rosterError.value;
+function AddClassList() {
+  const error = classListError.value;
   return (
     <details class="class-list">
       <summary>Add your gradebook or class list, and get it back with the grades filled in</summary>
@@ -70,8 +70,8 @@ function AddRoster() {
           id="class-list"
           rows={4}
           spellcheck={false}
-          value={pastedRoster.value}
-          onInput={(e) => setRoster(e.currentTarget.value)}
+          value={pastedClassList.value}
+          onInput={(e) => setClassList(e.currentTarget.value)}
         />
       </div>
       {error ? (
@@ -88,9 +88,9 @@ function Gradebook({ of }: { of: ClassList }) {
   const filled = gradebook.value;
   const students = plural(of.entries.length, 'student');
   return (
-    <section class="roster" aria-label="Roster">
+    <section class="class-list-part" aria-label="Roster">
       <p>
-        <b>{rosterFile.value?.name ?? 'Pasted list'}</b>{' '}
+        <b>{classListFile.value?.name ?? 'Pasted list'}</b>{' '}
         <span class="quiet-text">
           {formatOf(of.platform).label} ·{' '}
           {filled ? `${count(filled.filled)} of ${students} graded` : students}
@@ -109,7 +109,7 @@ function Gradebook({ of }: { of: ClassList }) {
         Save gradebook
         <span id={maximumId}>{filled ? `(out of ${outOf.value})` : ''}</span>
       </button>
-      <button class="quiet" onClick={() => setRoster('')}>
+      <button class="quiet" onClick={() => setClassList('')}>
         Remove
       </button>
       <FileNote of={of} />
@@ -128,7 +128,7 @@ function Gradebook({ of }: { of: ClassList }) {
 
 /** Says how the file was read, if the gradebook cannot be saved in the same form. */
 function FileNote({ of }: { of: ClassList }) {
-  const { converted } = rosterFile.value ?? {};
+  const { converted } = classListFile.value ?? {};
 
   // The button with which the teacher chose the encoding is gone.
   const button = useRef<HTMLButtonElement>(null);
@@ -136,19 +136,19 @@ function FileNote({ of }: { of: ClassList }) {
 
   if (of.worksheet && of.platform) {
     return (
-      <p class="roster-note">
+      <p class="class-list-note">
         The sheet “{of.worksheet.name}” is saved as a CSV file, with only the columns that {of.platform} needs
         for the import.
       </p>
     );
   }
-  if (gradebook.value?.pasteAdvice) return <p class="roster-note">{gradebook.value.pasteAdvice}</p>;
+  if (gradebook.value?.pasteAdvice) return <p class="class-list-note">{gradebook.value.pasteAdvice}</p>;
   if (!converted) return null;
 
   return (
-    <p class="roster-note">
+    <p class="class-list-note">
       The file is read as {labelOfEncoding(converted.encoding)}, and the gradebook is saved as UTF-8.{' '}
-      <button class="go" ref={button} onClick={() => (undecodedRoster.value = converted.from)}>
+      <button class="go" ref={button} onClick={() => (undecodedClassList.value = converted.from)}>
         Change encoding
       </button>
     </p>
@@ -156,7 +156,7 @@ function FileNote({ of }: { of: ClassList }) {
 }
 
 function SheetChoice({ of }: { of: ClassList }) {
-  const names = rosterFile.value?.rosters.flatMap(({ worksheet }) => worksheet?.name ?? []) ?? [];
+  const names = classListFile.value?.classLists.flatMap(({ worksheet }) => worksheet?.name ?? []) ?? [];
   if (!of.worksheet || names.length < 2) return null;
 
   return (

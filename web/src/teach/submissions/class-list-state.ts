@@ -1,4 +1,4 @@
-/** The roster on the page. Only the teacher's choices of columns and of the decimal mark are stored. */
+/** The class list on the page. Only the teacher's choices of columns and of the decimal mark are stored. */
 import { batch, computed, signal } from '@preact/signals';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { tooLarge, UnknownEncoding } from '../../files/decoded';
@@ -20,49 +20,54 @@ import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { forgetChoices } from '../assignment/grading-choices';
 
 /** A file that is not in Unicode. */
-export interface UndecodedRoster {
+export interface UndecodedClassList {
   name: string;
   bytes: Uint8Array<ArrayBuffer>;
 }
 
-interface RosterFile {
+interface ClassListFile {
   name: string;
   /** A workbook has one for each sheet. */
-  rosters: ClassList[];
+  classLists: ClassList[];
   /** Set if the teacher chose the sheet. */
   chosen?: ClassList;
   /** Set if the teacher chose the encoding. */
-  converted?: { from: UndecodedRoster; encoding: Encoding };
+  converted?: { from: UndecodedClassList; encoding: Encoding };
 }
 
 /** At most one of these two is in use. */
-export const rosterFile = signal<RosterFile | null>(null);
-export const pastedRoster = signal('');
+export const classListFile = signal<ClassListFile | null>(null);
+export const pastedClassList = signal('');
 
-/** The file whose encoding the page is asking for. Meanwhile, the previous roster stays. */
-export const undecodedRoster = signal<UndecodedRoster | null>(null);
+/** The file whose encoding the page is asking for. Meanwhile, the previous class list stays. */
+export const undecodedClassList = signal<UndecodedClassList | null>(null);
 
-const pasted = computed(() => (pastedRoster.value.trim() === '' ? null : readPastedList(pastedRoster.value)));
+const pasted = computed(() =>
+  pastedClassList.value.trim() === '' ? null : readPastedList(pastedClassList.value),
+);
 
-/** The rosters among which the submissions decide, as they read without the submissions. */
+/** The class lists among which the submissions decide, as they read without the submissions. */
 export const candidates = computed((): ClassList[] => {
-  const file = rosterFile.value;
-  if (file) return file.chosen ? [file.chosen] : file.rosters;
+  const file = classListFile.value;
+  if (file) return file.chosen ? [file.chosen] : file.classLists;
   return pasted.value && 'rows' in pasted.value ? [pasted.value] : [];
 });
 
-export const rosterError = computed(() => (pasted.value && 'place' in pasted.value ? pasted.value : null));
+export const classListError = computed(() => (pasted.value && 'place' in pasted.value ? pasted.value : null));
 
 export function chooseSheet(name: string): void {
-  const file = rosterFile.value!;
-  rosterFile.value = { ...file, chosen: file.rosters.find(({ worksheet }) => worksheet?.name === name)! };
+  const file = classListFile.value!;
+  classListFile.value = {
+    ...file,
+    chosen: file.classLists.find(({ worksheet }) => worksheet?.name === name)!,
+  };
 }
 
-export function setRoster(text: string, file: RosterFile | null = null): void {
+export function setClassList(text: string, file: ClassListFile | null = null): void {
   batch(() => {
-    pastedRoster.value = text;
-    rosterFile.value = file;
-    undecodedRoster.value = null;
+    pastedClassList.value = text;
+    classListFile.value = file;
+    undecodedClassList.value = null;
     forgetColumns();
   });
 }
@@ -77,7 +82,7 @@ export function forgetColumns(): void {
 /** The columns while the teacher changes them. */
 export const draftColumns = signal<ColumnChoice | null>(null);
 
-/** The doubts that the teacher saw when she confirmed this roster's columns. Remembered columns come with none. */
+/** The doubts that the teacher saw when she confirmed this class list's columns. Remembered columns come with none. */
 export const confirmedDoubts = signal<readonly string[]>([]);
 
 /** A record is named after the header, or else after the first row. */
@@ -122,7 +127,7 @@ export function setDecimalMark(mark: DecimalMark): void {
 }
 
 /** A table in a folder, or with an uploader in its name, is a student's file. */
-export function rostersAmong(files: readonly Dropped[]): Dropped[] {
+export function classListsAmong(files: readonly Dropped[]): Dropped[] {
   const isAlone = files.length === 1;
   return files.filter(({ name }) => {
     if (name.includes('/') || /(salt|\.json)\.txt$/i.test(name)) return false;
@@ -131,8 +136,8 @@ export function rostersAmong(files: readonly Dropped[]): Dropped[] {
   });
 }
 
-/** Returns the errors. After one, the previous roster stays. */
-export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
+/** Returns the errors. After one, the previous class list stays. */
+export async function takeClassList(files: readonly Dropped[]): Promise<string[]> {
   if (files.length > 1) return [`${files.length} files could be the roster. Drop the right one by itself.`];
   const file = files[0]?.file;
   if (!file) return [];
@@ -149,7 +154,7 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
     if (!(failure instanceof UnknownEncoding))
       return [`${name}: ${(failure as Error).message}. ${PASTE_INSTEAD}`];
 
-    undecodedRoster.value = { name, bytes };
+    undecodedClassList.value = { name, bytes };
     return [];
   }
 }
@@ -157,17 +162,17 @@ export async function takeRoster(files: readonly Dropped[]): Promise<string[]> {
 const PASTE_INSTEAD = 'You can also copy its cells, and paste them as your class list.';
 
 /** Returns the errors. The encoding must fit the file. */
-export function chooseEncoding(from: UndecodedRoster, encoding: Encoding): string[] {
-  const roster = readConvertedList(decodedAs(from.bytes, encoding)!);
-  return takeIfValid('place' in roster ? roster : [roster], {
+export function chooseEncoding(from: UndecodedClassList, encoding: Encoding): string[] {
+  const classList = readConvertedList(decodedAs(from.bytes, encoding)!);
+  return takeIfValid('place' in classList ? classList : [classList], {
     name: from.name,
     converted: { from, encoding },
   });
 }
 
-function takeIfValid(rosters: ClassList[] | BadInput, file: Omit<RosterFile, 'rosters'>): string[] {
-  if ('place' in rosters) return [`${file.name}: ${rosters.place}: ${rosters.message}.`];
+function takeIfValid(classLists: ClassList[] | BadInput, file: Omit<ClassListFile, 'classLists'>): string[] {
+  if ('place' in classLists) return [`${file.name}: ${classLists.place}: ${classLists.message}.`];
 
-  setRoster('', { ...file, rosters });
+  setClassList('', { ...file, classLists });
   return [];
 }
