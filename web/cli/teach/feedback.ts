@@ -83,14 +83,14 @@ async function sourcesOf({ own, earlier, salts, showsAnswers, texts }: Graded): 
 
 export async function writeFeedback(
   folder: string,
-  sheet: ClassTable,
+  classTable: ClassTable,
   title: string,
   graded?: Graded,
 ): Promise<void> {
-  const feedbackFor = await feedbackWriter(sheet, title, graded && (await sourcesOf(graded)));
+  const feedbackFor = await feedbackWriter(classTable, title, graded && (await sourcesOf(graded)));
 
   const taken = new Set<string>();
-  for (const student of sheet.students.filter(getsFeedback)) {
+  for (const student of classTable.students.filter(getsFeedback)) {
     const stem = wordsOf(feedbackNameOf(student)).join('-').slice(0, MAX_NAME_LENGTH) || 'student';
     let name = stem + ENDING;
     for (let nth = 2; taken.has(name); nth++) name = `${stem}-${nth}${ENDING}`;

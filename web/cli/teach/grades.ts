@@ -1,4 +1,4 @@
-/** `--grades` and `--roster`: the page's grade sheet and gradebook, for `verify` and `merge`. */
+/** `--grades` and `--roster`: the page's class table and gradebook, for `verify` and `merge`. */
 import {
   canAddColumn,
   columnFor,
@@ -312,9 +312,9 @@ export function withMatchOptions(results: readonly Result[], marks: Marks, wante
   refuseUnknownAssignment(results);
   refuseDoubtfulColumns(wanted);
 
-  const sheetWith = (all: Marks): ClassTable =>
+  const classTableWith = (all: Marks): ClassTable =>
     classTableOf(rowsOf(results), gradingOptionsOf(results, all, wanted));
-  return withChosenMatches(marks, wanted, wanted.gradebook?.classList ?? null, sheetWith);
+  return withChosenMatches(marks, wanted, wanted.gradebook?.classList ?? null, classTableWith);
 }
 
 function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>): GradingOptions {
@@ -369,7 +369,7 @@ function warnOfRemarks(
       if (kind !== 'same name' && (!waits || kind !== 'unclear match')) warn(plain(`${name}: ${text}`));
     }
 
-    // Unlike the sheet, a gradebook has no column for this.
+    // Unlike the class table, a gradebook has no column for this.
     if (gradebook && total !== null && missing.length > 0)
       warn(plain(`${name}: No answer for ${missing.join(', ')}.`));
   }
@@ -404,21 +404,21 @@ export async function writeGrades(
 
   const rows = rowsOf(results);
   const classList = gradebook?.classList ?? null;
-  const sheetWith = (shown: ReadonlyMap<string, string>): ClassTable =>
+  const classTableWith = (shown: ReadonlyMap<string, string>): ClassTable =>
     classTableOf(rows, gradingOptionsOf(results, marks, wanted, shown));
 
-  const sheet = sheetWith(titles);
-  warnOfRemarks(sheet, wanted);
-  doubts.push(...waitingLines(sheet, classList));
+  const classTable = classTableWith(titles);
+  warnOfRemarks(classTable, wanted);
+  doubts.push(...waitingLines(classTable, classList));
 
-  await writeSheet(sheet, wanted);
+  await writeClassTable(classTable, wanted);
   if (feedback === undefined) return;
 
   // A project's tests have only their names.
-  if (assignment?.tests !== undefined) return writeFeedback(feedback, sheet, '');
+  if (assignment?.tests !== undefined) return writeFeedback(feedback, classTable, '');
 
-  const allTitles = new Map([...(await titlesForStudents(sheet, wanted.graded?.own)), ...titles]);
-  await writeFeedback(feedback, sheetWith(allTitles), assignment?.title ?? '', wanted.graded);
+  const allTitles = new Map([...(await titlesForStudents(classTable, wanted.graded?.own)), ...titles]);
+  await writeFeedback(feedback, classTableWith(allTitles), assignment?.title ?? '', wanted.graded);
 }
 
 /** Says how the class list was read. */
@@ -459,16 +459,16 @@ function maximumFor(
 const ASKS_DECIMAL_MARK =
   'The roster has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
 
-async function writeSheet(sheet: ClassTable, wanted: GradeOutput): Promise<void> {
+async function writeClassTable(classTable: ClassTable, wanted: GradeOutput): Promise<void> {
   const { file, gradebook, decimalMark } = wanted;
-  if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(sheet));
+  if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
 
   const refusal = (question: string) => new Failure(`${plain(question)}\nNo gradebook was written.`);
-  const outOf = maximumFor(gradebook, sheet.most, wanted);
+  const outOf = maximumFor(gradebook, classTable.most, wanted);
   if (typeof outOf === 'string') throw refusal(outOf);
 
   const { classList, column } = gradebook;
-  const { text, filled, warnings, pasteAdvice } = fillGradebook(classList, sheet, column, {
+  const { text, filled, warnings, pasteAdvice } = fillGradebook(classList, classTable, column, {
     outOf,
     decimalMark,
   });
@@ -477,7 +477,7 @@ async function writeSheet(sheet: ClassTable, wanted: GradeOutput): Promise<void>
   for (const warning of warnings) warn(plain(warning));
   await writeText(file, text);
 
-  for (const note of notesOnColumns(classList, sheet)) warn(plain(note));
+  for (const note of notesOnColumns(classList, classTable)) warn(plain(note));
 
   if (pasteAdvice) warn(plain(pasteAdvice));
 

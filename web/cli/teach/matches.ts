@@ -46,10 +46,10 @@ export function withChosenMatches(
   marks: Marks,
   { matches, sameName, confirmsSuggestions }: MatchChoices,
   classList: ClassList | null,
-  sheetWith: (marks: Marks) => ClassTable,
+  classTableWith: (marks: Marks) => ClassTable,
 ): Marks {
   const all = new Map(marks);
-  const workNow = () => matchedWorkIn(sheetWith(all), classList !== null);
+  const workNow = () => matchedWorkIn(classTableWith(all), classList !== null);
   function add(choices: readonly Chosen[]): void {
     for (const decision of handMatches(choices, classList))
       all.set(keyOfMark(decision), { ...decision, at: Number.MAX_SAFE_INTEGER });
@@ -119,8 +119,8 @@ function choiceReader(classList: ClassList | null): (student: string) => Choice[
 }
 
 /** Lists each total that waits, with the option that confirms each of its candidates. */
-export function waitingLines(sheet: ClassTable, classList: ClassList | null): string[] {
-  const all = matchedWorkIn(sheet, classList !== null);
+export function waitingLines(classTable: ClassTable, classList: ClassList | null): string[] {
+  const all = matchedWorkIn(classTable, classList !== null);
   const waiting = all.filter(({ waits }) => waits);
   if (waiting.length === 0) return [];
 

@@ -12,7 +12,7 @@ import css from './code-details.css?inline';
 import { failureOnPage } from './code-judge';
 import { marksOf, type FirstFailure, type Marks } from './first-failure';
 import type { Row } from '../../src/grading/class/class-table/class-table';
-import { knownTexts } from '../../src/teach/submissions/sheet-state';
+import { knownTexts } from '../../src/teach/submissions/class-table-state';
 import { Verdict } from '../../src/teach/class-table/verdict';
 import { linesOf, writtenLines } from './written';
 

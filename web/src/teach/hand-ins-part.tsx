@@ -43,14 +43,14 @@ import {
   canExport,
   canSaveTotals,
   exportFiles,
-  exportSheet,
+  exportClassTable,
   gradedNames,
   rows,
-} from './submissions/sheet-state';
-import { SheetTable } from './class-table/sheet-table';
+} from './submissions/class-table-state';
+import { ClassTableView } from './class-table/class-table';
 import { Table } from './class-table/table';
 
-const VIEWS = { sheet: SheetTable, answers: ClassAnswers, files: Table };
+const VIEWS = { students: ClassTableView, answers: ClassAnswers, files: Table };
 
 const isBusy = computed(() => progress.value !== null || preparing.value !== null);
 
@@ -64,11 +64,11 @@ export function HandIns() {
   const left = busy ? 0 : notJudged.value;
   const stale = !busy && results.value.length > 0 && judgedWith.value !== gradingSalt.value;
   const views: [View, string][] = [
-    ['sheet', 'Students'],
+    ['students', 'Students'],
     ['files', 'Files'],
   ];
   if (hasClassAnswers()) views.splice(1, 0, ['answers', 'Answers']);
-  const shown = views.some(([one]) => one === view.value) ? view.value : 'sheet';
+  const shown = views.some(([one]) => one === view.value) ? view.value : 'students';
   const Shown = VIEWS[shown];
 
   return (
@@ -147,7 +147,7 @@ export function HandIns() {
         {results.value.length > 0 ? (
           <div class="hand-ins-exports">
             <SaveMarksButton />
-            <button disabled={!canSaveTotals.value} onClick={exportSheet}>
+            <button disabled={!canSaveTotals.value} onClick={exportClassTable}>
               <Icon name="save" />
               Grades as CSV
             </button>

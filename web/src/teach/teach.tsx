@@ -13,11 +13,11 @@ import { Ready } from './ready/ready-part';
 import { addFiles } from './assignment/read-files';
 import { loadBundled } from './assignment/set-up';
 import { SetUp } from './set-up-part';
-import sheetCss from './class-table/sheet.css?inline';
+import classTableCss from './class-table/class-table.css?inline';
 import css from './teach.css?inline';
 
 addStyles(css);
-addStyles(sheetCss);
+addStyles(classTableCss);
 addStyles(markingCss);
 
 // The editor is the largest tab and the least used.

@@ -39,8 +39,8 @@ import {
   canExport,
   exportGradebook,
   classList,
-  sheet,
-} from '../../src/teach/submissions/sheet-state';
+  classTable,
+} from '../../src/teach/submissions/class-table-state';
 import { answer as answerQuestion, versionQuestions } from '../../src/teach/assignment/versions';
 import { call } from '../command-line';
 import { KEYS, SALT, sealed, SOLUTION, STRAGGLER, submission } from '../straggler';
@@ -184,14 +184,14 @@ async function merged(): Promise<string> {
   return gradesOf(['merge', at('shard.jsonl')]);
 }
 
-const cellOf = (nth: number) => sheet.value.students[nth]!.cells[0]!;
+const cellOf = (nth: number) => classTable.value.students[nth]!.cells[0]!;
 
 const remarksOf = (nth: number, kind: string): string[] =>
-  sheet.value.students[nth]!.remarks.flatMap((remark) => (remark.kind === kind ? remark.text : []));
+  classTable.value.students[nth]!.remarks.flatMap((remark) => (remark.kind === kind ? remark.text : []));
 
 const groupsOf = (id: string) => overrule.classQuestions.value.find(({ item }) => item.id === id)!.groups;
 
-const totals = () => sheet.value.students.map(({ total }) => total);
+const totals = () => classTable.value.students.map(({ total }) => total);
 
 test('a corrected key blocks every export, and then regrades the table', async () => {
   await upload('Ana', { when: '8' }, {});
@@ -308,7 +308,7 @@ test('the later override counts, whether the answer comes in an export or by its
   overrule.overrideItem(cellOf(0), 'when', 1, 'After the appeal');
   await dropsOnly('101');
   expect(totals()).toEqual([1]);
-  expect(await verified()).toBe(tableAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
 
   await dropsOnly('101', '201');
   expect(totals()).toEqual([1, 0]);
@@ -342,15 +342,15 @@ test('a task without an answer can have points too', async () => {
   await upload('Ana', { when: '7' }, {});
   expect(totals()).toEqual([null]);
 
-  overrule.overrideTask([missingResult(sheet.value.students[0]!, 'other')!], 0.5, 'Excused');
+  overrule.overrideTask([missingResult(classTable.value.students[0]!, 'other')!], 0.5, 'Excused');
   expect(totals()).toEqual([6]);
-  expect(await merged()).toBe(tableAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(classTable.value));
 });
 
 test('points for a missing task reach every export, until the task is submitted', async () => {
   await addOwn('other', sealed({ id: 'other', title: 'Other' }, ''));
   await upload('Ana', { when: '7' }, {});
-  overrule.overrideTask([missingResult(sheet.value.students[0]!, 'other')!], 0.5, 'Excused');
+  overrule.overrideTask([missingResult(classTable.value.students[0]!, 'other')!], 0.5, 'Excused');
 
   const command = [...(await verifyCommand()), '--marks', at('marks.json')];
   const printed = async (...options: string[]) => (await call([...command, ...options])).stdout;
@@ -358,7 +358,9 @@ test('points for a missing task reach every export, until the task is submitted'
   expect(JSON.parse(await printed('--gradescope', '-'))).toMatchObject({ score: 6, output: '1 submission' });
 
   await writeFile(at('marked.jsonl'), await printed('--json'));
-  expect((await call(['merge', at('marked.jsonl'), '--grades', '-'])).stdout).toBe(tableAsCsv(sheet.value));
+  expect((await call(['merge', at('marked.jsonl'), '--grades', '-'])).stdout).toBe(
+    tableAsCsv(classTable.value),
+  );
 
   const other = submission({}, { exercise: form.ownTasks.value[1]!.text, run: {} });
   await writeFile(at(`class/ana_101_${++attachment}_other.json`), other);
@@ -372,7 +374,7 @@ test('after a new option, the total waits until the teacher keeps or marks that 
   await edit({ hasNewOption: true });
   await showTable();
   expect(totals()).toEqual([null, null, null]);
-  expect(sheet.value.students[0]!.earned).toBe(4);
+  expect(classTable.value.students[0]!.earned).toBe(4);
 
   overrule.setKept([cellOf(0)], 'who', true);
   overrule.overrideItem(cellOf(1), 'who', 0.5, '');
@@ -395,7 +397,7 @@ test('a kept answer needs a new decision once its question changes again', async
   await addOwn('task', sealed({ asks: [{ ...who, choices }, ...others] }, ''));
   await showTable();
   expect(totals()).toEqual([null]);
-  expect(await verified()).toBe(tableAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
 
   overrule.setKept([cellOf(0)], 'who', true);
   expect(totals()).toEqual([2]);
@@ -405,7 +407,7 @@ test('after a harder goal, the questions still count', async () => {
   await upload('Ana', { who: 's2 s3' });
   await addOwn('task', sealed({ goal: [{ says: 'All are down.', holds: 'up = 0' }] }, ''));
   await showTable();
-  expect(sheet.value.students[0]).toMatchObject({ total: null, earned: 2 });
+  expect(classTable.value.students[0]).toMatchObject({ total: null, earned: 2 });
 
   overrule.overrideItem(cellOf(0), 'goal', 1, '');
   expect(totals()).toEqual([5]);
@@ -421,7 +423,7 @@ test('the latest answer counts only in a new assignment, and a late change is fl
 
   form.counts.value = undefined;
   expect(totals()).toEqual([0]);
-  expect(await verified()).toBe(tableAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
 });
 
 test.each(seeds(3))('the table equals the result of verify after every step (seed %i)', async (seed) => {
@@ -439,7 +441,7 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
       oneOf([SOLUTION, {}]),
     );
 
-  const anyCell = () => cellOf(below(sheet.value.students.length));
+  const anyCell = () => cellOf(below(classTable.value.students.length));
   const anyShare = () => oneOf([0, 0.5, 1, null]);
 
   const steps: (() => unknown)[] = [
@@ -459,9 +461,9 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
   for (let round = 0; round < 20; round++) {
     await oneOf(steps)();
     await showTable();
-    expect(tableAsCsv(sheet.value), `round ${round}`).toBe(await verified());
+    expect(tableAsCsv(classTable.value), `round ${round}`).toBe(await verified());
   }
-  expect(await merged()).toBe(tableAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(classTable.value));
 });
 
 test('an answer to an earlier version is graded and explained by that version', async () => {
@@ -475,7 +477,7 @@ test('an answer to an earlier version is graded and explained by that version', 
   await upload('Ben', { when: '7' }, {});
   await showTable();
   expect(totals()).toEqual([6, 0]);
-  expect(await merged()).toBe(tableAsCsv(sheet.value));
+  expect(await merged()).toBe(tableAsCsv(classTable.value));
 
   await gradesOf([...(await verifyCommand()), '--feedback', at('earlier'), '--with-answers']);
   const feedback = await readFile(at('earlier/ana-ana-101.feedback.txt'), 'utf8');
@@ -535,7 +537,7 @@ test.for(['question', 'task'])('a %s that is removed and comes back keeps its ve
   await askWhen('When is x=3 committed?', 9);
   await upload('Cy', { when: '9' }, {});
   expect(totals()).toEqual([1, 1, 1]);
-  expect(await verified()).toBe(tableAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
 });
 
 test('a file cannot give other words to a version that students have answered', async () => {
@@ -559,7 +561,7 @@ test('without the salt of an earlier version, the total stays blank', async () =
   form.earlier.value = [sealed({}, 'a lost salt')];
   await showTable();
   expect(totals()).toEqual([null]);
-  expect(await verified()).toBe(tableAsCsv(sheet.value));
+  expect(await verified()).toBe(tableAsCsv(classTable.value));
 });
 
 test('a goal that was added later is not met by an earlier version', async () => {
@@ -575,7 +577,7 @@ test('a goal that was added later is not met by an earlier version', async () =>
   await saveCourse();
   await edit();
   await showTable();
-  expect(sheet.value.students[0]).toMatchObject({ total: null, earned: 1 });
+  expect(classTable.value.students[0]).toMatchObject({ total: null, earned: 1 });
 });
 
 function confirmFirstColumns(): void {
@@ -853,7 +855,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
     const { question, ...sender } = oneOf(model.answers);
     const cell = cellOf(
-      sheet.value.students.findIndex(
+      classTable.value.students.findIndex(
         ({ name, id }) => id === sender.account && (id !== '' || name.startsWith(sender.name)),
       ),
     );
@@ -929,7 +931,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   for (let round = 0; round < 20; round++) {
     await oneOf(steps)();
     await showTable();
-    expect(totalsIn(tableAsCsv(sheet.value)), `totals in round ${round}`).toEqual(expected());
+    expect(totalsIn(tableAsCsv(classTable.value)), `totals in round ${round}`).toEqual(expected());
 
     const { column } = graded.model;
     outputs.length = 0;

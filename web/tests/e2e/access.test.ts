@@ -117,7 +117,7 @@ async function* lessons(she: Person): AsyncGenerator<string> {
     .setInputFiles([broken, { ...broken, name: 'whole.json', buffer }]);
   await dialog.getByRole('button', { name: /^100 %/ }).click();
   await dialog.getByText('Answer', { exact: true }).waitFor();
-  yield 'the sheet of students';
+  yield 'the class table';
   await dialog.getByRole('radio', { name: 'Files' }).check();
   await dialog.getByRole('button', { name: 'truncated' }).click();
   yield 'the table of hand-ins';

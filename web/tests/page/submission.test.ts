@@ -58,8 +58,8 @@ test('a student answers her own puzzles, and one file earns their points', async
     .setInputFiles([{ name: 'ann.json', buffer: Buffer.from(answers!), mimeType: 'application/json' }]);
   await dialog.getByRole('button', { name: /^50 %/ }).click();
   await dialog.getByText('Puzzle 2, with the answer and the solution').waitFor();
-  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
-  const [head, ann] = (await readFile(sheet, 'utf8')).split('\r\n');
+  const grades = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
+  const [head, ann] = (await readFile(grades, 'utf8')).split('\r\n');
   expect(head).toBe(
     '\ufeffStudent,Stop the cluster,Who can win? (2 easy puzzles),Total,Out of,Missing,Notes',
   );

@@ -79,8 +79,8 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   await opened.getByRole('heading', { name: 'ada: Two leaders at once' }).waitFor();
   await opened.getByText('isolate S1', { exact: true }).waitFor();
   await dialog.getByText('1 file without a student or an exercise.').waitFor();
-  const sheet = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
-  const [head, ada] = (await readFile(sheet, 'utf8')).split('\r\n');
+  const grades = await saved(teacher, () => dialog.getByRole('button', { name: 'Grades as CSV' }).click());
+  const [head, ada] = (await readFile(grades, 'utf8')).split('\r\n');
   expect(head).toBe('\ufeffStudent,Two leaders at once,Answer a vote,Total,Out of,Missing,Notes');
   expect(ada).toBe('ada,1,missing,1,2,Answer a vote,');
 

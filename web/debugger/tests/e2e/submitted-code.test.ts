@@ -1,4 +1,4 @@
-/** Code in a student's submission, and in the teacher's sheet. */
+/** Code in a student's submission, and in the teacher's class table. */
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import { expect } from 'vitest';

@@ -75,7 +75,7 @@ function resultOf(text: string, verdicts: ReadonlyMap<string, Judgement>): Omit<
   return { ...BLANK, exercise: step, tag, verdict, reason: '', score: checked ? 1 : 0, made_for };
 }
 
-/** The total in the teacher's sheet, where the classmate's files are graded too. */
+/** The total in the teacher's class table, where the classmate's files are graded too. */
 function totalOf(
   { name, assignment }: Saved,
   all: readonly Saved[],

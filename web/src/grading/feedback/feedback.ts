@@ -1,4 +1,4 @@
-/** Each student's feedback, for the page and the command line. It omits the sheet's remarks, which may name others. */
+/** Each student's feedback, for the page and the command line. It omits the class table's remarks, which may name others. */
 import { questionIn } from '../../share/single-question';
 import { pointsEarned, ruleText, wasJudged } from '../class/class-table/counting';
 import { OVERRIDE_NOTE } from '../class/marks/items';

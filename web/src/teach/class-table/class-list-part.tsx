@@ -1,4 +1,4 @@
-/** The class list above the sheet: how to add one, which column gets the grades, and its download. */
+/** The class list above the class table: how to add one, which column gets the grades, and its download. */
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { labelOfEncoding } from '../../files/encodings';
 import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook/gradebook';
@@ -30,7 +30,7 @@ import {
   gradeColumn,
   outOf,
   classList,
-} from '../submissions/sheet-state';
+} from '../submissions/class-table-state';
 import { EncodingChoice } from './encoding-choice';
 import { GradebookQuestions } from './gradebook-questions';
 import { StudentColumns } from './student-columns';

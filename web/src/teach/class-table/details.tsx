@@ -9,7 +9,7 @@ import type { Row } from '../../grading/class/class-table/class-table';
 import { debuggerPart } from '../../panels/programs';
 import { kindOfSet } from '../../share/generated-set';
 import { ItemRow } from '../marking/item-row';
-import { rows, textOfExercise } from '../submissions/sheet-state';
+import { rows, textOfExercise } from '../submissions/class-table-state';
 import { Verdict } from './verdict';
 
 const CodeDetails = onDemand(() => debuggerPart('codeDetails').then((m) => m.CodeDetails));

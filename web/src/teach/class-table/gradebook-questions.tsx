@@ -9,7 +9,7 @@ import type { ClassList } from '../../grading/class/class-list/class-list';
 import { useId } from '../../ui/use-id';
 import { choose } from '../assignment/grading-choices';
 import { decimalMark, setDecimalMark } from '../submissions/class-list-state';
-import { gradebook, gradeColumn, outOf, outOfText, sheet } from '../submissions/sheet-state';
+import { gradebook, gradeColumn, outOf, outOfText, classTable } from '../submissions/class-table-state';
 
 export function GradebookQuestions({ of }: { of: ClassList }) {
   const refusal = refusalOf(of);
@@ -23,7 +23,7 @@ export function GradebookQuestions({ of }: { of: ClassList }) {
 
   return (
     <>
-      {gradeColumn.value && sheet.value.most > 0 ? <Maximum of={gradeColumn.value} /> : null}
+      {gradeColumn.value && classTable.value.most > 0 ? <Maximum of={gradeColumn.value} /> : null}
       {gradebook.value?.needsDecimalMark ? <DecimalMarkChoice /> : null}
     </>
   );
@@ -31,7 +31,7 @@ export function GradebookQuestions({ of }: { of: ClassList }) {
 
 function Maximum({ of: { heading } }: { of: GradeColumn }) {
   const id = useId();
-  const { students, most } = sheet.value;
+  const { students, most } = classTable.value;
   const example = students.find(({ entry, total }) => entry && total)?.total ?? most;
 
   return (

@@ -19,7 +19,7 @@ import {
 } from '../../grading/class/class-table/suggestions';
 import { labelOfRecipient, teamsOf, type Recipient } from '../../grading/class/students/teams';
 import { count, plural } from '../../ui/format';
-import { isComplete, matchedWork, classList } from '../submissions/sheet-state';
+import { isComplete, matchedWork, classList } from '../submissions/class-table-state';
 import { setMarks } from '../submissions/stored-marks';
 import { PAGE_SIZE } from './table';
 

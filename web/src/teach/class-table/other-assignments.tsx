@@ -5,7 +5,7 @@ import { plural } from '../../ui/format';
 import { gradedIdentity, isReadyHomework, results } from '../assignment/graded-assignment';
 import { chooseOwn, chooseReady, judge } from '../submissions/hand-ins';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
-import { isComplete, lacksAssignment } from '../submissions/sheet-state';
+import { isComplete, lacksAssignment } from '../submissions/class-table-state';
 
 /** Students' files can name any number of them. */
 const MAX_LISTED = 5;

@@ -13,7 +13,7 @@ import { KeepAllButton } from '../marking/class-answers';
 import { classQuestions } from '../marking/overrule';
 import { hasMarking, MarkingRemarks } from '../marking/status';
 import { UnclearMarks } from '../marking/unclear-marks';
-import { isComplete, classList, sheet } from '../submissions/sheet-state';
+import { isComplete, classList, classTable } from '../submissions/class-table-state';
 
 const HEADINGS: [Remark['kind'], string][] = [
   ['unclear match', 'Unclear matches'],
@@ -42,9 +42,9 @@ function textsOf({ entry, remarks }: Student, kind: Remark['kind']): string[] {
 }
 
 export function Remarks() {
-  const { students } = sheet.value;
+  const { students } = classTable.value;
   const hasRemarks = HEADINGS.some(([kind]) => students.some((student) => textsOf(student, kind).length > 0));
-  const hasAny = hasMarking() || sheet.value.unclearMarks.length > 0 || hasRemarks;
+  const hasAny = hasMarking() || classTable.value.unclearMarks.length > 0 || hasRemarks;
   if (!isComplete.value || !hasAny) return null;
   return (
     <section class="grades-remarks" aria-label="Check before you publish" tabIndex={0}>
@@ -58,7 +58,7 @@ export function Remarks() {
 }
 
 function RemarksOfKind({ kind, heading }: { kind: Remark['kind']; heading: string }) {
-  const students = sheet.value.students.filter((student) => textsOf(student, kind).length > 0);
+  const students = classTable.value.students.filter((student) => textsOf(student, kind).length > 0);
   if (students.length === 0) return null;
   return (
     <>
@@ -104,7 +104,7 @@ function VersionChoice({ kind, students: all }: { kind: Remark['kind']; students
 
 function AcceptButton({ student: { label: name, files, earned } }: { student: Student }) {
   const wasAccepted = isAccepted(files);
-  const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${sheet.value.most}`;
+  const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${classTable.value.most}`;
   return (
     <button class="go" aria-label={`${label} for ${name}`} onClick={() => setAccepted(files, !wasAccepted)}>
       {label}

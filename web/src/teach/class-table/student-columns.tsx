@@ -13,7 +13,7 @@ import { count, plural } from '../../ui/format';
 import { Select } from '../../ui/select';
 import { forgetChoices } from '../assignment/grading-choices';
 import { confirmColumns, draftColumns } from '../submissions/class-list-state';
-import { awaitsColumns, clues } from '../submissions/sheet-state';
+import { awaitsColumns, clues } from '../submissions/class-table-state';
 
 const SHOWN_ROWS = 3;
 

@@ -2,7 +2,7 @@
 import { computed, signal } from '@preact/signals';
 import { AlikeMark, Details } from './details';
 import { Outcome } from './verdict';
-import { rows } from '../submissions/sheet-state';
+import { rows } from '../submissions/class-table-state';
 import { countUnmarked } from '../../grading/class/marks/items';
 import { percent, type Row } from '../../grading/class/class-table/class-table';
 

@@ -9,7 +9,7 @@ import { describeTask, useModel } from '../../what-if/model';
 import { SubmittedRun } from '../../what-if/task';
 import { choiceOf } from '../../what-if/verdicts';
 import { textOfHandIn } from '../submissions/hand-ins';
-import { textOfExercise } from '../submissions/sheet-state';
+import { textOfExercise } from '../submissions/class-table-state';
 
 export function WhatIfKey({ task, response }: { task: WhatIfTask; response?: WhatIfResponse }) {
   const { output: view, error } = useModel(describeTask, task);

@@ -16,7 +16,7 @@ import { keyOfCourse } from '../submissions/graded-puzzles';
 import { choices } from '../assignment/grading-choices';
 import { judgedWith, linked, textOfHandIn } from '../submissions/hand-ins';
 import { linkOf } from '../assignment/share-course';
-import { assignmentTitle, sheet, textOfExercise } from '../submissions/sheet-state';
+import { assignmentTitle, classTable, textOfExercise } from '../submissions/class-table-state';
 import { feedbackPage } from './page';
 import { feedbackPaths } from './paths';
 
@@ -34,8 +34,8 @@ export async function saveFeedback(onProgress: OnProgress): Promise<void> {
 }
 
 async function zippedPages(sources: Sources, onProgress: OnProgress): Promise<Blob> {
-  const students = sheet.peek().students.filter(getsFeedback);
-  const feedbackFor = await feedbackWriter(sheet.peek(), assignmentTitle.peek(), sources);
+  const students = classTable.peek().students.filter(getsFeedback);
+  const feedbackFor = await feedbackWriter(classTable.peek(), assignmentTitle.peek(), sources);
 
   const chunks: Uint8Array<ArrayBuffer>[] = [];
   const zip = new Zip((_, chunk) => void chunks.push(new Uint8Array(chunk)));

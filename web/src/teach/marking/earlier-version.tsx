@@ -2,7 +2,7 @@
 import type { Item } from '../../grading/class/marks/items';
 import { objectIn } from '../../state/browser/saved-work';
 import { earlierTexts } from '../assignment/graded-assignment';
-import { textOfExercise } from '../submissions/sheet-state';
+import { textOfExercise } from '../submissions/class-table-state';
 
 export const earlierTextOf = (item?: Item): string | undefined =>
   item?.earlier === undefined ? undefined : earlierTexts.value[item.earlier];

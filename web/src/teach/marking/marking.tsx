@@ -17,7 +17,7 @@ import type { Cell, Column } from '../../grading/class/class-table/class-table';
 import { importOrNotify } from '../../state/browser/parts';
 import { judgedWith } from '../submissions/hand-ins';
 import { keysOf } from '../assignment/keys';
-import { textOfExercise } from '../submissions/sheet-state';
+import { textOfExercise } from '../submissions/class-table-state';
 import { earlierTextOf, EarlierVersion } from './earlier-version';
 import { ItemRow } from './item-row';
 import { MarkForm } from './mark-form';

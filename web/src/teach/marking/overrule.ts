@@ -5,7 +5,7 @@ import { canBeKept, hasKey, hasText, type Item } from '../../grading/class/marks
 import { answerId, classAnswerId, taskId, type AnswerId } from '../../grading/class/marks/marks';
 import type { Cell, Column, Row, Student } from '../../grading/class/class-table/class-table';
 import { isAccepted } from '../assignment/grading-choices';
-import { sheet } from '../submissions/sheet-state';
+import { classTable } from '../submissions/class-table-state';
 import { setMarks } from '../submissions/stored-marks';
 
 interface Given {
@@ -83,8 +83,8 @@ const isInThisAssignment = ({ remarks, files }: Student): boolean =>
 
 /** Every item of the teacher's own tasks, in each version, with the class's answers. */
 export const classQuestions = computed((): ClassQuestion[] => {
-  const { columns } = sheet.value;
-  const students = sheet.value.students.filter(isInThisAssignment);
+  const { columns } = classTable.value;
+  const students = classTable.value.students.filter(isInThisAssignment);
 
   return columns.flatMap((column, nth) => {
     const answered = students.flatMap(({ label: name, cells }) =>

@@ -4,7 +4,7 @@ import { indexBy } from '../../grading/class/names/index-by';
 import { hasText, type Item } from '../../grading/class/marks/items';
 import { answerId, keyOfAnswer, type AnswerId, type Mark } from '../../grading/class/marks/marks';
 import type { Cell } from '../../grading/class/class-table/class-table';
-import { sheet } from '../submissions/sheet-state';
+import { classTable } from '../submissions/class-table-state';
 
 export interface WrittenAnswer {
   /** Unique on the page. */
@@ -14,9 +14,9 @@ export interface WrittenAnswer {
   item: Item;
 }
 
-export type View = 'sheet' | 'answers' | 'files';
+export type View = 'students' | 'answers' | 'files';
 
-export const view = signal<View>('sheet');
+export const view = signal<View>('students');
 
 /** The file whose cell is open. */
 export const openedFile = signal<string | null>(null);
@@ -38,7 +38,7 @@ export function writtenAnswersIn({ files }: Cell): WrittenAnswer[] {
 
 /** One question for the whole class, and then the next, which makes it easier to mark alike. */
 export const queue = computed(() => {
-  const { columns, students } = sheet.value;
+  const { columns, students } = classTable.value;
   const answers = columns.flatMap(({ counts }, nth) => {
     const cells = counts ? students.flatMap((student) => student.cells[nth] ?? []) : [];
     const toMark = cells.filter(({ result }) => !result.override);
@@ -79,7 +79,7 @@ export function showCell(cell: Cell): void {
 
 /** The latest mark for another text that this student gave to this question. */
 export function earlierMark({ id, file, item }: WrittenAnswer): Mark | undefined {
-  const student = sheet.peek().students.find(({ files }) => files.some((one) => one.file === file));
+  const student = classTable.peek().students.find(({ files }) => files.some((one) => one.file === file));
   const forQuestion = [...(student?.marks.values() ?? [])].filter(
     (mark) => mark.kind === 'written' && keyOfAnswer({ ...mark, digest: item.digest! }) === keyOfAnswer(id),
   );

@@ -9,14 +9,14 @@ import { EvictionNote } from '../../ui/eviction-note';
 import { AskFirst } from '../../ui/fields';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
-import { assignmentTitle, rows, sheet } from '../submissions/sheet-state';
+import { assignmentTitle, rows, classTable } from '../submissions/class-table-state';
 import { isUnmarked, nextUnmarked, queue, showAnswer } from './queue';
 import { deleteMarksForQuestions, marks as storedMarks, storeFromFile } from '../submissions/stored-marks';
 
 /** Every mark for the table's tasks, also for students whose files are not on the page. */
 const classMarks = computed(() => {
   const assignments = new Set(rows.value.map(assignmentOf));
-  const tasks = new Set(sheet.value.columns.map(({ id }) => id));
+  const tasks = new Set(classTable.value.columns.map(({ id }) => id));
   const scopes = new Set(rows.value.map(scopeOfMatch));
   return [...storedMarks.value.values()].filter(({ kind, assignment, task }) =>
     kind === 'match' ? scopes.has(assignment) : assignments.has(assignment) && tasks.has(task),

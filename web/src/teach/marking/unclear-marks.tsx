@@ -4,11 +4,11 @@ import { shownPoints } from '../../grading/class/marks/items';
 import { keyOfMark, type OwnMark } from '../../grading/class/marks/marks';
 import { withOwner, type UnclearMark } from '../../grading/class/marks/owners';
 import { count } from '../../ui/format';
-import { sheet } from '../submissions/sheet-state';
+import { classTable } from '../submissions/class-table-state';
 import { replaceMark } from '../submissions/stored-marks';
 
 export function UnclearMarks() {
-  const all = sheet.value.unclearMarks;
+  const all = classTable.value.unclearMarks;
   if (all.length === 0) return null;
 
   return (
@@ -46,7 +46,7 @@ function Question({ unclear }: { unclear: UnclearMark }) {
 
 /** Such as "2 of 4 for question 1 of “Elections”". */
 function givenIn(mark: OwnMark): string {
-  const { columns, files } = sheet.value;
+  const { columns, files } = classTable.value;
   const { title = mark.task, points = 1 } = columns.find(({ id }) => id === mark.task) ?? {};
   const outOf = (worth: number): string =>
     mark.share === null ? 'a mark' : `${shownPoints(mark.share * worth)} of ${worth}`;

@@ -11,7 +11,7 @@ import { examine } from '../../lessons/exercise/examiner';
 import { droppedCourse } from '../assignment/graded-assignment';
 import { judgedWith, textOfHandIn } from './hand-ins';
 import { storedSpelling } from '../salts/salts';
-import { textOfExercise } from './sheet-state';
+import { textOfExercise } from './class-table-state';
 
 export interface AnsweredPuzzle {
   generated: GeneratedPuzzle;

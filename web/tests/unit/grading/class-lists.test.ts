@@ -24,13 +24,15 @@ function graded(list: string, results = CLASS, choice?: ColumnChoice) {
   const rows = rowsOf(results);
   const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
   const gradingOptions = { set: ['task'], titles: new Map(), points: { task: 10 }, countsLatest: true };
-  const sheet = classTableOf(rows, { ...gradingOptions, classList: classList });
+  const classTable = classTableOf(rows, { ...gradingOptions, classList: classList });
 
-  const totals = classList.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
+  const totals = classList.entries.map(
+    (own) => classTable.students.find(({ entry }) => entry === own)!.total,
+  );
   return {
-    ...fillGradebook(classList, sheet, columnFor(classList, 'Week 3', 10)!, { outOf: 10 }),
+    ...fillGradebook(classList, classTable, columnFor(classList, 'Week 3', 10)!, { outOf: 10 }),
     classList,
-    sheet,
+    classTable,
     totals,
   };
 }
@@ -153,9 +155,11 @@ test('a part of a name matches nobody, and neither do namesakes', () => {
   const list = listWith(['Etunimi', 'Sukunimi', 'Correo']);
   expect(graded(list, [submission('a', 'Ann', 1), submission('b', 'Bo', 2)]).filled).toBe(0);
 
-  const { totals, sheet } = graded(`${list}Bo,Ng,other@example.edu\n`);
+  const { totals, classTable } = graded(`${list}Bo,Ng,other@example.edu\n`);
   expect(totals).toEqual([1, null, 3, null]);
-  expect(sheet.students.find(({ entry }) => !entry)!.remarks[0]!.text).toContain('(row 3) or Bo Ng (row 5)');
+  expect(classTable.students.find(({ entry }) => !entry)!.remarks[0]!.text).toContain(
+    '(row 3) or Bo Ng (row 5)',
+  );
 });
 
 test.each([
@@ -245,7 +249,7 @@ test('the teacher says whether the first row is headings', () => {
 
 test('a row says that no submission was found only if all work has a row', () => {
   const remarkOnDee = (list: string) =>
-    graded(list).sheet.students.find(({ name }) => name === 'Dee Fox')!.remarks[0]!.text;
+    graded(list).classTable.students.find(({ name }) => name === 'Dee Fox')!.remarks[0]!.text;
   expect(remarkOnDee('Ann Lee\nBo Ng\nCy Müller\nDee Fox')).toBe('No submission was found.');
   expect(remarkOnDee('Ann Lee\nBo Ng\nDee Fox')).toContain('some work has no row yet');
 });
@@ -273,9 +277,9 @@ test('Brightspace’s uploads keep their order if underscores separate the ID, t
   const upload = (day: number) => submission(`712-654 - A007_Bo_Ng_Dec ${day}, 2026 905 AM_a.json`, 'Bo', 2);
   const list = 'OrgDefinedId,Last Name,First Name,End-of-Line Indicator\n#A007,Ng,Bo,#\n#A008,Ng,Bo,#';
 
-  const { totals, sheet } = graded(list, [upload(4), upload(3)]);
+  const { totals, classTable } = graded(list, [upload(4), upload(3)]);
   expect(totals).toEqual([2, null]);
-  expect(sheet.students[0]!.files.map(({ uploaders }) => uploaders[0]?.order)).toEqual(
+  expect(classTable.students[0]!.files.map(({ uploaders }) => uploaders[0]?.order)).toEqual(
     [4, 3].map((day) => Number(`2026120${day}0905`)),
   );
 });
@@ -285,8 +289,8 @@ test.each([
   'Identifier,Full name,Grade,Maximum grade\nParticipant 5,Ann Lee,,10.00\nParticipant 6,Bo Ng,,10.00',
 ])('Moodle’s folders may begin with a student’s ID: %j', (list) => {
   const upload = submission('z7000001_Ann Lee_assignsubmission_file_/a.json', 'Ann Lee', 1);
-  const { totals, sheet } = graded(list, [upload]);
+  const { totals, classTable } = graded(list, [upload]);
 
   expect(totals).toEqual([1, null]);
-  expect(sheet.students[0]!.remarks).toEqual([]);
+  expect(classTable.students[0]!.remarks).toEqual([]);
 });

@@ -42,11 +42,11 @@ const puzzles = (file: string, tag: string, ...scores: (number | null)[]): Resul
   })),
 });
 
-const sheet = (results: Result[], more: Partial<GradingOptions> = {}) =>
+const classTable = (results: Result[], more: Partial<GradingOptions> = {}) =>
   classTableOf(rowsOf(results), { set: ['set'], titles: new Map(), points: { set: 5 }, ...more });
 
 const summary = (results: Result[], more: Partial<GradingOptions> = {}): string[] =>
-  sheet(results, more).students.map(({ name, total, remarks }) =>
+  classTable(results, more).students.map(({ name, total, remarks }) =>
     [name, total ?? 'blank', ...remarks.map(({ kind }) => kind)].join(' | '),
   );
 
@@ -55,7 +55,7 @@ const classListOf = (text: string) => readClassList(text) as ClassList;
 function filledIn(text: string, results: Result[], answers?: Partial<Answers>) {
   const classList = withClues(classListOf(text), cluesOf(rowsOf(results), 'Week 5'));
   const column = columnFor(classList, 'Week 5', 5)!;
-  return fillGradebook(classList, sheet(results, { classList: classList }), column, {
+  return fillGradebook(classList, classTable(results, { classList: classList }), column, {
     outOf: proposedMaximum(classList, column, 5),
     ...answers,
   });
@@ -96,7 +96,7 @@ describe('students', () => {
     ['Bob_1_assignsubmission_file_hw_1_2_a.json', 'Bob_2_assignsubmission_file_hw_1_2_a.json'],
     ['assignment_5_export\\submission_1\\a.json', 'assignment_5_export\\submission_2\\a.json'],
   ])('who type the same name stay apart in %s', (one, other) => {
-    const { students } = sheet([puzzles(one, 'Bob', 1), puzzles(other, 'Bob', 0)]);
+    const { students } = classTable([puzzles(one, 'Bob', 1), puzzles(other, 'Bob', 0)]);
     expect(new Set(students.map(({ total }) => total))).toEqual(new Set([0, 5]));
   });
 
@@ -329,7 +329,7 @@ describe('the gradebook', () => {
         if ('place' in classList) continue;
         const { text } = fillGradebook(
           classList,
-          sheet(uploads, { classList: classList }),
+          classTable(uploads, { classList: classList }),
           columnFor(classList, '=x', 5) ?? newColumn(classList, '=x'),
           { outOf: 5, decimalMark: '.' },
         );
@@ -413,8 +413,8 @@ test.each([
   (draft, final, total) => {
     const results = [puzzles(final, 'Ann', 1, null), puzzles(draft, 'Ann', 0, 1)];
     const remarks = [...(final.includes('LATE') ? [{ kind: 'late' }] : []), { kind: 'conflict' }];
-    expect(sheet(results).students).toMatchObject([{ total: 2.5, remarks }]);
-    expect(sheet(results, { countsLatest: true }).students).toMatchObject([{ total, remarks }]);
+    expect(classTable(results).students).toMatchObject([{ total: 2.5, remarks }]);
+    expect(classTable(results, { countsLatest: true }).students).toMatchObject([{ total, remarks }]);
   },
 );
 
@@ -500,14 +500,14 @@ describe('teams', () => {
 
   test('that the worksheet lacks do not go to the participant with their number', () => {
     const classList = classListOf('Identifier,Status,Group,Grade,Maximum grade\nParticipant 5,,Blue,,5.00');
-    const { students } = sheet([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], {
+    const { students } = classTable([puzzles('Red_5_assignsubmission_file/a.json', 'Bo Wu', 1)], {
       classList: classList,
     });
     expect(students.find(({ entry }) => entry)!.total).toBeNull();
   });
 
   test('with the same name are not mixed up', () => {
-    const { students } = sheet(moodle('A_1', 'A_2'), { classList: worksheet('Group', 'A', 'A', 'A') });
+    const { students } = classTable(moodle('A_1', 'A_2'), { classList: worksheet('Group', 'A', 'A', 'A') });
     expect(students.filter(({ entry }) => entry).map(({ total }) => total)).toEqual([null, null, null]);
   });
 
@@ -523,7 +523,7 @@ describe('teams', () => {
       );
     expect(summary(results, { classList: gradebook('Group') })).toEqual(GRADES.with(2, 'Cy Ng | 2.5 | late'));
 
-    const { students } = sheet(results, { classList: gradebook('Notes') });
+    const { students } = classTable(results, { classList: gradebook('Notes') });
     expect(students.map(({ total }) => total)).toEqual([5, null, 2.5]);
     expect(students[1]!.remarks[0]!.text).toContain('only one member of each team');
   });

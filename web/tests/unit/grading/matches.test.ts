@@ -33,7 +33,7 @@ const resultOf = ({ path, typed, points }: Upload): Result => ({
 function graded(list: string, uploads: readonly Upload[], choice?: ColumnChoice, marks?: Marks) {
   const rows = rowsOf(uploads.map(resultOf));
   const classList = withClues(readClassList(list) as ClassList, cluesOf(rows, 'Week 3'), choice);
-  const sheet = classTableOf(rows, {
+  const classTable = classTableOf(rows, {
     set: ['task'],
     titles: new Map(),
     points: { task: 100 },
@@ -41,8 +41,10 @@ function graded(list: string, uploads: readonly Upload[], choice?: ColumnChoice,
     marks,
   });
 
-  const totals = classList.entries.map((own) => sheet.students.find(({ entry }) => entry === own)!.total);
-  return { classList, totals, work: matchedWorkIn(sheet, true) };
+  const totals = classList.entries.map(
+    (own) => classTable.students.find(({ entry }) => entry === own)!.total,
+  );
+  return { classList, totals, work: matchedWorkIn(classTable, true) };
 }
 
 /** As they come back from "Save marks". */

@@ -67,7 +67,7 @@ test('a teacher’s assignment from release 1.1 keeps its identity and salt besi
 test.each([
   ['Status', 'Submitted for grading - 3 mins 31 secs late', 'Submitted for grading - 2 days early'],
   ['Lateness (H:M:S)', '00:10:00', '00:00:00'],
-])('the sheet shows the late mark in a gradebook’s column %s', (heading, late, onTime) => {
+])('the class table shows the late mark in a gradebook’s column %s', (heading, late, onTime) => {
   const classList = readClassList(`Name,${heading}\nAnn Lee,${late}\nBo Wu,${onTime}`) as ClassList;
   const { students } = classTableOf([], { set: [], titles: new Map(), classList: classList });
   expect(students.map(({ remarks }) => remarks.some(({ kind }) => kind === 'late'))).toEqual([true, false]);
@@ -137,7 +137,7 @@ const inMoodle = (week: number, id: number): string =>
 const inBlackboard = (week: number): string =>
   `Week ${week}_dfox_attempt_2026-10-0${week}-10-00-00_hw.zip/answer.json`;
 
-function sheetOfTwoWeeks(own: string, other: string, classList?: ClassList) {
+function classTableOfTwoWeeks(own: string, other: string, classList?: ClassList) {
   const rows = rowsOf([answer(own, 'a'), answer(other, 'c', NEXT_WEEK)]);
   return classTableOf(rows, {
     set: GRADED.tasks,
@@ -152,7 +152,7 @@ test.each([
   [inBlackboard(6), inBlackboard(7)],
 ])('a student has one row, although %s and %s name her differently', (own, other) => {
   for (const classList of [undefined, readClassList('Name,ID\nDana Fox,dfox') as ClassList]) {
-    expect(sheetOfTwoWeeks(own, other, classList)).toMatchObject({
+    expect(classTableOfTwoWeeks(own, other, classList)).toMatchObject({
       students: [{ total: 1, remarks: [{ kind: 'set aside' }] }],
       strays: [],
     });
@@ -160,7 +160,7 @@ test.each([
 });
 
 test('a namesake who has uploaded the wrong file keeps her blank row', () => {
-  const { students } = sheetOfTwoWeeks(inMoodle(6, 601), inMoodle(6, 602));
+  const { students } = classTableOfTwoWeeks(inMoodle(6, 601), inMoodle(6, 602));
   expect(students.map(({ total }) => total)).toEqual([1, null]);
 });
 

@@ -1,4 +1,4 @@
-/** Marks for written answers, from the real grader's results to the sheet. */
+/** Marks for written answers, from the real grader's results to the class table. */
 import { beforeAll, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import {
@@ -33,16 +33,16 @@ const markFor = (result: Result, share: number | null, at = 1): Mark & AnswerId 
   at,
 });
 
-function sheetWith(results: Result[], ...marks: Mark[]) {
+function classTableWith(results: Result[], ...marks: Mark[]) {
   const rows = rowsOf(results.map((result, nth) => ({ ...result, file: `${nth}.json`, profile: 'ana' })));
   const titles = new Map([['straggler', 'The straggler']]);
   return classTableOf(rows, { set: null, titles, marks: latestMarks(marks) });
 }
 
-const total = (results: Result[], ...marks: Mark[]) => sheetWith(results, ...marks).students[0]!.total;
+const total = (results: Result[], ...marks: Mark[]) => classTableWith(results, ...marks).students[0]!.total;
 
 test('an unmarked answer leaves blanks, while an empty one and a mark of 0 count', () => {
-  expect(tableAsCsv(sheetWith([graded()]))).toContain('Ana,not marked,,10,');
+  expect(tableAsCsv(classTableWith([graded()]))).toContain('Ana,not marked,,10,');
   expect(asCsv([withMarks({ ...graded(), max_points: 10 }, new Map())])).toMatch(/,unjudged,,.*,,10\r\n$/);
 
   expect(total([graded(submission(RIGHT))])).toBe(6);
@@ -75,8 +75,8 @@ test('across uploads, the worse choice counts, and the best goal and text', () =
   }
 });
 
-test('the sheet names an answer that is not a number, and keeps it as text', () => {
-  const csv = tableAsCsv(sheetWith([graded(submission({ when: '1;=2+3' }))]));
+test('the class table names an answer that is not a number, and keeps it as text', () => {
+  const csv = tableAsCsv(classTableWith([graded(submission({ when: '1;=2+3' }))]));
   expect(csv).toContain("“1;'=2+3” is not a number");
 });
 

@@ -1,4 +1,4 @@
-/** The sheet of the hand-ins on the page. */
+/** The class table of the hand-ins on the page. */
 import { computed } from '@preact/signals';
 import { columnFor, fillGradebook, proposedMaximum } from '../../grading/class/gradebook/gradebook';
 import { withClues } from '../../grading/class/class-list/class-list';
@@ -144,7 +144,7 @@ export const canSaveTotals = computed(
   () => canExport.value && !awaitsColumns.value && !lacksAssignment.value && !awaitsVersion.value,
 );
 
-export const sheet = computed(() => {
+export const classTable = computed(() => {
   const tasks = droppedCourse.value ?? setUpCourse.value;
 
   return classTableOf(unmarkedRows.value, {
@@ -163,23 +163,23 @@ export const sheet = computed(() => {
 });
 
 /** Every file, with its student's marks. */
-export const rows = computed(() => sheet.value.files);
+export const rows = computed(() => classTable.value.files);
 
-export const matchedWork = computed(() => matchedWorkIn(sheet.value, classList.value !== null));
+export const matchedWork = computed(() => matchedWorkIn(classTable.value, classList.value !== null));
 
-export function exportSheet(): void {
-  download('sheet.csv', 'text/csv', `\ufeff${tableAsCsv(sheet.value)}`);
+export function exportClassTable(): void {
+  download('sheet.csv', 'text/csv', `\ufeff${tableAsCsv(classTable.value)}`);
 }
 
 export function exportFiles(): void {
-  download('hand-ins.csv', 'text/csv', asCsvFile([...rows.value, ...missingWithPoints(sheet.value)]));
+  download('hand-ins.csv', 'text/csv', asCsvFile([...rows.value, ...missingWithPoints(classTable.value)]));
 }
 
 export const gradeColumn = computed(() => {
   if (choices.value.column) return choices.value.column;
 
   // The loaded gradebook predates the import of another assignment's grades, so their column still looks unused.
-  const likely = classList.value && columnFor(classList.value, assignmentTitle.value, sheet.value.most);
+  const likely = classList.value && columnFor(classList.value, assignmentTitle.value, classTable.value.most);
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
@@ -189,13 +189,13 @@ export const outOfText = computed(() => {
 
   const typed = choices.value.outOf;
   if (typed?.heading === gradeColumn.value.heading) return typed.text;
-  return String(proposedMaximum(classList.value, gradeColumn.value, sheet.value.most));
+  return String(proposedMaximum(classList.value, gradeColumn.value, classTable.value.most));
 });
 
 /** Null while the field holds no maximum. */
 export const outOf = computed(() => {
   const number = numberIn(outOfText.value);
-  return number !== null && (number > 0 || number === sheet.value.most) ? number : null;
+  return number !== null && (number > 0 || number === classTable.value.most) ? number : null;
 });
 
 /** The class list with the grades, once everything is graded and its column is known. */
@@ -204,7 +204,7 @@ export const gradebook = computed(() => {
     return null;
 
   const answers = { outOf: outOf.value, decimalMark: decimalMark.value };
-  return fillGradebook(classList.value, sheet.value, gradeColumn.value, answers);
+  return fillGradebook(classList.value, classTable.value, gradeColumn.value, answers);
 });
 
 export function exportGradebook(): void {

@@ -31,7 +31,7 @@ const lines = (results: Result[], more: Partial<GradingOptions> = {}): string[] 
     .trimEnd()
     .split('\r\n');
 
-describe('the sheet', () => {
+describe('the class table', () => {
   test('has the course’s tasks in order, totals, and what is missing', () => {
     const results = [result('bob', 'vote', 1), result('ada', 'vote', 0.5), result('ada', 'split', 1)];
     expect(lines([...results, result('bob', 'extra', 1)])).toEqual([

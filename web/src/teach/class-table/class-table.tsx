@@ -1,4 +1,4 @@
-/** The sheet of students by exercises. A cell opens its hand-ins beside it. */
+/** The class table, with a row for each student and a column for each task. A cell opens its hand-ins beside it. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { ruleText, wasJudged } from '../../grading/class/class-table/counting';
@@ -23,21 +23,21 @@ import { openedAnswer, openedFile, show, showCell } from '../marking/queue';
 import { Outcome, Verdict } from './verdict';
 import { Matches } from './matches';
 import { Remarks } from './remarks';
-import { isComplete, sheet } from '../submissions/sheet-state';
+import { isComplete, classTable } from '../submissions/class-table-state';
 import { PAGE_SIZE } from './table';
 import { isInputMethodKey } from '../../ui/input-method';
 
 const onlyMissing = signal(false);
 const rowLimit = signal(PAGE_SIZE);
 
-export function SheetTable() {
-  const { columns, students, most, strays } = sheet.value;
+export function ClassTableView() {
+  const { columns, students, most, strays } = classTable.value;
   const isWeighted = columns.some((column) => column.points !== DEFAULT_POINTS);
   const lacking = students.filter(({ missing }) => missing.length > 0);
   const all = onlyMissing.value ? lacking : students;
   const shown = all.slice(0, rowLimit.value);
   const left = all.length - shown.length;
-  // The sheet is one stop for Tab: the open cell, or else the first.
+  // The class table is one stop for Tab: the open cell, or else the first.
   const cells = shown.flatMap((student) => student.cells).filter((cell) => cell !== null);
   const stop = cells.find(({ files }) => isOpen(files)) ?? cells[0];
   return (
@@ -185,7 +185,7 @@ function CellButton({ cell, isStop }: { cell: Cell; isStop: boolean }) {
 }
 
 function Sums() {
-  const { columns, students } = sheet.value;
+  const { columns, students } = classTable.value;
   const sum = (of: (student: Student) => number): number => students.reduce((all, one) => all + of(one), 0);
   const graded = sum(({ total }) => Number(total !== null));
   return (
@@ -253,7 +253,7 @@ function Strays({ of }: { of: readonly Row[] }) {
 }
 
 function openCell(): { title: string; files: readonly Row[]; cell?: Cell; column?: Column } | null {
-  const { students, columns, strays } = sheet.value;
+  const { students, columns, strays } = classTable.value;
   if (openedFile.value === null) return null;
 
   for (const student of students) {
