@@ -92,7 +92,7 @@ const FOUND_TITLE = /"title":\s*"(Found: |[^"]* breaks in \d+ steps?")/;
 
 function contentOfJson(text: string): Content | undefined {
   switch (kindOf(text)) {
-    case 'hand-in':
+    case 'submission':
       return { what: 'a submission' };
     case 'course':
       return { what: 'an assignment' };

@@ -5,7 +5,7 @@ import { compareCalls } from '../src/engine/jobs/compare-calls';
 import { coreCalls } from '../src/engine/jobs/core-calls';
 import { judge_hand_in } from '../src/engine/pkg/raft_playground.js';
 import type { Result } from '../src/grading/results';
-import { isCode, withoutSteps } from '../src/share/hand-in-files';
+import { isCode, withoutSteps } from '../src/share/submission-files';
 import { judgedWithAny, type Spellings } from '../src/share/salt-spellings';
 import { serve } from '../src/workers/serve';
 import { loadCore } from './core';

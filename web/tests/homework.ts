@@ -29,11 +29,11 @@ function solved(task: Task): string {
   if (replicaSetOf(task.exercise)) {
     return task.key
       ? untouched(task)
-      : askExercise({ ask: 'hand_in', ...task, answers: pinnedAnswers(task) });
+      : askExercise({ ask: 'submission', ...task, answers: pinnedAnswers(task) });
   }
   if (puzzleSetOf(task.exercise)) {
     const answers = askExercise({ ask: 'puzzles', ...task }).map(({ answer }) => answer);
-    return askExercise({ ask: 'hand_in', ...task, answers });
+    return askExercise({ ask: 'submission', ...task, answers });
   }
 
   const folder = readdirSync(new URL('exercises', CRATE)).find((name) => name.endsWith(task.exercise))!;
@@ -41,14 +41,18 @@ function solved(task: Task): string {
     actions: TimedAction[];
     until_ms: number;
   };
-  return askExercise({ ask: 'hand_in', ...task, ...run });
+  return askExercise({ ask: 'submission', ...task, ...run });
 }
 
 export function untouched(task: Task): string {
   const set = replicaSetOf(task.exercise) ?? puzzleSetOf(task.exercise);
   if (set)
-    return askExercise({ ask: 'hand_in', ...task, answers: Array.from({ length: set.count }, () => null) });
-  return askExercise({ ask: 'hand_in', ...task, actions: [], until_ms: 10_000 });
+    return askExercise({
+      ask: 'submission',
+      ...task,
+      answers: Array.from({ length: set.count }, () => null),
+    });
+  return askExercise({ ask: 'submission', ...task, actions: [], until_ms: 10_000 });
 }
 
 /** The files of a submission, by their names. */

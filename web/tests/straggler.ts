@@ -53,7 +53,7 @@ export function submission(
   }: { tag?: string; exercise?: string; run?: object } = {},
 ): string {
   const answers = Object.entries(given).map(([question, answer]) => ({ question, answer }));
-  return askExercise({ ask: 'hand_in', exercise, tag, answers, ...run });
+  return askExercise({ ask: 'submission', exercise, tag, answers, ...run });
 }
 
 export const assignmentFile = (exercise = sealed()): string =>

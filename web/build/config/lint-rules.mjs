@@ -47,7 +47,7 @@ const ORDERED = {
       ...['salts', 'own-task', 'assignment', 'write', 'ask', 'submissions'],
       ...['ready', 'marking', 'feedback', 'class-table', 'task-picker', TOP],
     ],
-    top: ['teach', 'set-up-part', 'hand-ins-part', 'write-part'],
+    top: ['teach', 'set-up-part', 'submissions-part', 'write-part'],
   },
 };
 

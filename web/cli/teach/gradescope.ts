@@ -26,7 +26,7 @@ import {
 import { submittersIn } from '../../src/grading/class/submissions/gradescope-metadata';
 import { automaticShare } from '../../src/grading/class/marks/items';
 import { unjudged, type Result } from '../../src/grading/results';
-import { exerciseNamedIn, isCode, withoutSteps } from '../../src/share/hand-in-files';
+import { exerciseNamedIn, isCode, withoutSteps } from '../../src/share/submission-files';
 import { readStepFile, STEPS } from '../../src/grading/steps';
 import { whole } from '../arguments';
 import { command } from '../command';
@@ -34,7 +34,7 @@ import { hidden, input, inputs, list, output, value } from '../options';
 import { loadCore } from '../core';
 import { exercises, titlesOf } from './exercises';
 import { checkReplaceable, readText, writeOutput, writeText, writing } from '../files';
-import { filesIn, textOf, skippedNote, type Read } from './hand-ins';
+import { filesIn, textOf, skippedNote, type Read } from './submissions';
 import { homeworkOf } from './homework';
 import { print, warn } from '../output';
 import { checkOutputs } from '../overwrite';
@@ -114,7 +114,7 @@ function visibilityOf(word: string): Visibility {
   throw new Failure(`--visibility is "${word}": choose from ${VISIBILITIES.join(', ')}`);
 }
 
-/** Checks that the ids exist: no student could hand in a misspelt exercise. */
+/** Checks that the ids exist: no student could submit a misspelt exercise. */
 async function known(ids: string[], own: readonly string[]): Promise<string[]> {
   await loadCore();
   const all = [
@@ -162,7 +162,7 @@ const SPARE_MINUTES = 1;
 async function grade(source: string, submission: string, out: string): Promise<number> {
   const settings = JSON.parse(await readText(join(source, SETTINGS_FILE))) as AutograderSettings;
   const found = await filesIn([submission]);
-  // Treat every file as a hand-in: a student must not be able to supply their own exercise.
+  // Treat every file as a submission: a student must not be able to supply their own exercise.
   const read: Read[] = [];
   for (const file of found.files) read.push({ file, text: await textOf(file, found.unzipped.get(file)) });
   const left = (settings.minutes - SPARE_MINUTES) * 60_000 - performance.now();
@@ -202,7 +202,7 @@ async function automaticShares(own: readonly string[]): Promise<Map<string, numb
   return shares;
 }
 
-/** A result for each hand-in, including those still unjudged when `stop` aborts. */
+/** A result for each submission, including those still unjudged when `stop` aborts. */
 export async function judgedUntil(
   stop: AbortSignal,
   read: readonly Read[],
@@ -214,7 +214,7 @@ export async function judgedUntil(
   const done = new Map<string, Result>();
   for await (const result of resultsOf(inTurn, course, stop)) done.set(result.file, result);
   const late = 'the autograder ran out of time before it graded this. Ask your teacher to grade it';
-  // Without the exercise, the report would say that nothing was handed in for it.
+  // Without the exercise, the report would say that nothing was submitted for it.
   return read.map(
     ({ file, text }) => done.get(file) ?? { ...unjudged(file, late), exercise: exerciseNamedIn(text) },
   );

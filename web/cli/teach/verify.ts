@@ -10,7 +10,15 @@ import { flag, inputs, value, type Options, type Values } from '../options';
 import { exercises, titlesOf } from './exercises';
 import { checkAnswerKeys } from './feedback';
 import { gradeOutputOf } from './grades';
-import { filesIn, handInsAmong, shardOf, textOf, skippedNote, type Found, type Read } from './hand-ins';
+import {
+  filesIn,
+  submissionsAmong,
+  shardOf,
+  textOf,
+  skippedNote,
+  type Found,
+  type Read,
+} from './submissions';
 import { homeworkOf, suggestHomework } from './homework';
 import { readMarks } from './marks';
 import { Progress, warn } from '../output';
@@ -83,13 +91,13 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
   for (const warning of warnings) warn(warning);
   if (found.skipped.length > 0) warn(skippedNote(found));
   const named = new Set([...(values.exercise ?? []), ...(values.marks ?? [])].map((file) => resolve(file)));
-  const handedIn = found.files.filter((file) => !named.has(resolve(file)));
+  const submitted = found.files.filter((file) => !named.has(resolve(file)));
   const results = await judged(
-    { ...found, files: shardOf(handedIn, values.shard) },
+    { ...found, files: shardOf(submitted, values.shard) },
     course,
     grades?.graded?.texts,
   );
-  // Finding no hand-ins must not count as "all solved". A shard of a few files may be empty, though.
+  // Finding no submissions must not count as "all solved". A shard of a few files may be empty, though.
   if (results.length === 0 && values.shard === undefined) {
     throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
   }
@@ -103,11 +111,11 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
     const gradescope = submissionAt(result.file, submitters);
     if (gradescope) result.gradescope = gradescope;
     if (course.assignment) result.assignment = course.assignment;
-    if (part && shards) result.shard = { part, of: Math.min(shards, handedIn.length) };
+    if (part && shards) result.shard = { part, of: Math.min(shards, submitted.length) };
   }
   if (grades) {
     const judgedFiles = new Set(results.map(({ file }) => file));
-    const others = [...found.skipped, ...handedIn.filter((file) => !judgedFiles.has(file))];
+    const others = [...found.skipped, ...submitted.filter((file) => !judgedFiles.has(file))];
     grades.skipped = others.map((path) => skippedFile(path, submitters));
   }
 
@@ -141,7 +149,7 @@ async function judged(
     );
     for (const { file, text } of read) if (typeof text === 'string') texts?.set(file, text);
 
-    for await (const result of resultsOf(handInsAmong(read), course)) {
+    for await (const result of resultsOf(submissionsAmong(read), course)) {
       results.push(result);
       progress.show(`${results.length} of ${files.length}`);
     }

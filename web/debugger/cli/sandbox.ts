@@ -1,5 +1,5 @@
 /**
- * Runs a hand-in's program in its own process, under Node's permission model. `docs/steps.md` lists the guarantees.
+ * Runs a submission's program in its own process, under Node's permission model. `docs/steps.md` lists the guarantees.
  */
 import { spawn } from 'node:child_process';
 import { constants } from 'node:fs';

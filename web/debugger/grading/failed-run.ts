@@ -11,7 +11,7 @@ export interface FailedRun {
 
 declare module '../../src/grading/results' {
   interface Result {
-    /** Only the page keeps it, to find the failing line of a hand-in of code. */
+    /** Only the page keeps it, to find the failing line of a submission of code. */
     failedRun?: FailedRun;
   }
 }

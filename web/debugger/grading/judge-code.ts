@@ -1,5 +1,5 @@
 /**
- * Judges a hand-in of code by running it again, on the page and on the command line. The core must be loaded.
+ * Judges a submission of code by running it again, on the page and on the command line. The core must be loaded.
  *
  * The grader tries a new sandbox once if one run takes 2 minutes, or a whole submission 10 minutes.
  *
@@ -17,7 +17,7 @@ import {
 import { ownSeed } from '../../src/files/test-file';
 import type { Program } from '../../src/files/program';
 import type { Runner } from '../runtimes/service';
-import { readCodeHandIn } from '../../src/share/shared-program';
+import { readCodeSubmission } from '../../src/share/shared-program';
 import { startWatchdog } from '../../src/workers/watchdog';
 import { BLANK, type Result } from '../../src/grading/results';
 import type { FailedRun } from './failed-run';
@@ -39,7 +39,7 @@ export interface Course {
   onFailure?(run: FailedRun): void;
 }
 
-/** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a hand-in. */
+/** Work is counted in steps. This only ends a program whose single steps take very long, in real ms for a submission. */
 const JUDGE_TIME_LIMIT = 600_000;
 
 const MAX_ATTEMPTS = 2;
@@ -52,12 +52,12 @@ export class TooMuchOutput extends Error {
 }
 
 export async function judgeCode(text: string, course: Course): Promise<Omit<Result, 'file'>> {
-  const handIn = readCodeHandIn(text);
-  if ('place' in handIn)
-    return { ...BLANK, verdict: 'unreadable', reason: `${handIn.place}: ${handIn.message}` };
-  const known = { ...BLANK, exercise: handIn.step, tag: handIn.tag };
+  const submission = readCodeSubmission(text);
+  if ('place' in submission)
+    return { ...BLANK, verdict: 'unreadable', reason: `${submission.place}: ${submission.message}` };
+  const known = { ...BLANK, exercise: submission.step, tag: submission.tag };
   const steps = [...course.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
-  const step = steps.find(({ id }) => id === handIn.step);
+  const step = steps.find(({ id }) => id === submission.step);
   if (!step)
     return {
       ...known,
@@ -66,11 +66,11 @@ export async function judgeCode(text: string, course: Course): Promise<Omit<Resu
     };
 
   try {
-    const outcome = await judgementOf({ main: handIn.main, files: handIn.files }, step, course);
+    const outcome = await judgementOf({ main: submission.main, files: submission.files }, step, course);
     const met = outcome.verdict === 'solved';
 
     // Code that passes the changed step has lost nothing by the change.
-    const isOutdated = handIn.version !== undefined && handIn.version !== stepVersionOf(step).version;
+    const isOutdated = submission.version !== undefined && submission.version !== stepVersionOf(step).version;
     if (isOutdated && !met) {
       return {
         ...known,

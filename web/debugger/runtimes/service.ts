@@ -65,7 +65,7 @@ const MILESTONE_INTERVAL = 1_000_000;
 /** `run` replies with what it has after this much real time, in ms. This never changes the run. */
 const REPLY_INTERVAL = 100;
 
-/** The core ends a hand-in's run at a step with far fewer outputs, so a transcript needs no more of a flood. */
+/** The core ends a submission's run at a step with far fewer outputs, so a transcript needs no more of a flood. */
 const MAX_OUTPUTS = 10_000;
 
 export class Service {

@@ -1,4 +1,4 @@
-/** A hand-in of code: its first failure, and the methods that the student wrote, with the failing line marked. */
+/** A submission of code: its first failure, and the methods that the student wrote, with the failing line marked. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { addStyles } from '../../src/add-styles';
@@ -121,7 +121,7 @@ interface SourceProps {
   marks: Marks | null;
 }
 
-/** A hand-in may have any number of lines, and each numbered one is an element. */
+/** A submission may have any number of lines, and each numbered one is an element. */
 const MAX_NUMBERED = 5000;
 
 function Source({ name, code, written, marks }: SourceProps) {

@@ -1,4 +1,4 @@
-/** Judges hand-ins of code on the page. The judge runs here, and each program in a sandbox of its own. */
+/** Judges submissions of code on the page. The judge runs here, and each program in a sandbox of its own. */
 import { loadPlaygroundCoreOnPage } from '../../src/engine/core/on-page';
 import { loadCoreOnPage } from '../core/on-page';
 import { firstFailure, type FirstFailure } from './first-failure';

@@ -1,4 +1,4 @@
-/** Finds the failure to show a teacher for a hand-in of code, and its lines. It never changes the verdict. */
+/** Finds the failure to show a teacher for a submission of code, and its lines. It never changes the verdict. */
 import type { FindingReport, SourceLocation, TrialJob, TrialOutcome } from '../core/pkg/raft_debugger.js';
 import type { Stamped } from '../../src/engine/protocol/protocol';
 import type { FailedRun } from '../grading/failed-run';

@@ -1,4 +1,4 @@
-/** Picks the lines of a hand-in that the student wrote, by comparing it with the starter of its step. */
+/** Picks the lines of a submission that the student wrote, by comparing it with the starter of its step. */
 import { methodLinesOf } from '../../src/grading/steps';
 import type { Language } from '../../src/files/program';
 

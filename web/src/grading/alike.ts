@@ -1,5 +1,5 @@
 /**
- * Finds hand-ins that do much the same: the same actions in the same order, whatever their times. Long ones also
+ * Finds submissions that do much the same: the same actions in the same order, whatever their times. Long ones also
  * match if replicas are renamed, or if one action differs or is missing. Many students find the same short solution, so
  * short ones match only if they were made under the same name, as a friend's file is.
  */
@@ -17,7 +17,7 @@ const LONG = 6;
 /** From this many on, a differing action is not searched for: that takes quadratic time. */
 const TOO_LONG = 100;
 
-/** For each hand-in, the index of the first one in its group of similar ones, which may be its own. */
+/** For each submission, the index of the first one in its group of similar ones, which may be its own. */
 export function firstAlike(all: readonly Deeds[]): number[] {
   const firsts = all.map((_, index) => index);
   const firstOf = (index: number): number => {
@@ -35,7 +35,7 @@ export function firstAlike(all: readonly Deeds[]): number[] {
   return firsts.map(firstOf);
 }
 
-/** Two hand-ins are alike if they have one of these in common. */
+/** Two submissions are alike if they have one of these in common. */
 function traits({ exercise, tag, sequence }: Deeds): string[] {
   if (sequence === '') return [];
   const deeds = sequence.split(', ');

@@ -1,14 +1,14 @@
-/** What a student answered, read from the hand-in for display. The file may hold anything. */
+/** What a student answered, read from the submission for display. The file may hold anything. */
 import { actionText } from '../engine/words/describe-action';
 import type { Action } from '../engine/protocol/protocol';
 import type { Program } from '../files/program';
-import { isCode } from '../share/hand-in-files';
-import { readCodeHandIn } from '../share/shared-program';
+import { isCode } from '../share/submission-files';
+import { readCodeSubmission } from '../share/shared-program';
 
 export interface Answer {
   /** Questions, settings or actions, each with a label. */
   lines: [label: string, value: string][];
-  /** Only in a hand-in of code. */
+  /** Only in a submission of code. */
   program?: Program;
 }
 
@@ -29,7 +29,7 @@ function parsed(text: string): Fields {
   }
 }
 
-/** Nobody has checked a hand-in's actions yet, so one may be unknown or lack its fields. */
+/** Nobody has checked a submission's actions yet, so one may be unknown or lack its fields. */
 function describeAction(action: Fields): string {
   try {
     const text: unknown = actionText(action as Fields & Action);
@@ -44,12 +44,12 @@ function describeAction(action: Fields): string {
 const MAX_LINES = 500;
 
 /** `exercise` is the text of the exercise, which has the wording of its questions. A result's items show answers better. */
-export function answerIn(handIn: string, exercise = '', listsAnswers = true): Answer {
-  if (isCode(handIn)) {
-    const code = readCodeHandIn(handIn);
+export function answerIn(submission: string, exercise = '', listsAnswers = true): Answer {
+  if (isCode(submission)) {
+    const code = readCodeSubmission(submission);
     return { lines: [], ...('files' in code && { program: { main: code.main, files: code.files } }) };
   }
-  const { answers, settings, rule, actions } = parsed(handIn);
+  const { answers, settings, rule, actions } = parsed(submission);
   const questions = ['questions', 'asks'].flatMap((key) => listOf(parsed(exercise)[key]));
   const asked = (id: unknown): unknown => questions.find((one) => one['id'] === id)?.['says'] ?? id;
   try {

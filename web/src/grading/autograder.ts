@@ -2,7 +2,7 @@
 import { zipSync, type ZipOptions } from 'fflate';
 import { PYTHON_FILES, PYTHON_FOLDER } from '../share/python-files';
 import type { Points } from '../share/course';
-import { withoutSteps } from '../share/hand-in-files';
+import { withoutSteps } from '../share/submission-files';
 import type { Spellings } from '../share/salt-spellings';
 import { STEPS } from './steps';
 import type { AssignmentName } from '../share/assignment-id';

@@ -75,24 +75,24 @@ export interface AssignmentSummary {
 
 /** What a result says about its file besides the verdict. */
 export function identifiersOf(
-  handIn: string,
+  submission: string,
 ): Pick<Result, 'made_for' | 'digest' | 'profile' | 'edited_questions'> {
-  const name = assignmentNamedIn(handIn);
-  const profile = profileIdIn(handIn);
-  const edited = editedQuestionsIn(handIn);
+  const name = assignmentNamedIn(submission);
+  const profile = profileIdIn(submission);
+  const edited = editedQuestionsIn(submission);
   return {
     ...(name && { made_for: name }),
-    digest: digest(workIn(handIn)),
+    digest: digest(workIn(submission)),
     ...(profile && { profile }),
     ...(edited.length > 0 && { edited_questions: edited }),
   };
 }
 
-function editedQuestionsIn(handIn: string): string[] {
-  if (!handIn.includes('"versions"')) return [];
+function editedQuestionsIn(submission: string): string[] {
+  if (!submission.includes('"versions"')) return [];
 
   try {
-    return Object.keys((JSON.parse(handIn) as { versions?: object }).versions ?? {});
+    return Object.keys((JSON.parse(submission) as { versions?: object }).versions ?? {});
   } catch {
     // The grader reports the damage.
     return [];
@@ -102,9 +102,9 @@ function editedQuestionsIn(handIn: string): string[] {
 /** The keys of a submission that hold the student's work. The others change with the assignment or the release. */
 const WORK_KEYS = ['actions', 'until_ms', 'rule', 'settings', 'draw', 'code'];
 
-function workIn(handIn: string): string {
+function workIn(submission: string): string {
   try {
-    const file = JSON.parse(handIn) as { answers?: { answer?: string }[]; asked?: unknown } & Record<
+    const file = JSON.parse(submission) as { answers?: { answer?: string }[]; asked?: unknown } & Record<
       string,
       unknown
     >;
@@ -119,7 +119,7 @@ function workIn(handIn: string): string {
     return JSON.stringify([...work, ...versions.sort()]);
   } catch {
     // The grader reports the damage.
-    return handIn;
+    return submission;
   }
 }
 
@@ -130,7 +130,7 @@ export interface ShardNumber {
   of: number;
 }
 
-/** A result before anything is known of the hand-in. */
+/** A result before anything is known of the submission. */
 export const BLANK: Omit<Result, 'file' | 'verdict' | 'reason'> = {
   exercise: '',
   kind: '',

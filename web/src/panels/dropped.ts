@@ -7,7 +7,7 @@ import {
   isRecordFile,
   MAX_READ_BYTES,
   textIn,
-} from '../share/hand-in-files';
+} from '../share/submission-files';
 import { itemsOf, type DropItem } from './drop-items';
 
 const MAX_DEPTH = 8;
@@ -15,7 +15,7 @@ const MAX_DEPTH = 8;
 export const MAX_FILES = 5_000;
 
 /** A submission has a file for each task, so a class has many more. */
-export const MAX_HAND_INS = 50_000;
+export const MAX_SUBMISSIONS = 50_000;
 
 const isOfExport = (name: string): boolean => isJsonOrZip(name) || isMetadataFile(name) || isRecordFile(name);
 
@@ -53,7 +53,7 @@ interface FolderFilter {
 
 /** The files of a class's submissions. */
 export function filesOfDrop(transfer: DataTransfer): Promise<Found> {
-  return filesOfItems(itemsOf(transfer), { wants: isOfExport, most: MAX_HAND_INS });
+  return filesOfItems(itemsOf(transfer), { wants: isOfExport, most: MAX_SUBMISSIONS });
 }
 
 export async function filesOfItems(items: readonly DropItem[], choice: FolderFilter): Promise<Found> {
@@ -69,13 +69,13 @@ export async function filesOfItems(items: readonly DropItem[], choice: FolderFil
 /** A picked folder arrives as a flat list of its files. */
 export function filesOfInput({ files }: HTMLInputElement): Found {
   const all = [...(files ?? [])].map((file) => ({ name: file.webkitRelativePath || file.name, file }));
-  const handedIn = all.filter(({ name }) => isOfExport(name) || !isSystemFile(name));
-  const lookedAt = handedIn.filter(({ name, file }) => name === file.name || isOfExport(name));
+  const submitted = all.filter(({ name }) => isOfExport(name) || !isSystemFile(name));
+  const lookedAt = submitted.filter(({ name, file }) => name === file.name || isOfExport(name));
   const wanted = new Set(lookedAt);
   lookedAt.sort((one, other) => (one.name < other.name ? -1 : 1));
   return {
-    files: lookedAt.slice(0, MAX_HAND_INS + 1),
-    skipped: handedIn.filter((one) => !wanted.has(one)).map(({ name }) => name),
+    files: lookedAt.slice(0, MAX_SUBMISSIONS + 1),
+    skipped: submitted.filter((one) => !wanted.has(one)).map(({ name }) => name),
     unread: [],
   };
 }
@@ -118,7 +118,7 @@ const nameOf = ({ fullPath }: FileSystemEntry): string => fullPath.replace(/^\//
 const inOrder = (entries: readonly FileSystemEntry[]): FileSystemEntry[] =>
   [...entries].sort((one, other) => (one.name < other.name ? -1 : 1));
 
-/** A file's text, truncated just past the size limit of hand-ins. Null if it cannot be read. */
+/** A file's text, truncated just past the size limit of submissions. Null if it cannot be read. */
 export async function beginningOf(dropped: Dropped): Promise<string | NoText | null> {
   const bytes = await bytesOf(dropped);
   return dropped.wrong ?? (bytes && textIn(bytes));

@@ -3,7 +3,7 @@ import { isZipName, textOf, tooLarge } from '../files/decoded';
 import type { BadInput } from '../engine/protocol/protocol';
 import { isSource, withoutTools } from '../share/program-files';
 import { kindOf, LARGEST_PROGRAM_FILE } from '../share/format';
-import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/hand-in-files';
+import { isJsonFile, isRecordFile, MAX_READ_BYTES, RECORD_FILE } from '../share/submission-files';
 import { isPrivateName, isSaltName } from '../share/salt-spellings';
 import { readRunFile, RUN_FILE } from '../share/shared-run';
 import { isProgressFile } from '../files/progress-file';
@@ -35,7 +35,7 @@ export async function openFiles(
   const given = await withProgressOpened(chosen);
   if (given.length === 0) return;
 
-  // A program's folder often holds the zip in which it was handed in.
+  // A program's folder often holds the zip in which it was submitted.
   if (await tookProgram(given, environments)) return;
   const hasZip = given.some(({ name }) => isZipName(name));
   const wrong: string[] = [];
@@ -199,14 +199,14 @@ async function tookSubmission(given: readonly File[], wrong: string[]): Promise<
   const texts = await Promise.all(
     files.slice(0, MAX_SUBMISSION_FILES).map((file) => textOf(file, MAX_READ_BYTES).catch(() => '')),
   );
-  const handIns = texts.filter((text) => kindOf(text) === 'hand-in');
-  if (handIns.length === 0) return false;
+  const submissionTexts = texts.filter((text) => kindOf(text) === 'submission');
+  if (submissionTexts.length === 0) return false;
   const assignment = texts.find((text) => kindOf(text) === 'course');
   if (assignment !== undefined) openCourseFile(assignment);
 
   const submitted: SubmittedFile[] = [];
   for (const [nth, text] of texts.entries()) {
-    if (!handIns.includes(text)) continue;
+    if (!submissionTexts.includes(text)) continue;
     const { name, lastModified } = files[nth]!;
     submitted.push({ text, savedAt: lastModified, record: await recordBeside(name, all) });
   }
@@ -214,7 +214,7 @@ async function tookSubmission(given: readonly File[], wrong: string[]): Promise<
 
   wrong.push(...zipErrors);
   for (const [nth, text] of texts.entries()) {
-    if (text !== assignment && !handIns.includes(text))
+    if (text !== assignment && !submissionTexts.includes(text))
       wrong.push(`${files[nth]!.name}: this is not a readable submission`);
   }
   return true;
@@ -226,8 +226,8 @@ async function recordBeside(path: string, files: readonly File[]): Promise<strin
   return record && (await textOf(record, LARGEST_PROGRAM_FILE).catch(() => undefined));
 }
 
-/** The id of the last notice about a hand-in. */
-let handIn = 0;
+/** The id of the last notice about a submission. */
+let submission = 0;
 
 async function openByContent(text: string, file?: File): Promise<boolean> {
   switch (kindOf(text)) {
@@ -239,10 +239,10 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
       return openCourseFile(text, file?.name);
     case 'exercise':
       return openExerciseFile(text, file?.name);
-    case 'hand-in':
-      // Show one notice for a whole folder of hand-ins.
-      dismiss(handIn);
-      handIn = notify(
+    case 'submission':
+      // Show one notice for a whole folder of submissions.
+      dismiss(submission);
+      submission = notify(
         `${file?.name ?? 'This'} is a submission: grade it under “Teach”, “Submissions”. To continue your own work, open the assignment’s link first, and then drop your submission.`,
       );
       return false;

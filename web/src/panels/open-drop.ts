@@ -1,5 +1,5 @@
 /** Opens the files of a drop, and those in its folders. */
-import { isRecordFile } from '../share/hand-in-files';
+import { isRecordFile } from '../share/submission-files';
 import { isEnvironment, isOfTool } from '../share/program-files';
 import { notify } from '../state/browser/notices';
 import type { DropItem } from './drop-items';

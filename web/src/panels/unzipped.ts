@@ -4,7 +4,7 @@ import { BadZip, Budget, entriesOf, unpack } from '../files/zip';
 import { isLauncher } from '../share/other-language';
 import { isOfTool } from '../share/program-files';
 import { dismiss, notify } from '../state/browser/notices';
-import { isRecordFile } from '../share/hand-in-files';
+import { isRecordFile } from '../share/submission-files';
 
 /** Replaces each zip with its files, named by their paths. Appends errors to `wrong`. */
 export async function unzipped(given: readonly File[], wrong: string[]): Promise<File[]> {

@@ -62,11 +62,11 @@ export function isAssignmentName(value: unknown): value is AssignmentName {
 }
 
 /** Undefined for a file of an earlier release, or one that was saved outside an assignment. */
-export function assignmentNamedIn(handIn: string): AssignmentName | undefined {
-  if (!handIn.includes('"made_for"')) return undefined;
+export function assignmentNamedIn(submission: string): AssignmentName | undefined {
+  if (!submission.includes('"made_for"')) return undefined;
 
   try {
-    const { made_for: name } = JSON.parse(handIn) as { made_for?: unknown };
+    const { made_for: name } = JSON.parse(submission) as { made_for?: unknown };
     if (!isAssignmentName(name)) return undefined;
     const { identity, title, tasks, version } = name;
     return { identity, title, tasks, ...(version && { version }) };

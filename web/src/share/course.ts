@@ -115,7 +115,7 @@ export function courseOf(value: unknown, place: string): Course {
     read.earlier = listAt(earlier, `${place}.earlier`, COURSE_LIMITS.earlier, earlierAt);
   if (history !== undefined) read.history = listAt(history, `${place}.history`, COURSE_LIMITS.earlier, idAt);
 
-  // A hand-in names its task by id alone, so exercises and steps share their ids.
+  // A submission names its task by id alone, so exercises and steps share their ids.
   const ids = idsOfTasks(read);
   const twice = ids.findIndex((id, nth) => ids.indexOf(id) < nth);
   if (twice >= 0) {
@@ -198,7 +198,7 @@ function nameIn(text: string, part: (value: unknown) => unknown): TaskName | nul
   }
 }
 
-/** The id used in hand-ins. */
+/** The id used in submissions. */
 export function idOfExercise(exercise: CourseExercise): string {
   return 'id' in exercise ? exercise.id : (nameOf(exercise.text)?.id ?? '');
 }
@@ -206,7 +206,7 @@ export function idOfExercise(exercise: CourseExercise): string {
 export const idOfStep = (step: CourseStep): string =>
   'id' in step ? step.id : (nameOfStep(step.text)?.id ?? '');
 
-/** The ids of everything that students hand in: the exercises, then the steps. */
+/** The ids of everything that students submit: the exercises, then the steps. */
 export const idsOfTasks = ({ exercises, steps = [] }: Pick<Course, 'exercises' | 'steps'>): string[] => [
   ...exercises.map(idOfExercise),
   ...steps.map(idOfStep),
@@ -225,6 +225,6 @@ export function unknownCourseFields(course: Course): Readonly<Record<string, Unk
   return some.length === 0 ? undefined : Object.fromEntries(some);
 }
 
-/** The texts of custom and modified exercises, and of custom steps. Judging their hand-ins needs them. */
+/** The texts of custom and modified exercises, and of custom steps. Judging their submissions needs them. */
 export const ownTexts = ({ exercises, steps = [] }: Pick<Course, 'exercises' | 'steps'>): string[] =>
   [...exercises, ...steps].flatMap((task) => ('text' in task ? [task.text] : []));

@@ -57,7 +57,15 @@ export function readFile<T extends FileExtras>(
 /** In bytes. That of a Raft in Go holds its WebAssembly. */
 export const LARGEST_PROGRAM_FILE = 20_000_000;
 
-export type FileKind = 'run' | 'program' | 'course' | 'hand-in' | 'exercise' | 'marks' | 'progress' | 'other';
+export type FileKind =
+  | 'run'
+  | 'program'
+  | 'course'
+  | 'submission'
+  | 'exercise'
+  | 'marks'
+  | 'progress'
+  | 'other';
 
 /** Detects a file's kind by its keys, in any order. For damaged or truncated JSON, uses the first key. */
 export function kindOf(text: string): FileKind {
@@ -71,8 +79,8 @@ export function kindOf(text: string): FileKind {
     return first === undefined ? 'other' : first === 'raft_playground_run' ? 'run' : 'course';
   }
   if (typeof value !== 'object' || value === null) return 'other';
-  // Check hand-ins first, so that extra keys cannot turn one into something else.
-  if ('hand_in' in value || 'raft_playground_code' in value) return 'hand-in';
+  // Check submissions first, so that extra keys cannot turn one into something else.
+  if ('hand_in' in value || 'raft_playground_code' in value) return 'submission';
   if ('raft_playground_run' in value) return 'run';
   if ('raft_playground_program' in value) return 'program';
   if ('raft_playground_course' in value || 'raft_playground_private' in value) return 'course';

@@ -29,7 +29,7 @@ export async function spellingFor(
   return undefined;
 }
 
-/** Judges with the first spelling, and with the others only if the hand-in shows that it was made with another key. */
+/** Judges with the first spelling, and with the others only if the submission shows that it was made with another key. */
 export async function judgedWithAny<T>(
   [first, ...others]: Spellings,
   judge: (salt: string) => T | Promise<T>,

@@ -86,20 +86,20 @@ export async function readProgramLink(fragment: string): Promise<SharedProgram |
     : json;
 }
 
-/** What a student hands in for a step. It claims no result: the judge runs it. */
-export interface CodeHandIn extends FileExtras, Program {
+/** What a student submits for a step. It claims no result: the judge runs it. */
+export interface CodeSubmission extends FileExtras, Program {
   step: string;
   tag: string;
   /** Which version of a teacher's step it answers. Files from release 1.0.0 do not say. */
   version?: string;
 }
 
-const HAND_IN: FileFormat = { name: 'raft_playground_code', version: 1, holds: 'code', maxBytes: 200_000 };
+const SUBMISSION: FileFormat = { name: 'raft_playground_code', version: 1, holds: 'code', maxBytes: 200_000 };
 
-export const codeHandInFile = (handIn: CodeHandIn): string => fileOf(HAND_IN, handIn);
+export const codeSubmissionFile = (submission: CodeSubmission): string => fileOf(SUBMISSION, submission);
 
-export const readCodeHandIn = (text: string): CodeHandIn | BadInput =>
-  readFile<CodeHandIn>(text, HAND_IN, (value, place) => {
+export const readCodeSubmission = (text: string): CodeSubmission | BadInput =>
+  readFile<CodeSubmission>(text, SUBMISSION, (value, place) => {
     const all = objectAt(value, place);
     const [step, tag] = [textAt(all['step'], `${place}.step`, 60), textAt(all['tag'], `${place}.tag`, 100)];
     const { version } = all;

@@ -34,8 +34,8 @@ export const VERDICT_LABELS: Record<WhatIfVerdict, string> = {
 };
 
 /** The answer in a file that the core has written or graded. */
-export const whatIfResponseIn = (handIn = '{}'): WhatIfResponse =>
-  (JSON.parse(handIn) as { answers?: (WhatIfResponse | null)[] }).answers?.[0] ?? {};
+export const whatIfResponseIn = (submission = '{}'): WhatIfResponse =>
+  (JSON.parse(submission) as { answers?: (WhatIfResponse | null)[] }).answers?.[0] ?? {};
 
 /** The run with which a student backs the verdict "Loses data". */
 export function submittedGame(

@@ -1,4 +1,5 @@
 /** The site's tools and pages, as cards and search results describe them. Activities are in the catalog. */
+import { TEACH_ADDRESSES } from '../state/places/teach-part';
 
 export interface Destination {
   title: string;
@@ -145,19 +146,19 @@ export const DESTINATIONS = {
   assignment: {
     title: 'Create an assignment',
     summary: 'Choose lessons, exercises and coding steps, and share one link.',
-    address: '#teach.set-up',
+    address: TEACH_ADDRESSES['set-up'],
     keywords: 'teach a class, homework, course, students, due date, deadline',
   },
   submissions: {
     title: 'Grade submissions',
     summary: 'Drop your students’ files, and export the grades.',
-    address: '#teach.hand-ins',
+    address: TEACH_ADDRESSES.submissions,
     keywords: 'teach, grade an assignment, gradebook Canvas Moodle CSV',
   },
   ownExercise: {
     title: 'Write an exercise',
     summary: 'Ask your own questions about a paused run, or write a coding step.',
-    address: '#teach.write',
+    address: TEACH_ADDRESSES.write,
     keywords: 'teach author, create a custom exercise, ask about this',
   },
   exam: {
@@ -169,7 +170,7 @@ export const DESTINATIONS = {
   lecture: {
     title: 'Lecture and homework',
     summary: 'Slides with live figures, speaker notes and homework.',
-    address: '#teach.ready',
+    address: TEACH_ADDRESSES.ready,
     keywords: 'ready-made, teach slides presentation',
   },
 } satisfies Record<string, Destination>;

@@ -6,8 +6,8 @@ import { filesForTeach, teachPart as part, type TeachPart } from '../state/place
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
 import { hasAssignments } from './assignment/assignments';
-import { take } from './submissions/hand-ins';
-import { HandIns } from './hand-ins-part';
+import { take } from './submissions/submissions';
+import { Submissions } from './submissions-part';
 import markingCss from './marking/marking.css?inline';
 import { Ready } from './ready/ready-part';
 import { addFiles } from './assignment/read-files';
@@ -25,13 +25,13 @@ const Write = onDemand(() => import('./write-part').then((m) => m.WritePart));
 
 const Exam = onDemand(() => import('../puzzles/exam').then((m) => m.ExamPrinter));
 
-const PARTS = { ready: Ready, 'set-up': SetUp, 'hand-ins': HandIns, write: Write, exam: Exam };
+const PARTS = { ready: Ready, 'set-up': SetUp, submissions: Submissions, write: Write, exam: Exam };
 
 const TABS: [TeachPart, string][] = [
   ['ready', 'Ready to teach'],
   ['set-up', 'Your assignments'],
   ['write', 'Write an exercise'],
-  ['hand-ins', 'Submissions'],
+  ['submissions', 'Submissions'],
   ['exam', 'Print an exam'],
 ];
 
@@ -42,7 +42,7 @@ function takeWaitingFiles(files: readonly File[]): void {
   const isAssignment = files.every(
     ({ name }) => isSaltName(name) || /\.(course|private)\b.*\.json$/i.test(name),
   );
-  part.value = isAssignment ? 'set-up' : 'hand-ins';
+  part.value = isAssignment ? 'set-up' : 'submissions';
   if (isAssignment) void addFiles(files);
   else void take({ files: files.map((file) => ({ name: file.name, file })), skipped: [], unread: [] });
 }

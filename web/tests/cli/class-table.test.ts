@@ -23,7 +23,7 @@ import {
   removeTask,
 } from '../../src/teach/assignment/earlier-tasks';
 import { choices, choose } from '../../src/teach/assignment/grading-choices';
-import * as handIns from '../../src/teach/submissions/hand-ins';
+import * as submissions from '../../src/teach/submissions/submissions';
 import * as overrule from '../../src/teach/marking/overrule';
 import { queue } from '../../src/teach/marking/queue';
 import * as store from '../../src/teach/submissions/stored-marks';
@@ -101,7 +101,7 @@ afterAll(async () => {
 let attachment = 9000;
 
 async function clearTable(): Promise<void> {
-  handIns.clear();
+  submissions.clear();
   await rm(at('class'), { recursive: true, force: true });
   await mkdir(at('class'));
 }
@@ -125,7 +125,7 @@ async function edit({ when = 7, points = 1, hasNewOption = false } = {}): Promis
 }
 
 const drop = (name: string, text: string): Promise<void> =>
-  handIns.take({ files: [{ name, file: new File([text], name) }], skipped: [], unread: [] });
+  submissions.take({ files: [{ name, file: new File([text], name) }], skipped: [], unread: [] });
 
 const NAMES = ['Ana', 'Ben', 'Cy'];
 
@@ -158,7 +158,7 @@ async function deliver({ name: tag, account }: Omit<Sender, 'person'>, text: str
 
 /** Opens Submissions, and waits until the table can be exported. */
 async function showTable(): Promise<void> {
-  const stop = handIns.regradeAfterEdits();
+  const stop = submissions.regradeAfterEdits();
   await expect.poll(() => canExport.value, { interval: 1 }).toBe(true);
   stop();
 }

@@ -41,7 +41,7 @@ function answered(tag: string, rights: (boolean | null)[]): string {
     if (rights[nth] === null) return null;
     return rights[nth] ? answer : { question: 'winners' as const, winners: [] };
   });
-  return askExercise({ ask: 'hand_in', exercise: SET, tag, answers });
+  return askExercise({ ask: 'submission', exercise: SET, tag, answers });
 }
 
 /** What each platform puts before the name of a student's file. */
@@ -306,7 +306,7 @@ test('a private file is enough to grade an assignment with a salt, with its keys
   const answers = askExercise({ ask: 'puzzles', exercise: SET, tag, key }).map(({ answer }) => answer);
   const upload = await write(
     'private/a.json',
-    askExercise({ ask: 'hand_in', exercise: SET, tag, key, answers }),
+    askExercise({ ask: 'submission', exercise: SET, tag, key, answers }),
   );
 
   const assignment = { title: 'Week 5', key, lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } };
@@ -395,7 +395,7 @@ test('verify, merge and the autograder give the reasons for a conflict and a rem
       'W_alee_attempt_2026-12-04-10-00-00_a.json': answered('Ann Lee', [true, false, false]),
       'W_alee_attempt_2026-12-04-11-00-00_a.json': answered('Ann Lee', [true, true, true]),
       'W_alee_attempt_2026-12-04-11-00-00_b.json': askExercise({
-        ask: 'hand_in',
+        ask: 'submission',
         exercise: removed,
         tag: 'Ann Lee',
         answers: [{ question: 'safe', index: 1 }],
@@ -446,7 +446,7 @@ test('verify and the autograder count only the cases of â€œYou are the replicaâ€
     const answers = lines
       .filter(([id]) => id === exercise)
       .map((line, nth) => (nth < count ? line[3] : null));
-    return askExercise({ ask: 'hand_in', exercise, tag: 'Ann', answers });
+    return askExercise({ ask: 'submission', exercise, tag: 'Ann', answers });
   };
 
   const file = await write(

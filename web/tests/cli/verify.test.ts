@@ -1,4 +1,4 @@
-/** Judging hand-ins on the command line, in shards, and in a Gradescope autograder. */
+/** Judging submissions on the command line, in shards, and in a Gradescope autograder. */
 import { execFile } from 'node:child_process';
 import { chmod, mkdir, mkdtemp, readdir, readFile, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -27,8 +27,8 @@ const ran = (program: string, args: string[], env = {}): Promise<Ended> =>
 const called = (...args: string[]) => call(args);
 
 let folder: string;
-let handIns: string;
-/** A hand-in that solves exercise 4, as the page makes it, and one that solves exercise 2. */
+let submissions: string;
+/** A submission that solves exercise 4, as the page makes it, and one that solves exercise 2. */
 let solved: string;
 let solvedToo: string;
 
@@ -39,12 +39,12 @@ beforeAll(async () => {
       actions: { at_ms: number; do: string }[];
       until_ms: number;
     };
-    return askExercise({ ask: 'hand_in', exercise, tag: 'ada', ...done });
+    return askExercise({ ask: 'submission', exercise, tag: 'ada', ...done });
   };
   solved = await solutionOf('04', 'two-leaders');
   solvedToo = await solutionOf('02', 'stop-the-cluster');
-  folder = await mkdtemp(join(tmpdir(), 'hand-ins-'));
-  handIns = join(folder, 'hand-ins');
+  folder = await mkdtemp(join(tmpdir(), 'submissions-'));
+  submissions = join(folder, 'submissions');
   const files = {
     'ada.json': solved,
     'within/boast.json': solved.replace('"until_ms": 2500', '"until_ms": 900'),
@@ -55,10 +55,10 @@ beforeAll(async () => {
     'no-json.json': Buffer.from([0xff, 0xfe, 0x00]).toString('latin1'),
     'numbers.json': solved.replace('"seed": 1', '"seed": 1e999'),
     'types.json': solved.replace('"actions": [', '"actions": {"a": [').replace(/\],\n/, ']},\n'),
-    'note.txt': 'no hand-in',
+    'note.txt': 'no submission',
   };
-  await mkdir(join(handIns, 'within'), { recursive: true });
-  for (const [name, text] of Object.entries(files)) await writeFile(join(handIns, name), text);
+  await mkdir(join(submissions, 'within'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) await writeFile(join(submissions, name), text);
 });
 afterAll(() => rm(folder, { recursive: true }));
 
@@ -76,9 +76,12 @@ const results = (stdout: string) =>
 
 describe('verify', () => {
   test('judges every file of a folder, names what is wrong with each, and survives all of them', async () => {
-    const { status, stdout, stderr } = await called('verify', handIns, '--json');
+    const { status, stdout, stderr } = await called('verify', submissions, '--json');
     expect(stderr).toBe('1 file was skipped: submissions must end in .zip or .json\n');
-    const verdicts = results(stdout).map(({ file, verdict }) => [file.slice(handIns.length + 1), verdict]);
+    const verdicts = results(stdout).map(({ file, verdict }) => [
+      file.slice(submissions.length + 1),
+      verdict,
+    ]);
     expect(verdicts).toEqual([
       ['ada.json', 'solved'],
       ['bob.json', 'solved'],
@@ -91,13 +94,13 @@ describe('verify', () => {
       ['within/boast.json', 'tampered'],
     ]);
     expect(status).toBe(1);
-    const alone = await called('verify', join(handIns, 'ada.json'));
+    const alone = await called('verify', join(submissions, 'ada.json'));
     expect(alone.status).toBe(0);
   });
 
-  test('prints a line per hand-in and writes a table, without formulas or control characters', async () => {
+  test('prints a line per submission and writes a table, without formulas or control characters', async () => {
     const table = join(folder, 'table.csv');
-    const { stdout } = await called('verify', handIns, '--csv', table);
+    const { stdout } = await called('verify', submissions, '--csv', table);
     expect(stdout).toContain('ada.json: solved, two-leaders of ada\n');
     expect(stdout.trim().split('\n').at(-1)).toBe(
       '9 submissions: 4 unreadable, 2 solved, 1 truncated, 1 oversized, 1 tampered',
@@ -114,7 +117,7 @@ describe('verify', () => {
 
   test('prints the results even if a write fails', async ({ skip }) => {
     skipWithout('device that is always full', skip);
-    const ada = join(handIns, 'ada.json');
+    const ada = join(submissions, 'ada.json');
     const printed = (await called('verify', ada, '--json')).stdout;
     // /dev/full can be opened, but writes fail.
     const full = await called('verify', ada, '--json', '--csv', '/dev/full');
@@ -126,7 +129,7 @@ describe('verify', () => {
   });
 
   test('checks output files before judging', async () => {
-    const ada = join(handIns, 'ada.json');
+    const ada = join(submissions, 'ada.json');
     const nowhere = join(folder, 'none', 'table.csv');
     const refused = await called('verify', ada, '--csv', nowhere);
     expect(refused).toEqual({
@@ -136,7 +139,7 @@ describe('verify', () => {
     });
   });
 
-  test('finds hand-ins through links and with any case of extension; finding none is not success', async ({
+  test('finds submissions through links and with any case of extension; finding none is not success', async ({
     skip,
   }) => {
     skipWithout('symbolic links', skip);
@@ -147,7 +150,7 @@ describe('verify', () => {
     const shard = await called('verify', odd, '--shard', '1/2');
     expect(shard.status).toBe(0);
     await writeFile(join(odd, 'ADA.JSON'), solved);
-    await symlink(join(handIns, 'ada.json'), join(odd, 'linked.json'));
+    await symlink(join(submissions, 'ada.json'), join(odd, 'linked.json'));
     await symlink(odd, join(odd, 'round.json'));
     const { status, stdout, stderr } = await called('verify', odd, '--json');
     expect(results(stdout).map(({ file }) => file.slice(odd.length + 1))).toEqual([
@@ -158,7 +161,7 @@ describe('verify', () => {
     expect(status).toBe(0);
   });
 
-  test('ignores a course or exercise among the hand-ins, since it may be a student’s', async () => {
+  test('ignores a course or exercise among the submissions, since it may be a student’s', async () => {
     const week = join(folder, 'week');
     await mkdir(week);
     const exercise = await ownExercise('of-ours');
@@ -167,8 +170,8 @@ describe('verify', () => {
       actions: TimedAction[];
       until_ms: number;
     };
-    const handIn = askExercise({ ask: 'hand_in', exercise, tag: 'ada', actions, until_ms });
-    await writeFile(join(week, 'ada.json'), handIn);
+    const submission = askExercise({ ask: 'submission', exercise, tag: 'ada', actions, until_ms });
+    await writeFile(join(week, 'ada.json'), submission);
     for (const [name, text] of [
       ['week-5.course.json', JSON.stringify({ raft_playground_course: 1, course })],
       ['exercise.json', exercise],
@@ -186,10 +189,10 @@ describe('verify', () => {
   });
 
   test('gives the same results in merged shards', async () => {
-    const whole = results((await called('verify', handIns, '--json')).stdout);
+    const whole = results((await called('verify', submissions, '--json')).stdout);
     const shards = [];
     for (const shard of ['1/2', '2/2']) {
-      const { stdout } = await called('verify', handIns, '--json', '--shard', shard);
+      const { stdout } = await called('verify', submissions, '--json', '--shard', shard);
       const file = join(folder, `results-${shard[0]!}.ndjson`);
       await writeFile(file, stdout);
       shards.push(file);
@@ -197,7 +200,7 @@ describe('verify', () => {
     const { status, stdout } = await called('merge', ...shards, shards[0]!, '--json');
     expect(results(stdout)).toEqual(whole);
     expect(status).toBe(1);
-    const broken = await called('merge', join(handIns, 'ada.json'));
+    const broken = await called('merge', join(submissions, 'ada.json'));
     expect(broken).toMatchObject({ status: 2 });
     expect(broken.stderr).toContain('ada.json: line 1: this is not a result of verify --json');
   });
@@ -210,22 +213,25 @@ describe('verify', () => {
     for (const [args, said] of [
       [['verify'], 'verify needs files or folders of submissions'],
       [['verify', join(folder, 'none')], 'there is no such file or folder'],
-      [['verify', handIns, '--shard', '3/2'], '--shard is "3/2": expected i/n'],
+      [['verify', submissions, '--shard', '3/2'], '--shard is "3/2": expected i/n'],
       [
-        ['verify', handIns, '--exercise', join(handIns, 'ada.json')],
+        ['verify', submissions, '--exercise', join(submissions, 'ada.json')],
         'ada.json: exercise: the key "id" is missing',
       ],
       [
         ['gradescope', join(folder, 'none.zip'), '--expect', 'two-leader'],
         '--expect is "two-leader", which is not an exercise; choose from who-wins, ',
       ],
-      [['verify', handIns, '--exercise', salted], '"Week 5" has a salt: pass it with --salt or --salt-file'],
+      [
+        ['verify', submissions, '--exercise', salted],
+        '"Week 5" has a salt: pass it with --salt or --salt-file',
+      ],
       [
         ['gradescope', join(folder, 'none.zip'), '--exercise', salted, '--salt', 'between you'],
         '"Week 5" has a different salt',
       ],
       [['gradescope', join(folder, 'none', 'x.zip')], 'x.zip: no such file or directory'],
-      [['gradescope', join(handIns, 'note.txt'), '--homework', '1'], 'note.txt: file already exists'],
+      [['gradescope', join(submissions, 'note.txt'), '--homework', '1'], 'note.txt: file already exists'],
       [['gradescope', join(folder, 'x.zip')], 'pass --homework, --exercise or --expect'],
     ] as const) {
       // The bundle is made of the built files.
@@ -293,9 +299,9 @@ test('both Unicode spellings of a salt are one salt, and a course file decides t
     );
     const other = spellings.find((one) => one !== made)!;
     for (const [hand_in, more] of [
-      [askExercise({ ask: 'hand_in', exercise: 'who-wins', tag: 'ada', key, draw: '1', answers }), []],
+      [askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', key, draw: '1', answers }), []],
       [
-        askExercise({ ask: 'hand_in', exercise: 'tune-timeouts', tag: 'ada', key, settings }),
+        askExercise({ ask: 'submission', exercise: 'tune-timeouts', tag: 'ada', key, settings }),
         ['--exercise', course],
       ],
     ] as const) {
@@ -308,7 +314,7 @@ test('both Unicode spellings of a salt are one salt, and a course file decides t
   }
 });
 
-test('an autograder that is out of time still writes results, and says so of each hand-in', async () => {
+test('an autograder that is out of time still writes results, and says so of each submission', async () => {
   const [source, out] = [join(folder, 'late'), join(folder, 'late.results')];
   await mkdir(join(source, 'submission'), { recursive: true });
   await writeFile(join(source, 'submission', 'a.json'), solved);
@@ -342,7 +348,7 @@ test('an autograder for Gradescope runs in a bare folder and writes results.json
   const submission = join(folder, 'autograder', 'submission');
   await mkdir(submission, { recursive: true });
   await writeFile(join(submission, 'TWO-LEADERS.JSON'), solved);
-  await writeFile(join(submission, 'two-leaders.pdf'), 'no hand-in');
+  await writeFile(join(submission, 'two-leaders.pdf'), 'no submission');
   // The reader of zip files is loaded on demand.
   await writeFile(join(submission, 'more.zip'), zipOf({ 'unasked.json': solvedToo }));
   await writeFile(join(submission, 'zeal.json'), await ownExercise('two-leaders'));
@@ -382,7 +388,7 @@ test('with two versions of an assignment, verify refuses to guess which is newer
 
   async function verifyWith(change: object): Promise<Ended> {
     await writeFile(last, courseFileOf({ ...assignment, ...change }));
-    return called('verify', join(handIns, 'ada.json'), '--exercise', first, '--exercise', last, '--json');
+    return called('verify', join(submissions, 'ada.json'), '--exercise', first, '--exercise', last, '--json');
   }
 
   const tooHard = JSON.stringify({ ...(JSON.parse(text) as object), budget: { actions: 1, time_ms: 10 } });

@@ -19,9 +19,9 @@ afterAll(() => rm(root, { recursive: true }));
 const textOf = (task: WhatIfTask) =>
   textOfQuestion({ id: 'change', title: 'A change', kind: 'what-if', task });
 
-const handIn = (exercise: string, response: WhatIfResponse) =>
+const answerFile = (exercise: string, response: WhatIfResponse) =>
   JSON.stringify({
-    ...(JSON.parse(askExercise({ ask: 'hand_in', exercise, tag: 'Ann', answers: [response] })) as object),
+    ...(JSON.parse(askExercise({ ask: 'submission', exercise, tag: 'Ann', answers: [response] })) as object),
     profile: '0123456789abcdef',
   });
 
@@ -71,7 +71,7 @@ test('verify and the autograder give the same points for a verdict and any valid
   for (const [nth, [text, responses, points]] of cases.entries()) {
     const { folder, submission, stdout } = await verify(
       text,
-      responses.map((response) => handIn(text, response)),
+      responses.map((response) => answerFile(text, response)),
     );
     expect(stdout, `case ${nth}`).toContain(`,${points},${points},10,`);
     const settings = { salts: [''], expected: ['change'], points: 10, own: [text], minutes: 40 };

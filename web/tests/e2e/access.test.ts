@@ -110,7 +110,7 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   yield 'setting up a course';
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const broken = { name: 'ada.json', mimeType: 'application/json', buffer: Buffer.from('{ "hand_in": 1') };
-  const buffer = readFileSync(new URL('../stored/hand-ins/two-leaders.json', import.meta.url));
+  const buffer = readFileSync(new URL('../stored/submissions/two-leaders.json', import.meta.url));
   await dialog
     .getByLabel('Choose files…', { exact: true })
     .last()
@@ -120,7 +120,7 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   yield 'the class table';
   await dialog.getByRole('radio', { name: 'Files' }).check();
   await dialog.getByRole('button', { name: 'truncated' }).click();
-  yield 'the table of hand-ins';
+  yield 'the table of submissions';
   await writesExercise(page);
   await dialog.getByRole('button', { name: 'Ask about a run' }).waitFor();
   yield 'the ways to write a task';

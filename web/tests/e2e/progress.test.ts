@@ -50,10 +50,10 @@ test('an open essay does not show the last student’s answer to the next one', 
 
 test('the grader says that a progress file is no submission', async ({ visit }) => {
   const she = await visit({ at: '#teach.hand-ins' });
-  await she.page.locator('.hand-ins').waitFor();
+  await she.page.locator('.submissions').waitFor();
   await she.seesPictures(3);
 
-  await dropsProgress(she.page, '.hand-ins');
+  await dropsProgress(she.page, '.submissions');
   await she.page.getByText('this is a learner’s progress, not a submission').waitFor();
 });
 

@@ -12,7 +12,7 @@ import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './browser';
 import { PHONE } from './tabs';
-import { RECORD_FILE } from '../../src/share/hand-in-files';
+import { RECORD_FILE } from '../../src/share/submission-files';
 
 const PUZZLES = 'puzzles-v2-safe-medium-3';
 
@@ -43,7 +43,7 @@ test('the autograder from the page grades a submission with the points of the fo
   (await realCore())();
   const ann = { exercise: PUZZLES, tag: 'Ann', key: askExercise({ ask: 'key', salt: 'between us' }) };
   const answers = askExercise({ ask: 'puzzles', ...ann }).map(({ answer }, nth) => (nth < 2 ? answer : null));
-  const answered = strToU8(askExercise({ ask: 'hand_in', ...ann, answers }));
+  const answered = strToU8(askExercise({ ask: 'submission', ...ann, answers }));
   await write('submission/week-5-ann.zip', zipSync({ [`${PUZZLES}.json`]: answered }));
 
   const env = { AUTOGRADER: folder, PATH: `${dirname(process.execPath)}:/usr/bin:/bin` };
@@ -94,7 +94,7 @@ test('an unpacked submission brings its drafts, like its zip, also beside anothe
 
   (await realCore())();
   const run = { actions: [], until_ms: 100 };
-  const answer = askExercise({ ask: 'hand_in', exercise: 'stop-the-cluster', tag: 'Ada', ...run });
+  const answer = askExercise({ ask: 'submission', exercise: 'stop-the-cluster', tag: 'Ada', ...run });
   const draft = JSON.stringify({ ...run, actions: [{ at_ms: 50, do: 'crash', replica: 'S1' }] });
   await writeFile(join(folder, 'stop-the-cluster.json'), answer);
   await writeFile(join(folder, RECORD_FILE), JSON.stringify({ tasks: { 'stop-the-cluster': { draft } } }));

@@ -27,7 +27,7 @@ test('a teacher sets a course with a step, reads what a salt is, and sees who is
   await reaches(page.getByRole('main').getByRole('button', { name: 'Choose files…' }));
   await keyboard.press('Space');
   const chooser = await choosing;
-  await chooser.setFiles(fileURLToPath(new URL('../stored/hand-ins/two-leaders.json', import.meta.url)));
+  await chooser.setFiles(fileURLToPath(new URL('../stored/submissions/two-leaders.json', import.meta.url)));
   await presses(page, /^100 %/);
   await page.getByRole('heading', { name: 'ada: Two leaders at once' }).waitFor();
   const texts = (row: number) => page.getByRole('row').nth(row).locator('th, td').allInnerTexts();

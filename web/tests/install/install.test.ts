@@ -26,7 +26,7 @@ import { folder, install, ROOT, run, TARBALL, TARGET, unzipSite } from './instal
 import { commitWorkingTree } from './repository';
 
 const DIST = resolve('dist');
-const SOLUTION = resolve('tests/stored/hand-ins/two-leaders.json');
+const SOLUTION = resolve('tests/stored/submissions/two-leaders.json');
 const SITE = readdirSync(DIST, { recursive: true, encoding: 'utf8' }).filter((name) =>
   statSync(join(DIST, name)).isFile(),
 );

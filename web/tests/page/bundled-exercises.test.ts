@@ -12,8 +12,8 @@ async function looksAt(she: Person, name: string): Promise<void> {
   await she.standsStill();
 }
 
-/** Saves the hand-in under a name, and expects this verdict from the command line. */
-async function handsIn(she: Person, name: string, judged: RegExp): Promise<void> {
+/** Saves the submission under a name, and expects this verdict from the command line. */
+async function submits(she: Person, name: string, judged: RegExp): Promise<void> {
   await she.picks('Options', 'Save a submission');
   await exercise(she).getByLabel('Name or ID').fill(name);
   const [download] = await Promise.all([
@@ -30,7 +30,7 @@ test('exercise 3: the vote is split as the text describes, not by aligning all t
   await she.page.keyboard.press('a');
   await she.seesNotice(/"A split vote" does not allow this/);
   await splitsTheVote(she);
-  await handsIn(she, 'Ada', /: solved, split-vote of Ada/);
+  await submits(she, 'Ada', /: solved, split-vote of Ada/);
 });
 
 test('exercise 4: two leaders, by mouse and keyboard, and the command line finds it solved', async ({
@@ -61,7 +61,7 @@ test('exercise 4: two leaders, by mouse and keyboard, and the command line finds
   await stepsUntil(she, async () => (await met(she).count()) === 4);
   await exercise(she).getByRole('button', { name: 'Check' }).click();
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'Ada', /: solved, two-leaders of Ada/);
+  await submits(she, 'Ada', /: solved, two-leaders of Ada/);
   await exercise(she)
     .getByRole('link', { name: /^Next: / })
     .click();
@@ -99,8 +99,8 @@ test('exercise 9: Figure 8 overwrites a committed entry', async ({ visit }) => {
   await does(she, 'S5', 'c');
   for (let nth = 0; nth < 2; nth++) await does(she, 'S5', 't');
   await stepsUntil(she, async () => (await met(she).count()) === 3);
-  await handsIn(she, 'Ada', /: solved, figure-8 of Ada/);
-  // Saving the hand-in marks it as solved, without a check.
+  await submits(she, 'Ada', /: solved, figure-8 of Ada/);
+  // Saving the submission marks it as solved, without a check.
   await she.page.keyboard.press('j');
   await (await listed(she, 'Figure 8')).getByText('Solved').waitFor();
 });
@@ -133,7 +133,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
   await expect
     .poll(() => card.getByLabel('In which term?').isEditable(), { message: 'what was said stays' })
     .toBe(false);
-  await handsIn(she, 'ada', /: unsolved, who-wins of ada.*In which term/);
+  await submits(she, 'ada', /: unsolved, who-wins of ada.*In which term/);
 
   // Reopening restores the exercise.
   await chooses(she, 'Who wins?');
@@ -151,7 +151,7 @@ test('exercise 1: the run continues only after the prediction, then shows the re
     .poll(() => save.isDisabled(), { message: 'what can still be changed is not handed in' })
     .toBe(true);
   await goOn.click();
-  await handsIn(she, 'ada', /: solved, who-wins of ada/);
+  await submits(she, 'ada', /: solved, who-wins of ada/);
 });
 
 test('exercise 5: settings are tried on practice seeds until they meet the limits', async ({ visit }) => {
@@ -174,7 +174,7 @@ test('exercise 5: settings are tried on practice seeds until they meet the limit
     .toBe(0);
   await expect.poll(() => card.getByText('Another run is on the stage').count()).toBe(0);
   await card.getByText('Solved, on practice seeds').waitFor();
-  await handsIn(she, 'Ada', /: solved, tune-timeouts of Ada/);
+  await submits(she, 'Ada', /: solved, tune-timeouts of Ada/);
 
   const interval = card.getByLabel('Heartbeat interval');
   await interval.fill('abc');
@@ -202,7 +202,7 @@ test('exercise 13: an invariant breaks, the missing rule is named, and a guess d
   await exercise(she).getByText('Not met: You name the rule that is missing.').waitFor();
   await rule.selectOption('VoteOncePerTerm');
   await exercise(she).getByText('Solved').waitFor();
-  await handsIn(she, 'student-0', /: solved, find-the-bug of student-0/);
+  await submits(she, 'student-0', /: solved, find-the-bug of student-0/);
   // The run never reveals the rule, even after the exercise is closed.
   await she.page.keyboard.press('l');
   await she.seesNotice(/would give away/);
@@ -251,5 +251,5 @@ test('exercise 14: removing an action shows at once whether the run still fails'
   await exercise(she).getByText('Action 6 can be removed').waitFor();
   await actions.nth(12).uncheck();
   await exercise(she).getByText('Solved', { exact: true }).waitFor();
-  await handsIn(she, 'Ada', /: solved, shrink-it of Ada/);
+  await submits(she, 'Ada', /: solved, shrink-it of Ada/);
 });

@@ -13,7 +13,7 @@ function upload(exercise: string, hour: number, isRight: boolean) {
   return {
     name: `Week 5_alee_attempt_2026-12-04-${hour}-00-00_a.json`,
     mimeType: 'application/json',
-    buffer: Buffer.from(askExercise({ ask: 'hand_in', exercise, key, tag: 'Ann', answers })),
+    buffer: Buffer.from(askExercise({ ask: 'submission', exercise, key, tag: 'Ann', answers })),
   };
 }
 

@@ -37,9 +37,15 @@ function classFiles() {
     message.kind.endsWith('reply') ? { term, role } : { term, role, reply: true },
   );
   const zip = zipOf({
-    'cases.json': askExercise({ ask: 'hand_in', ...cases, answers }),
+    'cases.json': askExercise({ ask: 'submission', ...cases, answers }),
     'puzzles.json': untouched({ exercise: PUZZLES, ...whom }),
-    'predicted.json': askExercise({ ask: 'hand_in', exercise: 'who-wins', ...whom, draw: '1', answers: [] }),
+    'predicted.json': askExercise({
+      ask: 'submission',
+      exercise: 'who-wins',
+      ...whom,
+      draw: '1',
+      answers: [],
+    }),
     'hunted.json': untouched({ exercise: 'find-the-bug', ...whom }),
     'own.json': submission({ who: 's1', when: '1165' }, { exercise: own }),
   });

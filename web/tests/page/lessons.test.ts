@@ -7,7 +7,7 @@ import { test } from './page';
 
 const nextStep = (she: Person) => she.page.getByRole('region', { name: 'Next step' });
 
-test("a hand-in holds the exercise's run and the student's name", async ({ visit }) => {
+test("a submission holds the exercise's run and the student's name", async ({ visit }) => {
   const she = await visit();
   await worksAt(she, 'Stop the cluster');
   await she.picks('Options', 'Save a submission');

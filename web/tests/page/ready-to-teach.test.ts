@@ -6,7 +6,7 @@ import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homewo
 import { marksFileOf } from '../../src/grading/class/marks/marks-file';
 import type { Course } from '../../src/share/course';
 import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
-import { RECORD_FILE } from '../../src/share/hand-in-files';
+import { RECORD_FILE } from '../../src/share/submission-files';
 import { call } from '../command-line';
 import { answersTo } from '../homework';
 import { dialogOf, picksTasks, saved } from '../parts/teach';

@@ -38,7 +38,7 @@ test('the feedback shows the missed cases, and Raft’s answers only if the teac
   const reviews = askExercise({ ask: 'review_cases', ...task, answers });
   const right = reviews.filter(({ isRight }) => isRight).length;
   const wrong = reviews.find(({ isRight, answer }) => !isRight && answer)!;
-  const buffer = Buffer.from(askExercise({ ask: 'hand_in', ...task, answers }));
+  const buffer = Buffer.from(askExercise({ ask: 'submission', ...task, answers }));
 
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog

@@ -132,7 +132,7 @@ test('after an answer changes, the page says to save again, and then to submit t
   // The reminder follows the student to an exercise's card, and back.
   await list.getByRole('button', { name: /^Stop the cluster/ }).click();
   await page.getByRole('button', { name: 'Add to submission' }).click();
-  await page.locator('.hand-in').getByText(reminder).waitFor();
+  await page.locator('.submission').getByText(reminder).waitFor();
   await page.getByRole('button', { name: 'Show all tasks' }).click();
   await list.getByText(reminder).waitFor();
 });

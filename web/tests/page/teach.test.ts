@@ -43,7 +43,7 @@ async function solves(she: Person, card: Locator): Promise<void> {
   await seesMet(card, 'In the end one replica leads');
 }
 
-test('a teacher makes a link, a student solves its exercise, and the hand-in is judged', async ({
+test('a teacher makes a link, a student solves its exercise, and the submission is judged', async ({
   visit,
   open,
 }) => {
@@ -60,11 +60,13 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   await card.getByText(/of 5 actions/).waitFor();
   await solves(she, card);
   await card.getByLabel('Name or ID').fill('ada');
-  const handIn = await saved(she.page, () => card.getByRole('button', { name: 'Save submission' }).click());
+  const submission = await saved(she.page, () =>
+    card.getByRole('button', { name: 'Save submission' }).click(),
+  );
 
   await she.page.getByText(/The file has no answer for “Answer a vote”/).waitFor();
   const ofCourse = await readFile(course);
-  const whole = Buffer.from(unzipSync(await readFile(handIn))['two-leaders.json']!);
+  const whole = Buffer.from(unzipSync(await readFile(submission))['two-leaders.json']!);
   const files = { 'week.course.json': ofCourse, 'ada.json': whole, 'broken.json': whole.subarray(0, 100) };
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog
@@ -94,7 +96,7 @@ test('a teacher makes a link, a student solves its exercise, and the hand-in is 
   const lines = await readFile(table, 'utf8');
   expect(lines).toMatch(/,ada,two-leaders,solved,1,4,/);
 
-  const { status, stdout } = await call(['verify', handIn, '--exercise', course, '--salt', SALT]);
+  const { status, stdout } = await call(['verify', submission, '--exercise', course, '--salt', SALT]);
   expect(stdout).toMatch(/: solved, two-leaders of ada/);
   expect(status).toBe(0);
 });

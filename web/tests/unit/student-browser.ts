@@ -12,7 +12,7 @@ import { realCore } from './real-core';
 import { realPage } from './real-page';
 import { stubStorage } from './stored';
 import { IDBFactory } from 'fake-indexeddb';
-import { RECORD_FILE } from '../../src/share/hand-in-files';
+import { RECORD_FILE } from '../../src/share/submission-files';
 
 vi.mock('../../src/add-styles', () => ({ addStyles: () => undefined }));
 
@@ -191,7 +191,7 @@ async function loadTab() {
     },
 
     pickWinners(index: number, winners: number[]): void {
-      const blank = askExercise({ ask: 'hand_in', ...task(PUZZLES), answers: [null, null] });
+      const blank = askExercise({ ask: 'submission', ...task(PUZZLES), answers: [null, null] });
       modules.answerPuzzle(task(PUZZLES), blank, index, { question: 'winners', winners });
     },
 

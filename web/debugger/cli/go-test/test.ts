@@ -7,7 +7,7 @@ import { Workspace } from '../go/workspace';
 import { print, warn } from '../../../cli/output';
 import { pathKey } from '../../../cli/paths';
 import { Failure, INTERRUPTED, OK, WRONG } from '../../../cli/status';
-import { shardOf } from '../../../cli/teach/hand-ins';
+import { shardOf } from '../../../cli/teach/submissions';
 import type { Explained } from './explain/explain';
 import { testFolder, type Call } from './folder';
 import { targetsOf, type Target } from './folders';

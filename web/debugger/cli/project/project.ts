@@ -12,7 +12,7 @@ import { flag, grouped, input, list, value, type Values } from '../../../cli/opt
 import { plain, warn } from '../../../cli/output';
 import { Failure, NoCompiler } from '../../../cli/status';
 import { gradeOutputOf } from '../../../cli/teach/grades';
-import { shardOf } from '../../../cli/teach/hand-ins';
+import { shardOf } from '../../../cli/teach/submissions';
 import { outputResults } from '../../../cli/teach/results';
 import type { VerifyValues, WholeProjects } from '../../../cli/teach/verify';
 import { courseGrader } from './cs3700';

@@ -10,7 +10,7 @@ import {
 } from '../../../src/grading/class/submissions/gradescope-metadata';
 import { indexBy } from '../../../src/grading/class/names/index-by';
 import { uploadersOf, type Uploader } from '../../../src/grading/class/submissions/uploaders';
-import { isMetadataFile } from '../../../src/share/hand-in-files';
+import { isMetadataFile } from '../../../src/share/submission-files';
 import { reading } from '../../../cli/files';
 import { plain, warn } from '../../../cli/output';
 import { holdsSeveralStudents, isProjectFile } from './class-folder';

@@ -20,7 +20,7 @@ import { plain, print, printColored, warn } from '../../../cli/output';
 import { checkIsNoInput } from '../../../cli/overwrite';
 import { askedFromHere } from '../show/last-failure';
 import { CompileError, Failure, INTERRUPTED, NoCompiler, OK } from '../../../cli/status';
-import { shardOf } from '../../../cli/teach/hand-ins';
+import { shardOf } from '../../../cli/teach/submissions';
 import { Terminal, type Colour } from '../../../cli/terminal';
 import { asFailure, MAX_THREADS, startThreads, type Thread } from '../../../cli/threads';
 import { warnOfUnfinished } from './unfinished';

@@ -8,8 +8,8 @@ import { textOfQuestion } from '../../../src/share/single-question';
 import { dialogOf, saved } from '../../../tests/parts/teach';
 import { realCore } from '../../../tests/unit/real-core';
 import { test } from '../../../tests/e2e/browser';
-import { RECORD_FILE } from '../../../src/share/hand-in-files';
-import { codeHandInFile } from '../../../src/share/shared-program';
+import { RECORD_FILE } from '../../../src/share/submission-files';
+import { codeSubmissionFile } from '../../../src/share/shared-program';
 import { edited } from '../programs/wrong-solutions';
 
 const WHAT_IF = textOfQuestion({
@@ -85,7 +85,7 @@ test('a cell of code opens at the method that the student wrote, with its failin
   const dialog = await dialogOf(page);
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const program = edited('javascript', 'byIndex) >= 0', 'byIndex) > 0');
-  const buffer = Buffer.from(codeHandInFile({ step: 'write-vote', tag: 'Ada', ...program }));
+  const buffer = Buffer.from(codeSubmissionFile({ step: 'write-vote', tag: 'Ada', ...program }));
   await dialog
     .locator('input[type=file]:not([webkitdirectory])')
     .first()

@@ -6,7 +6,7 @@ import { searchProgram } from '../../grading/search-program';
 import { STEPS, type Step } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
 import type { Program } from '../../../src/files/program';
-import { codeHandInFile, programFile } from '../../../src/share/shared-program';
+import { codeSubmissionFile, programFile } from '../../../src/share/shared-program';
 import { linesOf, writtenLines } from '../../teach/written';
 import { Pool } from '../../../src/workers/pool';
 import { service } from './run';
@@ -15,7 +15,7 @@ import { edited } from './wrong-solutions';
 async function shownToTeacher(program: Program, step: Step) {
   const settings = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], now: 0 };
   let run: FailedRun | undefined;
-  const { reason } = await judgeCode(codeHandInFile({ step: step.id, tag: 'ada', ...program }), {
+  const { reason } = await judgeCode(codeSubmissionFile({ step: step.id, tag: 'ada', ...program }), {
     salt: 'dill',
     own: [programFile({ ...program, ...settings, step })],
     courseTests: [],

@@ -1,5 +1,5 @@
 /**
- * Pins the runs of programs, because people have stored links, schedules and hand-ins that must replay message for
+ * Pins the runs of programs, because people have stored links, schedules and submissions that must replay message for
  * message. `RECORD=1` writes `pinned.txt`; existing lines must stay as they are.
  */
 import { createHash } from 'node:crypto';

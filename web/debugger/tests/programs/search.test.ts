@@ -8,7 +8,7 @@ import { seeded } from '../../runtimes/guest';
 import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { testOf } from '../../protocols/descriptor';
-import { codeHandInFile, readCodeHandIn } from '../../../src/share/shared-program';
+import { codeSubmissionFile, readCodeSubmission } from '../../../src/share/shared-program';
 import { Pool } from '../../../src/workers/pool';
 import { goTo, outcomeOf, searched, staged, tried } from './run';
 import { edited } from './wrong-solutions';
@@ -91,20 +91,21 @@ for (const language of ['javascript', 'python'] as const) {
   });
 }
 
-test('a step or a hand-in with a wrong part is refused with its place', () => {
+test('a step or a submission with a wrong part is refused with its place', () => {
   const random = seeded(1);
-  const handIn = { step: 'write-vote', tag: 'ada', ...complete };
+  const submission = { step: 'write-vote', tag: 'ada', ...complete };
   for (let round = 0; round < 100; round++) {
     const pick = <T>(...all: T[]): T => all[Math.floor(random() * all.length)]!;
     const odd = pick<unknown>(null, -1, 0.5, [7], { a: 1 }, undefined);
     const [key, part] = [
       pick('id', 'title', 'text', 'checks', 'faults', 'schedules'),
-      pick(...Object.keys(handIn)),
+      pick(...Object.keys(submission)),
     ];
     expect(readStep({ ...STEPS[0], [key]: odd }), `round ${round}`).toMatchObject({ place: `step.${key}` });
-    expect(readCodeHandIn(codeHandInFile({ ...handIn, [part]: odd })), `round ${round}`).toHaveProperty(
-      'place',
-    );
+    expect(
+      readCodeSubmission(codeSubmissionFile({ ...submission, [part]: odd })),
+      `round ${round}`,
+    ).toHaveProperty('place');
   }
 });
 

@@ -4,7 +4,7 @@ import { judgeCode, TooMuchOutput, type JudgeSandbox } from '../../grading/judge
 import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { Service } from '../../runtimes/service';
 import { starter } from '../../runtimes/starters';
-import { codeHandInFile, programFile, UNPLAYED } from '../../../src/share/shared-program';
+import { codeSubmissionFile, programFile, UNPLAYED } from '../../../src/share/shared-program';
 import { realCore } from '../real-core';
 
 const PROGRAM = starter('javascript', 'complete');
@@ -25,9 +25,9 @@ async function verdictAfter(failures: Error[], changes: Partial<Step> = {}): Pro
     };
   }
 
-  const handIn = codeHandInFile({ ...PROGRAM, step: STEP.id, tag: 'Ann', ...stepVersionOf(STEP) });
+  const submission = codeSubmissionFile({ ...PROGRAM, step: STEP.id, tag: 'Ann', ...stepVersionOf(STEP) });
   const own = [programFile({ ...PROGRAM, ...UNPLAYED, step: { ...STEP, ...changes } })];
-  return (await judgeCode(handIn, { salt: '', own, courseTests: [], startSandbox })).verdict;
+  return (await judgeCode(submission, { salt: '', own, courseTests: [], startSandbox })).verdict;
 }
 
 test('only counted work costs points', async () => {

@@ -6,7 +6,7 @@ import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-pro
 import { STEPS } from '../../../src/grading/steps';
 import type { SavedProgress } from '../../../src/lessons/progress-file/format';
 import type { Course } from '../../../src/share/course';
-import { isJudged } from '../../../src/share/hand-in-files';
+import { isJudged } from '../../../src/share/submission-files';
 import { programFile, UNPLAYED } from '../../../src/share/shared-program';
 import {
   ROWS,

@@ -7,8 +7,8 @@ import { BLANK, type Result } from '../../../src/grading/results';
 import { STEPS as CODING_STEPS } from '../../../src/grading/steps';
 import { assignmentNamedIn, nameOfAssignment } from '../../../src/share/assignment-id';
 import { idsOfTasks, type Course } from '../../../src/share/course';
-import { isCode } from '../../../src/share/hand-in-files';
-import { readCodeHandIn, type CodeHandIn } from '../../../src/share/shared-program';
+import { isCode } from '../../../src/share/submission-files';
+import { readCodeSubmission, type CodeSubmission } from '../../../src/share/shared-program';
 import { randomBelow, seeds } from '../../../tests/unit/random';
 import {
   COURSE,
@@ -69,7 +69,7 @@ function resultOf(text: string, verdicts: ReadonlyMap<string, Judgement>): Omit<
   const made_for = assignmentNamedIn(text)!;
   if (!isCode(text)) return { ...verdicts.get(text)!, made_for };
 
-  const { step, tag, ofFile } = readCodeHandIn(text) as CodeHandIn;
+  const { step, tag, ofFile } = readCodeSubmission(text) as CodeSubmission;
   const checked = ofFile?.['checked'] !== undefined;
   const verdict = checked ? 'solved' : 'unsolved';
   return { ...BLANK, exercise: step, tag, verdict, reason: '', score: checked ? 1 : 0, made_for };

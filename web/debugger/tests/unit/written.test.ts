@@ -14,7 +14,7 @@ test.for([
     'def start_election(self) -> None:',
     'MINE = 1',
   ],
-] as const)('in %s, a hand-in opens at what the student wrote', ([language, own, other, added]) => {
+] as const)('in %s, a submission opens at what the student wrote', ([language, own, other, added]) => {
   const given = mainOf(starterOf(STEPS[0]!, language, () => undefined));
   const solved = mainOf(starter(language, 'complete'));
   const shown = (code: string, marked: number[] = []) =>

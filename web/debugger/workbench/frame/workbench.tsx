@@ -34,7 +34,7 @@ import { onStage, run, save, share, starting } from '../running';
 import { Splitter } from './splitter';
 import { Status } from './status';
 import { check, openStep, showsTask } from '../steps/stepping';
-import { assignmentOf, HandIn, NextAfterSolved, Task } from '../steps/task';
+import { assignmentOf, Submission, NextAfterSolved, Task } from '../steps/task';
 import { findInProgram } from '../checks/search';
 import { Tests } from '../checks/tests';
 import { Variables } from '../variables';
@@ -69,7 +69,7 @@ function runAndWatch(): void {
   void run();
 }
 
-const handsIn = signal(false);
+const submits = signal(false);
 
 export function Workbench() {
   useEffect(() => void importOrNotify(() => loadTests(bundledScenarios)), []);
@@ -80,7 +80,7 @@ export function Workbench() {
     openWork.value,
     language() === null,
     bringsGo.value,
-    handsIn.value,
+    submits.value,
     tab.value,
   ]);
   if (!isLoaded.value) return <Loading />;
@@ -116,7 +116,7 @@ export function Workbench() {
           {showsCard ? <Task step={step} isDone={isDone} /> : null}
           <div class="bench-main">
             {read && 'place' in read ? <p class="bench-warning">{`${read.place}: ${read.message}`}</p> : null}
-            {step && handsIn.value ? <HandIn step={step} close={() => (handsIn.value = false)} /> : null}
+            {step && submits.value ? <Submission step={step} close={() => (submits.value = false)} /> : null}
             <Tools program={program} step={step} />
             {program.go ? <BuildState program={program} /> : null}
             <Code program={program} />
@@ -192,7 +192,7 @@ function Head({ program, step }: Props) {
   const options = [
     [
       { text: 'Find and replace', run: find },
-      step !== null && !hasSubmitButton && { text: 'Submit…', run: () => (handsIn.value = true) },
+      step !== null && !hasSubmitButton && { text: 'Submit…', run: () => (submits.value = true) },
       nth >= 0 && {
         text: 'Reset to the starter',
         run: () => whenStored(() => openStep(step!, languageOf(program), true)),
@@ -237,7 +237,7 @@ function Head({ program, step }: Props) {
         </button>
       )}
       {hasSubmitButton && (
-        <button class="quiet" aria-expanded={handsIn.value} onClick={() => (handsIn.value = !handsIn.value)}>
+        <button class="quiet" aria-expanded={submits.value} onClick={() => (submits.value = !submits.value)}>
           Submit…
         </button>
       )}

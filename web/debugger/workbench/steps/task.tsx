@@ -1,4 +1,4 @@
-/** The parts of the workbench that only a step has: its task, and the form that hands it in. */
+/** The parts of the workbench that only a step has: its task, and the form that submits it. */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
 import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
@@ -19,7 +19,7 @@ import '../../../src/lessons/assignment/watch-submission';
 import { Prose } from '../../../src/lessons/card/prose';
 import { course } from '../../../src/panels/course';
 import { idOfStep, type Course } from '../../../src/share/course';
-import { codeHandInFile } from '../../../src/share/shared-program';
+import { codeSubmissionFile } from '../../../src/share/shared-program';
 import { ActivityFrame } from '../../../src/site/frame';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
 import { NextLink } from '../../../src/site/next';
@@ -135,14 +135,14 @@ function saveStep(step: Step, name: string): void {
   download(
     file,
     'application/json',
-    codeHandInFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files, ofFile }),
+    codeSubmissionFile({ step: step.id, ...stepVersionOf(step), tag: name, main, files, ofFile }),
   );
 
   noteSavedFile(savedKeyOfOpenWork(), { code: digestOfCode({ main, files }) });
   notify(savedMessage(file), 'good');
 }
 
-export function HandIn({ step, close }: { step: Step; close(): void }) {
+export function Submission({ step, close }: { step: Step; close(): void }) {
   useLayoutEffect(() => focusField('step-name'), []);
   const assignment = assignmentOf(step);
   const author = student.value;
@@ -157,7 +157,7 @@ export function HandIn({ step, close }: { step: Step; close(): void }) {
     else saveStep(step, name);
   };
   return (
-    <form class="bench-row step-hand-in" onSubmit={save}>
+    <form class="bench-row step-submission" onSubmit={save}>
       <NameField id="step-name" isCompact take={enterName}>
         <button type="submit">Save submission</button>
         <button type="button" class="quiet" onClick={close}>

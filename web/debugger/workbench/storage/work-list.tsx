@@ -3,7 +3,7 @@ import { signal } from '@preact/signals';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { isSameJson } from '../../../src/lessons/answers/same-json';
 import { answerOf } from '../../../src/lessons/answers/store';
-import { readCodeHandIn, readProgramFile } from '../../../src/share/shared-program';
+import { readCodeSubmission, readProgramFile } from '../../../src/share/shared-program';
 import { readStep, type Step } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
@@ -83,7 +83,7 @@ function hasPassed({ owner, program }: Work, { id, title }: Step): boolean {
   const isBundled = typeof program.value!.step === 'string';
   const answer = answerOf({ kind: 'code', owner, id, ...(!isBundled && { title }) });
 
-  const passed = answer?.score === 1 ? readCodeHandIn(answer.text) : null;
+  const passed = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
   return passed !== null && 'files' in passed && isSameJson(passed.files, program.value!.files);
 }
 

@@ -10,7 +10,7 @@ const answers: { [A in keyof ExerciseQuestions]: (question: ExerciseQuestions[A]
   review_cases: (question) => core.review_cases(question, question),
   progress: (question) => core.attempt_progress(question, question),
   permit: (question) => core.refuse_actions(question, question.actions) ?? null,
-  hand_in: (question) => core.write_hand_in(question, question),
+  submission: (question) => core.write_hand_in(question, question),
   judge: core.judge_hand_in,
   key: core.course_key,
   hidden_seed: core.hidden_seed,

@@ -31,7 +31,7 @@ export interface ExerciseQuestions {
   review_cases: Core.ForWhom & { answers: (Core.ReplicaAnswer | null)[] };
   progress: Core.ForWhom & Core.Attempted;
   permit: Core.ForWhom & { actions: Core.TimedAction[] };
-  hand_in: Core.ForWhom & Core.Done;
+  submission: Core.ForWhom & Core.Done;
   judge: Core.ToJudge;
   key: Core.Salted;
   hidden_seed: Core.Salted;
@@ -56,7 +56,7 @@ export interface ExerciseAnswers {
   review_cases: Core.ReplicaReview[];
   progress: Core.AttemptProgress;
   permit: Core.Refusal | null;
-  hand_in: string;
+  submission: string;
   judge: Core.Judgement;
   key: string;
   hidden_seed: number;

@@ -19,11 +19,13 @@ export async function exerciseFeedback(exercise: string, opened: OpenExercise, s
   async function answerBlocks(result: Result | undefined): Promise<Block[]> {
     const blocks: Block[] = [];
     if (result && !result.items) {
-      const handIn = await sources.textOfFile(result.file);
-      const { lines } = answerIn(handIn, JSON.stringify({ ...opened.predict, ...opened.sheet }));
+      const submission = await sources.textOfFile(result.file);
+      const { lines } = answerIn(submission, JSON.stringify({ ...opened.predict, ...opened.sheet }));
       blocks.push(...labeledList('Your answer', code(lines.map(([label, value]) => `${label}: ${value}`))));
       if (sources.showsAnswers)
-        blocks.push(...labeledList('Right answers', numbered(await ownAnswersOf(result, handIn, sources))));
+        blocks.push(
+          ...labeledList('Right answers', numbered(await ownAnswersOf(result, submission, sources))),
+        );
     }
 
     if (!result?.items) blocks.push(...answersAlone(current.explanations));

@@ -6,7 +6,7 @@ import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
 import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
-import { codeHandInFile, readCodeHandIn, type CodeHandIn } from '../../share/shared-program';
+import { codeSubmissionFile, readCodeSubmission, type CodeSubmission } from '../../share/shared-program';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { digest } from '../../share/digest';
 import type { Status } from './status';
@@ -35,7 +35,7 @@ const passedKey = ({ id }: CodeTask): string => `raft-playground.step-passed ${i
 export const digestOfCode = ({ files }: Program): string => digest(JSON.stringify(files));
 
 export function codeAnswer({ id, version }: CodeTask, { main, files }: Program, hasPassed: boolean): Answer {
-  const text = codeHandInFile({ step: id, ...(version && { version }), tag: '', main, files });
+  const text = codeSubmissionFile({ step: id, ...(version && { version }), tag: '', main, files });
   return { text, score: hasPassed ? 1 : 0, at: Date.now() };
 }
 
@@ -67,7 +67,7 @@ export interface StepCode {
   draft: Program | null;
   draftAt?: number | undefined;
   /** The code that passed Check, unless the student has chosen to submit the draft instead. */
-  passed: CodeHandIn | null;
+  passed: CodeSubmission | null;
   /** Whether the draft has edits that the submission leaves out. */
   isEdited: boolean;
   /** Whether the teacher has changed the check since that code passed it. */
@@ -86,7 +86,7 @@ export async function codeOf(task: CodeTask, inEditor?: Program): Promise<StepCo
   if (assignmentOf(task.owner) !== '' && (draft ?? answerOf(task)) !== null) updateRecord(task, {});
 
   const answer = answerOf(task);
-  const read = answer?.score === 1 ? readCodeHandIn(answer.text) : null;
+  const read = answer?.score === 1 ? readCodeSubmission(answer.text) : null;
   const passed = read !== null && 'files' in read ? read : null;
   const isEdited = draft !== null && passed !== null && digestOfCode(draft) !== digestOfCode(passed);
   const isOutdated = passed !== null && passed.version !== task.version;

@@ -2,7 +2,7 @@
 import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
 import type { CourseStep } from '../../share/course';
-import { readCodeHandIn, type CodeHandIn } from '../../share/shared-program';
+import { readCodeSubmission, type CodeSubmission } from '../../share/shared-program';
 import { whatIfResponseIn } from '../../share/single-question';
 import { objectIn } from '../../state/browser/saved-work';
 import { solveCodeStep } from '../path/code-steps';
@@ -164,7 +164,7 @@ async function draftLoader(task: Answerable, { draft, draftAt }: TaskExtras): Pr
 export interface DroppedCode extends TaskExtras {
   step: CourseStep;
   text: string;
-  code: CodeHandIn;
+  code: CodeSubmission;
 }
 
 const isSameCode = (one: Program, other: Program): boolean => digestOfCode(one) === digestOfCode(other);
@@ -175,7 +175,7 @@ export async function joinCode(task: CodeTask, title: string, dropped: DroppedCo
   const { owner } = task;
   const here = await codeOf(task);
 
-  const edited = readCodeHandIn(dropped.draft ?? '');
+  const edited = readCodeSubmission(dropped.draft ?? '');
   const draft = 'files' in edited ? edited : code;
   const hasPassed = code.ofFile?.['checked'] === digestOfCode(code);
   const hasEdits = !hasPassed || draft !== code || here.passed === null || here.isEdited;

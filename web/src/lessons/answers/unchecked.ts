@@ -27,11 +27,11 @@ export const attemptsJudged = (): Promise<unknown> => queue;
 
 async function judgeAttempt(task: Answerable, work: Done): Promise<Judgement | null> {
   // The student has asked for nothing, so a refusal is not shown.
-  const handIn = await inquire({ ask: 'hand_in', ...task, ...work });
-  if (handIn === null || 'refused' in handIn) return null;
+  const submission = await inquire({ ask: 'submission', ...task, ...work });
+  if (submission === null || 'refused' in submission) return null;
 
-  const judged = await judgeAnswer(task, handIn.answer);
-  const answer = scored(task, handIn.answer, judged);
+  const judged = await judgeAnswer(task, submission.answer);
+  const answer = scored(task, submission.answer, judged);
   if (answer?.score !== 1) return null;
 
   storeUnchecked(task, answer);

@@ -58,6 +58,6 @@ async function storeResponse(task: Answerable, response: WhatIfResponse): Promis
 
 export async function answerFor(task: Answerable, response: WhatIfResponse): Promise<Answer | null> {
   await migrate(task);
-  const text = await examine({ ask: 'hand_in', ...task, answers: [response] });
+  const text = await examine({ ask: 'submission', ...task, answers: [response] });
   return text === null ? null : scored(task, text, await judgeAnswer(task, text));
 }

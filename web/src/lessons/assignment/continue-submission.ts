@@ -11,9 +11,9 @@ import {
   type AssignmentName,
 } from '../../share/assignment-id';
 import { idOfStep, type Course } from '../../share/course';
-import { isCode } from '../../share/hand-in-files';
+import { isCode } from '../../share/submission-files';
 import { profileIdIn } from '../../share/profile-id';
-import { readCodeHandIn } from '../../share/shared-program';
+import { readCodeSubmission } from '../../share/shared-program';
 import { storedAssignments } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
@@ -51,7 +51,7 @@ interface Submission {
 }
 
 function nameIn({ text }: SubmittedFile): string {
-  const { tag: name } = (isCode(text) ? readCodeHandIn(text) : objectIn(text)) as { tag?: unknown };
+  const { tag: name } = (isCode(text) ? readCodeSubmission(text) : objectIn(text)) as { tag?: unknown };
   return typeof name === 'string' ? name.trim().slice(0, MAX_TAG_LENGTH) : '';
 }
 
@@ -199,7 +199,7 @@ async function loadAnswer(file: SubmittedFile, tasks: readonly CourseTask[]): Pr
 
 async function loadCode(file: SubmittedFile, { steps = [] }: Course, owner: Owner): Promise<boolean> {
   const { text } = file;
-  const code = readCodeHandIn(text);
+  const code = readCodeSubmission(text);
   if ('place' in code) return false;
 
   const step = steps.find((one) => idOfStep(one) === code.step);

@@ -30,7 +30,7 @@ export function CourseCases(props: CourseTaskProps) {
 
   async function load(): Promise<void> {
     const all = await examine({ ask: 'cases', ...task });
-    const blank = all && (await examine({ ask: 'hand_in', ...task, answers: all.map(() => null) }));
+    const blank = all && (await examine({ ask: 'submission', ...task, answers: all.map(() => null) }));
     if (all === null || blank === null) return;
 
     const last = lastShownPuzzle(task);

@@ -25,7 +25,7 @@ export async function check(at: CurrentExercise): Promise<void> {
 
   let judged: Judgement | null = null;
   if (!isPractice) {
-    const text = await handInOf(at);
+    const text = await submissionOf(at);
     if (text === null) return;
     judged = await judge(at, text);
   }
@@ -60,21 +60,21 @@ async function isPastLimit(at: CurrentExercise): Promise<boolean> {
   return refusal?.overBudget === true;
 }
 
-/** Judges a hand-in, and keeps it if it is the best so far. Show the result only if `canJudgeLocally`. */
-export async function judge(at: CurrentExercise, handIn: string): Promise<Judgement | null> {
+/** Judges a submission, and keeps it if it is the best so far. Show the result only if `canJudgeLocally`. */
+export async function judge(at: CurrentExercise, submission: string): Promise<Judgement | null> {
   const task = taskOf(at);
-  const judged = await judgeAnswer(task, handIn);
+  const judged = await judgeAnswer(task, submission);
   await migrate(task);
 
-  const answer = scored(task, handIn, judged);
+  const answer = scored(task, submission, judged);
   if (answer && hasQuestions(at)) storeRunIfBetter(task, answer);
   else if (answer) storeChecked(task, answer);
   if (judged?.verdict === 'solved' && canJudgeLocally(at)) solve(task);
   return judged;
 }
 
-/** The text of the hand-in file. On failure, shows an error and returns null. */
-export async function handInOf(at: CurrentExercise): Promise<string | null> {
+/** The text of the submission file. On failure, shows an error and returns null. */
+export async function submissionOf(at: CurrentExercise): Promise<string | null> {
   if (await isPastLimit(at)) {
     notifyAboutExercise(
       'A practice run cannot be submitted. Undo the actions that are past the limit.',
@@ -92,5 +92,5 @@ export async function handInOf(at: CurrentExercise): Promise<string | null> {
   const named = isPersonal(at) ? {} : { tag: studentName.peek() };
   const solvedAt = solvedMoment(at);
   const work = { ...kindOf(at).workOf(at), ...(solvedAt !== undefined && { until_ms: solvedAt }) };
-  return examine({ ask: 'hand_in', ...at.of, ...named, ...work });
+  return examine({ ask: 'submission', ...at.of, ...named, ...work });
 }

@@ -1,4 +1,4 @@
-/** The card of the current exercise: its task, the status of its goal, and the hand-in. */
+/** The card of the current exercise: its task, the status of its goal, and the submission. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { AskFirst } from '../../ui/fields';
@@ -26,7 +26,7 @@ import { isOnStage, isOpening, resumeStage } from './stage';
 import { goalProgress, judgement, partsOf } from './verdict';
 import { watchExercise } from './watch';
 import { Work } from './exercise-work';
-import { ExerciseName, HandIn, offersFile, UnsavedExercise } from './hand-in';
+import { ExerciseName, Submission, offersFile, UnsavedExercise } from './submission';
 import { isSolved } from '../state/progress';
 import { Prose } from '../card/prose';
 import { Sheet } from '../sheet/sheet';
@@ -146,7 +146,7 @@ export function ExerciseCard({ exercise }: { exercise: CurrentExercise }) {
       )}
       {waits || exercise.sheet ? null : <Work exercise={exercise} />}
       <Hints hints={exercise.hints} />
-      {waits ? null : <HandIn exercise={exercise} showsFile={showsFile} />}
+      {waits ? null : <Submission exercise={exercise} showsFile={showsFile} />}
     </ActivityFrame>
   );
 }

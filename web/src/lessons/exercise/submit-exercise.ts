@@ -20,7 +20,7 @@ import {
   notifyAboutExercise,
   type CurrentExercise,
 } from '../state/current';
-import { handInOf, judge } from './check';
+import { submissionOf, judge } from './check';
 import { hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
 import { namedRule } from './kinds/bug';
@@ -40,7 +40,7 @@ const SHOW_TASKS = { text: 'Show all tasks', press: () => (openDialog.value = 'l
 
 /** Judges the attempt on the stage, which keeps it if it is the best so far. Null after an error. */
 async function judgeAttempt(exercise: CurrentExercise): Promise<Answer | null> {
-  const text = await handInOf(exercise);
+  const text = await submissionOf(exercise);
   if (text === null) return null;
 
   const judged = await judge(exercise, text);
@@ -92,7 +92,7 @@ async function saveAssignment(exercise: CurrentExercise): Promise<void> {
   notifyAboutExercise(`${saved.text} ${UPLOAD_RULE}`, saved.isComplete ? 'good' : 'info', SHOW_TASKS);
 }
 
-export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
+export async function submission(exercise: CurrentExercise, isAssigned: boolean): Promise<void> {
   // The change of name beside the field must be confirmed first.
   if (pendingName.peek() !== null) {
     document.getElementById('tag')?.focus();
@@ -112,7 +112,7 @@ export async function handIn(exercise: CurrentExercise, isAssigned: boolean): Pr
   const stored = hasQuestions(exercise) ? answerOf(taskOf(exercise)) : null;
   const text = stored
     ? JSON.stringify({ ...objectIn(stored.text), tag: studentName.peek() })
-    : await handInOf(exercise);
+    : await submissionOf(exercise);
   if (text === null) return;
   const name = `${exercise.id}-${fileName(studentName.peek(), 'hand-in')}.json`;
   const file = { ...objectIn(text), profile: profileIdOf() };
@@ -133,7 +133,7 @@ function workToSave(exercise: CurrentExercise): string {
   return stored?.text ?? workIn(storedDraft(task));
 }
 
-function watchHandIn(exercise: CurrentExercise): void {
+function watchSubmission(exercise: CurrentExercise): void {
   const key = answerKey(taskOf(exercise));
 
   watchSavedFile(key, {
@@ -151,12 +151,12 @@ function watchHandIn(exercise: CurrentExercise): void {
 }
 
 openExercise.subscribe((exercise) => {
-  if (exercise) watchHandIn(exercise);
+  if (exercise) watchSubmission(exercise);
 });
 
-/** Counts the goal parts that the student's page knows to be unmet. Most hand-ins list them in `claim`. */
-export function countUnmet({ goal, kind }: CurrentExercise, handIn: string): number {
-  const { claim = [] } = JSON.parse(handIn) as { claim?: boolean[] };
+/** Counts the goal parts that the student's page knows to be unmet. Most submissions list them in `claim`. */
+export function countUnmet({ goal, kind }: CurrentExercise, submission: string): number {
+  const { claim = [] } = JSON.parse(submission) as { claim?: boolean[] };
   // The last part is the missing rule. Only the teacher can judge it, but an empty answer is clearly unmet.
   const unnamed = kind === 'bug' && namedRule.peek() === '' ? goal.length - 1 : -1;
   return goal.filter((_, nth) => nth === unnamed || (claim[nth] ?? isMet(nth)) === false).length;

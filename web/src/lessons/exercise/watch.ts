@@ -11,7 +11,7 @@ import { exercise, notifyAboutExercise, type CurrentExercise } from '../state/cu
 import { examine } from './examiner';
 import { isSolved } from '../state/progress';
 import { watchProgress } from './watch-progress';
-import { handInOf, judge } from './check';
+import { submissionOf, judge } from './check';
 import { currentDraft, hasBegun } from './draft';
 import { actsOnRun, kindOf } from './kinds/all';
 import { namedRule } from './kinds/bug';
@@ -113,7 +113,7 @@ async function markSolved(at: CurrentExercise): Promise<void> {
 
   autoChecking = at;
   const rule = namedRule.peek();
-  const text = await handInOf(at);
+  const text = await submissionOf(at);
   const judged = text === null ? null : await judge(at, text);
   autoChecking = null;
 
@@ -135,7 +135,7 @@ async function storeRunOfBug(at: CurrentExercise): Promise<void> {
   if ((answerOf(taskOf(at))?.score ?? 0) >= HUNT_SCORES.showsBug) return;
 
   autoChecking = at;
-  const text = await examine({ ask: 'hand_in', ...at.of, ...attempted() });
+  const text = await examine({ ask: 'submission', ...at.of, ...attempted() });
   if (text !== null) await judge(at, text);
   autoChecking = null;
 }

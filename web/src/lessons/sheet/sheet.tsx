@@ -53,7 +53,7 @@ function useBlankFile(at: CurrentExercise): string | null {
   useEffect(() => {
     async function load(): Promise<void> {
       if (!at.back) await carryOver(taskOf(at));
-      file.value = await examine({ ask: 'hand_in', ...at.of, answers: [] });
+      file.value = await examine({ ask: 'submission', ...at.of, answers: [] });
     }
     if (hasQuestions(at)) void load();
   }, [at]);
@@ -232,7 +232,7 @@ function PracticeButtons({ exercise, checkAll }: { exercise: CurrentExercise; ch
 
   return (
     <>
-      <div class="hand-in-buttons">
+      <div class="submission-buttons">
         <button class="primary" onClick={checkAll}>
           Check
         </button>

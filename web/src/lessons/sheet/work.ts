@@ -74,7 +74,7 @@ export async function playSolution(
 
 /** Null if the grader refuses the work. The student has asked for nothing, so that is not shown. */
 async function answerFor(task: Answerable, work: Done): Promise<Answer | null> {
-  const file = await inquire({ ask: 'hand_in', ...task, ...work });
+  const file = await inquire({ ask: 'submission', ...task, ...work });
   if (file === null || 'refused' in file) return null;
 
   return scored(task, file.answer, await judgeAnswer(task, file.answer));

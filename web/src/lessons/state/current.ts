@@ -58,7 +58,7 @@ export function leaveLesson(): void {
   lesson.value = null;
 }
 
-/** The limit of the hand-in format. */
+/** The limit of the submission format. */
 export const MAX_TAG_LENGTH = 100;
 
 export { studentName } from '../../state/learner/student';

@@ -50,7 +50,7 @@ export function solve(exercise: Solvable): void {
 }
 
 /**
- * The storage key of a solved exercise, stable for as long as its hand-in stays valid. The id is not enough:
+ * The storage key of a solved exercise, stable for as long as its submission stays valid. The id is not enough:
  * another exercise may share it, and some exercises get other runs under another course key.
  */
 export function solvedKey({ exercise, kind, key = '' }: Solvable): string {

@@ -5,7 +5,7 @@ import { activities } from '../../state/learner/learning';
 import { importOrNotify } from '../../state/browser/parts';
 import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../../state/places/puzzles';
-import { TEACH_PARTS, teachPart } from '../../state/places/teach-part';
+import { TEACH_ADDRESSES, teachPart, type TeachPart } from '../../state/places/teach-part';
 import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/what-if';
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../compare/load';
@@ -71,7 +71,7 @@ const VIEWS: Record<PlaceName, () => string> = {
   puzzles: () => puzzleAddress.value,
   replica: () => replicaAddress.value,
   'what-if': () => whatIfAddress.value,
-  teach: () => (teachPart.value === null ? '#teach' : `#teach.${teachPart.value}`),
+  teach: () => (teachPart.value === null ? '#teach' : TEACH_ADDRESSES[teachPart.value]),
 };
 
 /** The view that covers the stage; null if there is none. */
@@ -158,6 +158,7 @@ function openRules(_: string, address: string): void {
 }
 
 function openTeach(wanted: string): void {
-  teachPart.value = TEACH_PARTS.find((known) => known === wanted) ?? null;
+  const parts = Object.keys(TEACH_ADDRESSES) as TeachPart[];
+  teachPart.value = parts.find((part) => TEACH_ADDRESSES[part] === `#teach.${wanted}`) ?? null;
   openDialog.value = 'teach';
 }

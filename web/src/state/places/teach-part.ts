@@ -1,9 +1,16 @@
 /** The open tab of the teachers' place. An address can name it before the place has loaded. */
 import { signal } from '@preact/signals';
 
-export const TEACH_PARTS = ['ready', 'set-up', 'hand-ins', 'write', 'exam'] as const;
+/** Each tab's address. Addresses never change, because people have stored them. */
+export const TEACH_ADDRESSES = {
+  ready: '#teach.ready',
+  'set-up': '#teach.set-up',
+  submissions: '#teach.hand-ins',
+  write: '#teach.write',
+  exam: '#teach.exam',
+} as const;
 
-export type TeachPart = (typeof TEACH_PARTS)[number];
+export type TeachPart = keyof typeof TEACH_ADDRESSES;
 
 /** Null if the address names none. The place then chooses one. */
 export const teachPart = signal<TeachPart | null>(null);

@@ -1,6 +1,6 @@
 /**
- * Courses, exercises and marks among the files dropped on "Hand-ins". Dropped alone, they are the teacher's. Mixed
- * with hand-ins, they may be a student's: an easy exercise with the id of the real one would count for
+ * Courses, exercises and marks among the files dropped on "Submissions". Dropped alone, they are the teacher's. Mixed
+ * with submissions, they may be a student's: an easy exercise with the id of the real one would count for
  * everyone. There a course counts only if it is the only one whose key matches the teacher's salt.
  */
 import { textOf } from '../../files/decoded';
@@ -11,7 +11,7 @@ import { examine, inquire } from '../../lessons/exercise/examiner';
 import { COURSE_LIMITS, type Course } from '../../share/course';
 import { readCourseAndSalt } from '../../share/course-link';
 import { kindOf } from '../../share/format';
-import { PROGRESS_IS_NO_SUBMISSION } from '../../share/hand-in-files';
+import { PROGRESS_IS_NO_SUBMISSION } from '../../share/submission-files';
 import { beginningOf, type Dropped } from '../../panels/dropped';
 import { spellingFor } from '../../share/salt-spellings';
 import { noteSaltInFile } from '../salts/salt-files';
@@ -41,7 +41,7 @@ export interface CourseFiles {
   wrong: readonly string[];
 }
 
-/** Picks the trusted files among those that are not hand-ins. `alone`: no hand-ins came with them. */
+/** Picks the trusted files among those that are not submissions. `alone`: no submissions came with them. */
 export async function courseFilesIn(
   dropped: readonly Dropped[],
   alone: boolean,

@@ -11,12 +11,12 @@ import { bundled, tasksSetUp } from './set-up';
 /** Without the teacher's marks. */
 export const results = signal<readonly Result[]>([]);
 
-/** The hand-ins' course, if its file was dropped too, or if it is a ready homework. */
+/** The submissions' course, if its file was dropped too, or if it is a ready homework. */
 export const droppedCourse = signal<DroppedCourse | null>(null);
 
 export const isReadyHomework = computed(() => droppedCourse.value?.file === null);
 
-/** The course in the form, if no other was dropped and some hand-in belongs to it, or none is judged yet. */
+/** The course in the form, if no other was dropped and some submission belongs to it, or none is judged yet. */
 export const setUpCourse = computed(() => {
   if (droppedCourse.value !== null) return null;
   const tasks = tasksSetUp(bundled.value);

@@ -11,7 +11,7 @@ import { Select } from '../../ui/select';
 import { useId } from '../../ui/use-id';
 import { results } from '../assignment/graded-assignment';
 import { choose } from '../assignment/grading-choices';
-import { wrong } from '../submissions/hand-ins';
+import { wrong } from '../submissions/submissions';
 import { FilePicker } from '../assignment/parts';
 import {
   chooseSheet,

@@ -1,4 +1,4 @@
-/** The class table, with a row for each student and a column for each task. A cell opens its hand-ins beside it. */
+/** The class table, with a row for each student and a column for each task. A cell opens its submissions beside it. */
 import { signal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import { ruleText, wasJudged } from '../../grading/class/class-table/counting';
@@ -214,7 +214,7 @@ const ARROWS: Record<string, [rows: number, columns: number]> = {
   ArrowRight: [0, 1],
 };
 
-/** Left and right go through all hand-ins in reading order, so the keys reach each one however many are missing. */
+/** Left and right go through all submissions in reading order, so the keys reach each one however many are missing. */
 function moveFocus(e: KeyboardEvent): void {
   const [arrow, from] = [ARROWS[e.key], (e.target as Element).closest('td')];
   if (!arrow || !from) return;

@@ -1,9 +1,9 @@
-/** One hand-in: why it got its verdict, and what the student answered. */
+/** One submission: why it got its verdict, and what the student answered. */
 import { useEffect, useState } from 'preact/hooks';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
 import { answerIn, type Answer } from '../../grading/answer';
-import { textOfHandIn } from '../submissions/hand-ins';
+import { textOfSubmission } from '../submissions/submissions';
 import { hasText } from '../../grading/class/marks/items';
 import type { Row } from '../../grading/class/class-table/class-table';
 import { debuggerPart } from '../../panels/programs';
@@ -21,7 +21,7 @@ const SET_DETAILS = {
 
 const WhatIfDetails = onDemand(() => import('./what-if-details').then((m) => m.WhatIfDetails));
 
-/** The most alike hand-ins that are named. */
+/** The most alike submissions that are named. */
 const MAX_NAMED = 12;
 
 export function AlikeMark({ group }: { group: number }) {
@@ -104,7 +104,7 @@ function Alike({ to }: { to: Row }) {
 function useAnswer({ file, exercise, items }: Row): Answer | null | undefined {
   const [read, setRead] = useState<{ file: string; answer: Answer | null } | null>(null);
   useEffect(() => {
-    void textOfHandIn(file).then((text) =>
+    void textOfSubmission(file).then((text) =>
       setRead({ file, answer: text === null ? null : answerIn(text, textOfExercise(exercise), !items) }),
     );
   }, [file, exercise, !items]);

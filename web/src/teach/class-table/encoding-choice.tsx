@@ -2,7 +2,7 @@
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { decodedAs, ENCODINGS, labelOfEncoding } from '../../files/encodings';
 import { Select } from '../../ui/select';
-import { wrong } from '../submissions/hand-ins';
+import { wrong } from '../submissions/submissions';
 import {
   chooseEncoding,
   classListFile,

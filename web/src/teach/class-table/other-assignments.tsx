@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import { isDerived } from '../../share/assignment-id';
 import { plural } from '../../ui/format';
 import { gradedIdentity, isReadyHomework, results } from '../assignment/graded-assignment';
-import { chooseOwn, chooseReady, judge } from '../submissions/hand-ins';
+import { chooseOwn, chooseReady, judge } from '../submissions/submissions';
 import { assignmentsAmong, type NamedAssignment } from '../assignment/named-assignments';
 import { isComplete, lacksAssignment } from '../submissions/class-table-state';
 

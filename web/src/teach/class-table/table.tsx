@@ -1,4 +1,4 @@
-/** The hand-ins as a list, with a row for each file. */
+/** The submissions as a list, with a row for each file. */
 import { computed, signal } from '@preact/signals';
 import { AlikeMark, Details } from './details';
 import { Outcome } from './verdict';
@@ -44,7 +44,7 @@ export function Table() {
   const left = all.length - rowLimit.value;
   return (
     <>
-      <div class="hand-ins-table">
+      <div class="submissions-table">
         <table>
           <thead>
             <tr>

@@ -8,7 +8,7 @@ import { ChangeDiff } from '../../what-if/diff';
 import { describeTask, useModel } from '../../what-if/model';
 import { SubmittedRun } from '../../what-if/task';
 import { choiceOf } from '../../what-if/verdicts';
-import { textOfHandIn } from '../submissions/hand-ins';
+import { textOfSubmission } from '../submissions/submissions';
 import { textOfExercise } from '../submissions/class-table-state';
 
 export function WhatIfKey({ task, response }: { task: WhatIfTask; response?: WhatIfResponse }) {
@@ -35,10 +35,13 @@ export function WhatIfKey({ task, response }: { task: WhatIfTask; response?: Wha
 
 /** Only for a submission that was graded, so that its answer is known to be valid. */
 export function WhatIfDetails({ row }: { row: Row }) {
-  const handIn = useSignal<string | null>(null);
-  useEffect(() => void textOfHandIn(row.file).then((text) => (handIn.value = text)), [row.file]);
-  if (handIn.value === null) return null;
+  const submission = useSignal<string | null>(null);
+  useEffect(() => void textOfSubmission(row.file).then((text) => (submission.value = text)), [row.file]);
+  if (submission.value === null) return null;
   return (
-    <WhatIfKey task={whatIfTaskIn(textOfExercise(row.exercise))} response={whatIfResponseIn(handIn.value)} />
+    <WhatIfKey
+      task={whatIfTaskIn(textOfExercise(row.exercise))}
+      response={whatIfResponseIn(submission.value)}
+    />
   );
 }

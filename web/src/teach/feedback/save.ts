@@ -14,7 +14,7 @@ import { download, fileName } from '../../ui/download';
 import { earlierTexts } from '../assignment/graded-assignment';
 import { keyOfCourse } from '../submissions/graded-puzzles';
 import { choices } from '../assignment/grading-choices';
-import { judgedWith, linked, textOfHandIn } from '../submissions/hand-ins';
+import { judgedWith, linked, textOfSubmission } from '../submissions/submissions';
 import { linkOf } from '../assignment/share-course';
 import { assignmentTitle, classTable, textOfExercise } from '../submissions/class-table-state';
 import { feedbackPage } from './page';
@@ -64,7 +64,7 @@ async function sourcesOnPage(core: Core): Promise<Sources> {
     earlier: earlierTexts.peek(),
     textOfTask: textOfExercise,
     async textOfFile(file) {
-      const text = await textOfHandIn(file);
+      const text = await textOfSubmission(file);
       if (text === null) throw new Error(`${file} can no longer be read. Drop it again`);
       return text;
     },

@@ -15,7 +15,7 @@ import {
 } from '../../grading/class/marks/items';
 import type { Cell, Column } from '../../grading/class/class-table/class-table';
 import { importOrNotify } from '../../state/browser/parts';
-import { judgedWith } from '../submissions/hand-ins';
+import { judgedWith } from '../submissions/submissions';
 import { keysOf } from '../assignment/keys';
 import { textOfExercise } from '../submissions/class-table-state';
 import { earlierTextOf, EarlierVersion } from './earlier-version';

@@ -6,7 +6,7 @@ import { openText } from '../../panels/open-text';
 import { notify, ScopedNotices } from '../../state/browser/notices';
 import { play } from '../../state/run/run';
 import { openDialog } from '../../ui/dialogs';
-import { textOfHandIn } from '../submissions/hand-ins';
+import { textOfSubmission } from '../submissions/submissions';
 
 const micros = (ms: number): number => Math.round(ms * 1000);
 
@@ -19,7 +19,7 @@ openDialog.subscribe((dialog) => {
 
 /** Only for a submission that was graded, so that its actions are known to be valid. */
 export async function watchRun(file: string, exercise: string): Promise<void> {
-  const [text, opened] = await Promise.all([textOfHandIn(file), examine({ ask: 'open', exercise })]);
+  const [text, opened] = await Promise.all([textOfSubmission(file), examine({ ask: 'open', exercise })]);
   if (text === null) notify(`${file} can no longer be read. Drop it again.`, 'bad');
   if (text === null || opened === null) return;
 

@@ -1,5 +1,5 @@
 /**
- * The salts of a teacher's courses. By default the browser stores them, because hand-ins arrive weeks later and
+ * The salts of a teacher's courses. By default the browser stores them, because submissions arrive weeks later and
  * predictions, bugs and timeouts cannot be judged without the salt. What students get never contains it.
  */
 import { computed, effect, signal, untracked } from '@preact/signals';

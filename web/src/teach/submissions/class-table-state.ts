@@ -1,4 +1,4 @@
-/** The class table of the hand-ins on the page. */
+/** The class table of the submissions on the page. */
 import { computed } from '@preact/signals';
 import { columnFor, fillGradebook, proposedMaximum } from '../../grading/class/gradebook/gradebook';
 import { withClues } from '../../grading/class/class-list/class-list';
@@ -29,7 +29,7 @@ import {
   skippedFiles,
   startedAt,
   unmarkedRows,
-} from './hand-ins';
+} from './submissions';
 import {
   candidates,
   confirmedColumnsOf,

@@ -9,7 +9,7 @@ import type { Row } from '../../grading/class/class-table/class-table';
 import { puzzleAnswersIn } from '../../lessons/answers/puzzles';
 import { examine } from '../../lessons/exercise/examiner';
 import { droppedCourse } from '../assignment/graded-assignment';
-import { judgedWith, textOfHandIn } from './hand-ins';
+import { judgedWith, textOfSubmission } from './submissions';
 import { storedSpelling } from '../salts/salts';
 import { textOfExercise } from './class-table-state';
 
@@ -29,7 +29,7 @@ export async function keyOfCourse(): Promise<string | null> {
 /** Whose puzzles or cases a file answers, and its answers. Null if the file is gone. */
 async function answeredIn({ file, exercise, tag }: Row) {
   const key = await keyOfCourse();
-  const text = await textOfHandIn(file);
+  const text = await textOfSubmission(file);
   if (key === null || text === null) return null;
 
   const answers: unknown[] = puzzleAnswersIn(text);

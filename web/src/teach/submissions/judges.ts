@@ -1,8 +1,8 @@
-/** Judges hand-ins in a pool of workers. */
+/** Judges submissions in a pool of workers. */
 import type { NoText } from '../../files/decoded';
 import type { CoreWorker } from '../../engine/jobs/core-client';
 import { identifiersOf, unjudged, unread, type Result } from '../../grading/results';
-import { exerciseNamedIn, isCode, withoutSteps } from '../../share/hand-in-files';
+import { exerciseNamedIn, isCode, withoutSteps } from '../../share/submission-files';
 import { judgedWithAny, type Spellings } from '../../share/salt-spellings';
 import { Pool } from '../../workers/pool';
 import { debuggerPart } from '../../panels/programs';
@@ -10,7 +10,7 @@ import { debuggerPart } from '../../panels/programs';
 /** More workers than this take memory and gain little. */
 const MAX_WORKERS = 4;
 
-export interface HandIn {
+export interface Submission {
   name: string;
   /** Its text, truncated if oversized; a `NoText` if it is not text; or null if it cannot be read. */
   text(): Promise<string | NoText | null>;
@@ -30,19 +30,19 @@ export interface Judging {
 
 type Judge = Pick<CoreWorker, 'ask' | 'isOpen' | 'close'>;
 
-/** Resolves when all hand-ins are judged, or at once on cancel. A failure becomes a result. */
+/** Resolves when all submissions are judged, or at once on cancel. A failure becomes a result. */
 export async function judgeAll(
-  handIns: readonly HandIn[],
+  submissions: readonly Submission[],
   judging: Judging,
   spawn: () => Judge,
 ): Promise<void> {
   const { judged, cancel } = judging;
   if (cancel.aborted) return;
-  const pool = new Pool(spawn, Math.min(MAX_WORKERS, handIns.length));
-  const all = pool.each(handIns.entries(), async (judge, [index, handIn]) => {
-    const result = await resultOf(judge, handIn, judging).catch((failure: unknown) =>
+  const pool = new Pool(spawn, Math.min(MAX_WORKERS, submissions.length));
+  const all = pool.each(submissions.entries(), async (judge, [index, submission]) => {
+    const result = await resultOf(judge, submission, judging).catch((failure: unknown) =>
       unjudged(
-        handIn.name,
+        submission.name,
         `the grader failed: ${failure instanceof Error ? failure.message : String(failure)}`,
       ),
     );
@@ -54,7 +54,7 @@ export async function judgeAll(
 
 async function resultOf(
   judge: Judge,
-  { name, text }: HandIn,
+  { name, text }: Submission,
   { salts, own, earlier = [], linked, cancel }: Judging,
 ): Promise<Result> {
   const hand_in = await text();
@@ -81,7 +81,7 @@ async function resultOf(
 }
 
 /**
- * Lets hand-ins of code run side by side. Chromium keeps all sandboxes of a page in one process, so a program that fills
+ * Lets submissions of code run side by side. Chromium keeps all sandboxes of a page in one process, so a program that fills
  * the memory takes the others down with it. After a crash, each runs again alone.
  */
 export class CrashRetryQueue {

@@ -1,4 +1,4 @@
-/** Opens the zip files among what is dropped on "Hand-ins". */
+/** Opens the zip files among what is dropped on "Submissions". */
 import { isZipName } from '../../files/decoded';
 import { BadZip, Budget, unpackMany, type Bytes, type Unpacked } from '../../files/zip';
 import type { MetadataFile } from '../../grading/class/submissions/gradescope-metadata';
@@ -6,8 +6,8 @@ import { indexBy } from '../../grading/class/names/index-by';
 import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { firstDateIn } from '../../lessons/answers/record-file';
 import { beginningOf, isSame, type Dropped, type Found } from '../../panels/dropped';
-import { isMetadataFile, isRecordFile, MAX_READ_BYTES, parentOf } from '../../share/hand-in-files';
-import { handInsOfZip, orAsOneResult } from '../../share/zipped-hand-ins';
+import { isMetadataFile, isRecordFile, MAX_READ_BYTES, parentOf } from '../../share/submission-files';
+import { submissionsOfZip, orAsOneResult } from '../../share/zipped-submissions';
 
 export interface DatedFile extends Dropped {
   /** The date of the first answer in the file's submission, by the student's clock. */
@@ -34,7 +34,7 @@ export async function withZipsOpened(
       files.push(one);
       continue;
     }
-    const zipped = await orAsOneResult(name, () => handInsOfZip(name, file, budget, onOpened));
+    const zipped = await orAsOneResult(name, () => submissionsOfZip(name, file, budget, onOpened));
     await onOpened();
     metadata.push(...zipped.metadata);
     skipped.push(...zipped.skipped);

@@ -45,9 +45,9 @@ test('a panel may draw a scene, but not reach the running stage', () => {
 });
 
 test('a folder of the teacher’s page only reaches the folders before it, and only its tabs stand above them', () => {
-  expect(lint('src/teach/teach.tsx', './submissions/hand-ins')).toEqual([]);
+  expect(lint('src/teach/teach.tsx', './submissions/submissions')).toEqual([]);
   expect(lint('src/teach/submissions/any.ts', '../assignment/set-up')).toEqual([]);
-  expect(lint('src/teach/assignment/any.ts', '../submissions/hand-ins')).toEqual([
+  expect(lint('src/teach/assignment/any.ts', '../submissions/submissions')).toEqual([
     'teach/assignment must not import teach/submissions.',
   ]);
   expect(lint('src/teach/ask/any.ts', '../write-part')).toEqual([

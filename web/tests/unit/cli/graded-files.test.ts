@@ -1,16 +1,16 @@
-/** How the command line handles folders of hand-ins and their results. */
+/** How the command line handles folders of submissions and their results. */
 import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import { titlesOf } from '../../../cli/teach/exercises';
 import { assignmentWarnings, uploadCheck } from '../../../cli/teach/upload-check';
-import { filesIn, textOf, skippedNote } from '../../../cli/teach/hand-ins';
+import { filesIn, textOf, skippedNote } from '../../../cli/teach/submissions';
 import { merge } from '../../../cli/teach/merge';
 import { asGradescope, checkFiles, outputResults } from '../../../cli/teach/results';
 import { NoText } from '../../../src/files/decoded';
 import { unjudged, unread, type Result } from '../../../src/grading/results';
-import { isJudged } from '../../../src/share/hand-in-files';
+import { isJudged } from '../../../src/share/submission-files';
 import { skipWithout } from '../../system';
 import { realCore } from '../real-core';
 
@@ -76,20 +76,20 @@ describe('in a folder', () => {
   });
 });
 
-test('a hand-in with extra keys is still judged as a hand-in', () => {
+test('a submission with extra keys is still judged as a submission', () => {
   const exercise = { id: 'two-leaders', title: 'Easy', kind: 'schedule', scenario: {} };
   expect(isJudged(JSON.stringify(exercise))).toBe(false);
   expect(isJudged(JSON.stringify({ hand_in: 1, ...exercise }))).toBe(true);
   expect(isJudged(JSON.stringify({ ...exercise, hand_in: 1 })), 'in any order').toBe(true);
 });
 
-describe('of several hand-ins for an exercise', () => {
+describe('of several submissions for an exercise', () => {
   const scores = (...results: Result[]) =>
     (asGradescope(results) as { tests: { score: number }[] }).tests.map(({ score }) => score);
   const [right, wrong] = [result('a.json'), result('b.json', { verdict: 'unsolved', score: 0.5 })];
   const spoilt = result('c.json', { verdict: 'tampered', score: 0 });
 
-  test('the worst guess counts, so that handing in every answer does not pay', () => {
+  test('the worst guess counts, so that submitting every answer does not pay', () => {
     expect(scores(right, wrong)).toEqual([5]);
     expect(scores(spoilt, wrong, right), 'in any order').toEqual([5]);
     expect(scores(spoilt, right), 'what could not be judged is no guess').toEqual([10]);

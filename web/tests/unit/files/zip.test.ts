@@ -2,7 +2,7 @@ import { crc32 } from 'node:zlib';
 import { Zip, ZipDeflate } from 'fflate';
 import { expect, test } from 'vitest';
 import { BadZip, Budget, entriesOf, MAX_UNPACKED, unpack } from '../../../src/files/zip';
-import { handInsOfZip } from '../../../src/share/zipped-hand-ins';
+import { submissionsOfZip } from '../../../src/share/zipped-submissions';
 import { directoryAt, stating, zipOf } from '../../zips';
 import { randomBelow, seeds } from '../random';
 
@@ -130,7 +130,7 @@ test('a student’s zip in an export is opened, and a bad one is a result of its
     'cy_3_30_cut.zip': 'PK',
     'dee_4_40_huge.zip': huge,
   });
-  const { files, skipped } = await handInsOfZip('s.zip', new Blob([exported]), new Budget());
+  const { files, skipped } = await submissionsOfZip('s.zip', new Blob([exported]), new Budget());
   expect(files.map(({ path, content }) => [path, !(content instanceof Error) || content.message])).toEqual([
     ['s.zip/ada_1_10_a.json', true],
     ['s.zip/bob_LATE_2_20_work.zip/work/b.json', true],

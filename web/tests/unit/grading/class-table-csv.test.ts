@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { readClassList, type ClassList } from '../../../src/grading/class/class-list/class-list';
 import { unjudged, type Result } from '../../../src/grading/results';
-import { codeHandInFile } from '../../../src/share/shared-program';
+import { codeSubmissionFile } from '../../../src/share/shared-program';
 import { answerIn } from '../../../src/grading/answer';
 import {
   rowsOf,
@@ -63,7 +63,7 @@ describe('the class table', () => {
     );
   });
 
-  test('without a course counts every known task that was handed in', () => {
+  test('without a course counts every known task that was submitted', () => {
     const results = [result('ada', 'split', 1), result('bob', 'vote', 1)];
     expect(
       lines([...results, result('bob', 'made-up', 0, { verdict: 'unknown-exercise' })], { set: null }),
@@ -117,8 +117,8 @@ describe('the class table', () => {
   });
 });
 
-describe('the answer in a hand-in', () => {
-  const handIn = JSON.stringify({
+describe('the answer in a submission', () => {
+  const submission = JSON.stringify({
     answers: [{ question: 'who', answer: 'S2' }],
     settings: { heartbeat_ms: 70 },
     rule: 'ApplyOnce',
@@ -133,7 +133,7 @@ describe('the answer in a hand-in', () => {
   });
 
   test('has questions in the exercise’s words, settings, the rule and the actions', () => {
-    expect(answerIn(handIn, '{"questions":[{"id":"who","says":"Who leads?"}]}').lines).toEqual([
+    expect(answerIn(submission, '{"questions":[{"id":"who","says":"Who leads?"}]}').lines).toEqual([
       ['Who leads?', 'S2'],
       ['heartbeat_ms', '70'],
       ['The missing rule', 'ApplyOnce'],
@@ -142,7 +142,7 @@ describe('the answer in a hand-in', () => {
   });
 
   test('has the code of a step', () => {
-    const code = codeHandInFile({ step: 'vote', tag: 'ada', main: 'a.py', files: { 'a.py': 'pass' } });
+    const code = codeSubmissionFile({ step: 'vote', tag: 'ada', main: 'a.py', files: { 'a.py': 'pass' } });
     expect(answerIn(code).program?.files).toEqual({ 'a.py': 'pass' });
   });
 

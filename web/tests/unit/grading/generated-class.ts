@@ -125,7 +125,7 @@ export function classOf(seed: number, isCareful: boolean): GeneratedClass {
   const present = groups.filter((_, nth) => nth === 0 || below(4) > 0);
 
   const uploads = present.map((members, nth): Upload => {
-    // A careless student hands in a classmate's file, on a platform that says who uploaded it.
+    // A careless student submits a classmate's file, on a platform that says who uploaded it.
     const copies = !isCareful && isPlatform && hasOwnList && !isAnonymous && below(10) === 0;
     return {
       path: pathOf(pick(members), nth),

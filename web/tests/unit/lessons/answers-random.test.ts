@@ -322,7 +322,7 @@ test('a smaller puzzle set names the task, and keeps the earlier answers until t
   expect(textsIn((await tab.save())!)).toEqual([expect.stringContaining(PUZZLES)]);
   expect(tab.label(id)).toBe('Changed: answer again');
 
-  const blank = askExercise({ ask: 'hand_in', ...tab.task(id), answers: [null] });
+  const blank = askExercise({ ask: 'submission', ...tab.task(id), answers: [null] });
   tab.answerPuzzle(tab.task(id), blank, 0, { question: 'winners', winners: [1] });
   expect(textsIn((await tab.save())!)).toEqual([expect.stringContaining(id)]);
 });

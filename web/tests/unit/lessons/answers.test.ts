@@ -4,7 +4,7 @@ import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import type { Program } from '../../../src/files/program';
 import { idOfExercise } from '../../../src/share/course';
-import { programFile, readCodeHandIn, UNPLAYED } from '../../../src/share/shared-program';
+import { programFile, readCodeSubmission, UNPLAYED } from '../../../src/share/shared-program';
 import {
   COURSE,
   HUNT,
@@ -152,7 +152,7 @@ test('code that passed an earlier version of a step stays, but is not listed as 
 
   const early = (await home.save())!;
   const { version } = home.codeTaskOf(first);
-  expect(readCodeHandIn(textsIn(early)[0]!)).toMatchObject({ ...code('early'), version });
+  expect(readCodeSubmission(textsIn(early)[0]!)).toMatchObject({ ...code('early'), version });
 
   home.storePassedCode(home.codeTaskOf(harder), code('late'));
   const late = (await home.save())!;
@@ -313,7 +313,7 @@ describe('what release 9a5151be stored', () => {
   test('gives the same submission, and stays in place', async () => {
     const browser = new StudentBrowser(RELEASED.storage);
     const tab = await browser.open();
-    withEditor(tab, readCodeHandIn(RELEASED.submission['write-vote.json']!) as Program);
+    withEditor(tab, readCodeSubmission(RELEASED.submission['write-vote.json']!) as Program);
     const parsed = (texts: string[]) => texts.map((text) => JSON.parse(text) as object);
     expect(parsed(textsIn((await tab.save())!))).toMatchObject(parsed(Object.values(RELEASED.submission)));
     expect(Object.fromEntries(browser.storage)).toMatchObject(RELEASED.storage);
@@ -341,7 +341,7 @@ describe('what release 9a5151be stored', () => {
     const tab = await new StudentBrowser(RELEASED.storage).open();
     for (const id of ['who-wins', STOP, 'tune-timeouts', 'find-the-bug', 'shrink-it']) {
       await tab.enter(id);
-      const shown = JSON.parse((await tab.handInOf(tab.exercise.value!))!) as { engine: string };
+      const shown = JSON.parse((await tab.submissionOf(tab.exercise.value!))!) as { engine: string };
       expect(shown).toEqual({ ...JSON.parse(RELEASED.submission[`${id}.json`]!), engine: shown.engine });
       expect(tab.revealed.value).toBe(id === 'who-wins');
     }
@@ -356,8 +356,8 @@ describe('what release 9a5151be stored', () => {
 
     const [first = null] = tab.puzzleAnswersIn(RELEASED.submission[`${PUZZLES}.json`]);
     const second = { question: 'winners' as const, winners: [1] };
-    const puzzles = askExercise({ ask: 'hand_in', ...tab.task(PUZZLES), answers: [first, second] });
-    const empty = askExercise({ ask: 'hand_in', ...tab.task(STOP), actions: [], until_ms: 0 });
+    const puzzles = askExercise({ ask: 'submission', ...tab.task(PUZZLES), answers: [first, second] });
+    const empty = askExercise({ ask: 'submission', ...tab.task(STOP), actions: [], until_ms: 0 });
     browser.storage.set(legacyKey(tab.task(PUZZLES)), JSON.stringify({ text: puzzles, score: null }));
     browser.storage.set(legacyKey(tab.task(STOP)), JSON.stringify({ text: empty, score: 0 }));
     await tab.save();

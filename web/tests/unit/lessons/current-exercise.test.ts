@@ -33,7 +33,7 @@ test('a verdict is shown only if nothing else was chosen since', async () => {
   end();
 });
 
-test('saving a hand-in reports the unmet parts, from the file or else from the page', async () => {
+test('saving a submission reports the unmet parts, from the file or else from the page', async () => {
   const { judgement, namedRule, goalProgress } = await import('../exercise-modules');
   const { countUnmet } = await import('../../../src/lessons/exercise/submit-exercise');
   const at = { goal: ['one', 'two', 'three'] } as CurrentExercise;
@@ -88,11 +88,11 @@ test('a secret rule is hidden in its run, but not in the next exercise’s', asy
   expect(run.hidesRules.value).toBe(false);
 });
 
-test('a solved hand-in marks its exercise, unless only the teacher can judge it', async () => {
+test('a solved submission marks its exercise, unless only the teacher can judge it', async () => {
   const { judge, canJudgeLocally } = await import('../exercise-modules');
   const { isSolved } = await import('../../../src/lessons/state/progress');
-  const at = await begins('handed-in', {});
-  const mark = () => isSolved({ exercise: 'handed-in', kind: 'schedule' });
+  const at = await begins('submitted', {});
+  const mark = () => isSolved({ exercise: 'submitted', kind: 'schedule' });
   for (const verdict of ['unsolved', 'solved']) {
     const judged = judge(at, '{}');
     judging.ends({ verdict, parts: [] });

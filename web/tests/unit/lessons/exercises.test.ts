@@ -68,9 +68,9 @@ describe('a page', () => {
     );
   });
 
-  test('makes a hand-in that is judged as it claims, and tampering is detected', () => {
+  test('makes a submission that is judged as it claims, and tampering is detected', () => {
     const text = ask({
-      ask: 'hand_in',
+      ask: 'submission',
       exercise: 'two-leaders',
       tag: 'ada',
       actions: solution,

@@ -110,12 +110,12 @@ test('an action during the opening of the run is checked too', async () => {
 
 test('the run with another seed is not that of the exercise', async () => {
   await begins({ do: 'crash' });
-  const { isOnStage, handInOf } = await import('../exercise-modules');
+  const { isOnStage, submissionOf } = await import('../exercise-modules');
   const { exercise: at } = await import('../../../src/lessons/state/current');
   const { seed } = page.run.settings.value!;
   await page.run.restart(seed + 1);
   expect(isOnStage.value).toBe(false);
-  expect(await handInOf(at.value!)).toBeNull();
+  expect(await submissionOf(at.value!)).toBeNull();
   await page.run.restart(seed);
   expect(isOnStage.value).toBe(true);
   expect(await page.run.act({ do: 'isolate', replica: 'S1' })).not.toBeNull();
@@ -149,7 +149,7 @@ test('requests after an action wait for it, even advances', async () => {
 });
 
 test('practice may go past the limits, but not use other actions or be submitted', async () => {
-  const { beginExercise, handInOf, watchExercise } = await import('../exercise-modules');
+  const { beginExercise, submissionOf, watchExercise } = await import('../exercise-modules');
   const { exercise } = await import('../../../src/lessons/state/current');
   await beginExercise({ exercise: 'stop-the-cluster' });
   end = watchExercise(exercise.value!);
@@ -157,10 +157,10 @@ test('practice may go past the limits, but not use other actions or be submitted
   for (const replica of ['S1', 'S2', 'S3', 'S4'])
     expect(await page.run.act({ do: 'crash', replica })).toBeNull();
   expect(await page.run.act({ do: 'isolate', replica: 'S5' })).not.toBeNull();
-  expect(await handInOf(exercise.value!)).toBeNull();
+  expect(await submissionOf(exercise.value!)).toBeNull();
 
   await page.run.ask({ type: 'undo' });
-  expect(await handInOf(exercise.value!)).toContain('"S3"');
+  expect(await submissionOf(exercise.value!)).toContain('"S3"');
 });
 
 test('no action is allowed after the time limit', async () => {

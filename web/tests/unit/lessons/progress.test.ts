@@ -36,7 +36,7 @@ describe('lesson progress', () => {
     expect(doneIn('03-split-votes')).toEqual([]);
   });
 
-  it('marks an exercise solved for as long as its hand-in counts', async () => {
+  it('marks an exercise solved for as long as its submission counts', async () => {
     const { isSolved, solve } = await loaded();
     const own = (part: object): Solvable => {
       const text = { id: 'own', title: 'Own', kind: 'schedule', budget: { actions: 5 }, ...part };

@@ -30,7 +30,7 @@ const PINNED = ['pinned.txt', 'pinned-v2.txt']
 const nameOf = ([id, tag]: Pinned): string => `${id} of ${tag}`;
 
 function graded(exercise: string, tag: string, answers: (core.ReplicaAnswer | null)[]) {
-  return askExercise({ ask: 'judge', hand_in: askExercise({ ask: 'hand_in', exercise, tag, answers }) });
+  return askExercise({ ask: 'judge', hand_in: askExercise({ ask: 'submission', exercise, tag, answers }) });
 }
 
 test.for([...new Set(PINNED.map(nameOf))])('%s has the same cases and grades as in native code', (name) => {

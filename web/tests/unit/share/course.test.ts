@@ -51,7 +51,7 @@ describe('a course', () => {
     const exercise = { ...(JSON.parse(OWN) as object), scenario: {} };
     for (const [text, kind] of [
       [JSON.stringify(exercise), 'exercise'],
-      [JSON.stringify({ hand_in: 1, ...exercise }), 'hand-in'],
+      [JSON.stringify({ hand_in: 1, ...exercise }), 'submission'],
       ['{"run":{},"raft_playground_run":1}', 'run'],
       ['{"title":"First election","replicas":5}', 'other'],
       ['{"title":"\\"raft_playground_course\\":1"}', 'other'],

@@ -170,12 +170,12 @@ describe('a course', () => {
   });
 });
 
-describe('a hand-in', () => {
+describe('a submission', () => {
   const judge = (hand_in: string, salt = '', own: string[] = []) =>
     askExercise({ ask: 'judge', hand_in, salt, own });
 
-  test.each(readdirSync(new URL('hand-ins/', folder)))('%s is solved', (name) => {
-    expect(judge(stored(`hand-ins/${name}`)).verdict).toBe('solved');
+  test.each(readdirSync(new URL('submissions/', folder)))('%s is solved', (name) => {
+    expect(judge(stored(`submissions/${name}`)).verdict).toBe('solved');
   });
 
   test('for a course counts with its file and its salt', () => {
@@ -246,7 +246,7 @@ describe('browser storage', () => {
     comesBack('teacher');
     const { setUp, salts } = await pageOfTeacher();
     expect(salts.saltOf(good(readCourseFile(stored('week-5.course.json'))))).toBe('between us');
-    // An exercise with a custom budget is copied with today's wording. Its version, which hand-ins name, must stay.
+    // An exercise with a custom budget is copied with today's wording. Its version, which submissions name, must stay.
     const withVersions = (file: string): unknown =>
       JSON.parse(file, (key, value: unknown) => {
         if (key !== 'text') return value;

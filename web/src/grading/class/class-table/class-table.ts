@@ -1,6 +1,6 @@
 /** Arranges the results of submissions as a class table of students by tasks. A task is an exercise or a step. */
 import { pointsOf, type Points, type TaskName } from '../../../share/course';
-import { isJsonOrZip } from '../../../share/hand-in-files';
+import { isJsonOrZip } from '../../../share/submission-files';
 import { placed, unjudged, type Placed, type Result } from '../../results';
 import {
   counted,
@@ -104,7 +104,7 @@ export interface ClassTable {
 
 export interface GradingOptions {
   classList?: ClassList | null | undefined;
-  /** The ids of the assignment's tasks; null without an assignment, and then all that were handed in count. */
+  /** The ids of the assignment's tasks; null without an assignment, and then all that were submitted count. */
   set: readonly string[] | null;
   /** Titles by id, in the order for tasks that no assignment orders. */
   titles: ReadonlyMap<string, string>;

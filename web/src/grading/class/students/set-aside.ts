@@ -1,6 +1,6 @@
 /** One table may hold the files of several weeks. A student's work for another week says nothing about this one. */
 import { isForOtherAssignment, type AssignmentName } from '../../../share/assignment-id';
-import { parentOf } from '../../../share/hand-in-files';
+import { parentOf } from '../../../share/submission-files';
 import type { Placed, Result } from '../../results';
 import { indexBy } from '../names/index-by';
 import { PLATFORMS } from '../submissions/platforms';

@@ -1,6 +1,6 @@
 /** Who submitted what, according to Gradescope. Its folders carry only a submission's number. */
 import { NoText, textOf } from '../../../files/decoded';
-import { MAX_METADATA_BYTES } from '../../../share/hand-in-files';
+import { MAX_METADATA_BYTES } from '../../../share/submission-files';
 import { keyOfName, tidy, type Person } from '../names/names';
 
 export interface GradescopeSubmission {

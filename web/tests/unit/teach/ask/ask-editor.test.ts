@@ -79,7 +79,7 @@ async function readyText(): Promise<string> {
 }
 
 function pointsFor(exercise: string, work: Done): number {
-  const hand_in = askExercise({ ask: 'hand_in', exercise, tag: 'ada', ...work });
+  const hand_in = askExercise({ ask: 'submission', exercise, tag: 'ada', ...work });
   const { items = [] } = askExercise({ ask: 'judge', hand_in, own: [exercise] });
   return items.reduce((sum, { points, share = 0 }) => sum + points * share, 0);
 }

@@ -196,9 +196,9 @@ test.each(seeds(2))('damaged exercises and answers never crash the core (seed %i
   };
 
   for (let round = 0; round < 40; round++) {
-    const handIn = submission({ ...RIGHT, when: damaged(damaged('-1,165.5 ms')) });
+    const file = submission({ ...RIGHT, when: damaged(damaged('-1,165.5 ms')) });
     try {
-      const { score } = round % 2 === 0 ? graded(damaged(handIn)) : graded(handIn, damaged(sealed()));
+      const { score } = round % 2 === 0 ? graded(damaged(file)) : graded(file, damaged(sealed()));
       expect(score).toBeLessThanOrEqual(1);
     } catch (thrown) {
       if (!isBadInput(thrown)) throw thrown;

@@ -16,7 +16,7 @@ import {
   earlierQuestions,
   removeTask,
 } from '../../../../src/teach/assignment/earlier-tasks';
-import * as handIns from '../../../../src/teach/submissions/hand-ins';
+import * as submissions from '../../../../src/teach/submissions/submissions';
 import { keysOf } from '../../../../src/teach/assignment/keys';
 import { formSalt } from '../../../../src/teach/salts/salts';
 import { addFiles, addOwn, saveReminder } from '../../../../src/teach/assignment/read-files';
@@ -79,12 +79,13 @@ async function removeAndAddAgain(): Promise<void> {
   await editTask({});
 }
 
-const drop = (file: File) => handIns.take({ files: [{ name: file.name, file }], skipped: [], unread: [] });
+const drop = (file: File) =>
+  submissions.take({ files: [{ name: file.name, file }], skipped: [], unread: [] });
 
 let saved: File;
 
 beforeEach(async () => {
-  handIns.clear();
+  submissions.clear();
   rememberShared(null);
   form.fillIn(
     form.parseForm({
@@ -193,7 +194,7 @@ test.for(EDITS)(
     const [withSubmissions] = versionQuestions.value;
     expect(await allFields()).toEqual(after);
 
-    handIns.clear();
+    submissions.clear();
     await addFiles([saved]);
     const [inForm] = versionQuestions.value;
     expect([reminder, withSubmissions, inForm].filter(Boolean)).toHaveLength(grading === 'changes' ? 3 : 0);
@@ -254,10 +255,10 @@ test('a key that was corrected in another browser replaces the stored one, unles
 test('a task’s file is an edit, which can be undone', async () => {
   await editKey(1, { value: 40 });
   await drop(new File([sealed({}, '')], 'old.exercise.json'));
-  expect(handIns.editNote.value?.warning).toContain('changes how this task is graded');
+  expect(submissions.editNote.value?.warning).toContain('changes how this task is graded');
   expect(await keyInForm()).toBe(KEYS.asks[1]!.value);
 
-  handIns.editNote.value!.remedy!.press();
+  submissions.editNote.value!.remedy!.press();
   expect(await keyInForm()).toBe(40);
 });
 

@@ -1,4 +1,4 @@
-/** How the teachers' page handles files dropped on "Hand-ins". */
+/** How the teachers' page handles files dropped on "Submissions". */
 import { readFileSync } from 'node:fs';
 import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ExerciseQuestion, TimedAction } from '../../../../src/engine/protocol/exercise-protocol';
@@ -9,7 +9,7 @@ import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/
 import * as courseForm from '../../../../src/teach/assignment/course-form';
 import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import * as graded from '../../../../src/teach/assignment/graded-assignment';
-import * as handIns from '../../../../src/teach/submissions/hand-ins';
+import * as submissions from '../../../../src/teach/submissions/submissions';
 import * as salts from '../../../../src/teach/salts/salts';
 import { zipOf } from '../../../zips';
 import { realCore } from '../../real-core';
@@ -40,8 +40,8 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   judging.onJudge = () => undefined;
-  handIns.clear();
-  handIns.typeSalt('between us');
+  submissions.clear();
+  submissions.typeSalt('between us');
   courseForm.ownTasks.value = [];
 });
 
@@ -63,24 +63,24 @@ const course = (text: string, ...history: string[]): string =>
     lessons: [],
     exercises: [{ text }],
   });
-const handIn = (of: string, tag = 'ada'): string => {
+const submission = (of: string, tag = 'ada'): string => {
   const done = JSON.parse(read('solution.json')) as { actions: TimedAction[]; until_ms: number };
-  return askExercise({ ask: 'hand_in', exercise: of, tag, ...done });
+  return askExercise({ ask: 'submission', exercise: of, tag, ...done });
 };
 
 const dropped = (files: Record<string, string>): Dropped[] =>
   Object.entries(files).map(([name, text]) => ({ name, file: new File([text], name) }));
 const take = (files: Record<string, string>): Promise<void> =>
-  handIns.take({ files: dropped(files), skipped: [], unread: [] });
+  submissions.take({ files: dropped(files), skipped: [], unread: [] });
 const verdicts = (): string[] => graded.results.value.map(({ file, verdict }) => `${file}: ${verdict}`);
 
-describe('hand-ins are judged', () => {
+describe('submissions are judged', () => {
   test('by the dropped course, not by the one being set up', async () => {
     courseForm.ownTasks.value = [{ id: 'two-leaders', title: 'Next week', text: exercise(4) }];
     await take({ 'week-5.course.json': course(exercise(5)) });
-    await take({ 'ada.json': handIn(exercise(5)) });
+    await take({ 'ada.json': submission(exercise(5)) });
     expect(verdicts()).toEqual(['ada.json: solved']);
-    await take({ 'bob.json': handIn(exercise(4), 'bob') });
+    await take({ 'bob.json': submission(exercise(4), 'bob') });
     expect(verdicts()).toEqual(['ada.json: solved', 'bob.json: other-version']);
   });
 
@@ -89,8 +89,8 @@ describe('hand-ins are judged', () => {
     const [exercise, tag] = ['tune-timeouts', 'ada'];
     const settings = { election_timeout_ms: [200, 600] as [number, number], heartbeat_ms: 70 };
     const files = {
-      'tuned.json': askExercise({ ask: 'hand_in', exercise, tag, key, settings }),
-      'acted.json': handIn('two-leaders'),
+      'tuned.json': askExercise({ ask: 'submission', exercise, tag, key, settings }),
+      'acted.json': submission('two-leaders'),
     };
     await take({ 'week-5.course.json': course(read('exercise.json')) });
     const without =
@@ -99,42 +99,42 @@ describe('hand-ins are judged', () => {
       ['', `Enter the salt for “Week 5”.${without}`],
       ['another', `This is not the salt for “Week 5”.${without}`],
     ] as const) {
-      handIns.typeSalt(salt);
+      submissions.typeSalt(salt);
       await take(files);
-      expect(handIns.wrongSalt.value).toBe(expected);
-      expect(handIns.lacksSalt.value, 'it is said once').toBe(false);
+      expect(submissions.wrongSalt.value).toBe(expected);
+      expect(submissions.lacksSalt.value, 'it is said once').toBe(false);
       expect(verdicts()).toEqual(['tuned.json: unjudged', 'acted.json: solved']);
     }
-    handIns.typeSalt('between us');
-    await handIns.judge();
-    expect(handIns.wrongSalt.value).toBeNull();
+    submissions.typeSalt('between us');
+    await submissions.judge();
+    expect(submissions.wrongSalt.value).toBeNull();
     expect(verdicts()).toEqual(['tuned.json: solved', 'acted.json: solved']);
   });
 
   test('with the salt stored with their course, whatever was typed since', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     salts.storeSalt('Week 5', key, 'between us');
-    handIns.typeSalt('last week');
+    submissions.typeSalt('last week');
     salts.formSalt.value = 'next week';
     await take({ 'week-5.course.json': course(read('exercise.json')) });
-    expect(handIns.gradingSalt.value).toBe('between us');
+    expect(submissions.gradingSalt.value).toBe('between us');
     expect(salts.formSalt.value, 'the course that is being set up keeps its own').toBe('next week');
-    expect(handIns.wrongSalt.value).toBeNull();
+    expect(submissions.wrongSalt.value).toBeNull();
     salts.forgetSalts();
   });
 
   test('without a salt if their course has none', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'hand_in', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
     const unsalted = { title: 'Week 5', lessons: [], exercises: [{ text: read('exercise.json') }] };
     await take({ 'week-5.course.json': courseFileOf(unsalted) });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['predicted.json: unjudged']);
-    expect(handIns.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
-    handIns.typeSalt('');
-    await handIns.judge();
+    expect(submissions.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
+    submissions.typeSalt('');
+    await submissions.judge();
     expect(verdicts()).toEqual(['predicted.json: unsolved']);
-    expect([handIns.wrongSalt.value, handIns.lacksSalt.value]).toEqual([null, false]);
+    expect([submissions.wrongSalt.value, submissions.lacksSalt.value]).toEqual([null, false]);
   });
 
   test('with a salt in either spelling, whichever their course was made with', async () => {
@@ -142,10 +142,17 @@ describe('hand-ins are judged', () => {
     const spellings = ['caf\u00e9', 'cafe\u0301'];
     for (const [made, typed] of [spellings, spellings.toReversed()] as [string, string][]) {
       const key = askExercise({ ask: 'key', salt: made });
-      handIns.clear();
-      handIns.typeSalt(typed);
+      submissions.clear();
+      submissions.typeSalt(typed);
       await take({
-        'a.json': askExercise({ ask: 'hand_in', exercise: 'who-wins', tag: 'ada', key, draw: '1', answers }),
+        'a.json': askExercise({
+          ask: 'submission',
+          exercise: 'who-wins',
+          tag: 'ada',
+          key,
+          draw: '1',
+          answers,
+        }),
       });
       expect(verdicts()).toEqual([expect.stringMatching(/: (un)?solved$/)]);
       await take({
@@ -156,49 +163,49 @@ describe('hand-ins are judged', () => {
           exercises: [{ text: exercise(5) }],
         }),
       });
-      expect([graded.droppedCourse.value?.key, handIns.wrongSalt.value]).toEqual([key, null]);
+      expect([graded.droppedCourse.value?.key, submissions.wrongSalt.value]).toEqual([key, null]);
     }
   });
 
   test('in a zip as in a folder', async () => {
     const zips = {
-      'export.zip': zipOf({ 'submission_7/a.json': handIn('two-leaders'), 'easy.json': exercise(5) }),
+      'export.zip': zipOf({ 'submission_7/a.json': submission('two-leaders'), 'easy.json': exercise(5) }),
       'cut.zip': 'PK',
     };
     const files = Object.entries(zips).map(([name, bytes]) => ({ name, file: new File([bytes], name) }));
-    await handIns.take({ files, skipped: [], unread: [] });
+    await submissions.take({ files, skipped: [], unread: [] });
     expect(verdicts()).toEqual(['export.zip/submission_7/a.json: solved', 'cut.zip: unreadable']);
-    expect(handIns.wrong.value).toEqual([
+    expect(submissions.wrong.value).toEqual([
       expect.stringMatching(/^export.zip\/easy.json is not a submission/),
     ]);
   });
 
   test('with a question if the salt matches none of them', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'hand_in', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
-    await take({ 'predicted.json': handed, 'acted.json': handIn('two-leaders') });
+    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    await take({ 'predicted.json': handed, 'acted.json': submission('two-leaders') });
     expect(verdicts()).toEqual(['predicted.json: wrong-seed', 'acted.json: solved']);
-    expect(handIns.allUseAnotherSalt.value).toBe(true);
-    handIns.typeSalt('');
-    await handIns.judge();
-    expect(handIns.allUseAnotherSalt.value).toBe(false);
+    expect(submissions.allUseAnotherSalt.value).toBe(true);
+    submissions.typeSalt('');
+    await submissions.judge();
+    expect(submissions.allUseAnotherSalt.value).toBe(false);
   });
 
   test('as for a course without a salt if none is given, with a note where that matters', async () => {
-    handIns.typeSalt(' ');
-    await take({ 'acted.json': handIn('two-leaders') });
-    expect(handIns.lacksSalt.value).toBe(false);
+    submissions.typeSalt(' ');
+    await take({ 'acted.json': submission('two-leaders') });
+    expect(submissions.lacksSalt.value).toBe(false);
     const answers = [{ question: 'leader', answer: 'S3' }];
-    const handed = askExercise({ ask: 'hand_in', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
+    const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['acted.json: solved', 'predicted.json: unsolved']);
-    expect(handIns.lacksSalt.value).toBe(true);
+    expect(submissions.lacksSalt.value).toBe(true);
   });
 
   test('never by an exercise among them, since a student may have made it easy', async () => {
-    await take({ 'ada.json': handIn(exercise(5)), 'easy.json': exercise(5) });
+    await take({ 'ada.json': submission(exercise(5)), 'easy.json': exercise(5) });
     expect(verdicts()).toEqual(['ada.json: other-version']);
-    expect(handIns.wrong.value).toEqual([
+    expect(submissions.wrong.value).toEqual([
       'easy.json is not a submission, and may come from a student. To use it, drop it by itself.',
     ]);
     await take({ 'mine.json': exercise(5) });
@@ -206,21 +213,21 @@ describe('hand-ins are judged', () => {
   });
 
   test('by a course among them if its key matches the salt', async () => {
-    const files = { 'ada.json': handIn(exercise(5)), 'week-5.course.json': course(exercise(5)) };
-    handIns.typeSalt('another');
+    const files = { 'ada.json': submission(exercise(5)), 'week-5.course.json': course(exercise(5)) };
+    submissions.typeSalt('another');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: other-version']);
-    handIns.typeSalt('between us');
+    submissions.typeSalt('between us');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: solved']);
-    expect(handIns.wrong.value).toEqual([]);
+    expect(submissions.wrong.value).toEqual([]);
     const easier = course(exercise(4)).replace('Week 5', 'Mine');
     await take({ ...files, 'bob.json': easier });
-    expect(handIns.wrong.value, 'which of two is the teacher’s nobody knows').toHaveLength(2);
+    expect(submissions.wrong.value, 'which of two is the teacher’s nobody knows').toHaveLength(2);
   });
 
   test('separately if two files share a name, and once if they are identical', async () => {
-    const [ada, bob] = [handIn('two-leaders'), handIn('two-leaders', 'bob')];
+    const [ada, bob] = [submission('two-leaders'), submission('two-leaders', 'bob')];
     for (const text of [ada, bob, ada, bob]) await take({ 'two-leaders.json': text });
     expect(graded.results.value.map(({ file, tag }) => [file, tag])).toEqual([
       ['two-leaders.json', 'ada'],
@@ -229,9 +236,9 @@ describe('hand-ins are judged', () => {
   });
 
   test('as two uploads if two zips share a name, and once if they are identical', async () => {
-    const [first, second] = ['ada', 'Ada'].map((tag) => zipOf({ 'a.json': handIn('two-leaders', tag) }));
+    const [first, second] = ['ada', 'Ada'].map((tag) => zipOf({ 'a.json': submission('two-leaders', tag) }));
     for (const bytes of [first!, second!, first!, second!])
-      await handIns.take({
+      await submissions.take({
         files: [{ name: 'ada.zip', file: new File([bytes], 'ada.zip') }],
         skipped: [],
         unread: [],
@@ -242,15 +249,15 @@ describe('hand-ins are judged', () => {
   test('until cancelled, and the unjudged ones are counted', async () => {
     let judged = 0;
     judging.onJudge = () => {
-      if (++judged === 3) handIns.cancel();
+      if (++judged === 3) submissions.cancel();
     };
-    const text = handIn('two-leaders');
+    const text = submission('two-leaders');
     await take(Object.fromEntries([1, 2, 3, 4, 5].map((nth) => [`${nth}.json`, text])));
-    expect(graded.results.value.length + handIns.notJudged.value).toBe(5);
-    expect(handIns.notJudged.value).toBeGreaterThan(1);
+    expect(graded.results.value.length + submissions.notJudged.value).toBe(5);
+    expect(submissions.notJudged.value).toBeGreaterThan(1);
     judging.onJudge = () => undefined;
-    await handIns.judge();
-    expect(handIns.notJudged.value).toBe(0);
+    await submissions.judge();
+    expect(submissions.notJudged.value).toBe(0);
   });
 });
 
@@ -263,9 +270,9 @@ describe('of two versions of an assignment', () => {
       'b.json': course(exercise(5), 'x', 'y'),
     });
     for (const order of [files, files.toReversed()]) {
-      handIns.clear();
+      submissions.clear();
       await take(Object.fromEntries(order));
-      await take({ 'ada.json': handIn(exercise(5)) });
+      await take({ 'ada.json': submission(exercise(5)) });
       expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], []]);
     }
   });
@@ -275,7 +282,7 @@ describe('of two versions of an assignment', () => {
     async (history) => {
       await take({ 'a.json': course(exercise(5), 'x', 'y') });
       await take({ 'b.json': course(exercise(4), ...history) });
-      await take({ 'ada.json': handIn(exercise(5)) });
+      await take({ 'ada.json': submission(exercise(5)) });
       expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['b.json']]);
 
       await answer(versionQuestions.value[0]!, true);
@@ -294,10 +301,10 @@ describe('of two versions of an assignment', () => {
 test('a task’s file is an edit of the dropped assignment, and two at once are refused', async () => {
   await take({ 'week.json': course(exercise(5), 'x') });
   await take({ 'a.json': exercise(3), 'b.json': exercise(4) });
-  expect(handIns.wrong.value).toHaveLength(2);
+  expect(submissions.wrong.value).toHaveLength(2);
 
   await take({ 'task.json': exercise(4) });
-  await take({ 'ada.json': handIn(exercise(4)) });
+  await take({ 'ada.json': submission(exercise(4)) });
   await take({ 'week.json': course(exercise(5), 'x') });
   expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['week.json']]);
 });
@@ -325,8 +332,8 @@ describe('skipped parts of a folder are reported', () => {
     } as unknown as DataTransfer);
     expect(found.files.map(({ name }) => name)).toEqual(['week/a.json', 'week/d.json']);
     expect([found.skipped.length, found.unread]).toEqual([2, ['odd']]);
-    await handIns.take(found);
-    expect(handIns.wrong.value).toEqual([
+    await submissions.take(found);
+    expect(submissions.wrong.value).toEqual([
       '2 files were skipped: submissions must end in .zip or .json.',
       'odd: some of its files could not be read.',
     ]);
@@ -346,9 +353,9 @@ describe('skipped parts of a folder are reported', () => {
 test('the salt’s file fills in the salt, unless a student uploaded it', async () => {
   for (const name of ['week-5.salt.txt', 'week-5.salt (1).txt']) {
     await take({ [name]: `salt of ${name}\n` });
-    expect([handIns.gradingSalt.value, verdicts()]).toEqual([`salt of ${name}`, []]);
+    expect([submissions.gradingSalt.value, verdicts()]).toEqual([`salt of ${name}`, []]);
   }
 
   await take({ 'ada_12_345_week-5.salt.txt': 'hers' });
-  expect(handIns.gradingSalt.value).not.toBe('hers');
+  expect(submissions.gradingSalt.value).not.toBe('hers');
 });

@@ -19,7 +19,7 @@ import { openSubmitted, setName } from './open';
 import { awaitsName, canJudgeLocally, isInAssignment, taskOf } from './owner';
 import { hasQuestions } from './scenario';
 import { advice, judgement, meetsGoal } from './verdict';
-import { addToSubmission, handIn, isUnlocked } from './submit-exercise';
+import { addToSubmission, submission, isUnlocked } from './submit-exercise';
 import { NameField } from '../assignment/name-field';
 import { useScrolledIntoView } from '../card/scrolled-into-view';
 
@@ -27,16 +27,16 @@ import { useScrolledIntoView } from '../card/scrolled-into-view';
 export const offersFile = (exercise: CurrentExercise, wantsFile: boolean): boolean =>
   isInAssignment(exercise) || awaitsName(exercise) || wantsFile || isStorageRefusing.value;
 
-export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; showsFile: boolean }) {
+export function Submission({ exercise, showsFile }: { exercise: CurrentExercise; showsFile: boolean }) {
   const isAssigned = isInAssignment(exercise);
   const isOpen = isUnlocked(exercise);
   const task = taskOf(exercise);
   const isOutdated = isFileOutdated(isAssigned ? task.owner : answerKey(task));
 
   return (
-    <div class="hand-in">
+    <div class="submission">
       {showsFile && !isPersonal(exercise) ? <ExerciseName /> : null}
-      <div class="hand-in-buttons">
+      <div class="submission-buttons">
         {canBeChecked(exercise) ? (
           <button onClick={() => ifValid(() => check(exercise))}>
             {hasQuestions(exercise) ? 'Check the run' : 'Check'}
@@ -55,7 +55,7 @@ export function HandIn({ exercise, showsFile }: { exercise: CurrentExercise; sho
           <button
             class={isAssigned && !hasQuestions(exercise) ? 'quiet' : ''}
             disabled={isOpen}
-            onClick={() => ifValid(() => handIn(exercise, isAssigned))}
+            onClick={() => ifValid(() => submission(exercise, isAssigned))}
           >
             Save submission
           </button>
@@ -95,7 +95,9 @@ function StoredAnswer({ exercise }: { exercise: CurrentExercise }) {
 
 export function UnsavedExercise({ exercise }: { exercise: CurrentExercise }) {
   if (exercise.back) return null;
-  return <StorageWarning file="submission" save={() => void handIn(exercise, isInAssignment(exercise))} />;
+  return (
+    <StorageWarning file="submission" save={() => void submission(exercise, isInAssignment(exercise))} />
+  );
 }
 
 /** An invalid field still holds its previous value, so focus the field instead of judging that value. */

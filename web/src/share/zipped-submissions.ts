@@ -1,5 +1,5 @@
 /**
- * The hand-ins in a zip file, on the page as on the command line. Canvas exports them side by side, as
+ * The submissions in a zip file, on the page as on the command line. Canvas exports them side by side, as
  * `name_user_attachment_file.json`, and leaves a student's own zip packed. Gradescope has a folder for each submission.
  */
 import { isZipName, tooLarge } from '../files/decoded';
@@ -20,7 +20,7 @@ import {
   isSystemFile,
   MAX_METADATA_BYTES,
   MAX_READ_BYTES,
-} from './hand-in-files';
+} from './submission-files';
 
 /** Limits a student's zip, packed and unpacked, so that one student cannot use up the class's budget. */
 const MAX_INNER_ZIP_BYTES = 20_000_000;
@@ -47,7 +47,7 @@ async function loaded(zip: Bytes): Promise<Bytes> {
 }
 
 /** Throws a `BadZip` if the zip as a whole cannot be read. Calls `onOpened` for each zip within it. */
-export async function handInsOfZip(
+export async function submissionsOfZip(
   name: string,
   zip: Bytes,
   budget: Budget,
@@ -56,18 +56,18 @@ export async function handInsOfZip(
 ): Promise<Zipped> {
   const listed = await entriesOf(await loaded(zip));
   const all = listed.filter(({ path }) => isMetadataFile(path) || !isSystemFile(path));
-  // Skip the teacher's autograder, which often sits beside the hand-ins.
+  // Skip the teacher's autograder, which often sits beside the submissions.
   if (all.some(({ path }) => path === 'run_autograder')) return { files: [], metadata: [], skipped: [name] };
   // Whoever uploaded an empty zip must still be listed.
   if (all.length === 0 && depth > 1) return { files: [], metadata: [], skipped: [name] };
   const withZipName = (entry: Entry): Entry => ({ ...entry, path: `${name}/${entry.path}` });
   const entries = all.map(withZipName);
-  const handIns = entries.filter(({ path, isLink }) => !isLink && isJsonFile(path));
+  const submissions = entries.filter(({ path, isLink }) => !isLink && isJsonFile(path));
   const zips = entries.filter(({ path }) => depth < MAX_DEPTH && isZipName(path));
   const lists = entries.filter(({ path }) => isMetadataFile(path));
-  const used = new Set([...handIns, ...zips, ...lists]);
+  const used = new Set([...submissions, ...zips, ...lists]);
   const found = {
-    files: await unpackMany(handIns, budget, MAX_READ_BYTES),
+    files: await unpackMany(submissions, budget, MAX_READ_BYTES),
     metadata: await unpack(lists, budget, MAX_METADATA_BYTES + 1),
     records: listed.filter(({ path }) => isRecordFile(path)).map(withZipName),
     skipped: entries.filter((entry) => !used.has(entry)).map(({ path }) => path),
@@ -82,7 +82,13 @@ export async function handInsOfZip(
       if (entry.size > MAX_INNER_ZIP_BYTES) throw new BadZip(`it ${tooLarge(MAX_INNER_ZIP_BYTES)}`);
       const [{ content }] = (await unpackMany([entry], budget)) as [Unpacked<Bytes>];
       if (content instanceof BadZip) throw content;
-      return handInsOfZip(entry.path, content, new Budget(MAX_INNER_ZIP_BYTES, budget), onOpened, depth + 1);
+      return submissionsOfZip(
+        entry.path,
+        content,
+        new Budget(MAX_INNER_ZIP_BYTES, budget),
+        onOpened,
+        depth + 1,
+      );
     });
     found.files.push(...files);
     found.metadata.push(...metadata);
@@ -93,7 +99,7 @@ export async function handInsOfZip(
   return found;
 }
 
-/** Turns an unreadable zip into one failed result, so that it does not block the other hand-ins. */
+/** Turns an unreadable zip into one failed result, so that it does not block the other submissions. */
 export const orAsOneResult = (path: string, read: () => Promise<Zipped>): Promise<Zipped> =>
   read().catch((failure: unknown) => {
     if (failure instanceof BadZip) return { files: [{ path, content: failure }], metadata: [], skipped: [] };

@@ -4,7 +4,7 @@ import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { asCsv, unjudged, type Result } from '../../../../src/grading/results';
 import { rowsOf } from '../../../../src/grading/class/class-table/class-table';
 import { sortedBy } from '../../../../src/teach/class-table/table';
-import { judgeAll, CrashRetryQueue, type HandIn } from '../../../../src/teach/submissions/judges';
+import { judgeAll, CrashRetryQueue, type Submission } from '../../../../src/teach/submissions/judges';
 import { realCore } from '../../real-core';
 
 await realCore();
@@ -20,7 +20,7 @@ const result = (file: string, more: Partial<Result> = {}): Result => ({
 
 const sixTimes = (action: string): string => Array<string>(6).fill(action).join(', ');
 
-describe('similar hand-ins', () => {
+describe('similar submissions', () => {
   test('share a number, whatever lies between them', () => {
     const actions = ['crash S1', 'restart S1', 'crash S1', 'heal', 'restart S1'];
     const rows = rowsOf(actions.map((action, nth) => result(`s${nth}`, { sequence: sixTimes(action) })));
@@ -28,7 +28,7 @@ describe('similar hand-ins', () => {
     expect(rows.map(({ alike }) => alike)).toEqual([1, 1, 1, 0, 1]);
   });
 
-  test('exclude the same student twice, other exercises, and hand-ins without actions', () => {
+  test('exclude the same student twice, other exercises, and submissions without actions', () => {
     const rows = rowsOf([
       result('a', { sequence: sixTimes('crash S1'), tag: 'ada' }),
       result('b', { sequence: sixTimes('crash S1'), tag: 'ada' }),
@@ -88,7 +88,7 @@ describe('the table is sorted', () => {
     expect(files('who')).toEqual(['S2', 's9', 's10']);
   });
 
-  test('by similarity group, with unique hand-ins last', () => {
+  test('by similarity group, with unique submissions last', () => {
     expect(files('group')).toEqual(['s10', 'S2', 's9']);
     expect(files('verdict')).toEqual(['s10', 's9', 'S2']);
   });
@@ -113,7 +113,7 @@ test('the CSV quotes what students wrote, and never turns it into a formula', ()
 
 type SpawnJudge = Parameters<typeof judgeAll>[2];
 
-/** Fake workers that do what the hand-in says: "die", "hang", or a verdict. */
+/** Fake workers that do what the submission says: "die", "hang", or a verdict. */
 function fakeJudges() {
   const counts = { spawned: 0, ended: 0, most: 0, now: 0 };
   const spawn = (() => {
@@ -142,10 +142,10 @@ function fakeJudges() {
   return { counts, spawn };
 }
 
-const handIns = (...texts: (string | null)[]): HandIn[] =>
+const submissions = (...texts: (string | null)[]): Submission[] =>
   texts.map((text, nth) => ({ name: `${nth}.json`, text: () => Promise.resolve(text) }));
 
-async function judged(all: HandIn[], spawn: SpawnJudge, workers: number, cancel = new AbortController()) {
+async function judged(all: Submission[], spawn: SpawnJudge, workers: number, cancel = new AbortController()) {
   vi.stubGlobal('navigator', { hardwareConcurrency: workers });
   const found: string[] = [];
   await judgeAll(
@@ -164,21 +164,21 @@ async function judged(all: HandIn[], spawn: SpawnJudge, workers: number, cancel 
   return found;
 }
 
-describe('hand-ins are judged in parallel', () => {
-  test('once each and in order, by no more workers than there are hand-ins', async () => {
+describe('submissions are judged in parallel', () => {
+  test('once each and in order, by no more workers than there are submissions', async () => {
     const { counts, spawn } = fakeJudges();
-    expect(await judged(handIns('a', 'b', 'c', 'd', 'e'), spawn, 3)).toEqual(
+    expect(await judged(submissions('a', 'b', 'c', 'd', 'e'), spawn, 3)).toEqual(
       ['a', 'b', 'c', 'd', 'e'].map((tag) => `solved ${tag}`),
     );
     expect(counts).toMatchObject({ spawned: 3, ended: 3, most: 3 });
     const few = fakeJudges();
-    await judged(handIns('a'), few.spawn, 4);
+    await judged(submissions('a'), few.spawn, 4);
     expect(few.counts.spawned).toBe(1);
   });
 
   test('an unreadable one, or one that kills its worker, gets a row, and the others are still judged', async () => {
     const { counts, spawn } = fakeJudges();
-    expect(await judged(handIns('a', null, 'die', 'b'), spawn, 1)).toEqual([
+    expect(await judged(submissions('a', null, 'die', 'b'), spawn, 1)).toEqual([
       'solved a',
       'unjudged it cannot be read',
       'unjudged the grader failed: out of memory',
@@ -189,7 +189,7 @@ describe('hand-ins are judged in parallel', () => {
 
   test('judging gives up if no worker answers at all', async () => {
     const { counts, spawn } = fakeJudges();
-    const found = await judged(handIns(...Array<string>(40).fill('die')), spawn, 1);
+    const found = await judged(submissions(...Array<string>(40).fill('die')), spawn, 1);
     expect(found).toHaveLength(40);
     expect(found.at(-1)).toBe('unjudged the grader failed: it is closed');
     expect(counts.spawned).toBeLessThan(6);
@@ -197,13 +197,13 @@ describe('hand-ins are judged in parallel', () => {
 
   test('cancelling stops it and every worker, even one that hangs', async () => {
     const { counts, spawn } = fakeJudges();
-    const found = await judged(handIns('hang', ...Array<string>(99).fill('a')), spawn, 2);
+    const found = await judged(submissions('hang', ...Array<string>(99).fill('a')), spawn, 2);
     expect(found.filter(Boolean)).toHaveLength(2);
     expect(counts.ended).toBe(counts.spawned);
   });
 });
 
-test('after a crash of the sandboxes each hand-in of code runs again alone, and only the culprit fails', async () => {
+test('after a crash of the sandboxes each submission of code runs again alone, and only the culprit fails', async () => {
   const [turns, running] = [new CrashRetryQueue(), new Set<string>()];
   const runs: string[] = [];
   const judge = (name: string) =>

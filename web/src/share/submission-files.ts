@@ -1,11 +1,11 @@
-/** Classifies the files in a folder of hand-ins, for the page and the command line. */
+/** Classifies the files in a folder of submissions, for the page and the command line. */
 import { decoded, isZipName, NoText } from '../files/decoded';
 import { kindOf } from './format';
 
-/** Just over a hand-in's 200,000 characters at two bytes each. Anything longer is judged oversized. */
+/** Just over a submission's 200,000 characters at two bytes each. Anything longer is judged oversized. */
 export const MAX_READ_BYTES = 400_004;
 
-/** Decodes the first bytes of a hand-in, or says why they are not text. */
+/** Decodes the first bytes of a submission, or says why they are not text. */
 export function textIn(bytes: Uint8Array<ArrayBuffer>): string | NoText {
   try {
     return decoded(bytes, { isCut: bytes.length === MAX_READ_BYTES });
@@ -15,10 +15,10 @@ export function textIn(bytes: Uint8Array<ArrayBuffer>): string | NoText {
   }
 }
 
-/** Whether a file may be a hand-in. Some systems write extensions in upper case. */
+/** Whether a file may be a submission. Some systems write extensions in upper case. */
 export const isJsonFile = (name: string): boolean => /\.json$/i.test(name) && !isSystemFile(name);
 
-/** Whether a file may be a hand-in, or a zip of hand-ins. */
+/** Whether a file may be a submission, or a zip of submissions. */
 export const isJsonOrZip = (name: string): boolean =>
   isJsonFile(name) || (isZipName(name) && !isSystemFile(name));
 
@@ -45,17 +45,17 @@ export function skippedMessage(count: number): string {
   return `${files} skipped: submissions must end in .zip or .json`;
 }
 
-/** Everything but courses, exercises, steps, marks and progress is judged, since someone submitted it as a hand-in. */
+/** Everything but courses, exercises, steps, marks and progress is judged, since someone submitted it. */
 export const isJudged = (text: string | NoText | null): boolean =>
   typeof text !== 'string' || !['course', 'exercise', 'program', 'marks', 'progress'].includes(kindOf(text));
 
 export const PROGRESS_IS_NO_SUBMISSION =
   'this is a learner’s progress, not a submission. Ask for the file from “Save submission”';
 
-/** Whether the text is a hand-in of code, even a damaged one. */
+/** Whether the text is a submission of code, even a damaged one. */
 export const isCode = (text: string): boolean => /[{,]\s*"raft_playground_code"\s*:/.test(text);
 
-/** The task that a hand-in names, even a damaged one. Empty if it names none. */
+/** The task that a submission names, even a damaged one. Empty if it names none. */
 export function exerciseNamedIn(text: string | NoText | null): string {
   return (typeof text === 'string' && /"(?:exercise|step)"\s*:\s*"([\w-]{1,60})"/.exec(text)?.[1]) || '';
 }

@@ -7,12 +7,12 @@ import { afterAll, expect, test } from 'vitest';
 import type { Result } from '../../../src/grading/results';
 import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
-import { codeHandInFile, programFile } from '../../../src/share/shared-program';
+import { codeSubmissionFile, programFile } from '../../../src/share/shared-program';
 import { STEPS } from '../../../src/grading/steps';
 import { edited } from './wrong-solutions';
 
 const script = fileURLToPath(new URL('../../../dist/cli.mjs', import.meta.url));
-const folder = mkdtempSync(join(tmpdir(), 'raft-hand-ins-'));
+const folder = mkdtempSync(join(tmpdir(), 'raft-submissions-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const node = (...args: string[]) => spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });
@@ -22,8 +22,8 @@ function write(path: string, text: string): void {
   writeFileSync(join(folder, path), text);
 }
 
-const handIn = (where: string, tag: string, program: Program): void =>
-  write(`${where}/${tag}.json`, codeHandInFile({ step: 'short', tag, ...program }));
+const submission = (where: string, tag: string, program: Program): void =>
+  write(`${where}/${tag}.json`, codeSubmissionFile({ step: 'short', tag, ...program }));
 
 const complete = starter('javascript', 'complete');
 const step = { ...STEPS[0], id: 'short', schedules: 2 };
@@ -34,14 +34,18 @@ write(
 
 test('verify tells programs apart that are right, wrong, loop, flood or read a file of others', () => {
   const starting = (code: string): Program => edited('javascript', 'super();', `super(); ${code}`);
-  handIn('in', 'floods', starting("for (let i = 0; i < 5000; i++) this.send({ dst: 'FFFF', type: 'x' });"));
-  handIn('in', 'loops', starting('for (;;);'));
-  handIn('in', 'reads', starting("process.getBuiltinModule('fs').readFileSync('in/right.json');"));
-  handIn('in', 'right', complete);
+  submission(
+    'in',
+    'floods',
+    starting("for (let i = 0; i < 5000; i++) this.send({ dst: 'FFFF', type: 'x' });"),
+  );
+  submission('in', 'loops', starting('for (;;);'));
+  submission('in', 'reads', starting("process.getBuiltinModule('fs').readFileSync('in/right.json');"));
+  submission('in', 'right', complete);
   // It hides its faults from the core that runs beside it. The judge has a core of its own.
   const blinds =
     "const { includes } = []; Array.prototype.includes = function (x) { return x !== 'votes' && includes.call(this, x); };";
-  handIn('in', 'wrong', starting(`this.onRequestVote = () => {}; ${blinds}`));
+  submission('in', 'wrong', starting(`this.onRequestVote = () => {}; ${blinds}`));
   const { stdout } = node(script, 'verify', 'in', '--exercise', 'step.json', '--json');
   const results = stdout
     .trim()
@@ -57,7 +61,7 @@ test('verify tells programs apart that are right, wrong, loop, flood or read a f
 });
 
 test('the salt decides hidden schedules, which catch what the student’s own check has missed', () => {
-  handIn('lucky', 'ada', edited('javascript', ' && isUpToDate', ''));
+  submission('lucky', 'ada', edited('javascript', ' && isUpToDate', ''));
   const verify = (salt: string): string =>
     node(script, 'verify', 'lucky', '--exercise', 'step.json', '--salt', salt).stdout;
   expect(verify('pepper')).toContain(': solved');
@@ -65,7 +69,7 @@ test('the salt decides hidden schedules, which catch what the student’s own ch
 });
 
 test('the Gradescope bundle judges Python with nothing but its own files', () => {
-  handIn('submission', 'ada', starter('python', 'complete'));
+  submission('submission', 'ada', starter('python', 'complete'));
   expect(node(script, 'gradescope', 'source', '--exercise', 'step.json', '--expect', 'short').stderr).toBe(
     '',
   );

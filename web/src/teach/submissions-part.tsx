@@ -28,7 +28,7 @@ import {
   typeSalt,
   wrong,
   wrongSalt,
-} from './submissions/hand-ins';
+} from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
 import { droppedCourse, isReadyHomework, results, setUpCourse } from './assignment/graded-assignment';
 import { choices, choose } from './assignment/grading-choices';
@@ -57,7 +57,7 @@ const isBusy = computed(() => progress.value !== null || preparing.value !== nul
 const takeDrop = (transfer: DataTransfer): void => void filesOfDrop(transfer).then(take);
 const takePicked = (input: HTMLInputElement): void => void take(filesOfInput(input));
 
-export function HandIns() {
+export function Submissions() {
   useLayoutEffect(regradeAfterEdits, []);
 
   const busy = isBusy.value;
@@ -79,9 +79,9 @@ export function HandIns() {
           said.
         </Intro>
       )}
-      <div class="hand-ins">
+      <div class="submissions">
         {isReadyHomework.value ? (
-          <div class="hand-ins-title">
+          <div class="submissions-title">
             <p class="eyebrow">Ready homework</p>
             <h3>{droppedCourse.value?.title}</h3>
           </div>
@@ -93,7 +93,7 @@ export function HandIns() {
           />
         )}
         <div>
-          <div class="hand-ins-buttons">
+          <div class="submissions-buttons">
             <FilePicker
               label="Choose a folder…"
               folder
@@ -134,7 +134,7 @@ export function HandIns() {
       </ul>
       <SaltWarning stale={stale} />
       <UnusedMarksWarning />
-      <div class="hand-ins-bar">
+      <div class="submissions-bar">
         {results.value.length > 0 ? (
           <Segments<View>
             label="View"
@@ -145,7 +145,7 @@ export function HandIns() {
         ) : null}
         <Progress />
         {results.value.length > 0 ? (
-          <div class="hand-ins-exports">
+          <div class="submissions-exports">
             <SaveMarksButton />
             <button disabled={!canSaveTotals.value} onClick={exportClassTable}>
               <Icon name="save" />
@@ -165,7 +165,7 @@ export function HandIns() {
       <ClassListPart />
       {results.value.length === 0 ? null : <Shown />}
       {results.value.length === 0 && busy ? (
-        <div class="hand-ins-none">
+        <div class="submissions-none">
           <p>
             <b>Replaying each submission</b>
           </p>
@@ -175,7 +175,7 @@ export function HandIns() {
         </div>
       ) : null}
       {results.value.length === 0 && !busy ? (
-        <div class="hand-ins-none">
+        <div class="submissions-none">
           <Icon name="save" size={28} />
           <p>
             <b>Drop the submissions here</b>
@@ -263,7 +263,7 @@ function FeedbackButton() {
 function Progress() {
   if (preparing.value !== null) {
     return (
-      <div class="hand-ins-progress">
+      <div class="submissions-progress">
         <progress aria-label="Reading the files" />
         <span>{preparing.value}</span>
       </div>
@@ -274,7 +274,7 @@ function Progress() {
 }
 
 function Judging(now: { done: number; all: number }) {
-  // A hand-in of code takes many seconds, in which only the clock shows life.
+  // A submission of code takes many seconds, in which only the clock shows life.
   const [seconds, setSeconds] = useState(0);
   useEffect(() => {
     const began = performance.now();
@@ -282,7 +282,7 @@ function Judging(now: { done: number; all: number }) {
     return () => clearInterval(ticker);
   }, []);
   return (
-    <div class="hand-ins-progress">
+    <div class="submissions-progress">
       <progress max={now.all} value={now.done} aria-label="Submissions graded" />
       <span>
         {count(now.done)} of {count(now.all)} graded{seconds > 0 ? ` · ${count(seconds)} s` : null}
@@ -297,7 +297,7 @@ function Summary() {
   const left = notJudged.value;
   if (all.length + left === 0) return null;
   return (
-    <p role="status" class="hand-ins-summary">
+    <p role="status" class="submissions-summary">
       {plural(all.length, 'file')}: {byVerdict(all, gradedNames.value) || 'none'}
       {left > 0 ? `. Not graded after canceling: ${count(left)}` : ''}
     </p>

@@ -1,4 +1,4 @@
-/** The dropped hand-ins and their results. */
+/** The dropped submissions and their results. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import { loadPlaygroundCoreOnPage } from '../../engine/core/on-page';
 import { CoreWorker } from '../../engine/jobs/core-client';
@@ -15,9 +15,9 @@ import { count, plural } from '../../ui/format';
 import { bundledExercises } from '../../lessons/exercise/bundled-exercises';
 import { variesByStudent } from '../../lessons/answers/task';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Course } from '../../share/course';
-import { isJudged, skippedMessage } from '../../share/hand-in-files';
+import { isJudged, skippedMessage } from '../../share/submission-files';
 import { spellingsOf } from '../../share/salt-spellings';
-import { beginningOf, isSame, MAX_HAND_INS, type Dropped, type Found } from '../../panels/dropped';
+import { beginningOf, isSame, MAX_SUBMISSIONS, type Dropped, type Found } from '../../panels/dropped';
 import { courseFilesIn, type CourseFile, type TaskFile } from '../assignment/course-files';
 import {
   droppedCourse,
@@ -56,13 +56,13 @@ export const unmarkedRows = computed(() => rowsOf(results.value));
 /** A teacher who drops a file of marks means them for this class, however old they are. */
 export function startedAt({ file }: Result, mark: Mark): number | undefined {
   const isDropped = marksRead.value.some((one) => keyOfMark(one) === keyOfMark(mark));
-  return isDropped ? undefined : handIns.get(file)?.startedAt;
+  return isDropped ? undefined : submissions.get(file)?.startedAt;
 }
 
 export const progress = signal<{ done: number; all: number } | null>(null);
 /** What the page is doing with dropped files before it grades them. */
 export const preparing = signal<string | null>(null);
-/** The number of hand-ins left unjudged after a cancel. */
+/** The number of submissions left unjudged after a cancel. */
 export const notJudged = signal(0);
 /** The dropped tasks that were in no assignment, by id. */
 export const droppedTasks = signal<ReadonlyMap<string, string>>(new Map());
@@ -114,7 +114,7 @@ export const wrongSalt = signal<string | null>(null);
 
 const needsSalt = ({ kind, exercise }: Result): boolean => dependsOnSalt(kind) && !linked.value.has(exercise);
 
-/** Whether some hand-ins were judged without a salt although their course may have one. */
+/** Whether some submissions were judged without a salt although their course may have one. */
 export const lacksSalt = computed(
   () =>
     isBlank(gradingSalt.value) &&
@@ -122,14 +122,14 @@ export const lacksSalt = computed(
     results.value.some(needsSalt),
 );
 
-/** If every hand-in that reveals its salt has a different one, the teacher's salt is probably wrong. */
+/** If every submission that reveals its salt has a different one, the teacher's salt is probably wrong. */
 export const allUseAnotherSalt = computed(() => {
   const showing = results.value.filter(({ kind }) => variesByStudent(kind));
   return showing.length > 0 && showing.every(({ verdict }) => verdict === 'wrong-seed');
 });
 
 /** Keyed by the name shown in the table. */
-let handIns = new Map<string, DatedFile>();
+let submissions = new Map<string, DatedFile>();
 let cancelling = new AbortController();
 
 let submitters: SubmittersByFolder = new Map();
@@ -137,7 +137,7 @@ let submitters: SubmittersByFolder = new Map();
 // Students' files are never stored, so a reload would discard them.
 if (typeof addEventListener === 'function') {
   addEventListener('beforeunload', (event) => {
-    if (handIns.size > 0) event.preventDefault();
+    if (submissions.size > 0) event.preventDefault();
   });
 }
 
@@ -194,11 +194,13 @@ async function takeFiles(found: Found): Promise<void> {
     // Unpacking in memory never waits, so the page would not get to draw.
     await new Promise((resume) => setTimeout(resume));
   });
-  const files = await withZipsApart(unpacked.files, handIns);
+  const files = await withZipsApart(unpacked.files, submissions);
 
   // Grading only some of them would give some students too few points.
-  if (new Set([...handIns.keys(), ...files.map(({ name }) => name)]).size > MAX_HAND_INS) {
-    addError(`More than ${count(MAX_HAND_INS)} files, so none were added. Grade them on the command line.`);
+  if (new Set([...submissions.keys(), ...files.map(({ name }) => name)]).size > MAX_SUBMISSIONS) {
+    addError(
+      `More than ${count(MAX_SUBMISSIONS)} files, so none were added. Grade them on the command line.`,
+    );
     return;
   }
   const listed = await readMetadata(metadata);
@@ -209,7 +211,7 @@ async function takeFiles(found: Found): Promise<void> {
     ...(skipped.length > 0 ? [`${skippedMessage(skipped.length)}.`] : []),
     ...unread.map((folder) => `${folder}: some of its files could not be read.`),
   ];
-  const isFirstDrop = handIns.size === 0;
+  const isFirstDrop = submissions.size === 0;
   const names: AssignmentName[] = [];
   const others: Dropped[] = [];
   for (let first = 0; first < files.length; first += READ_BATCH) {
@@ -221,7 +223,7 @@ async function takeFiles(found: Found): Promise<void> {
       const name = typeof text === 'string' ? assignmentNamedIn(text) : undefined;
       if (name) names.push(name);
 
-      if (isJudged(text)) await takeHandIn(one);
+      if (isJudged(text)) await takeSubmission(one);
       else others.push(one);
     }
   }
@@ -305,7 +307,7 @@ async function takeTask({ file, id, text }: TaskFile): Promise<void> {
 function chooseAssignment(names: readonly AssignmentName[]): void {
   const [first] = assignmentsAmong(names);
   // Files from early releases name nothing, and count for the assignment in the form.
-  if (!first || first.files <= handIns.size - names.length) return;
+  if (!first || first.files <= submissions.size - names.length) return;
 
   if (first.isOwn) chooseOwn(first.name.identity);
   else if (first.ready) chooseReady(first.ready);
@@ -324,9 +326,9 @@ export function chooseReady(homework: Course): void {
   droppedCourse.value = { ...homework, file: null };
 }
 
-/** The text of the hand-in with this name in the table; null if it has none. */
-export async function textOfHandIn(name: string): Promise<string | null> {
-  const dropped = handIns.get(name);
+/** The text of the submission with this name in the table; null if it has none. */
+export async function textOfSubmission(name: string): Promise<string | null> {
+  const dropped = submissions.get(name);
   const text = dropped && (await beginningOf(dropped));
   return typeof text === 'string' ? text : null;
 }
@@ -336,20 +338,20 @@ function addError(about: string): void {
 }
 
 /** Keeps different files with the same name apart. The same file dropped twice counts once. */
-async function takeHandIn(handIn: DatedFile): Promise<void> {
-  const { name } = handIn;
+async function takeSubmission(submission: DatedFile): Promise<void> {
+  const { name } = submission;
   for (let nth = 1; ; nth++) {
     const shown = nth === 1 ? name : `${name} (${nth})`;
-    const known = handIns.get(shown);
+    const known = submissions.get(shown);
     // Replace a file that is no longer readable.
-    if (known === undefined || (await beginningOf(known)) === null || (await isSame(known, handIn))) {
-      handIns.set(shown, { ...handIn, name: shown });
+    if (known === undefined || (await beginningOf(known)) === null || (await isSame(known, submission))) {
+      submissions.set(shown, { ...submission, name: shown });
       return;
     }
   }
 }
 
-/** Judges all hand-ins, including those already judged with another salt. */
+/** Judges all submissions, including those already judged with another salt. */
 export async function judge(): Promise<void> {
   cancelling.abort();
   const { signal: cancel } = (cancelling = new AbortController());
@@ -359,7 +361,7 @@ export async function judge(): Promise<void> {
   const show = (): void =>
     batch(() => {
       results.value = judged.filter((result) => result !== undefined);
-      progress.value = { done, all: handIns.size };
+      progress.value = { done, all: submissions.size };
     });
   show();
   judgedWith.value = gradingSalt.value;
@@ -375,7 +377,7 @@ export async function judge(): Promise<void> {
 
   wrongSalt.value = why;
   linked.value = byLink;
-  const jobs = [...handIns].map(([name, dropped]) => ({ name, text: () => beginningOf(dropped) }));
+  const jobs = [...submissions].map(([name, dropped]) => ({ name, text: () => beginningOf(dropped) }));
   const judging = {
     salts: spellingsOf(gradingSalt.value, spelling),
     own: texts,
@@ -388,7 +390,7 @@ export async function judge(): Promise<void> {
       judged[index] = why !== null && needsSalt(result) ? unsalted(result) : result;
       done += 1;
       if (performance.now() - last < Math.max(TABLE_UPDATE_MS, done)) {
-        if (done % PROGRESS_STEP === 0) progress.value = { done, all: handIns.size };
+        if (done % PROGRESS_STEP === 0) progress.value = { done, all: submissions.size };
         return;
       }
       last = performance.now();
@@ -401,7 +403,7 @@ export async function judge(): Promise<void> {
   show();
   batch(() => {
     progress.value = null;
-    notJudged.value = handIns.size - done;
+    notJudged.value = submissions.size - done;
   });
 }
 
@@ -457,7 +459,7 @@ export function clear(): void {
   cancelling.abort();
   // A new controller marks the running call as stale. Otherwise it would show its results again.
   cancelling = new AbortController();
-  handIns = new Map();
+  submissions = new Map();
   submitters = new Map();
   batch(() => {
     setClassList('');

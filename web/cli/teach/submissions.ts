@@ -13,14 +13,14 @@ import {
   MAX_READ_BYTES,
   textIn,
   skippedMessage,
-} from '../../src/share/hand-in-files';
+} from '../../src/share/submission-files';
 import { kindOf } from '../../src/share/format';
-import { handInsOfZip, orAsOneResult, type Zipped } from '../../src/share/zipped-hand-ins';
+import { submissionsOfZip, orAsOneResult, type Zipped } from '../../src/share/zipped-submissions';
 import { beginningOf, blobOf, reading } from '../files';
 import { plain, Progress, warn } from '../output';
 import { Failure } from '../status';
 
-/** The hand-in files found from the arguments. */
+/** The submission files found from the arguments. */
 export interface Found {
   files: string[];
   /** The paths of the files that were skipped. */
@@ -66,7 +66,7 @@ async function zipAt(path: string, { budget, onOpened }: Finding): Promise<Zippe
   const zip = await blobOf(path).catch((failure: unknown) => {
     throw new BadZip((failure as Error).message);
   });
-  return handInsOfZip(path, zip, budget, onOpened);
+  return submissionsOfZip(path, zip, budget, onOpened);
 }
 
 async function addMetadata(path: string, found: Found): Promise<void> {
@@ -88,7 +88,7 @@ function add({ files, metadata, skipped }: Zipped, found: Found): void {
 async function scanFolder(folder: string, found: Finding): Promise<void> {
   const entries = await readdir(folder, { withFileTypes: true }).catch(() => null);
   if (entries === null) {
-    // Listed as an unreadable hand-in, so that the others are still judged.
+    // Listed as an unreadable submission, so that the others are still judged.
     found.files.push(folder);
     return;
   }
@@ -98,7 +98,7 @@ async function scanFolder(folder: string, found: Finding): Promise<void> {
     // Links to folders are not followed, since they may form a cycle.
     if (entry.isDirectory()) await scanFolder(path, found);
     else if (isMetadataFile(entry.name)) await addMetadata(path, found);
-    else if (!isJsonOrZip(entry.name) || !(await isHandIn(entry, path))) {
+    else if (!isJsonOrZip(entry.name) || !(await isSubmission(entry, path))) {
       if (!isSystemFile(entry.name)) found.skipped.push(path);
     } else if (isZipName(path)) add(await orAsOneResult(path, () => zipAt(path, found)), found);
     else found.files.push(path);
@@ -106,7 +106,7 @@ async function scanFolder(folder: string, found: Finding): Promise<void> {
 }
 
 /** A file or a link to one. A dangling link counts too, so that it shows up in the results. */
-async function isHandIn(entry: Dirent, path: string): Promise<boolean> {
+async function isSubmission(entry: Dirent, path: string): Promise<boolean> {
   if (!entry.isSymbolicLink()) return entry.isFile();
   const what = await stat(path).catch(() => null);
   return what === null || what.isFile();
@@ -123,10 +123,10 @@ export interface Read {
 }
 
 /**
- * Skips and reports courses, exercises and marks among the hand-ins. They do not count: a student may have handed in an
+ * Skips and reports courses, exercises and marks among the submissions. They do not count: a student may have submitted an
  * easy exercise under the id of the assigned one.
  */
-export function handInsAmong(read: readonly Read[]): Read[] {
+export function submissionsAmong(read: readonly Read[]): Read[] {
   return read.filter(({ file, text }) => {
     if (file === '-' || isJudged(text)) return true;
 
@@ -144,7 +144,7 @@ export function handInsAmong(read: readonly Read[]): Read[] {
   });
 }
 
-/** The text of a hand-in, or enough of it to show that it is too long. */
+/** The text of a submission, or enough of it to show that it is too long. */
 export async function textOf(file: string, unzipped?: Bytes | NoText): Promise<Read['text']> {
   if (unzipped instanceof NoText) return unzipped;
   if (unzipped instanceof Uint8Array) return textIn(unzipped);
