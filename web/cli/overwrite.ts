@@ -94,7 +94,7 @@ function contentOfJson(text: string): Content | undefined {
   switch (kindOf(text)) {
     case 'submission':
       return { what: 'a submission' };
-    case 'course':
+    case 'assignment':
       return { what: 'an assignment' };
     case 'exercise':
       return { what: 'an exercise' };

@@ -4,7 +4,7 @@ import { askExercise } from '../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../src/engine/pkg/raft_playground';
 import type { TimedAction } from '../src/engine/protocol/exercise-protocol';
 import { nameOfAssignment } from '../src/share/assignment-id';
-import { idsOfTasks, type Course } from '../src/share/course';
+import { idsOfTasks, type Assignment } from '../src/share/assignment';
 import { puzzleSetOf } from '../src/share/puzzle-set';
 import { replicaSetOf } from '../src/share/replica-set';
 
@@ -56,10 +56,12 @@ export function untouched(task: Task): string {
 }
 
 /** The files of a submission, by their names. */
-export function answersTo(course: Course, tag = 'Ann', work = solved): Record<string, string> {
-  const files = idsOfTasks(course).map((exercise): [string, string] => {
-    const answer = JSON.parse(work({ exercise, tag, ...(course.key && { key: course.key }) })) as object;
-    return [`${exercise}.json`, JSON.stringify({ ...answer, made_for: nameOfAssignment(course) })];
+export function answersTo(assignment: Assignment, tag = 'Ann', work = solved): Record<string, string> {
+  const files = idsOfTasks(assignment).map((exercise): [string, string] => {
+    const answer = JSON.parse(
+      work({ exercise, tag, ...(assignment.key && { key: assignment.key }) }),
+    ) as object;
+    return [`${exercise}.json`, JSON.stringify({ ...answer, made_for: nameOfAssignment(assignment) })];
   });
   return Object.fromEntries(files);
 }

@@ -1,7 +1,7 @@
 /** A teacher's own task with every kind of question, and submissions for it. The core must be loaded. */
 import { askExercise } from '../src/engine/jobs/ask-exercise';
 import type { AnswerKeys } from '../src/engine/protocol/exercise-protocol';
-import { courseFileOf } from '../src/share/course-link';
+import { assignmentFileOf } from '../src/share/assignment-link';
 
 export const SALT = 'between us';
 
@@ -57,7 +57,7 @@ export function submission(
 }
 
 export const assignmentFile = (exercise = sealed()): string =>
-  courseFileOf({
+  assignmentFileOf({
     identity: 'homework-3',
     title: 'Homework 3',
     key: askExercise({ ask: 'key', salt: SALT }),

@@ -14,9 +14,9 @@
 import { escaped } from '../../src/files/xml.ts';
 import { FIGURES } from '../../src/essay/figures/figures.ts';
 import { captionOf, filled, WORDS, type FigureText } from '../../src/essay/words.ts';
-import { courseFragment } from '../../src/share/course-link.ts';
+import { assignmentFragment } from '../../src/share/assignment-link.ts';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework.ts';
-import type { Course } from '../../src/share/course.ts';
+import type { Assignment } from '../../src/share/assignment.ts';
 import { tasksOf } from '../../src/teach/ready/homework-tasks.ts';
 import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/learner/essay.ts';
 import { answerOf, blockHtml, documentOf, emblem, siteHeader, type Assets } from './html.ts';
@@ -167,7 +167,8 @@ export function readLecture(essay: Document) {
   return { head, parts, deck: numbered(parts.flatMap(slidesOf)) };
 }
 
-const linkTo = async (homework: Course): Promise<string> => `index.html${await courseFragment(homework)}`;
+const linkTo = async (homework: Assignment): Promise<string> =>
+  `index.html${await assignmentFragment(homework)}`;
 
 export async function lectureFiles(essay: Document, assets: Assets): Promise<[string, string][]> {
   const { head, parts, deck } = readLecture(essay);

@@ -1,17 +1,17 @@
-/** Reads the exercise and course files that `--exercise` names. */
+/** Reads the exercise and assignment files that `--exercise` names. */
 import { isBadInput } from '../../src/engine/core/core';
 import { check_task, course_key } from '../../src/engine/pkg/raft_playground.js';
 import {
-  COURSE_LIMITS,
+  ASSIGNMENT_LIMITS,
   idsOfTasks,
   nameOf,
   nameOfStep,
   ownTexts,
   pointsOf,
-  type Course,
+  type Assignment,
   type Points,
-} from '../../src/share/course';
-import { readCourseAndSalt } from '../../src/share/course-link';
+} from '../../src/share/assignment';
+import { readAssignmentAndSalt } from '../../src/share/assignment-link';
 import { kindOf } from '../../src/share/format';
 import { spellingFor, spellingsOf, type Spellings } from '../../src/share/salt-spellings';
 import type { AssignmentSummary } from '../../src/grading/results';
@@ -24,11 +24,11 @@ import { Failure } from '../status';
 import { isRandomId } from '../../src/share/assignment-id';
 import { chosenVersions } from './versions';
 
-/** Returns the validated texts of the exercises, the salt as their course spells it, and its points. */
+/** Returns the validated texts of the exercises, the salt as their assignment spells it, and its points. */
 export async function exercises(
   files: readonly string[],
   salt: string,
-  homework?: Course,
+  homework?: Assignment,
 ): Promise<{
   own: string[];
   earlier: string[];
@@ -37,7 +37,7 @@ export async function exercises(
   assignment?: AssignmentSummary;
 }> {
   const read = await Promise.all(files.map((file) => exercisesIn(file, salt)));
-  if (homework) read.push({ file: homework.title, texts: [], course: homework });
+  if (homework) read.push({ file: homework.title, texts: [], assignment: homework });
 
   const given = read.flatMap(({ file, texts }) => texts.map((text) => ({ file, text })));
   if (given.length > 0) await loadCore();
@@ -56,19 +56,19 @@ export async function exercises(
   if (withOtherSalt) throw new Failure(`${withOtherSalt.file} has a different salt, so grade it by itself`);
 
   const salts = spellingsOf(salt || (known ?? ''), known);
-  const courseFiles = read.flatMap(({ file, course }) => (course ? { file, course } : []));
-  const taskFiles = read.flatMap(({ file, texts: [text], course }) => {
-    const id = !course && (nameOf(text!) ?? nameOfStep(text!))?.id;
+  const assignmentFiles = read.flatMap(({ file, assignment }) => (assignment ? { file, assignment } : []));
+  const taskFiles = read.flatMap(({ file, texts: [text], assignment }) => {
+    const id = !assignment && (nameOf(text!) ?? nameOfStep(text!))?.id;
     return id ? { file, id, text: text! } : [];
   });
-  const courses = await chosenVersions(courseFiles, taskFiles, salts);
+  const assignments = await chosenVersions(assignmentFiles, taskFiles, salts);
 
-  const points = courses.flatMap((course) => Object.entries(pointsIn(course) ?? {}));
-  const loose = read.flatMap(({ texts, course }) => (course ? [] : texts));
+  const points = assignments.flatMap((assignment) => Object.entries(pointsIn(assignment) ?? {}));
+  const loose = read.flatMap(({ texts, assignment }) => (assignment ? [] : texts));
   return {
-    ...(courses.length > 0 && { assignment: summaryOf(courses) }),
-    own: [...new Set([...loose, ...courses.flatMap(ownTexts)])],
-    earlier: courses.flatMap(({ earlier = [] }) => earlier),
+    ...(assignments.length > 0 && { assignment: summaryOf(assignments) }),
+    own: [...new Set([...loose, ...assignments.flatMap(ownTexts)])],
+    earlier: assignments.flatMap(({ earlier = [] }) => earlier),
     salts,
     ...(points.length > 0 && { pointsByTask: Object.fromEntries(points) }),
   };
@@ -85,34 +85,39 @@ export function titlesOf(own: readonly string[]): Map<string, string> {
   return titles;
 }
 
-function summaryOf(courses: readonly Course[]): AssignmentSummary {
-  const titles = titlesOf(courses.flatMap(ownTexts));
-  const points = courses.flatMap((course) =>
-    idsOfTasks(course).map((id) => [id, pointsOf(course.points, id)] as const),
+function summaryOf(assignments: readonly Assignment[]): AssignmentSummary {
+  const titles = titlesOf(assignments.flatMap(ownTexts));
+  const points = assignments.flatMap((assignment) =>
+    idsOfTasks(assignment).map((id) => [id, pointsOf(assignment.points, id)] as const),
   );
-  const latest = courses.filter(({ counts }) => counts === 'latest').flatMap(idsOfTasks);
+  const latest = assignments.filter(({ counts }) => counts === 'latest').flatMap(idsOfTasks);
   return {
-    title: courses.map(({ title }) => title).join(', '),
+    title: assignments.map(({ title }) => title).join(', '),
     points: Object.fromEntries(points),
-    names: courses.map(gradedNameOf),
+    names: assignments.map(gradedNameOf),
     ...(latest.length > 0 && { latest }),
     ...(titles.size > 0 && { titles: Object.fromEntries(titles) }),
   };
 }
 
 /**
- * The points of each task. Undefined for a course with no points, puzzles or questions, which keeps the command's default.
- * A course with puzzles must list its tasks, or a student could earn points with sets that were not assigned.
+ * The points of each task. Undefined for an assignment with no points, puzzles or questions, which keeps the command's default.
+ * An assignment with puzzles must list its tasks, or a student could earn points with sets that were not assigned.
  */
-function pointsIn(course: Course): Points | undefined {
-  const ids = idsOfTasks(course);
-  const hasPuzzles = ids.some((id) => /^(puzzles|replica)-v\d/.test(id)) || ownTexts(course).some(questionIn);
-  if (course.points === undefined && !hasPuzzles) return undefined;
-  return Object.fromEntries(ids.map((id) => [id, pointsOf(course.points, id)]));
+function pointsIn(assignment: Assignment): Points | undefined {
+  const ids = idsOfTasks(assignment);
+  const hasPuzzles =
+    ids.some((id) => /^(puzzles|replica)-v\d/.test(id)) || ownTexts(assignment).some(questionIn);
+  if (assignment.points === undefined && !hasPuzzles) return undefined;
+  return Object.fromEntries(ids.map((id) => [id, pointsOf(assignment.points, id)]));
 }
 
 /** Fails on a wrong salt, since every result that depends on it would be wrong. */
-async function spellingIn({ key, title }: Course, file: string, salt: string): Promise<string | undefined> {
+async function spellingIn(
+  { key, title }: Assignment,
+  file: string,
+  salt: string,
+): Promise<string | undefined> {
   if (key === undefined) return undefined;
   await loadCore();
   const spelling = await spellingFor(key, salt, (one) => course_key({ salt: one }));
@@ -124,23 +129,23 @@ async function spellingIn({ key, title }: Course, file: string, salt: string): P
   throw new Failure(`${file}: "${title}" ${wrong}`);
 }
 
-/** Reads one exercise, or a course's own exercises. */
+/** Reads one exercise, or an assignment's own exercises. */
 async function exercisesIn(
   file: string,
   salt: string,
-): Promise<{ file: string; texts: string[]; course?: Course; spelling?: string | undefined }> {
-  const text = await readText(file, COURSE_LIMITS.bytes);
+): Promise<{ file: string; texts: string[]; assignment?: Assignment; spelling?: string | undefined }> {
+  const text = await readText(file, ASSIGNMENT_LIMITS.bytes);
   if (text.trim() === '') throw new Failure(`${file}: the file is empty`);
 
   // The core would take such a text for the ID of a bundled exercise.
   if (text.includes('{') && !/^\s*[{[]/.test(text))
     throw new Failure(`${file}: file: is damaged: it is not valid JSON`);
 
-  if (kindOf(text) !== 'course') return { file, texts: [text] };
-  const read = readCourseAndSalt(text);
+  if (kindOf(text) !== 'assignment') return { file, texts: [text] };
+  const read = readAssignmentAndSalt(text);
   if ('place' in read) throw new Failure(`${file}: ${read.place}: ${read.message}`);
 
-  const { course } = read;
-  const spelling = await spellingIn(course, file, salt || read.salt);
-  return { file, texts: ownTexts(course), spelling, course };
+  const { assignment } = read;
+  const spelling = await spellingIn(assignment, file, salt || read.salt);
+  return { file, texts: ownTexts(assignment), spelling, assignment };
 }

@@ -8,7 +8,7 @@ import type { ClassTable } from '../../src/grading/class/class-table/class-table
 import { feedbackNameOf, feedbackWriter, getsFeedback } from '../../src/grading/feedback/feedback';
 import type { Core, Sources } from '../../src/grading/feedback/sources';
 import { STEPS } from '../../src/grading/steps';
-import { nameOf, nameOfStep } from '../../src/share/course';
+import { nameOf, nameOfStep } from '../../src/share/assignment';
 import { generatedSetOf } from '../../src/share/generated-set';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { loadCore } from '../core';

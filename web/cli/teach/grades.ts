@@ -36,7 +36,7 @@ import {
 import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
 import { BYTE_ORDER_MARK } from '../../src/grading/csv';
 import type { AssignmentSummary, Result } from '../../src/grading/results';
-import { pointsOf } from '../../src/share/course';
+import { pointsOf } from '../../src/share/assignment';
 import { bytesOf, reading, writeText } from '../files';
 import { flag, input, list, output, value, type Values } from '../options';
 import { plain, warn } from '../output';

@@ -206,13 +206,13 @@ async function automaticShares(own: readonly string[]): Promise<Map<string, numb
 export async function judgedUntil(
   stop: AbortSignal,
   read: readonly Read[],
-  course: Known,
+  assignment: Known,
 ): Promise<Result[]> {
   const runsCode = ({ text }: Read): boolean => typeof text === 'string' && isCode(text);
   // Code can take minutes, and must not keep the quick ones waiting.
   const inTurn = read.toSorted((one, other) => Number(runsCode(one)) - Number(runsCode(other)));
   const done = new Map<string, Result>();
-  for await (const result of resultsOf(inTurn, course, stop)) done.set(result.file, result);
+  for await (const result of resultsOf(inTurn, assignment, stop)) done.set(result.file, result);
   const late = 'the autograder ran out of time before it graded this. Ask your teacher to grade it';
   // Without the exercise, the report would say that nothing was submitted for it.
   return read.map(

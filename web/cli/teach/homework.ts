@@ -1,16 +1,16 @@
 /** `--homework`, which names one of the lecture's homeworks instead of an assignment's file. */
 import { LECTURE_HOMEWORK, PART_HOMEWORKS, readyHomeworkNamed } from '../../src/grading/ready-homework';
 import type { Result } from '../../src/grading/results';
-import type { Course } from '../../src/share/course';
+import type { Assignment } from '../../src/share/assignment';
 import { plain, warn } from '../output';
 import { Failure } from '../status';
 
-const HOMEWORKS = new Map<string, Course>([
+const HOMEWORKS = new Map<string, Assignment>([
   ...PART_HOMEWORKS.map((homework, nth) => [String(nth + 1), homework] as const),
   ['lecture', LECTURE_HOMEWORK],
 ]);
 
-export function homeworkOf(name: string | undefined, salt: string): Course | undefined {
+export function homeworkOf(name: string | undefined, salt: string): Assignment | undefined {
   if (name === undefined) return undefined;
 
   const homework = HOMEWORKS.get(name);

@@ -4,7 +4,7 @@ import { latestMarks, taskId, type Mark, type Marks } from '../../src/grading/cl
 import { isShare, markAt } from '../../src/grading/class/marks/marks-file';
 import { isMissing } from '../../src/grading/class/class-table/class-table';
 import type { Result, ShardNumber, TaskOverride } from '../../src/grading/results';
-import { isValidPoints } from '../../src/share/course';
+import { isValidPoints } from '../../src/share/assignment';
 import { command, type Command } from '../command';
 import { loadCore } from '../core';
 import { readText } from '../files';

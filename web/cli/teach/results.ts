@@ -11,7 +11,7 @@ import {
 } from '../../src/grading/class/class-table/reasons';
 import { isMissing } from '../../src/grading/class/class-table/class-table';
 import { asCsv, asCsvFile, byVerdict, solved, type Result } from '../../src/grading/results';
-import { pointsOf, type Points } from '../../src/share/course';
+import { pointsOf, type Points } from '../../src/share/assignment';
 import { flag, inputs, output } from '../options';
 import { checkWritable, writeText } from '../files';
 import {

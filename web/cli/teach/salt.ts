@@ -11,7 +11,7 @@ export const saltOptions = {
 /** A larger file cannot be a salt. */
 const MAX_BYTES = 10_000;
 
-/** The course's salt; "" if none is given. */
+/** The assignment's salt; "" if none is given. */
 export async function saltOf(values: {
   salt?: string | undefined;
   'salt-file'?: string | undefined;

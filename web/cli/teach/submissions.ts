@@ -123,7 +123,7 @@ export interface Read {
 }
 
 /**
- * Skips and reports courses, exercises and marks among the submissions. They do not count: a student may have submitted an
+ * Skips and reports assignments, exercises and marks among the submissions. They do not count: a student may have submitted an
  * easy exercise under the id of the assigned one.
  */
 export function submissionsAmong(read: readonly Read[]): Read[] {

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { readMetadata, submissionAt } from '../../src/grading/class/submissions/gradescope-metadata';
 import { skippedFile } from '../../src/grading/class/class-table/class-table';
 import { identifiersOf, unjudged, unread, type Result } from '../../src/grading/results';
-import { pointsOf } from '../../src/share/course';
+import { pointsOf } from '../../src/share/assignment';
 import type { Spellings } from '../../src/share/salt-spellings';
 import { command, type Command } from '../command';
 import { loadCore } from '../core';
@@ -79,11 +79,11 @@ export const verify = (projects?: WholeProjects): Command =>
 
 async function verifyAnswers(positionals: string[], values: VerifyValues): Promise<number> {
   const salt = await saltOf(values);
-  const course = await exercises(values.exercise ?? [], salt, homeworkOf(values.homework, salt));
-  const grades = await gradeOutputOf(values, course.assignment);
+  const assignment = await exercises(values.exercise ?? [], salt, homeworkOf(values.homework, salt));
+  const grades = await gradeOutputOf(values, assignment.assignment);
   const showsAnswers = values['with-answers'] === true;
-  if (showsAnswers) checkAnswerKeys(course.own, course.salts);
-  if (grades?.feedback !== undefined) grades.graded = { ...course, showsAnswers, texts: new Map() };
+  if (showsAnswers) checkAnswerKeys(assignment.own, assignment.salts);
+  if (grades?.feedback !== undefined) grades.graded = { ...assignment, showsAnswers, texts: new Map() };
 
   const marks = await readMarks(values.marks);
   const found = await filesIn(positionals);
@@ -94,23 +94,23 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
   const submitted = found.files.filter((file) => !named.has(resolve(file)));
   const results = await judged(
     { ...found, files: shardOf(submitted, values.shard) },
-    course,
+    assignment,
     grades?.graded?.texts,
   );
   // Finding no submissions must not count as "all solved". A shard of a few files may be empty, though.
   if (results.length === 0 && values.shard === undefined) {
     throw new Failure(`there are no submissions in ${positionals.join(', ')}`);
   }
-  if (!course.assignment && !grades && values.gradescope === undefined) suggestHomework(results);
-  if (course.pointsByTask) {
-    // A task that the course does not have is worth nothing.
-    for (const result of results) result.max_points = pointsOf(course.pointsByTask, result.exercise, 0);
+  if (!assignment.assignment && !grades && values.gradescope === undefined) suggestHomework(results);
+  if (assignment.pointsByTask) {
+    // A task that the assignment does not have is worth nothing.
+    for (const result of results) result.max_points = pointsOf(assignment.pointsByTask, result.exercise, 0);
   }
   const [part, shards] = values.shard?.split('/').map(Number) ?? [];
   for (const result of results) {
     const gradescope = submissionAt(result.file, submitters);
     if (gradescope) result.gradescope = gradescope;
-    if (course.assignment) result.assignment = course.assignment;
+    if (assignment.assignment) result.assignment = assignment.assignment;
     if (part && shards) result.shard = { part, of: Math.min(shards, submitted.length) };
   }
   if (grades) {
@@ -119,13 +119,13 @@ async function verifyAnswers(positionals: string[], values: VerifyValues): Promi
     grades.skipped = others.map((path) => skippedFile(path, submitters));
   }
 
-  return outputResults(results, values, grades, { titles: titlesOf(course.own), marks });
+  return outputResults(results, values, grades, { titles: titlesOf(assignment.own), marks });
 }
 
 /** Max files to read at once, to limit memory and open file descriptors. */
 const BATCH = 500;
 
-/** What the judge knows of the course. */
+/** What the judge knows of the assignment. */
 export interface Known {
   salts: Spellings;
   /** The texts of exercises that are not bundled. */
@@ -137,7 +137,7 @@ export interface Known {
 /** Adds each file's text to `texts`, if that is given. */
 async function judged(
   { files, unzipped }: Found,
-  course: Known,
+  assignment: Known,
   texts?: Map<string, string>,
 ): Promise<Result[]> {
   const results: Result[] = [];
@@ -149,7 +149,7 @@ async function judged(
     );
     for (const { file, text } of read) if (typeof text === 'string') texts?.set(file, text);
 
-    for await (const result of resultsOf(submissionsAmong(read), course)) {
+    for await (const result of resultsOf(submissionsAmong(read), assignment)) {
       results.push(result);
       progress.show(`${results.length} of ${files.length}`);
     }

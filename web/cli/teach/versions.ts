@@ -10,13 +10,13 @@ import {
   type Graded,
 } from '../../src/grading/versions';
 import { identityOf } from '../../src/share/assignment-id';
-import { idOfExercise, idOfStep, idsOfTasks, pointsOf, type Course } from '../../src/share/course';
+import { idOfExercise, idOfStep, idsOfTasks, pointsOf, type Assignment } from '../../src/share/assignment';
 import { warn } from '../output';
 import { Failure } from '../status';
 
-export interface CourseFile {
+export interface AssignmentFile {
   file: string;
-  course: Course;
+  assignment: Assignment;
 }
 
 export interface TaskFile {
@@ -32,10 +32,10 @@ const refusal = (one: { file: string }, other: { file: string }, what: string): 
 
 /** One version of each assignment, with the tasks' own files as edits. The core must be loaded. */
 export async function chosenVersions(
-  courses: readonly CourseFile[],
+  assignments: readonly AssignmentFile[],
   tasks: readonly TaskFile[],
   salts: readonly string[],
-): Promise<Course[]> {
+): Promise<Assignment[]> {
   const keysOf = (exercise: string) => Promise.resolve(unseal_keys({ exercise, salts: [...salts] }) ?? null);
   const gradeAlike = async (one: Graded, other: Graded) =>
     (await compareGrading(one, other, keysOf)) === 'same';
@@ -47,50 +47,54 @@ export async function chosenVersions(
     }
   }
 
-  const chosen: CourseFile[] = [];
-  for (const versions of indexBy(courses, ({ course }) => [identityOf(course)]).values()) {
-    const { file, course } = await newestOf(versions, gradeAlike);
-    chosen.push({ file, course: tasks.reduce((edited, { id, text }) => withTask(edited, id, text), course) });
+  const chosen: AssignmentFile[] = [];
+  for (const versions of indexBy(assignments, ({ assignment }) => [identityOf(assignment)]).values()) {
+    const { file, assignment } = await newestOf(versions, gradeAlike);
+    chosen.push({
+      file,
+      assignment: tasks.reduce((edited, { id, text }) => withTask(edited, id, text), assignment),
+    });
   }
 
   // A submission names its task by the ID alone, so two assignments must agree on it.
-  for (const [id, [first, ...others]] of indexBy(chosen, ({ course }) => idsOfTasks(course))) {
+  for (const [id, [first, ...others]] of indexBy(chosen, ({ assignment }) => idsOfTasks(assignment))) {
     for (const other of others) {
-      if (!(await gradeAlike(onlyTask(first!.course, id), onlyTask(other.course, id))))
+      if (!(await gradeAlike(onlyTask(first!.assignment, id), onlyTask(other.assignment, id))))
         throw refusal(first!, other, 'one task');
     }
   }
-  return chosen.map(({ course }) => course);
+  return chosen.map(({ assignment }) => assignment);
 }
 
 async function newestOf(
-  versions: readonly CourseFile[],
+  versions: readonly AssignmentFile[],
   gradeAlike: (one: Graded, other: Graded) => Promise<boolean>,
-): Promise<CourseFile> {
-  const isOlder = ({ course }: CourseFile): boolean =>
+): Promise<AssignmentFile> {
+  const isOlder = ({ assignment }: AssignmentFile): boolean =>
     versions.some(
       (other) =>
-        descendsFrom(other.course.history, course.history) &&
-        !descendsFrom(course.history, other.course.history),
+        descendsFrom(other.assignment.history, assignment.history) &&
+        !descendsFrom(assignment.history, other.assignment.history),
     );
   const latest = versions
     .filter((one) => !isOlder(one))
     .sort((one, other) => (one.file < other.file ? -1 : 1));
   const [first = versions[0]!, ...others] = latest;
 
-  let { history } = first.course;
+  let { history } = first.assignment;
   for (const other of others) {
-    const isAlike = first.course.key === other.course.key && (await gradeAlike(first.course, other.course));
+    const isAlike =
+      first.assignment.key === other.assignment.key && (await gradeAlike(first.assignment, other.assignment));
     if (!isAlike) throw refusal(first, other, 'one assignment');
-    history = joinedHistory(history, other.course.history);
+    history = joinedHistory(history, other.assignment.history);
   }
 
   for (const { file } of versions.filter(isOlder))
     warn(`${file} is not used, because ${first.file} is newer`);
-  return { file: first.file, course: { ...first.course, ...(history?.length && { history }) } };
+  return { file: first.file, assignment: { ...first.assignment, ...(history?.length && { history }) } };
 }
 
-function onlyTask({ exercises, steps = [], points }: Course, id: string): Graded {
+function onlyTask({ exercises, steps = [], points }: Assignment, id: string): Graded {
   return {
     exercises: exercises.filter((one) => idOfExercise(one) === id),
     steps: steps.filter((one) => idOfStep(one) === id),

@@ -34,7 +34,7 @@ export function startSandbox(): JudgeSandbox {
 /** Calls and answers are lines of JSON. */
 const inProcess: Connect = (hear) => {
   const script = fileURLToPath(import.meta.url);
-  // Not the whole folder: an autograder keeps the course's salt there.
+  // Not the whole folder: an autograder keeps the assignment's salt there.
   const readable = ['assets', 'python', 'package.json'].map((name) =>
     fileURLToPath(new URL(name, import.meta.url)),
   );

@@ -28,8 +28,8 @@ export interface JudgeSandbox extends Pick<Runner, 'transcribe'> {
   close(why?: string): void;
 }
 
-export interface Course {
-  /** The course's salt, which decides the hidden schedules. */
+export interface JudgeOptions {
+  /** The assignment's salt, which decides the hidden schedules. */
   salt: string;
   /** The texts of the teacher's own files. Those of steps count. */
   own: readonly string[];
@@ -51,12 +51,12 @@ export class TooMuchOutput extends Error {
   }
 }
 
-export async function judgeCode(text: string, course: Course): Promise<Omit<Result, 'file'>> {
+export async function judgeCode(text: string, options: JudgeOptions): Promise<Omit<Result, 'file'>> {
   const submission = readCodeSubmission(text);
   if ('place' in submission)
     return { ...BLANK, verdict: 'unreadable', reason: `${submission.place}: ${submission.message}` };
   const known = { ...BLANK, exercise: submission.step, tag: submission.tag };
-  const steps = [...course.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
+  const steps = [...options.own.map(readStepFile).filter((one) => 'id' in one), ...STEPS];
   const step = steps.find(({ id }) => id === submission.step);
   if (!step)
     return {
@@ -66,7 +66,7 @@ export async function judgeCode(text: string, course: Course): Promise<Omit<Resu
     };
 
   try {
-    const outcome = await judgementOf({ main: submission.main, files: submission.files }, step, course);
+    const outcome = await judgementOf({ main: submission.main, files: submission.files }, step, options);
     const met = outcome.verdict === 'solved';
 
     // Code that passes the changed step has lost nothing by the change.
@@ -84,9 +84,9 @@ export async function judgeCode(text: string, course: Course): Promise<Omit<Resu
   }
 }
 
-function judgeFor(step: Step, course: Course): CodeJudge {
-  const hiddenSeed = hidden_seed({ salt: course.salt, id: step.id }) % 2 ** 31;
-  const tests = (step.courseTests ? course.courseTests : []).map(({ name, text }) => ({
+function judgeFor(step: Step, options: JudgeOptions): CodeJudge {
+  const hiddenSeed = hidden_seed({ salt: options.salt, id: step.id }) % 2 ** 31;
+  const tests = (step.courseTests ? options.courseTests : []).map(({ name, text }) => ({
     name,
     text,
     seed: ownSeed(text),
@@ -96,14 +96,14 @@ function judgeFor(step: Step, course: Course): CodeJudge {
 }
 
 /** Throws if the program could not be run to the end. */
-async function judgementOf(program: Program, step: Step, course: Course): Promise<CodeJudgement> {
-  const judge = judgeFor(step, course);
+async function judgementOf(program: Program, step: Step, options: JudgeOptions): Promise<CodeJudgement> {
+  const judge = judgeFor(step, options);
   let last = undefined as FailedRun | undefined;
   let finished = 0;
 
   try {
     // A second attempt continues with the run that was interrupted.
-    await inSandbox(program, course, async (sandbox) => {
+    await inSandbox(program, options, async (sandbox) => {
       for (let job = judge.job(); job; job = judge.job()) {
         last = { step, job, isInCheck: finished < step.schedules };
         judge.take(await sandbox.transcribe(program, job));
@@ -112,7 +112,7 @@ async function judgementOf(program: Program, step: Step, course: Course): Promis
     });
 
     const judgement = judge.judgement();
-    if (last && !['solved', 'tampered'].includes(judgement.verdict)) course.onFailure?.(last);
+    if (last && !['solved', 'tampered'].includes(judgement.verdict)) options.onFailure?.(last);
     return judgement;
   } catch (failure) {
     if (!(failure instanceof TooMuchOutput)) throw failure;
@@ -125,14 +125,14 @@ async function judgementOf(program: Program, step: Step, course: Course): Promis
 /** Grades a whole program on each of the tests. Those that its sandbox does not finish get no verdict. */
 export async function judgeTests(
   program: Program,
-  course: Pick<Course, 'courseTests' | 'startSandbox'>,
+  options: Pick<JudgeOptions, 'courseTests' | 'startSandbox'>,
 ): Promise<TestJudgement[]> {
-  const tests = course.courseTests.map(({ name, text }) => ({ name, text, seed: ownSeed(text) }));
+  const tests = options.courseTests.map(({ name, text }) => ({ name, text, seed: ownSeed(text) }));
   const judges = tests.map((test) => new ProjectJudge(test));
   let reason = '';
 
   try {
-    await inSandbox(program, course, async (sandbox) => {
+    await inSandbox(program, options, async (sandbox) => {
       for (const judge of judges) {
         for (let job = judge.job(); job; job = judge.job())
           judge.take(await sandbox.transcribe(program, job));
@@ -152,11 +152,11 @@ export async function judgeTests(
 /** Tries again if the sandbox times out or dies: a busy computer does that to correct programs too. */
 async function inSandbox(
   program: Program,
-  course: Pick<Course, 'startSandbox'>,
+  options: Pick<JudgeOptions, 'startSandbox'>,
   work: (sandbox: JudgeSandbox) => Promise<void>,
 ): Promise<void> {
   for (let attempt = 1; ; attempt++) {
-    const sandbox = course.startSandbox();
+    const sandbox = options.startSandbox();
     const stopWatchdog = startWatchdog(JUDGE_TIME_LIMIT, () =>
       sandbox.close(`it took more than ${JUDGE_TIME_LIMIT / 1000} s`),
     );

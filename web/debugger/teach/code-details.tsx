@@ -5,7 +5,7 @@ import { addStyles } from '../../src/add-styles';
 import { STEPS } from '../../src/grading/steps';
 import { starterOf } from '../grading/step-code';
 import { languageOf, type Program } from '../../src/files/program';
-import { nameOfStep } from '../../src/share/course';
+import { nameOfStep } from '../../src/share/assignment';
 import { readProgramFile } from '../../src/share/shared-program';
 import { count } from '../../src/ui/format';
 import css from './code-details.css?inline';

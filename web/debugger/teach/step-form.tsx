@@ -25,7 +25,7 @@ import {
 import { writeStorage, readStorage } from '../../src/state/browser/storage';
 import { notify } from '../../src/state/browser/notices';
 import { methodsOf, MAX_SCHEDULES, NEW_STEP, readStep, withBodies, type Step } from '../../src/grading/steps';
-import { addStep } from '../../src/teach/assignment/course-steps';
+import { addStep } from '../../src/teach/assignment/steps';
 
 const STORAGE_KEY = 'raft-playground.step-draft';
 

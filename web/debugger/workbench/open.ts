@@ -8,7 +8,7 @@ import { programIn, withFiles } from '../../src/share/program-files';
 import { Loading } from '../../src/ui/loading';
 import { onDemand } from '../../src/ui/on-demand';
 import { isGuided, placeLink, runNote, workbench } from '../../src/panels/view';
-import type { CourseStep } from '../../src/share/course';
+import type { AssignmentStep } from '../../src/share/assignment';
 import {
   readProgramFile,
   readProgramLink,
@@ -254,7 +254,7 @@ export async function codeOfStep(
 
 /** Stores submitted code as its owner's latest for a step, without running it. */
 export async function storeCodeOfStep(
-  step: CourseStep,
+  step: AssignmentStep,
   { main, files }: Program,
   owner: Owner,
 ): Promise<void> {

@@ -1,7 +1,7 @@
 /** The files of an autograder for Gradescope. The page and the command line write the same ones. */
 import { zipSync, type ZipOptions } from 'fflate';
 import { PYTHON_FILES, PYTHON_FOLDER } from '../share/python-files';
-import type { Points } from '../share/course';
+import type { Points } from '../share/assignment';
 import { withoutSteps } from '../share/submission-files';
 import type { Spellings } from '../share/salt-spellings';
 import { STEPS } from './steps';
@@ -15,7 +15,7 @@ export type Visibility = (typeof VISIBILITIES)[number];
 /** A student who sees each result at once can try every answer. */
 export const DEFAULT_VISIBILITY: Visibility = 'after_due_date';
 
-/** The course settings stored in the autograder. */
+/** The assignment settings stored in the autograder. */
 export interface AutograderSettings {
   salts: Spellings;
   /** The texts of exercises and steps that are not bundled. */

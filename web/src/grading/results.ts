@@ -8,7 +8,7 @@ import { uploadsOf } from './class/submissions/uploads';
 import { BYTE_ORDER_MARK, csvOf } from './csv';
 import { digest } from '../share/digest';
 import { profileIdIn } from '../share/profile-id';
-import type { Points } from '../share/course';
+import type { Points } from '../share/assignment';
 import type { NoText } from '../files/decoded';
 import type { HandInVerdict, Judgement } from '../engine/protocol/exercise-protocol';
 import { assignmentNamedIn, isForOtherAssignment, type AssignmentName } from '../share/assignment-id';
@@ -32,7 +32,7 @@ export interface Result extends Omit<Judgement, 'verdict'> {
   uploader?: string;
   /** The marks that may be for this file, as in their own file. `verify` leaves them to `merge`. */
   marks?: object[];
-  /** What a score of 1 is worth, if the command line was given a course with points. */
+  /** What a score of 1 is worth, if the command line was given an assignment with points. */
   max_points?: number;
   /** The assignment that `verify` was given, so that `merge` can compute the same totals. */
   assignment?: AssignmentSummary;

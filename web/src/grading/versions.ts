@@ -11,8 +11,8 @@ import {
   nameOf,
   nameOfStep,
   pointsOf,
-  type Course,
-} from '../share/course';
+  type Assignment,
+} from '../share/assignment';
 import { canonicalJson, isSameJson } from '../share/same-json';
 import { readStepFile, stepVersionOf } from './steps';
 
@@ -30,13 +30,13 @@ export function joinedHistory(own: History = [], other: History = []): string[] 
 }
 
 /** The name by which the class table knows the submissions for this assignment and its earlier versions. */
-export const gradedNameOf = (course: Course): AssignmentName => ({
-  ...nameOfAssignment(course),
-  history: course.history,
+export const gradedNameOf = (assignment: Assignment): AssignmentName => ({
+  ...nameOfAssignment(assignment),
+  history: assignment.history,
 });
 
 /** All of an assignment that decides a grade, besides its salt. */
-export type Graded = Pick<Course, 'exercises' | 'steps' | 'points' | 'earlier' | 'counts'>;
+export type Graded = Pick<Assignment, 'exercises' | 'steps' | 'points' | 'earlier' | 'counts'>;
 
 /** "unknown" means that some answer keys need a salt that is missing. */
 export type Comparison = 'same' | 'different' | 'unknown';
@@ -131,11 +131,11 @@ async function rightAnswersOf(task: string, keysOf: KeyReader): Promise<object |
 }
 
 /** A task's own file is an edit of the assignment that has this task. */
-export function withTask<One extends Graded>(course: One, id: string, text: string): One {
-  const { exercises, steps } = course;
+export function withTask<One extends Graded>(assignment: One, id: string, text: string): One {
+  const { exercises, steps } = assignment;
   const isStep = nameOfStep(text) !== null;
   return {
-    ...course,
+    ...assignment,
     exercises: exercises.map((one) => (!isStep && idOfExercise(one) === id ? { text } : one)),
     ...(steps && { steps: steps.map((one) => (isStep && idOfStep(one) === id ? { text } : one)) }),
   };

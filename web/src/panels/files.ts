@@ -1,4 +1,4 @@
-/** Opens local files: scenarios, shared runs, courses and exercises. */
+/** Opens local files: scenarios, shared runs, assignments and exercises. */
 import { isZipName, textOf, tooLarge } from '../files/decoded';
 import type { BadInput } from '../engine/protocol/protocol';
 import { isSource, withoutTools } from '../share/program-files';
@@ -14,7 +14,7 @@ import { importOrNotify } from '../state/browser/parts';
 import { filesForTeach } from '../state/places/teach-part';
 import { runsSeen } from '../state/run/run';
 import { openDialog, openPlace } from '../ui/dialogs';
-import { openCourseFile, openExerciseFile } from './course';
+import { openAssignmentFile, openExerciseFile } from './assignment';
 import { LARGEST, openText } from './open-text';
 import { openProgress } from '../state/learner/progress-file';
 import { submissions, type SubmittedFile } from './own-submission';
@@ -201,8 +201,8 @@ async function tookSubmission(given: readonly File[], wrong: string[]): Promise<
   );
   const submissionTexts = texts.filter((text) => kindOf(text) === 'submission');
   if (submissionTexts.length === 0) return false;
-  const assignment = texts.find((text) => kindOf(text) === 'course');
-  if (assignment !== undefined) openCourseFile(assignment);
+  const assignment = texts.find((text) => kindOf(text) === 'assignment');
+  if (assignment !== undefined) openAssignmentFile(assignment);
 
   const submitted: SubmittedFile[] = [];
   for (const [nth, text] of texts.entries()) {
@@ -235,8 +235,8 @@ async function openByContent(text: string, file?: File): Promise<boolean> {
       return revealIf(await openShared(readRunFile(text), file?.name));
     case 'program':
       return revealIf((await (await programs())?.openProgramFile(text, file?.name)) ?? false);
-    case 'course':
-      return openCourseFile(text, file?.name);
+    case 'assignment':
+      return openAssignmentFile(text, file?.name);
     case 'exercise':
       return openExerciseFile(text, file?.name);
     case 'submission':

@@ -5,7 +5,7 @@ import type { Row } from '../grading/class/class-table/class-table';
 import type { Result } from '../grading/results';
 import type { Step } from '../grading/steps';
 import type { Language, Program } from '../files/program';
-import type { CourseStep } from '../share/course';
+import type { AssignmentStep } from '../share/assignment';
 import { importOrNotify } from '../state/browser/parts';
 import type { WorkRecord } from '../state/learner/program-records';
 import type { Owner } from '../state/learner/student';
@@ -24,7 +24,7 @@ interface Programs {
     step: string | Pick<Step, 'id' | 'title'>,
     owner: Owner,
   ): Promise<(Program & { changedAt?: number }) | null>;
-  storeCodeOfStep(step: CourseStep, code: Program, owner: Owner): Promise<void>;
+  storeCodeOfStep(step: AssignmentStep, code: Program, owner: Owner): Promise<void>;
   removeCodeOf(student: string): Promise<boolean>;
   allRecords(): Promise<WorkRecord[]>;
   addSavedPrograms(saved: readonly { file: string; changedAt: number; owner: Owner }[]): Promise<boolean>;

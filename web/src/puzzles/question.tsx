@@ -1,4 +1,4 @@
-/** One generated puzzle, with a form for its answer. Practice and courses both show it. */
+/** One generated puzzle, with a form for its answer. Practice and assignments both show it. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { AnswerForm, answerMarks, withWinnerToggled } from './answer-form';

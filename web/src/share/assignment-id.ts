@@ -1,5 +1,5 @@
 /** What tells assignments apart, and how a submission names its own. */
-import { idsOfTasks, COURSE_LIMITS, type Course } from './course';
+import { idsOfTasks, ASSIGNMENT_LIMITS, type Assignment } from './assignment';
 import { digest } from './digest';
 
 const DERIVED = 'v1-';
@@ -17,7 +17,7 @@ export function identityOf({
   identity,
   key = '',
   title,
-}: Pick<Course, 'identity' | 'key' | 'title'>): string {
+}: Pick<Assignment, 'identity' | 'key' | 'title'>): string {
   return identity ?? DERIVED + digest(`${key} ${title}`);
 }
 
@@ -34,11 +34,11 @@ export interface AssignmentName {
   history?: readonly string[] | undefined;
 }
 
-export const nameOfAssignment = (course: Course): AssignmentName => ({
-  identity: identityOf(course),
-  title: course.title,
-  tasks: idsOfTasks(course),
-  ...(course.history?.length && { version: course.history.at(-1)! }),
+export const nameOfAssignment = (assignment: Assignment): AssignmentName => ({
+  identity: identityOf(assignment),
+  title: assignment.title,
+  tasks: idsOfTasks(assignment),
+  ...(assignment.history?.length && { version: assignment.history.at(-1)! }),
 });
 
 /** A new title changes a derived identity, and must not cost anyone points. */
@@ -56,7 +56,7 @@ export const isForOtherAssignment = (
 export function isAssignmentName(value: unknown): value is AssignmentName {
   const { identity, title, tasks, version = '', history = [] } = (value ?? {}) as Record<string, unknown>;
   const isShortText = (text: unknown): boolean =>
-    typeof text === 'string' && text.length <= COURSE_LIMITS.title;
+    typeof text === 'string' && text.length <= ASSIGNMENT_LIMITS.title;
   const isList = (list: unknown): boolean => Array.isArray(list) && list.every(isShortText);
   return [identity, title, version].every(isShortText) && isList(tasks) && isList(history);
 }

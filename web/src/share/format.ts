@@ -60,7 +60,7 @@ export const LARGEST_PROGRAM_FILE = 20_000_000;
 export type FileKind =
   | 'run'
   | 'program'
-  | 'course'
+  | 'assignment'
   | 'submission'
   | 'exercise'
   | 'marks'
@@ -76,14 +76,14 @@ export function kindOf(text: string): FileKind {
     if (/^\s*\{\s*"(raft_playground_)?marks"\s*:/.test(text)) return 'marks';
     if (/^\s*\{\s*"raft_playground_progress"\s*:/.test(text)) return 'progress';
     const [, first] = /^\s*\{\s*"(raft_playground_(?:run|course|private)|course)"\s*:/.exec(text) ?? [];
-    return first === undefined ? 'other' : first === 'raft_playground_run' ? 'run' : 'course';
+    return first === undefined ? 'other' : first === 'raft_playground_run' ? 'run' : 'assignment';
   }
   if (typeof value !== 'object' || value === null) return 'other';
   // Check submissions first, so that extra keys cannot turn one into something else.
   if ('hand_in' in value || 'raft_playground_code' in value) return 'submission';
   if ('raft_playground_run' in value) return 'run';
   if ('raft_playground_program' in value) return 'program';
-  if ('raft_playground_course' in value || 'raft_playground_private' in value) return 'course';
+  if ('raft_playground_course' in value || 'raft_playground_private' in value) return 'assignment';
   if ('raft_playground_marks' in value) return 'marks';
   if ('raft_playground_progress' in value) return 'progress';
   const { id, title, kind, scenario, asks } = value as Record<string, unknown>;

@@ -1,4 +1,4 @@
-/** Sets of generated puzzles in a course. A set's id says all about it; `exercise/puzzle_set.rs` reads the same ids. */
+/** Sets of generated puzzles in an assignment. A set's id says all about it; `exercise/puzzle_set.rs` reads the same ids. */
 import { DIFFICULTY_TITLES, QUESTION_TITLES, type DifficultyId, type QuestionId } from './puzzle-questions';
 
 export interface PuzzleSet {

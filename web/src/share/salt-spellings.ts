@@ -10,8 +10,8 @@ export const MAX_SALT_LENGTH = 1_000;
 export type Spellings = readonly [string, ...string[]];
 
 /**
- * NFC comes first, as in new courses. Older courses derived their key from the salt as typed: `known` is that
- * spelling, if it matched the course's key.
+ * NFC comes first, as in new assignments. Older assignments derived their key from the salt as typed: `known` is that
+ * spelling, if it matched the assignment's key.
  */
 export function spellingsOf(salt: string, known?: string): Spellings {
   const first = known ?? salt.normalize('NFC');
@@ -19,7 +19,7 @@ export function spellingsOf(salt: string, known?: string): Spellings {
   return [first, ...[...others].filter((one) => one !== first && one.length <= MAX_SALT_LENGTH)];
 }
 
-/** The spelling of the salt from which a course's key was made, if there is one. */
+/** The spelling of the salt from which an assignment's key was made, if there is one. */
 export async function spellingFor(
   key: string,
   salt: string,

@@ -1,4 +1,4 @@
-/** A task that asks every student the same question. A course holds its text, which `exercise/question.rs` checks. */
+/** A task that asks every student the same question. An assignment holds its text, which `exercise/question.rs` checks. */
 import type {
   PuzzleQuestion,
   WhatIfGame,
@@ -6,7 +6,7 @@ import type {
   WhatIfTask,
   WhatIfVerdict,
 } from '../engine/pkg/raft_playground';
-import type { TaskName } from './course';
+import type { TaskName } from './assignment';
 
 const FORMAT = 1;
 
@@ -16,7 +16,7 @@ export type SingleQuestion = TaskName &
 export const textOfQuestion = (question: SingleQuestion): string =>
   JSON.stringify({ ...question, version: FORMAT });
 
-/** Takes the text of a course's exercise. Null if it is of another kind. */
+/** Takes the text of an assignment's exercise. Null if it is of another kind. */
 export function questionIn(text: string): SingleQuestion | null {
   const task = JSON.parse(text) as { kind?: unknown };
   return task.kind === 'puzzles' || task.kind === 'what-if' ? (task as SingleQuestion) : null;

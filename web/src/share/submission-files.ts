@@ -45,9 +45,10 @@ export function skippedMessage(count: number): string {
   return `${files} skipped: submissions must end in .zip or .json`;
 }
 
-/** Everything but courses, exercises, steps, marks and progress is judged, since someone submitted it. */
+/** Everything but assignments, exercises, steps, marks and progress is judged, since someone submitted it. */
 export const isJudged = (text: string | NoText | null): boolean =>
-  typeof text !== 'string' || !['course', 'exercise', 'program', 'marks', 'progress'].includes(kindOf(text));
+  typeof text !== 'string' ||
+  !['assignment', 'exercise', 'program', 'marks', 'progress'].includes(kindOf(text));
 
 export const PROGRESS_IS_NO_SUBMISSION =
   'this is a learner’s progress, not a submission. Ask for the file from “Save submission”';

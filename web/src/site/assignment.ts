@@ -1,40 +1,40 @@
-/** The assignments in this browser, and the one that this tab has open. `panels/course.ts` joins and leaves them. */
+/** The assignments in this browser, and the one that this tab has open. `panels/assignment.ts` joins and leaves them. */
 import { signal } from '@preact/signals';
 import { identityOf } from '../share/assignment-id';
-import { readCourse, type Course } from '../share/course';
+import { readAssignment, type Assignment } from '../share/assignment';
 import { readWork, workKeys } from '../state/browser/saved-work';
 import { embedded, readStorageOnReload } from '../state/browser/storage';
 import { listedKey } from '../state/learner/student';
 
 /** In `localStorage`, the assignment that a new tab opens. In `sessionStorage`, the identity of this tab's. */
-export const COURSE_KEY = 'raft-playground.course';
+export const ASSIGNMENT_KEY = 'raft-playground.course';
 
 export const assignmentKey = (identity: string) => `raft-playground.assignment ${identity}` as const;
 
-export const course = signal<Course | null>(courseOfTab());
+export const currentAssignment = signal<Assignment | null>(assignmentOfTab());
 
-function courseOfTab(): Course | null {
+function assignmentOfTab(): Assignment | null {
   // An embed shares the tab's storage with the full page, and must not make it forget its assignment.
   if (embedded) return null;
 
-  const identity = readStorageOnReload(COURSE_KEY);
+  const identity = readStorageOnReload(ASSIGNMENT_KEY);
   if (identity === '') return null;
 
-  const own = identity === null ? null : storedCourse(assignmentKey(identity));
-  return own ?? storedCourse();
+  const own = identity === null ? null : storedAssignment(assignmentKey(identity));
+  return own ?? storedAssignment();
 }
 
-export function storedCourse(key: string = COURSE_KEY): Course | null {
-  const read = readCourse(readWork(key) ?? '', 'course');
+export function storedAssignment(key: string = ASSIGNMENT_KEY): Assignment | null {
+  const read = readAssignment(readWork(key) ?? '', 'course');
   return 'place' in read ? null : read;
 }
 
-export function storedAssignments(): Course[] {
+export function storedAssignments(): Assignment[] {
   const keys = workKeys().filter((key) => key.startsWith(assignmentKey('')));
-  const all = keys.flatMap((key) => storedCourse(key) ?? []);
+  const all = keys.flatMap((key) => storedAssignment(key) ?? []);
   return all.sort((one, other) => one.title.localeCompare(other.title, 'en', { numeric: true }));
 }
 
 /** The current student's assignments. */
-export const listedAssignments = (): Course[] =>
+export const listedAssignments = (): Assignment[] =>
   storedAssignments().filter((one) => readWork(listedKey(identityOf(one))) !== null);

@@ -1,5 +1,4 @@
 /** The site's tools and pages, as cards and search results describe them. Activities are in the catalog. */
-import { TEACH_ADDRESSES } from '../state/places/teach-part';
 
 export interface Destination {
   title: string;
@@ -146,19 +145,19 @@ export const DESTINATIONS = {
   assignment: {
     title: 'Create an assignment',
     summary: 'Choose lessons, exercises and coding steps, and share one link.',
-    address: TEACH_ADDRESSES['set-up'],
+    address: '#teach.set-up',
     keywords: 'teach a class, homework, course, students, due date, deadline',
   },
   submissions: {
     title: 'Grade submissions',
     summary: 'Drop your students’ files, and export the grades.',
-    address: TEACH_ADDRESSES.submissions,
+    address: '#teach.hand-ins',
     keywords: 'teach, grade an assignment, gradebook Canvas Moodle CSV',
   },
   ownExercise: {
     title: 'Write an exercise',
     summary: 'Ask your own questions about a paused run, or write a coding step.',
-    address: TEACH_ADDRESSES.write,
+    address: '#teach.write',
     keywords: 'teach author, create a custom exercise, ask about this',
   },
   exam: {
@@ -170,7 +169,7 @@ export const DESTINATIONS = {
   lecture: {
     title: 'Lecture and homework',
     summary: 'Slides with live figures, speaker notes and homework.',
-    address: TEACH_ADDRESSES.ready,
+    address: '#teach.ready',
     keywords: 'ready-made, teach slides presentation',
   },
 } satisfies Record<string, Destination>;

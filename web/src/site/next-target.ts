@@ -4,13 +4,13 @@ import {
   idOfStep,
   nameOf,
   nameOfStep,
-  type Course,
-  type CourseExercise,
-  type CourseStep,
-} from '../share/course';
+  type Assignment,
+  type AssignmentExercise,
+  type AssignmentStep,
+} from '../share/assignment';
 import { questionIn } from '../share/single-question';
 import { addressOf, type ActivityKey } from './activity';
-import { course } from './assignment';
+import { currentAssignment } from './assignment';
 import { activityAfter, findActivity } from './catalog';
 import { DESTINATIONS } from './destinations';
 import { generatedSetOf } from '../share/generated-set';
@@ -38,7 +38,7 @@ const TO_PATH: NextTarget = { label: 'Back to the learning path', address: '#lea
 
 const bundledTask = (key: ActivityKey): Task => ({ key, link: findActivity(key) });
 
-function exerciseTask(exercise: CourseExercise): Task {
+function exerciseTask(exercise: AssignmentExercise): Task {
   const id = idOfExercise(exercise);
   const key = `exercise ${id}` as const;
 
@@ -54,7 +54,7 @@ function exerciseTask(exercise: CourseExercise): Task {
   return { key, link: { title: nameOf(exercise.text)?.title ?? id, address } };
 }
 
-function codingTask(step: CourseStep): Task {
+function codingTask(step: AssignmentStep): Task {
   const id = idOfStep(step);
   const key = `code ${id}` as const;
   if ('id' in step) return bundledTask(key);
@@ -62,7 +62,7 @@ function codingTask(step: CourseStep): Task {
   return { key, link: { title: nameOfStep(step.text)?.title ?? id, address: addressOf('code', id) } };
 }
 
-export function tasksOf({ lessons, exercises, steps = [] }: Course): Task[] {
+export function tasksOf({ lessons, exercises, steps = [] }: Assignment): Task[] {
   return [
     ...lessons.map((id) => bundledTask(`lesson ${id}`)),
     ...exercises.map(exerciseTask),
@@ -73,7 +73,7 @@ export function tasksOf({ lessons, exercises, steps = [] }: Course): Task[] {
 const targetOf = ({ title, address }: Link): NextTarget => ({ label: `Next: ${title}`, address });
 
 export function nextAfter(key: ActivityKey): NextTarget {
-  const tasks = course.value ? tasksOf(course.value) : [];
+  const tasks = currentAssignment.value ? tasksOf(currentAssignment.value) : [];
   const position = tasks.findIndex((task) => task.key === key);
 
   if (position >= 0) {

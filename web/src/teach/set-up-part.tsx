@@ -1,7 +1,7 @@
 /** The "Your assignments" tab: tasks, deadline and salt. */
 import { Icon } from '../ui/icons';
 import { plural } from '../ui/format';
-import { COURSE_LIMITS, idsOfTasks, pointsOf } from '../share/course';
+import { ASSIGNMENT_LIMITS, idsOfTasks, pointsOf } from '../share/assignment';
 import { Intro } from '../site/cards';
 import { importOrNotify } from '../state/browser/parts';
 import { DropHere } from '../ui/drop-here';
@@ -10,10 +10,10 @@ import { useId } from '../ui/use-id';
 import { EditWarning } from './assignment/edit-warning';
 import { CheckedWarning, Feedback } from './assignment/parts';
 import { GradingOptions } from './assignment/grading-options';
-import { due, exercises, lessons, ownTasks, steps, title } from './assignment/course-form';
+import { due, exercises, lessons, ownTasks, steps, title } from './assignment/form';
 import { addFiles, saveReminder } from './assignment/read-files';
 import { bundled, missing, tasksSetUp, unsalted } from './assignment/set-up';
-import { copyLink, saveCourse } from './assignment/share-course';
+import { copyLink, saveAssignmentFile } from './assignment/share';
 import { feedback } from './assignment/form-message';
 import { StorageQuestion } from './salts/storage-question';
 import { VersionQuestions } from './assignment/version-questions';
@@ -42,10 +42,10 @@ export function SetUp() {
             <TextField
               label="Title"
               of={title}
-              most={COURSE_LIMITS.title}
+              most={ASSIGNMENT_LIMITS.title}
               hint="Distributed systems, week 5"
             />
-            <TextField label="Due" of={due} most={COURSE_LIMITS.due} hint="Friday, December 4, 6 p.m." />
+            <TextField label="Due" of={due} most={ASSIGNMENT_LIMITS.due} hint="Friday, December 4, 6 p.m." />
             <Publish />
             <GradingOptions>
               <AutograderButton />
@@ -90,7 +90,7 @@ function ifValid(give: () => Promise<void>): void {
 }
 
 function saveIfComplete(): void {
-  if (missing.value === null) ifValid(saveCourse);
+  if (missing.value === null) ifValid(saveAssignmentFile);
   else feedback.value = { text: missing.value, good: false };
 }
 
@@ -137,7 +137,7 @@ function Publish() {
           <Icon name="share" />
           Copy link
         </button>
-        <button disabled={why !== null} onClick={() => ifValid(saveCourse)}>
+        <button disabled={why !== null} onClick={() => ifValid(saveAssignmentFile)}>
           <Icon name="save" />
           Save file
         </button>

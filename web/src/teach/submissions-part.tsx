@@ -30,7 +30,7 @@ import {
   wrongSalt,
 } from './submissions/submissions';
 import { VersionQuestions } from './assignment/version-questions';
-import { droppedCourse, isReadyHomework, results, setUpCourse } from './assignment/graded-assignment';
+import { droppedAssignment, isReadyHomework, results, setUpAssignment } from './assignment/graded-assignment';
 import { choices, choose } from './assignment/grading-choices';
 import { ClassAnswers, hasClassAnswers } from './marking/class-answers';
 import { view, type View } from './marking/queue';
@@ -83,7 +83,7 @@ export function Submissions() {
         {isReadyHomework.value ? (
           <div class="submissions-title">
             <p class="eyebrow">Ready homework</p>
-            <h3>{droppedCourse.value?.title}</h3>
+            <h3>{droppedAssignment.value?.title}</h3>
           </div>
         ) : (
           <SaltField
@@ -123,7 +123,7 @@ export function Submissions() {
           </p>
         </div>
       </div>
-      <CourseInfo />
+      <AssignmentInfo />
       <VersionQuestions />
       {editNote.value ? <Feedback of={editNote.value} /> : null}
       <OtherAssignments />
@@ -221,14 +221,16 @@ function UnusedMarksWarning() {
   );
 }
 
-/** Names the course and custom exercises that were dropped. */
-function CourseInfo() {
+/** Names the assignment and custom exercises that were dropped. */
+function AssignmentInfo() {
   const ids = [...droppedTasks.value.keys()];
   const parts = [
-    ...(droppedCourse.value?.file
-      ? [`Assignment: ${droppedCourse.value.title} (${droppedCourse.value.file})`]
+    ...(droppedAssignment.value?.file
+      ? [`Assignment: ${droppedAssignment.value.title} (${droppedAssignment.value.file})`]
       : []),
-    ...(setUpCourse.value ? [`Assignment: ${setUpCourse.value.title} (created in this browser)`] : []),
+    ...(setUpAssignment.value
+      ? [`Assignment: ${setUpAssignment.value.title} (created in this browser)`]
+      : []),
     ...(ids.length > 0 ? [`Your own exercises and steps: ${ids.join(', ')}`] : []),
     ...(marksRead.value.length > 0 ? [`Read ${plural(marksRead.value.length, 'mark')} from your file`] : []),
   ];

@@ -1,4 +1,4 @@
-/** The teachers' page: the ready course, her own assignments, and grading. Nothing leaves the browser. */
+/** The teachers' page: the ready lecture, her own assignments, and grading. Nothing leaves the browser. */
 import { useEffect, useLayoutEffect } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { isSaltName } from '../share/salt-spellings';

@@ -2,7 +2,7 @@
 import { signal, useSignal } from '@preact/signals';
 import { useEffect, useErrorBoundary, useRef } from 'preact/hooks';
 import { textOf } from '../files/decoded';
-import { COURSE_LIMITS } from '../share/course';
+import { ASSIGNMENT_LIMITS } from '../share/assignment';
 import { kindOf } from '../share/format';
 import type { OpenExercise } from '../engine/protocol/exercise-protocol';
 import type { BadInput } from '../engine/protocol/protocol';
@@ -21,7 +21,7 @@ import { randomId } from '../share/assignment-id';
 import { actsOnRun } from '../lessons/exercise/kinds/all';
 import { editExercise } from './ask/open';
 import { WaysIn } from './ask/ways-in';
-import { ownTasks } from './assignment/course-form';
+import { ownTasks } from './assignment/form';
 import { hasKeys } from './assignment/keys';
 import { addOwn, saveReminder } from './assignment/read-files';
 import type { FeedbackMessage } from './assignment/form-message';
@@ -60,7 +60,7 @@ const JsonText = onDemand(() => import('./write/json-text').then((m) => m.JsonTe
 const StepForm = onDemand(() => debuggerPart('stepForm').then((m) => m.StepForm));
 
 /** The text of an assignment's file that was opened here. Release 1.2 stored such a file as the draft. */
-const assignment = signal(kindOf(draft.peek()) === 'course' ? draft.peek() : null);
+const assignment = signal(kindOf(draft.peek()) === 'assignment' ? draft.peek() : null);
 
 /** A task from "Write questions for students" goes back to its own editor. */
 function edit(exercise: string): void {
@@ -71,7 +71,7 @@ function edit(exercise: string): void {
 
 function closeAssignment(): void {
   assignment.value = null;
-  if (kindOf(draft.peek()) === 'course') editInForm(EXAMPLE);
+  if (kindOf(draft.peek()) === 'assignment') editInForm(EXAMPLE);
 }
 
 replaceCount.subscribe((replacements) => {
@@ -92,11 +92,11 @@ export function WritePart() {
     const [file] = all;
     if (!file) return;
     try {
-      const whole = await textOf(file, COURSE_LIMITS.bytes);
-      assignment.value = kindOf(whole) === 'course' ? whole : null;
+      const whole = await textOf(file, ASSIGNMENT_LIMITS.bytes);
+      assignment.value = kindOf(whole) === 'assignment' ? whole : null;
       if (assignment.value !== null) return;
 
-      const text = await textOf(file, COURSE_LIMITS.text);
+      const text = await textOf(file, ASSIGNMENT_LIMITS.text);
       if (kindOf(text) === 'program' && (await debuggerPart('stepForm')).openStepFile(text))
         view.value = 'step';
       else edit(text);

@@ -9,13 +9,13 @@ import type { ExerciseQuestion } from '../../src/engine/protocol/exercise-protoc
 import { marksFileOf } from '../../src/grading/class/marks/marks-file';
 import { missingResult } from '../../src/grading/class/class-table/class-table';
 import { tableAsCsv } from '../../src/grading/class/class-table/table-csv';
-import { ownTexts, type Course } from '../../src/share/course';
-import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
+import { ownTexts, type Assignment } from '../../src/share/assignment';
+import { assignmentFileOf, readAssignmentFile, readAssignmentLink } from '../../src/share/assignment-link';
 import { logsBlock } from '../../src/share/text-blocks';
 import { newTask, type Task } from '../../src/teach/own-task/task';
 import { fileOf, keysOfTask } from '../../src/teach/own-task/task-file';
-import { openAssignment, switchTo } from '../../src/teach/assignment/assignments';
-import * as form from '../../src/teach/assignment/course-form';
+import { editAssignment, switchTo } from '../../src/teach/assignment/assignments';
+import * as form from '../../src/teach/assignment/form';
 import {
   correctEarlierKey,
   earlierQuestions,
@@ -30,8 +30,8 @@ import * as store from '../../src/teach/submissions/stored-marks';
 import { formSalt } from '../../src/teach/salts/salts';
 import { addFiles, addOwn } from '../../src/teach/assignment/read-files';
 import { isPrivateName } from '../../src/share/salt-spellings';
-import { copyLink, saveCourse } from '../../src/teach/assignment/share-course';
-import { courseSetUp } from '../../src/teach/assignment/set-up';
+import { copyLink, saveAssignmentFile } from '../../src/teach/assignment/share';
+import { assignmentFromForm } from '../../src/teach/assignment/set-up';
 import { rememberShared } from '../../src/teach/salts/shared-version';
 import { confirmColumns, draftColumns, setClassList } from '../../src/teach/submissions/class-list-state';
 import {
@@ -164,7 +164,7 @@ async function showTable(): Promise<void> {
 }
 
 async function verifyCommand(): Promise<string[]> {
-  await writeFile(at('course.json'), courseFileOf((await courseSetUp())!));
+  await writeFile(at('course.json'), assignmentFileOf((await assignmentFromForm())!));
   await writeFile(at('marks.json'), marksFileOf([...store.marks.value.values()]));
 
   return ['verify', at('class'), '--exercise', at('course.json'), '--salt', SALT];
@@ -204,7 +204,7 @@ test('a corrected key blocks every export, and then regrades the table', async (
 });
 
 test('an edit replaces a file of the same assignment that was dropped before', async () => {
-  await drop('homework.course.json', courseFileOf((await courseSetUp())!));
+  await drop('homework.course.json', assignmentFileOf((await assignmentFromForm())!));
   await upload('Ana', { when: '8' }, {});
 
   await edit({ when: 8, points: 5 });
@@ -448,7 +448,7 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
     uploadAny,
     () => edit({ when: 7 + below(2), points: 1 + below(2), hasNewOption: below(3) === 0 }),
     () => (form.points.value = new Map([['straggler', 5 + below(20)]])),
-    async () => drop('homework.course.json', courseFileOf((await courseSetUp())!)),
+    async () => drop('homework.course.json', assignmentFileOf((await assignmentFromForm())!)),
     () => queue.value.length > 0 && store.setMark(oneOf(queue.value).id, below(5) / 4, 'Why?'),
     () => overrule.overrideItem(anyCell(), oneOf(['who', 'when', 'goal', 'why']), anyShare(), 'Fine.'),
     () => overrule.overrideTask(anyCell().files, anyShare(), ''),
@@ -468,7 +468,7 @@ test.each(seeds(3))('the table equals the result of verify after every step (see
 
 test('an answer to an earlier version is graded and explained by that version', async () => {
   await upload('Ana', { who: 's2 s3', when: '7' });
-  await saveCourse();
+  await saveAssignmentFile();
 
   // The questions, the text, the run and the keys all change.
   const asks = STRAGGLER.asks.with(1, { ...STRAGGLER.asks[1]!, says: 'When is x=2 committed?' });
@@ -484,13 +484,13 @@ test('an answer to an earlier version is graded and explained by that version', 
   expect(feedback).toMatch(/S1 is down.*When is x=1 committed.*changed later.*Right answer: 7 ms/s);
   expect(feedback).not.toMatch(/x=2|has crashed/);
 
-  const course = (await courseSetUp())!;
-  expect(askExercise({ ask: 'unseal', exercise: course.earlier![0]!, salts: [] })).toBeNull();
+  const assignment = (await assignmentFromForm())!;
+  expect(askExercise({ ask: 'unseal', exercise: assignment.earlier![0]!, salts: [] })).toBeNull();
 
   const settings = {
     salts: [SALT],
-    own: ownTexts(course),
-    earlier: course.earlier,
+    own: ownTexts(assignment),
+    earlier: assignment.earlier,
     expected: [],
     points: 10,
     minutes: 40,
@@ -521,14 +521,14 @@ test.for(['question', 'task'])('a %s that is removed and comes back keeps its ve
     const keys = { ...KEYS, asks: KEYS.asks.toSpliced(1, 1) };
     if (removed === 'task') removeTask('straggler');
     else await addOwn('task', sealed({ asks }, '', keys), new Set());
-    await saveCourse();
+    await saveAssignmentFile();
   }
 
-  await saveCourse();
+  await saveAssignmentFile();
   await upload('Ana', { when: '7' }, {});
   await removeAndSave();
   await askWhen('When is x=2 committed?', 8);
-  await saveCourse();
+  await saveAssignmentFile();
   await upload('Ben', { when: '8' }, {});
   expect(totals()).toEqual([1, 1]);
 
@@ -542,7 +542,7 @@ test.for(['question', 'task'])('a %s that is removed and comes back keeps its ve
 
 test('a file cannot give other words to a version that students have answered', async () => {
   await askWhen('When is x=2 committed?', 8, 'b', true);
-  await saveCourse();
+  await saveAssignmentFile();
   await upload('Ana', { when: '8' }, {});
 
   await askWhen('When is x=3 committed?', 9);
@@ -553,7 +553,7 @@ test('a file cannot give other words to a version that students have answered', 
 
 test('without the salt of an earlier version, the total stays blank', async () => {
   await upload('Ana', { when: '7' }, {});
-  await saveCourse();
+  await saveAssignmentFile();
   await edit({ hasNewOption: true });
   await showTable();
   expect(totals()).toEqual([1]);
@@ -574,7 +574,7 @@ test('a goal that was added later is not met by an earlier version', async () =>
   };
   await addOwn('task', sealed(noGoal, ''));
   await upload('Ana', { when: '7' }, {});
-  await saveCourse();
+  await saveAssignmentFile();
   await edit();
   await showTable();
   expect(classTable.value.students[0]).toMatchObject({ total: null, earned: 1 });
@@ -625,14 +625,14 @@ test.for([['salt', 'course'], ['course', 'salt'], ['course salt']])(
   async (drops) => {
     const secret = `secret of ${drops.join()}`;
     const key = askExercise({ ask: 'key', salt: secret });
-    const course = new File(
-      [courseFileOf({ title: 'Week 4', key, lessons: [], exercises: [] })],
+    const assignment = new File(
+      [assignmentFileOf({ title: 'Week 4', key, lessons: [], exercises: [] })],
       'week.course.json',
     );
     const saltFile = new File([`${secret}\r\n`], 'week.salt (1).txt');
 
     for (const names of drops)
-      await addFiles(names.split(' ').map((name) => (name === 'salt' ? saltFile : course)));
+      await addFiles(names.split(' ').map((name) => (name === 'salt' ? saltFile : assignment)));
     expect(formSalt.value).toBe(secret);
   },
 );
@@ -713,22 +713,22 @@ interface Week {
   handouts: Handout[];
 }
 
-function handOut({ handouts, model }: Week, course: Course): void {
-  handouts.push({ text: ownTexts(course)[0]!, meanings: model.share() });
+function handOut({ handouts, model }: Week, assignment: Assignment): void {
+  handouts.push({ text: ownTexts(assignment)[0]!, meanings: model.share() });
 }
 
 async function saveFile(week: Week): Promise<string> {
-  await saveCourse();
+  await saveAssignmentFile();
   const file = outputs.pop()!;
-  handOut(week, readCourseFile(file) as Course);
+  handOut(week, readAssignmentFile(file) as Assignment);
   return file;
 }
 
 async function shareLink(week: Week): Promise<void> {
   await copyLink();
-  const course = (await readCourseLink(new URL(outputs.pop()!).hash)) as Course;
-  expect(course.earlier).toBeUndefined();
-  handOut(week, course);
+  const assignment = (await readAssignmentLink(new URL(outputs.pop()!).hash)) as Assignment;
+  expect(assignment.earlier).toBeUndefined();
+  handOut(week, assignment);
 }
 
 const ACCOUNTS = ['101', '102', '201'];
@@ -829,13 +829,13 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
   }
 
   async function reopenFile(): Promise<void> {
-    const course = readCourseFile(await saveFile(graded)) as Course;
+    const assignment = readAssignmentFile(await saveFile(graded)) as Assignment;
     const isFromEarlierRelease = below(2) === 0;
     if (isFromEarlierRelease) {
-      delete course.earlier;
+      delete assignment.earlier;
       graded.model.loseEarlierVersions();
     }
-    await addFiles([new File([courseFileOf(course)], 'week.course.json')]);
+    await addFiles([new File([assignmentFileOf(assignment)], 'week.course.json')]);
     for (const question of versionQuestions.value) await answerQuestion(question, true);
   }
 
@@ -892,7 +892,7 @@ test.each(seeds(SEQUENCES))('the table and verify give the model’s totals (see
 
   async function switchWeek(): Promise<void> {
     graded = oneOf(weeks);
-    openAssignment(graded.identity);
+    editAssignment(graded.identity);
 
     // Without any answer to its task, the page would not grade this assignment.
     if (graded.model.answers.length === 0) await answer(graded);

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { ReplicaAnswer } from '../../src/engine/pkg/raft_playground';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { randomBelow, seeds } from '../unit/random';
 import { workbookOf } from '../workbooks';
@@ -17,7 +17,7 @@ const NAMES = ['Ann Lee', 'Bob Müller', 'Bob Stone', 'Carl Doe'];
 const CLASS_LIST = `Name\n${NAMES.join('\n')}\nDana Roe\n`;
 
 let folder: string;
-let course: string;
+let assignment: string;
 
 async function write(name: string, content: string | Uint8Array): Promise<string> {
   const path = join(folder, name);
@@ -28,9 +28,9 @@ async function write(name: string, content: string | Uint8Array): Promise<string
 
 beforeAll(async () => {
   folder = await mkdtemp(join(tmpdir(), 'grades-'));
-  course = await write(
+  assignment = await write(
     'course.json',
-    courseFileOf({ title: 'Week 5', lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } }),
+    assignmentFileOf({ title: 'Week 5', lessons: [], exercises: [{ id: SET }], points: { [SET]: 3 } }),
   );
 });
 afterAll(() => rm(folder, { recursive: true }));
@@ -89,7 +89,7 @@ test.each(cases)(
       paths.splice(below(nth + 1), 0, await write(`${seed}/${nth}/${pick(WRAPPERS)}.zip`, zip));
     }
 
-    const verify = ['verify', ...paths, '--exercise', course];
+    const verify = ['verify', ...paths, '--exercise', assignment];
     const grades = ['--roster', await write('roster.csv', CLASS_LIST), '--grades', '-'];
     const shards: string[] = [];
     for (const part of [2, 1]) {
@@ -110,7 +110,7 @@ test.each(cases)(
 test('a row of unknown headings is pointed out, and --student-column settles it', async () => {
   const upload = await write('headings/a.json', answered('Ann Lee', [true, true, true]));
   const list = await write('headings/list.csv', 'FAMILY,GIVEN\nLee,Ann\n');
-  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+  const verify = ['verify', upload, '--exercise', assignment, '--roster', list, '--grades', '-'];
 
   expect((await call(verify)).stderr).toContain('“FAMILY GIVEN” counts as a student');
 
@@ -128,7 +128,7 @@ test('a row of unknown headings is pointed out, and --student-column settles it'
 
 test('a workbook comes back as a CSV file, and another encoding is refused', async () => {
   const upload = await write('workbook/a.json', answered('Bob Müller', [true, true, false]));
-  const verify = ['verify', upload, '--exercise', course, '--roster'];
+  const verify = ['verify', upload, '--exercise', assignment, '--roster'];
   const list = await write(
     'workbook/list.xlsx',
     workbookOf({
@@ -157,7 +157,7 @@ test('the sheet that fits the submissions is read, unless --sheet names another'
     B: [['Name'], ['Bo Ng']],
   };
   const list = await write('sheets/list.xlsx', workbookOf(sheets));
-  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+  const verify = ['verify', upload, '--exercise', assignment, '--roster', list, '--grades', '-'];
 
   expect((await call(verify)).stdout).toContain('Bo Ng,2');
   expect((await call([...verify, '--sheet', 'a'])).stdout).toContain('Ann Lee,\r\n');
@@ -182,7 +182,7 @@ test('of a workbook, only the students, teams and grades are saved, in the same 
     'verify',
     upload,
     '--exercise',
-    course,
+    assignment,
     '--roster',
     list,
     '--scale',
@@ -204,7 +204,7 @@ test('a platform’s workbook also keeps the columns that its import needs', asy
   ];
   const list = await write('platform/list.xlsx', workbookOf({ Class: rows }));
 
-  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+  const verify = ['verify', upload, '--exercise', assignment, '--roster', list, '--grades', '-'];
   const unknown = await call(verify);
   expect([unknown.stdout, unknown.stderr]).toEqual([
     '',
@@ -222,7 +222,7 @@ test('--student-column chooses among columns that disagree, and a match by hand 
     'c.json': answered('Charlie', [true, true, false]),
   });
   const list = 'Aluno,Name\nAnn Lee,Bob Stone\nBob Stone,Carl Doe\nCarl Doe,Ann Lee\n';
-  const verify = ['verify', await write('columns/all.zip', uploads), '--exercise', course];
+  const verify = ['verify', await write('columns/all.zip', uploads), '--exercise', assignment];
   const shard = await write('columns/all.jsonl', (await call([...verify, '--json'])).stdout);
   const grades = ['--roster', await write('columns/list.csv', list), '--grades', '-'];
   const marks = fileURLToPath(new URL('../stored/matches-1.10.marks.json', import.meta.url));
@@ -262,7 +262,7 @@ test('a suggested match waits, and the printed option confirms it', async () => 
     'verify',
     zip,
     '--exercise',
-    course,
+    assignment,
     '--roster',
     await write('suggested/list.csv', CLASS_LIST),
   ];
@@ -290,7 +290,7 @@ test('without a list, the options say whether two uploads with one name are one 
     }),
   );
   async function totalsWith(...options: string[]) {
-    const { stdout } = await call(['verify', zip, '--exercise', course, '--grades', '-', ...options]);
+    const { stdout } = await call(['verify', zip, '--exercise', assignment, '--grades', '-', ...options]);
     return stdout.match(/^Bo Ng.*/gm)!.map((row) => row.split(',')[2]);
   }
 
@@ -330,7 +330,7 @@ test('no total is written whose meaning is unknown', async () => {
 
   const upload = await write('meaning/a.json', answered('Ann Lee', [true, false, false]));
   const list = await write('meaning/list.csv', 'Name;Week 5\nPoints Possible;10\nAnn Lee;\n');
-  const verify = ['verify', upload, '--exercise', course, '--roster', list, '--grades', '-'];
+  const verify = ['verify', upload, '--exercise', assignment, '--roster', list, '--grades', '-'];
 
   expect((await call(verify)).stderr).toContain('--scale yes');
   expect((await call([...verify, '--scale', 'no'])).stdout).toContain('Ann Lee;1\n');
@@ -343,14 +343,14 @@ test('no total is written whose meaning is unknown', async () => {
 test('students who upload the assignment itself or an empty zip are listed, with no total', async () => {
   const uploads = zipOf({
     'leeann_1_7_a.json': answered('Ann Lee', [true, true, true]),
-    'doecarl_2_8_a.json': await readFile(course, 'utf8'),
+    'doecarl_2_8_a.json': await readFile(assignment, 'utf8'),
     'roedana_3_9_a.zip': zipOf({}),
   });
   const { stdout } = await call([
     'verify',
     await write('careless.zip', uploads),
     '--exercise',
-    course,
+    assignment,
     '--grades',
     '-',
   ]);
@@ -402,7 +402,7 @@ test('verify, merge and the autograder give the reasons for a conflict and a rem
       }),
     }),
   );
-  const verify = ['verify', uploads, '--exercise', course];
+  const verify = ['verify', uploads, '--exercise', assignment];
   const shard = await write('edited/all.jsonl', (await call([...verify, '--json'])).stdout);
   const grades = ['--roster', await write('edited/roster.csv', 'Username\nalee'), '--grades', '-'];
 
@@ -451,7 +451,7 @@ test('verify and the autograder count only the cases of “You are the replica�
 
   const file = await write(
     'cases/course.json',
-    courseFileOf({ title: 'Week 6', lessons: [], exercises: [{ id: assigned }] }),
+    assignmentFileOf({ title: 'Week 6', lessons: [], exercises: [{ id: assigned }] }),
   );
   const uploads = dirname(await write('cases/submission/nine.json', solved(assigned, 9)));
   await write('cases/submission/easier.json', solved(easier, 6));

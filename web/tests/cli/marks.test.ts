@@ -7,8 +7,8 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { answerId } from '../../src/grading/class/marks/marks';
 import { marksFileOf } from '../../src/grading/class/marks/marks-file';
 import type { Result } from '../../src/grading/results';
-import type { Course } from '../../src/share/course';
-import { courseFileOf, readCourseFile } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { assignmentFileOf, readAssignmentFile } from '../../src/share/assignment-link';
 import { call, CLI } from '../command-line';
 import { assignmentFile, KEYS, RIGHT, SALT, sealed, submission } from '../straggler';
 
@@ -58,9 +58,9 @@ test.each(['verify', 'merge'])('%s --marks fills in the gradebook and the feedba
 
 test('the feedback has answers and reasons only on request, also for a missing task', async () => {
   const keys = { ...KEYS, asks: KEYS.asks.with(0, { ...KEYS.asks[0]!, reason: 'S1 is behind.' }) };
-  const course = readCourseFile(assignmentFile(sealed({}, SALT, keys))) as Course;
-  course.exercises.push({ text: sealed({ id: 'other', title: 'Other' }) });
-  await writeFile(at('two.json'), courseFileOf(course));
+  const assignment = readAssignmentFile(assignmentFile(sealed({}, SALT, keys))) as Assignment;
+  assignment.exercises.push({ text: sealed({ id: 'other', title: 'Other' }) });
+  await writeFile(at('two.json'), assignmentFileOf(assignment));
 
   const feedback = async (...options: string[]): Promise<string> => {
     const files = ['--exercise', at('two.json'), '--marks', at('class/marks.json'), '--feedback', at('why')];

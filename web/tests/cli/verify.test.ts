@@ -9,7 +9,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import type { TimedAction } from '../../src/engine/protocol/exercise-protocol';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { Result } from '../../src/grading/results';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { CLI, type Ended, call } from '../command-line';
 import { stating, zipOf } from '../zips';
 import { skipWithout } from '../system';
@@ -161,11 +161,11 @@ describe('verify', () => {
     expect(status).toBe(0);
   });
 
-  test('ignores a course or exercise among the submissions, since it may be a student’s', async () => {
+  test('ignores an assignment or exercise among the submissions, since it may be a student’s', async () => {
     const week = join(folder, 'week');
     await mkdir(week);
     const exercise = await ownExercise('of-ours');
-    const course = { title: 'Week 5', lessons: [], exercises: [{ text: exercise }] };
+    const assignment = { title: 'Week 5', lessons: [], exercises: [{ text: exercise }] };
     const { actions, until_ms } = JSON.parse(solved) as {
       actions: TimedAction[];
       until_ms: number;
@@ -173,7 +173,7 @@ describe('verify', () => {
     const submission = askExercise({ ask: 'submission', exercise, tag: 'ada', actions, until_ms });
     await writeFile(join(week, 'ada.json'), submission);
     for (const [name, text] of [
-      ['week-5.course.json', JSON.stringify({ raft_playground_course: 1, course })],
+      ['week-5.course.json', JSON.stringify({ raft_playground_course: 1, course: assignment })],
       ['exercise.json', exercise],
     ] as const) {
       await writeFile(join(week, name), text);
@@ -208,8 +208,8 @@ describe('verify', () => {
   test('reports bad arguments', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     const salted = join(folder, 'salted.course.json');
-    const course = { title: 'Week 5', key, lessons: [], exercises: [{ id: 'two-leaders' }] };
-    await writeFile(salted, JSON.stringify({ raft_playground_course: 1, course }));
+    const assignment = { title: 'Week 5', key, lessons: [], exercises: [{ id: 'two-leaders' }] };
+    await writeFile(salted, JSON.stringify({ raft_playground_course: 1, course: assignment }));
     for (const [args, said] of [
       [['verify'], 'verify needs files or folders of submissions'],
       [['verify', join(folder, 'none')], 'there is no such file or folder'],
@@ -286,23 +286,23 @@ test('why reads a zip of logs like their folder, up to the limit', async () => {
   });
 });
 
-test('both Unicode spellings of a salt are one salt, and a course file decides the spelling', async () => {
+test('both Unicode spellings of a salt are one salt, and an assignment file decides the spelling', async () => {
   const spellings = ['caf\u00e9', 'cafe\u0301'];
   const settings = { election_timeout_ms: [200, 600] as [number, number], heartbeat_ms: 70 };
   const answers = [{ question: 'leader', answer: 'S3' }];
-  const [file, course] = [join(folder, 'accents.json'), join(folder, 'accents.course.json')];
+  const [file, assignment] = [join(folder, 'accents.json'), join(folder, 'accents.course.json')];
   for (const made of spellings) {
     const key = askExercise({ ask: 'key', salt: made });
     await writeFile(
-      course,
-      courseFileOf({ title: 'Accents', key, lessons: [], exercises: [{ id: 'who-wins' }] }),
+      assignment,
+      assignmentFileOf({ title: 'Accents', key, lessons: [], exercises: [{ id: 'who-wins' }] }),
     );
     const other = spellings.find((one) => one !== made)!;
     for (const [hand_in, more] of [
       [askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', key, draw: '1', answers }), []],
       [
         askExercise({ ask: 'submission', exercise: 'tune-timeouts', tag: 'ada', key, settings }),
-        ['--exercise', course],
+        ['--exercise', assignment],
       ],
     ] as const) {
       await writeFile(file, hand_in);
@@ -384,10 +384,10 @@ test('with two versions of an assignment, verify refuses to guess which is newer
   const text = await readFile('../crate/exercises/04-two-leaders/exercise.json', 'utf8');
   const [first, last] = [join(folder, 'first.course.json'), join(folder, 'last.course.json')];
   const assignment = { title: 'Week 2', lessons: [], exercises: [{ text }], points: { 'two-leaders': 3 } };
-  await writeFile(first, courseFileOf(assignment));
+  await writeFile(first, assignmentFileOf(assignment));
 
   async function verifyWith(change: object): Promise<Ended> {
-    await writeFile(last, courseFileOf({ ...assignment, ...change }));
+    await writeFile(last, assignmentFileOf({ ...assignment, ...change }));
     return called('verify', join(submissions, 'ada.json'), '--exercise', first, '--exercise', last, '--json');
   }
 

@@ -9,7 +9,7 @@ import {
   type WhatIfResponse,
   type WhatIfTask,
 } from '../../src/engine/pkg/raft_playground.js';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { textOfQuestion } from '../../src/share/single-question';
 import { call } from '../command-line';
 
@@ -35,17 +35,17 @@ function losingGame() {
 /** Runs `verify` on one student's files. */
 async function verify(text: string, files: string[]) {
   const folder = await mkdtemp(join(root, 'case-'));
-  const [course, submission] = [join(folder, 'week.course.json'), join(folder, 'submission')];
+  const [assignment, submission] = [join(folder, 'week.course.json'), join(folder, 'submission')];
   await writeFile(
-    course,
-    courseFileOf({ title: 'Week 6', lessons: [], exercises: [{ text }], points: { change: 10 } }),
+    assignment,
+    assignmentFileOf({ title: 'Week 6', lessons: [], exercises: [{ text }], points: { change: 10 } }),
   );
   await mkdir(submission);
   for (const [nth, file] of files.entries()) await writeFile(join(submission, `${nth}.json`), file);
   return {
     folder,
     submission,
-    ...(await call(['verify', submission, '--exercise', course, '--grades', '-'])),
+    ...(await call(['verify', submission, '--exercise', assignment, '--grades', '-'])),
   };
 }
 

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, expect, test } from 'vitest';
 import { applyMarks } from '../../cli/teach/marks';
 import { latestMarks, type Mark } from '../../src/grading/class/marks/marks';
 import { marksFileOf, readMarksFile } from '../../src/grading/class/marks/marks-file';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { KEYS, sealed, STRAGGLER, submission } from '../straggler';
 import { randomBelow, sampleSize, seeds } from '../unit/random';
@@ -289,8 +289,14 @@ test.for(SEEDS)(
 
     const files = await Promise.all(
       versions.map(({ history, text }, nth) => {
-        const course = { identity: 'week-5', title: 'Week 5', lessons: [], exercises: [{ text }], history };
-        return write(`${nth}.course.json`, courseFileOf({ ...course, points: { straggler: 10 } }));
+        const assignment = {
+          identity: 'week-5',
+          title: 'Week 5',
+          lessons: [],
+          exercises: [{ text }],
+          history,
+        };
+        return write(`${nth}.course.json`, assignmentFileOf({ ...assignment, points: { straggler: 10 } }));
       }),
     );
 

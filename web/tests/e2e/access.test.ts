@@ -104,10 +104,10 @@ async function* lessons(she: Person): AsyncGenerator<string> {
   yield 'All practice';
   await page.getByRole('link', { name: 'Teach', exact: true }).click();
   await page.getByRole('heading', { name: 'Teach Raft this week' }).waitFor();
-  yield 'the ready course';
+  yield 'the ready lecture';
   const dialog = await picksTasks(page);
   await dialog.getByRole('checkbox', { name: /^Two leaders at once/ }).check();
-  yield 'setting up a course';
+  yield 'creating an assignment';
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   const broken = { name: 'ada.json', mimeType: 'application/json', buffer: Buffer.from('{ "hand_in": 1') };
   const buffer = readFileSync(new URL('../stored/submissions/two-leaders.json', import.meta.url));
@@ -140,7 +140,7 @@ async function* lessons(she: Person): AsyncGenerator<string> {
 /** The kinds of activity and the tools that no other test gives to axe. */
 async function* others(she: Person): AsyncGenerator<string> {
   const { page } = she;
-  const assignment = readFileSync(new URL('../stored/course-link.txt', import.meta.url), 'utf8').trim();
+  const assignment = readFileSync(new URL('../stored/assignment-link.txt', import.meta.url), 'utf8').trim();
   const parts: [name: string, address: string, shown: string][] = [
     ['a tour', '#scenario.figure-8', '.tour-text'],
     ['an assignment', assignment, '[aria-label="Assignment"]'],

@@ -1,10 +1,10 @@
-/** The ready course in a real browser: its first screen, its slides, and each homework's way to a grade. */
+/** The ready lecture in a real browser: its first screen, its slides, and each homework's way to a grade. */
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import type { Course } from '../../src/share/course';
-import { readCourseLink } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { readAssignmentLink } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { answersTo, untouched } from '../homework';
 import { saved } from '../parts/teach';
@@ -39,7 +39,7 @@ test.for(CARDS)(
     await teacher.getByRole('heading', { name: slide, exact: true }).waitFor();
 
     // Other tests solve each kind of task with clicks. Ann brings her answers along.
-    const homework = (await readCourseLink(hash)) as Course;
+    const homework = (await readAssignmentLink(hash)) as Assignment;
     const ann = await visit({ at: hash });
     const list = ann.page.getByRole('region', { name: 'Assignment', exact: true });
     await list.getByRole('heading', { name: homework.title }).waitFor();

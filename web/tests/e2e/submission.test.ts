@@ -7,7 +7,7 @@ import { strToU8, unzipSync, zipSync } from 'fflate';
 import type { Locator, Page } from 'playwright-core';
 import { expect, onTestFinished } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
-import { courseFileOf, courseFragment } from '../../src/share/course-link';
+import { assignmentFileOf, assignmentFragment } from '../../src/share/assignment-link';
 import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './browser';
@@ -65,7 +65,7 @@ test('the autograder from the page grades a submission with the points of the fo
   await expect.poll(() => dialog.getByRole('row', { name: /^Ann/ }).innerText()).toMatch(/^Ann\s+4\s/);
 });
 
-const SHORT_COURSE = { title: 'Week 7', lessons: [], exercises: [{ id: 'puzzles-v2-winners-easy-2' }] };
+const SHORT_ASSIGNMENT = { title: 'Week 7', lessons: [], exercises: [{ id: 'puzzles-v2-winners-easy-2' }] };
 
 async function openPuzzles(page: Page): Promise<Locator> {
   const list = page.getByRole('region', { name: 'Assignment', exact: true });
@@ -76,7 +76,7 @@ async function openPuzzles(page: Page): Promise<Locator> {
 }
 
 test('a tab shows the answers that another tab gives', async ({ open }) => {
-  const at = await courseFragment(SHORT_COURSE);
+  const at = await assignmentFragment(SHORT_ASSIGNMENT);
   const first = await open({ at });
   const choice = (await openPuzzles(first)).getByRole('checkbox', { name: 'S2' });
   await choice.check();
@@ -88,7 +88,7 @@ test('a tab shows the answers that another tab gives', async ({ open }) => {
 });
 
 test('an unpacked submission brings its drafts, like its zip, also beside another file', async ({ open }) => {
-  const at = await courseFragment({ ...SHORT_COURSE, exercises: [{ id: 'stop-the-cluster' }] });
+  const at = await assignmentFragment({ ...SHORT_ASSIGNMENT, exercises: [{ id: 'stop-the-cluster' }] });
   const folder = await mkdtemp(join(tmpdir(), 'unpacked-'));
   onTestFinished(() => rm(folder, { recursive: true }));
 
@@ -126,7 +126,7 @@ test('with blocked storage, the page says so and offers the file', async ({ open
       },
     });
   };
-  const at = await courseFragment(SHORT_COURSE);
+  const at = await assignmentFragment(SHORT_ASSIGNMENT);
   const page = await open({ at, panels: null, before: (tab) => tab.addInitScript(blockStorage) });
   await page.getByText('This browser cannot save your work.').waitFor();
 
@@ -143,7 +143,7 @@ test('on a phone, a student opens an assignment’s file from the first screen o
   await expect.poll(async () => (await button.boundingBox())!.y).toBeLessThan(PHONE.height / 2);
 
   const [chooser] = await Promise.all([page.waitForEvent('filechooser'), button.click()]);
-  const file = courseFileOf({ title: 'Week 5', lessons: [], exercises: [{ id: 'two-leaders' }] });
+  const file = assignmentFileOf({ title: 'Week 5', lessons: [], exercises: [{ id: 'two-leaders' }] });
   await chooser.setFiles({ name: 'a.course.json', mimeType: 'application/json', buffer: Buffer.from(file) });
   await page.getByRole('region', { name: 'Assignment' }).getByRole('heading', { name: 'Week 5' }).waitFor();
 });

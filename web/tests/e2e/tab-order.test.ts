@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { test } from './browser';
 import { follows, isAccessible, LAPTOP, presses, reaches, SLOW } from './tab-key';
 
-test('a teacher sets a course with a step, reads what a salt is, and sees who is missing what', async ({
+test('a teacher creates an assignment with a step, reads what a salt is, and sees who is missing what', async ({
   visit,
 }) => {
   const { page } = await visit(LAPTOP);

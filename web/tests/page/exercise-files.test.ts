@@ -1,12 +1,12 @@
 /** Files and stored drafts, opened in "Write an exercise". */
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import example from '../../src/teach/write/example.exercise.json';
 import { dialogOf, writesExercise } from '../parts/teach';
 import { test } from './page';
 
-const ASSIGNMENT = courseFileOf({
+const ASSIGNMENT = assignmentFileOf({
   title: 'Week 5',
   lessons: [],
   exercises: [{ id: 'who-wins' }, { text: JSON.stringify({ ...example, title: 'Mine' }) }],

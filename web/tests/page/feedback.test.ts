@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { textOfQuestion } from '../../src/share/single-question';
 import { logsBlock } from '../../src/share/text-blocks';
 import { call } from '../command-line';
@@ -49,7 +49,7 @@ function classFiles() {
     'hunted.json': untouched({ exercise: 'find-the-bug', ...whom }),
     'own.json': submission({ who: 's1', when: '1165' }, { exercise: own }),
   });
-  return { zip, course: courseFileOf({ title: 'Week 6', key: whom.key, lessons: [], exercises }) };
+  return { zip, assignment: assignmentFileOf({ title: 'Week 6', key: whom.key, lessons: [], exercises }) };
 }
 
 const wordsOfText = (text: string): string[] => text.replace(/^ *\d+\. /gm, '').match(/[\p{L}\d]+/gu)!;
@@ -62,17 +62,17 @@ function wordsOfPage(html: string): string[] {
 
 test('both have the same words, and the right answers only on request', async ({ open }) => {
   (await realCore())();
-  const { zip, course } = classFiles();
+  const { zip, assignment } = classFiles();
   const folder = await mkdtemp(join(tmpdir(), 'feedback-'));
   onTestFinished(() => rm(folder, { recursive: true }));
   await writeFile(join(folder, 'ana.zip'), zip);
-  await writeFile(join(folder, 'course.json'), course);
+  await writeFile(join(folder, 'course.json'), assignment);
 
   const page = await open({ at: '#teach.hand-ins' });
   const picker = page.getByLabel('Choose files…', { exact: true }).last();
   const drop = (name: string, content: string | Uint8Array) =>
     picker.setInputFiles([{ name, mimeType: 'text/plain', buffer: Buffer.from(content) }]);
-  await drop('a.course.json', course);
+  await drop('a.course.json', assignment);
   await page.getByText(/^Assignment: Week 6/).waitFor();
   await drop('a.salt.txt', SALT);
   await expect.poll(() => page.getByLabel('Salt', { exact: true }).inputValue()).toBe(SALT);

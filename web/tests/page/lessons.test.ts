@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { chooses, exercise, lesson, listed, signs, worksAt } from '../learner';
 import { does, leads, met, stepsUntil } from '../parts/solutions';
 import type { Person } from '../person';
@@ -98,7 +98,7 @@ test('a reload restores an exercise with all its work, even if its run fits in n
 test('in an assignment, a bug hunt waits for the name, and its rule waits for Check', async ({ visit }) => {
   const she = await visit();
   const exercises = [{ id: 'find-the-bug' }];
-  await she.drops('week.course.json', courseFileOf({ title: 'Week 1', lessons: [], exercises }));
+  await she.drops('week.course.json', assignmentFileOf({ title: 'Week 1', lessons: [], exercises }));
   await she.page.getByRole('button', { name: /^Find the bug/ }).click();
   await she.seesRun('Find the bug');
   await she.standsStill();

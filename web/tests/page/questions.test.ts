@@ -2,8 +2,8 @@
 import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect } from 'vitest';
-import type { Course } from '../../src/share/course';
-import { courseFragment, readCourseFile } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { assignmentFragment, readAssignmentFile } from '../../src/share/assignment-link';
 import { picksTasks, saved } from '../parts/teach';
 import { test } from './page';
 
@@ -24,11 +24,11 @@ test('a drawing and a change go into an assignment, and come back graded with so
   await dialog.getByRole('button', { name: 'What if?', exact: true }).click();
   await dialog.getByRole('checkbox', { name: /^Vote without comparing logs/ }).check();
   await dialog.getByText('2 exercises').waitFor();
-  const course = readCourseFile(
+  const assignment = readAssignmentFile(
     await readFile(await saved(teacher, () => press('Save file')), 'utf8'),
-  ) as Course;
+  ) as Assignment;
 
-  const student = await open({ at: await courseFragment(course) });
+  const student = await open({ at: await assignmentFragment(assignment) });
   const list = student.getByRole('region', { name: 'Assignment' });
   await list.getByRole('button', { name: /^What if: Vote without/ }).click();
   await list.getByRole('radio', { name: 'Loses data' }).check();

@@ -4,8 +4,8 @@ import type { Page } from 'playwright-core';
 import { beforeAll, expect } from 'vitest';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../src/grading/ready-homework';
 import { marksFileOf } from '../../src/grading/class/marks/marks-file';
-import type { Course } from '../../src/share/course';
-import { courseFileOf, readCourseFile, readCourseLink } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { assignmentFileOf, readAssignmentFile, readAssignmentLink } from '../../src/share/assignment-link';
 import { RECORD_FILE } from '../../src/share/submission-files';
 import { call } from '../command-line';
 import { answersTo } from '../homework';
@@ -15,7 +15,7 @@ import { realCore } from '../unit/real-core';
 import { zipOf } from '../zips';
 import { test } from './page';
 
-const [FIRST, SECOND, THIRD] = PART_HOMEWORKS as [Course, Course, Course];
+const [FIRST, SECOND, THIRD] = PART_HOMEWORKS as [Assignment, Assignment, Assignment];
 
 const CARDS = [
   ...PART_HOMEWORKS.map((homework, nth) => ({ card: `Part ${nth + 1}`, homework })),
@@ -40,13 +40,13 @@ async function drop(page: Page, ...submissions: Record<string, string | Uint8Arr
   await page.locator('.ready input[type="file"]').setInputFiles(files);
 }
 
-async function copyOf(page: Page, card: string): Promise<Course> {
+async function copyOf(page: Page, card: string): Promise<Assignment> {
   await page
     .getByRole('region', { name: card })
     .getByRole('button', { name: 'Make a private copy…' })
     .click();
   const file = await saved(page, () => press(page, 'Save file'));
-  return readCourseFile(await readFile(file, 'utf8')) as Course;
+  return readAssignmentFile(await readFile(file, 'utf8')) as Assignment;
 }
 
 test.for(CARDS)(
@@ -68,7 +68,7 @@ test.for(CARDS)(
     await tab(page, 'Ready to teach').check();
     await page.getByRole('region', { name: card }).getByRole('button', { name: /^Copy/ }).click();
     const copied = async () =>
-      readCourseLink(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash);
+      readAssignmentLink(new URL(await page.evaluate(() => navigator.clipboard.readText())).hash);
     await expect.poll(copied).toEqual(homework);
   },
 );
@@ -83,7 +83,7 @@ test('a private copy has a salt, even if a reload has lost the one that was neve
   await press(page, 'Store them');
 
   const file = await saved(page, () => press(page, 'Save file'));
-  const copy = readCourseFile(await readFile(file, 'utf8')) as Course;
+  const copy = readAssignmentFile(await readFile(file, 'utf8')) as Assignment;
   expect(copy.key).toHaveLength(64);
 });
 
@@ -190,7 +190,7 @@ test('another browser asks for a private copy’s file and salt, and gives no ze
   await page.getByText(/This browser doesn’t have its tasks and points/).waitFor();
   await expect.poll(totals(page)).toEqual([BLANK]);
 
-  await drop(page, { 'copy.course.json': courseFileOf(copy) });
+  await drop(page, { 'copy.course.json': assignmentFileOf(copy) });
   await page.getByText(/^Enter the salt for/).waitFor();
   await page.getByLabel('Salt', { exact: true }).fill(salt);
   await press(page, 'Regrade with this salt');
@@ -202,7 +202,7 @@ test('the salt of an assignment that was graded earlier is not used for the next
 }) => {
   const page = await open({ at: '#teach' });
   const earlier = await copyOf(page, 'Part 3');
-  await drop(page, { 'earlier.course.json': courseFileOf(earlier) });
+  await drop(page, { 'earlier.course.json': assignmentFileOf(earlier) });
   await page.getByText(/earlier\.course\.json/).waitFor();
   await drop(page, answersTo(earlier));
   await expect.poll(totals(page)).toEqual(['30']);
@@ -217,7 +217,7 @@ test('a teacher who edited the homework’s file can grade either version', asyn
   const page = await open({ at: '#teach' });
   const form = await picksTasks(page);
   const edited = { ...LECTURE_HOMEWORK, points: { ...LECTURE_HOMEWORK.points, 'figure-8': 40 } };
-  const buffer = Buffer.from(courseFileOf(edited));
+  const buffer = Buffer.from(assignmentFileOf(edited));
   await form
     .getByLabel('Add files…')
     .setInputFiles([{ name: 'a.course.json', mimeType: 'application/json', buffer }]);

@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
-import type { Course } from '../../src/share/course';
-import { readCourseFile } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { readAssignmentFile } from '../../src/share/assignment-link';
 import { picksTasks, saved, usesSalt } from '../parts/teach';
 import { realCore } from '../unit/real-core';
 import { test } from './page';
@@ -26,12 +26,12 @@ test('the feedback shows the missed cases, and Raft’s answers only if the teac
   await dialog.getByRole('checkbox', { name: /^You are the replica: the log/ }).check();
   await dialog.getByRole('textbox', { name: 'Points' }).fill('8');
   await dialog.getByLabel('Cases', { exact: true }).selectOption('4');
-  const courseFile = await saved(teacher, () => press('Save file'));
-  const course = readCourseFile(await readFile(courseFile, 'utf8')) as Course;
-  expect(course.points).toEqual({ [CASES]: 8 });
+  const assignmentFile = await saved(teacher, () => press('Save file'));
+  const assignment = readAssignmentFile(await readFile(assignmentFile, 'utf8')) as Assignment;
+  expect(assignment.points).toEqual({ [CASES]: 8 });
 
   // Ann rejects every request, and leaves out the last case.
-  const task = { exercise: CASES, key: course.key!, tag: 'Ann' };
+  const task = { exercise: CASES, key: assignment.key!, tag: 'Ann' };
   const answers = askExercise({ ask: 'cases', ...task }).map(({ term, role, message }, nth) =>
     nth < 3 ? { term: Math.max(term, message.term), role, reply: false } : null,
   );

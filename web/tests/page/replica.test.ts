@@ -1,7 +1,7 @@
 import { expect } from 'vitest';
 import { branchesOf, ideasUpTo } from '../../src/replica/branches';
 import words from '../../src/replica/words.json';
-import { courseFragment } from '../../src/share/course-link';
+import { assignmentFragment } from '../../src/share/assignment-link';
 import { answers, dot, findsCase, goesOn, NO, replicaCard, rightSteps, takes, YES } from '../parts/replica';
 import { test } from './page';
 
@@ -169,8 +169,8 @@ test('a mistake in which we find no harm leads to one that does harm', async ({ 
 });
 
 test('an assignment gives no feedback, and keeps answers and drafts over a reload', async ({ visit }) => {
-  const course = { title: 'Week 3', lessons: [], exercises: [{ id: 'replica-v1-log-6' }] };
-  const she = await visit({ panels: '', at: await courseFragment(course) });
+  const assignment = { title: 'Week 3', lessons: [], exercises: [{ id: 'replica-v1-log-6' }] };
+  const she = await visit({ panels: '', at: await assignmentFragment(assignment) });
   const list = she.page.getByRole('region', { name: 'Assignment' });
   const card = replicaCard(she.page);
   const button = (name: string) => list.getByRole('button', { name, exact: true });

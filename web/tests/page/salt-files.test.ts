@@ -59,7 +59,7 @@ test('a private file is enough to grade in another browser', async ({ open }) =>
 
   await drop('week-5-2.0.private.json');
   await expect.poll(() => page.getByLabel('Salt', { exact: true }).inputValue()).toBe(SALT);
-  await drop('two-leaders-of-course.json');
+  await drop('two-leaders-of-assignment.json');
   await page.getByText('1 file: 1 solved').waitFor();
   await expect.poll(() => storageOf(page)).not.toContain(SALT);
 });

@@ -1,6 +1,6 @@
 /** The places under the header, and how activities lead on. `path.test.ts` follows the whole path. */
 import { expect } from 'vitest';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { findActivity } from '../../src/site/catalog';
 import { exercise, lesson } from '../learner';
 import type { Person } from '../person';
@@ -49,7 +49,7 @@ test('a later visit continues with the activity that was open', async ({ visit }
 test('in an assignment, Next follows its tasks and ends at its page', async ({ visit }) => {
   const she = await visit({ panels: '' });
   const exercises = [{ id: 'stale-read' }, { id: 'split-vote' }];
-  await she.drops('week.course.json', courseFileOf({ title: 'Week 1', lessons: [], exercises }));
+  await she.drops('week.course.json', assignmentFileOf({ title: 'Week 1', lessons: [], exercises }));
   await she.page.getByRole('button', { name: /^A stale read/ }).click();
   await exercise(she).getByRole('link', { name: 'Next: A split vote' }).click();
   await exercise(she).getByRole('link', { name: 'Back to the assignment' }).click();
@@ -64,7 +64,7 @@ test("Next leads through an assignment's puzzles and questions", async ({ visit 
     WHAT_IF_TASK,
     { id: 'stale-read' },
   ];
-  await she.drops('week.course.json', courseFileOf({ title: 'Week 1', lessons: [], exercises }));
+  await she.drops('week.course.json', assignmentFileOf({ title: 'Week 1', lessons: [], exercises }));
   await she.page.getByLabel('Name or ID').fill('Ann');
   await she.page.keyboard.press('Tab');
   await she.page.getByRole('button', { name: /^A split vote/ }).click();

@@ -4,15 +4,15 @@ import { unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { expect } from 'vitest';
 import { askExercise } from '../../src/engine/jobs/ask-exercise';
-import type { Course } from '../../src/share/course';
-import { courseFragment, readCourseFile } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { assignmentFragment, readAssignmentFile } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { picksTasks, SALT, saved, usesSalt } from '../parts/teach';
 import { test } from './page';
 
 const PUZZLES = 'puzzles-v2-winners-easy-2';
 
-const courseOn = (page: Page) => page.getByRole('region', { name: 'Assignment' });
+const assignmentOn = (page: Page) => page.getByRole('region', { name: 'Assignment' });
 
 test('a student answers her own puzzles, and one file earns their points', async ({ open }) => {
   const teacher = await open({ at: '#teach' });
@@ -25,17 +25,19 @@ test('a student answers her own puzzles, and one file earns their points', async
   await dialog.getByLabel('Difficulty').selectOption('easy');
   await dialog.getByRole('checkbox', { name: /^Stop the cluster/ }).check();
   await dialog.getByText('2 exercises · 7 points').waitFor();
-  const courseFile = await saved(teacher, () => dialog.getByRole('button', { name: 'Save file' }).click());
-  const course = readCourseFile(await readFile(courseFile, 'utf8')) as Course;
-  expect(course.points).toEqual({ 'stop-the-cluster': 1, [PUZZLES]: 6 });
+  const assignmentFile = await saved(teacher, () =>
+    dialog.getByRole('button', { name: 'Save file' }).click(),
+  );
+  const assignment = readAssignmentFile(await readFile(assignmentFile, 'utf8')) as Assignment;
+  expect(assignment.points).toEqual({ 'stop-the-cluster': 1, [PUZZLES]: 6 });
 
-  const student = await open({ at: await courseFragment(course) });
-  const list = courseOn(student);
+  const student = await open({ at: await assignmentFragment(assignment) });
+  const list = assignmentOn(student);
   await list.getByRole('button', { name: /^Who can win\? \(2 easy puzzles\)/ }).click();
   await list.getByText(/Type your name/).waitFor();
   await list.getByLabel('Name or ID').fill('Ann');
   await student.keyboard.press('Tab');
-  const [first] = askExercise({ ask: 'puzzles', exercise: PUZZLES, key: course.key!, tag: 'Ann' });
+  const [first] = askExercise({ ask: 'puzzles', exercise: PUZZLES, key: assignment.key!, tag: 'Ann' });
   const winners = first!.answer.question === 'winners' ? first!.answer.winners : [];
   for (const winner of winners) {
     await list.getByRole('checkbox', { name: first!.puzzle.replicas[winner]!.name }).check();
@@ -91,7 +93,7 @@ test('a student answers her own puzzles, and one file earns their points', async
   expect(pages).toEqual([expect.stringContaining('Ann &lt;i&gt;Lee <span>3 of 7')]);
   expect(pages[0]).toContain(first!.solution[0]!.text);
 
-  const { stdout } = await call(['verify', zip, '--exercise', courseFile, '--salt', SALT, '--csv', '-']);
+  const { stdout } = await call(['verify', zip, '--exercise', assignmentFile, '--salt', SALT, '--csv', '-']);
   expect(stdout).toMatch(/,points,max_points\r\n.*,Ann,puzzles-v2-winners-easy-2,unsolved,0\.5,.*,3,6\r\n$/);
 });
 
@@ -99,8 +101,8 @@ test('after an answer changes, the page says to save again, and then to submit t
   open,
 }) => {
   const exercises = [{ id: PUZZLES }, { id: 'stop-the-cluster' }];
-  const page = await open({ at: await courseFragment({ title: 'Week 5', lessons: [], exercises }) });
-  const list = courseOn(page);
+  const page = await open({ at: await assignmentFragment({ title: 'Week 5', lessons: [], exercises }) });
+  const list = assignmentOn(page);
   const reminder = /save your submission again/;
 
   async function save(): Promise<void> {

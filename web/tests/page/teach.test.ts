@@ -1,10 +1,10 @@
-/** A course's round trip from the teacher to a student and back. */
+/** An assignment's round trip from the teacher to a student and back. */
 import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import type { Locator } from 'playwright-core';
 import { expect } from 'vitest';
-import type { Course } from '../../src/share/course';
-import { readCourseLink } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { readAssignmentLink } from '../../src/share/assignment-link';
 import { call } from '../command-line';
 import { dialogOf, linkOfTeacher, SALT, saved, writesExercise } from '../parts/teach';
 import { Person } from '../person';
@@ -50,7 +50,7 @@ test('a teacher makes a link, a student solves its exercise, and the submission 
   const teacher = await open({ at: '#teach' });
   const link = await linkOfTeacher(teacher);
   const dialog = await dialogOf(teacher);
-  const course = await saved(teacher, () => dialog.getByRole('button', { name: 'Save file' }).click());
+  const assignment = await saved(teacher, () => dialog.getByRole('button', { name: 'Save file' }).click());
 
   const she = await visit({ at: new URL(link).hash });
   const list = she.page.getByRole('region', { name: 'Assignment' });
@@ -65,9 +65,13 @@ test('a teacher makes a link, a student solves its exercise, and the submission 
   );
 
   await she.page.getByText(/The file has no answer for “Answer a vote”/).waitFor();
-  const ofCourse = await readFile(course);
+  const ofAssignment = await readFile(assignment);
   const whole = Buffer.from(unzipSync(await readFile(submission))['two-leaders.json']!);
-  const files = { 'week.course.json': ofCourse, 'ada.json': whole, 'broken.json': whole.subarray(0, 100) };
+  const files = {
+    'week.course.json': ofAssignment,
+    'ada.json': whole,
+    'broken.json': whole.subarray(0, 100),
+  };
   await dialog.getByRole('radio', { name: 'Submissions' }).check();
   await dialog
     .getByLabel('Choose files…', { exact: true })
@@ -96,7 +100,7 @@ test('a teacher makes a link, a student solves its exercise, and the submission 
   const lines = await readFile(table, 'utf8');
   expect(lines).toMatch(/,ada,two-leaders,solved,1,4,/);
 
-  const { status, stdout } = await call(['verify', submission, '--exercise', course, '--salt', SALT]);
+  const { status, stdout } = await call(['verify', submission, '--exercise', assignment, '--salt', SALT]);
   expect(stdout).toMatch(/: solved, two-leaders of ada/);
   expect(status).toBe(0);
 });
@@ -114,7 +118,7 @@ test("the teachers' dialog reopens after a reload, until it is closed", async ({
   await expect.poll(() => dialog.count()).toBe(0);
 });
 
-test('a course is stored until the student leaves it, and a damaged course link is reported', async ({
+test('an assignment is stored until the student leaves it, and a damaged assignment link is reported', async ({
   open,
 }) => {
   const teacher = await open({ at: '#teach' });
@@ -180,7 +184,7 @@ test('a teacher builds an exercise from actions on the stage, tries it and share
   await dialog.getByRole('button', { name: 'Copy link' }).click();
   await dialog.getByText('Link copied.').waitFor();
   const link = await page.evaluate(() => navigator.clipboard.readText());
-  const { exercises } = (await readCourseLink(new URL(link).hash)) as Course;
+  const { exercises } = (await readAssignmentLink(new URL(link).hash)) as Assignment;
   expect(exercises).toMatchObject([{ text: expect.stringContaining(`${leader.name}.up = false`) as string }]);
   await dialog.getByRole('button', { name: 'Try it' }).click();
   const card = page.getByRole('region', { name: 'Exercise' });

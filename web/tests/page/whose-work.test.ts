@@ -3,8 +3,8 @@ import { readFile } from 'node:fs/promises';
 import { strFromU8, unzipSync } from 'fflate';
 import type { Page } from 'playwright-core';
 import { beforeAll, expect } from 'vitest';
-import type { Course } from '../../src/share/course';
-import { privateFileOf, readCourseFile } from '../../src/share/course-link';
+import type { Assignment } from '../../src/share/assignment';
+import { privateFileOf, readAssignmentFile } from '../../src/share/assignment-link';
 import { picksTasks, saved } from '../parts/teach';
 import { assignmentFile, KEYS, RIGHT, SALT, sealed, submission } from '../straggler';
 import { realCore } from '../unit/real-core';
@@ -29,8 +29,8 @@ const drop = (page: Page, name: string, content: string | Uint8Array) =>
 /** `when` is the key of the question with a number. */
 function privateFile(history: string[], when = 1165): string {
   const keys = { ...KEYS, asks: KEYS.asks.with(1, { id: 'when', value: when }) };
-  const course = readCourseFile(assignmentFile(sealed({}, SALT, keys))) as Course;
-  return privateFileOf({ course: { ...course, history }, salt: SALT });
+  const assignment = readAssignmentFile(assignmentFile(sealed({}, SALT, keys))) as Assignment;
+  return privateFileOf({ assignment: { ...assignment, history }, salt: SALT });
 }
 
 function fileOfWei(profile: number, given: Record<string, string>, version = 'first'): string {

@@ -39,7 +39,7 @@ export async function usesSalt(page: Page, salt = SALT): Promise<void> {
   await expect.poll(() => page.getByLabel('Salt', { exact: true }).inputValue()).toBe(salt);
 }
 
-/** Sets up a course in the teachers' dialog, and returns its link. */
+/** Sets up an assignment in the teachers' dialog, and returns its link. */
 export async function linkOfTeacher(page: Page): Promise<string> {
   const dialog = await picksTasks(page);
   await expect.poll(() => dialog.getByRole('button', { name: 'Copy link' }).isDisabled()).toBe(true);

@@ -7,7 +7,7 @@ import { askExercise } from '../../src/engine/jobs/ask-exercise';
 import type { TimedAction } from '../../src/engine/protocol/exercise-protocol';
 import type { WhatIfResponse } from '../../src/engine/pkg/raft_playground';
 import type { Action } from '../../src/engine/protocol/protocol';
-import type { Course } from '../../src/share/course';
+import type { Assignment } from '../../src/share/assignment';
 import { realCore } from './real-core';
 import { realPage } from './real-page';
 import { stubStorage } from './stored';
@@ -26,7 +26,7 @@ export const RELEASED = jsonAt('../stored/browser-with-answers.json') as Record<
   Record<string, string>
 >;
 
-export const COURSE = JSON.parse(RELEASED.storage['raft-playground.course']!) as Course;
+export const ASSIGNMENT = JSON.parse(RELEASED.storage['raft-playground.course']!) as Assignment;
 export const NAME = RELEASED.storage['raft-playground.tag']!;
 export const SALT = 'example salt for week three';
 export const PUZZLES = 'puzzles-v2-winners-easy-2';
@@ -115,14 +115,14 @@ async function loadTab() {
     ...(await import('../../src/lessons/answers/what-if')),
     ...(await import('../../src/lessons/exercise/bundled-exercises')),
     ...(await import('../../src/lessons/assignment/continue-submission')),
-    ...(await import('../../src/lessons/assignment/course-submission')),
-    ...(await import('../../src/lessons/assignment/course-tasks')),
+    ...(await import('../../src/lessons/assignment/submission')),
+    ...(await import('../../src/lessons/assignment/tasks')),
     ...(await import('../../src/lessons/state/current')),
     ...(await import('./exercise-modules')),
     ...(await import('../../src/lessons/exercise/submit-exercise')),
     ...(await import('../../src/lessons/state/restore')),
     ...(await import('../../src/lessons/state/resume')),
-    ...(await import('../../src/panels/course')),
+    ...(await import('../../src/panels/assignment')),
     ...(await import('../../src/panels/programs')),
     ...(await import('../../src/site/assignment')),
     ...(await import('../../src/state/browser/notices')),
@@ -131,12 +131,12 @@ async function loadTab() {
   const download = vi.spyOn(await import('../../src/ui/download'), 'download').mockReturnValue();
 
   // Coding steps need the editor, which a test supplies if it wants them.
-  modules.course.value = { ...COURSE, steps: [] };
+  modules.currentAssignment.value = { ...ASSIGNMENT, steps: [] };
   modules.saveOnPageHide();
   const bundled = await modules.bundledExercises();
 
   function task(id: string) {
-    const tasks = modules.exercisesOf(modules.course.value!, bundled, modules.studentName.value);
+    const tasks = modules.exercisesOf(modules.currentAssignment.value!, bundled, modules.studentName.value);
     return tasks.find((one) => one.id === id)!.known!.task;
   }
 
@@ -160,7 +160,7 @@ async function loadTab() {
     /** False if a listener prevents the default. */
     fire: (type: string) => window.dispatchEvent(new Event(type, { cancelable: true })),
     label: (id: string) => modules.statusOf(task(id)).label,
-    enter: (id: string) => modules.goToExercise({ exercise: id, key: modules.course.value!.key! }),
+    enter: (id: string) => modules.goToExercise({ exercise: id, key: modules.currentAssignment.value!.key! }),
     startOver: () => modules.beginExercise(modules.exercise.value!.of),
     pressCheck: () => modules.check(modules.exercise.value!),
     add: (replaces = false) => replying(replaces, () => modules.addToSubmission(modules.exercise.value!)),
@@ -172,7 +172,7 @@ async function loadTab() {
       // She has worked in both browsers.
       await modules.authorQuestion.value?.reply(true);
 
-      const owner = modules.ownerIn(modules.course.value);
+      const owner = modules.ownerIn(modules.currentAssignment.value);
       const titles = modules.differencesOf(owner).map(({ title }) => title);
       await modules.settleDifferences(owner, (one) => side ?? modules.suggestionFor(one).side);
       return titles;
@@ -198,7 +198,7 @@ async function loadTab() {
     /** Null if there is nothing to submit. */
     async save(): Promise<Uint8Array | null> {
       download.mockClear();
-      await modules.saveSubmission(modules.course.value!);
+      await modules.saveSubmission(modules.currentAssignment.value!);
       const zip = download.mock.lastCall?.[2] as Blob | undefined;
       return zip ? new Uint8Array(await zip.arrayBuffer()) : null;
     },

@@ -6,9 +6,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, onTestFinished } from 'vitest';
 import type { Judgement } from '../../src/engine/protocol/exercise-protocol';
-import { courseFileOf } from '../../src/share/course-link';
+import { assignmentFileOf } from '../../src/share/assignment-link';
 import { BUILT } from '../built-files';
-import { COURSE, SALT } from './student-browser';
+import { ASSIGNMENT, SALT } from './student-browser';
 
 const CLI = fileURLToPath(new URL('cli.mjs', BUILT));
 
@@ -18,7 +18,7 @@ export function verify(texts: readonly string[]): Map<string, Judgement> {
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const files = new Map([...new Set(texts)].map((text, nth) => [`${nth}.json`, text]));
   for (const [name, text] of files) writeFileSync(join(folder, name), text);
-  writeFileSync(join(folder, 'week.course.json'), courseFileOf({ ...COURSE, steps: [] }));
+  writeFileSync(join(folder, 'week.course.json'), assignmentFileOf({ ...ASSIGNMENT, steps: [] }));
 
   const args = [CLI, 'verify', ...files.keys(), '--exercise', 'week.course.json', '--salt', SALT, '--json'];
   const { stdout, stderr } = spawnSync(process.execPath, args, { cwd: folder, encoding: 'utf8' });

@@ -1,7 +1,7 @@
 /** Reads a project's points: a table with a row for each test, as a person types it or a spreadsheet saves it. */
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { parseRows } from '../../../src/grading/csv-rows';
-import { isValidPoints, MAX_POINTS, type Points } from '../../../src/share/course';
+import { isValidPoints, MAX_POINTS, type Points } from '../../../src/share/assignment';
 import { numberIn, readingOf } from '../../../src/share/typed-number';
 
 export const MAX_POINTS_BYTES = 100_000;

@@ -5,7 +5,7 @@ import { version } from '../../../package.json';
 import { filesRunNotes } from '../../../src/grading/class/class-table/reasons';
 import { decodeClassList } from '../../../src/grading/class/class-list/class-list';
 import { BLANK, type Result } from '../../../src/grading/results';
-import type { Points } from '../../../src/share/course';
+import type { Points } from '../../../src/share/assignment';
 import { loadCore } from '../core';
 import { readText, why } from '../../../cli/files';
 import { flag, grouped, input, list, value, type Values } from '../../../cli/options';

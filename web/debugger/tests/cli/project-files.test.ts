@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { aboutUntested, withTeachersTests } from '../../cli/project/go-files';
 import { readPoints } from '../../cli/project/points';
 import { filesOf, submissionsIn } from '../../cli/project/submissions';
-import { isValidPoints } from '../../../src/share/course';
+import { isValidPoints } from '../../../src/share/assignment';
 import { randomBelow, seeds } from '../../../tests/unit/random';
 import { realCore } from '../../../tests/unit/real-core';
 import { TYPED_NUMBERS } from '../../../tests/typed-numbers';

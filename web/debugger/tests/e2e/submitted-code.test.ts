@@ -3,7 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { unzipSync } from 'fflate';
 import { expect } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
-import { courseFragment } from '../../../src/share/course-link';
+import { assignmentFragment } from '../../../src/share/assignment-link';
 import { textOfQuestion } from '../../../src/share/single-question';
 import { dialogOf, saved } from '../../../tests/parts/teach';
 import { realCore } from '../../../tests/unit/real-core';
@@ -22,13 +22,13 @@ const WHAT_IF = textOfQuestion({
 test('the submission has the checked answer and the latest code, under the name typed last', async ({
   open,
 }) => {
-  const course = {
+  const assignment = {
     title: 'Week 6',
     lessons: [],
     exercises: [{ id: 'shrink-it' }, { text: WHAT_IF }],
     steps: [{ id: 'write-vote' }],
   };
-  const page = await open({ at: await courseFragment(course) });
+  const page = await open({ at: await assignmentFragment(assignment) });
   const list = page.getByRole('region', { name: 'Assignment', exact: true });
   await list.getByRole('button', { name: /^Any log/ }).click();
   await list.getByRole('radio', { name: 'Loses data' }).check();
@@ -62,7 +62,7 @@ test('the submission has the checked answer and the latest code, under the name 
   expect(textOf('write-vote.json')).toMatch(/"tag":"Ada".*Ada was here/);
 
   // Another computer continues from that file, and saves the same work.
-  const elsewhere = await open({ at: await courseFragment(course) });
+  const elsewhere = await open({ at: await assignmentFragment(assignment) });
   const save = elsewhere.getByRole('button', { name: 'Save submission' });
   await save.evaluate(
     (button, bytes) => {
@@ -104,8 +104,8 @@ for (const isAssigned of [true, false]) {
   test(`an edit to saved code asks to save again, ${isAssigned ? 'in' : 'outside'} an assignment`, async ({
     open,
   }) => {
-    const course = { title: 'Week 6', lessons: [], exercises: [], steps: [{ id: 'write-vote' }] };
-    const page = await open({ at: isAssigned ? await courseFragment(course) : '#step.write-vote' });
+    const assignment = { title: 'Week 6', lessons: [], exercises: [], steps: [{ id: 'write-vote' }] };
+    const page = await open({ at: isAssigned ? await assignmentFragment(assignment) : '#step.write-vote' });
     if (isAssigned)
       await page
         .getByRole('region', { name: 'Assignment', exact: true })

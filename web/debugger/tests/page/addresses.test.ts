@@ -20,7 +20,7 @@ test.for(STEPS)('$address opens its activity in a new tab', async ({ address, ti
   await page.locator('.bench-head h2', { hasText: title }).waitFor();
 });
 
-test('a teacher adds a step of her own to a course, and a student opens it from the list', async ({
+test('a teacher adds a step of her own to an assignment, and a student opens it from the list', async ({
   open,
 }) => {
   const teacher = await open({ at: '#teach' });

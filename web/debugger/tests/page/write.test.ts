@@ -3,7 +3,7 @@ import { expect } from 'vitest';
 import { opensWrite } from '../../../tests/parts/site';
 import { NOTHING, type Tally } from '../../../src/grading/tally';
 import { starter } from '../../runtimes/starters';
-import { courseFileOf } from '../../../src/share/course-link';
+import { assignmentFileOf } from '../../../src/share/assignment-link';
 import { programFile } from '../../../src/share/shared-program';
 import type { Person } from '../../../tests/person';
 import { test } from '../../../tests/page/page';
@@ -111,14 +111,14 @@ test('the task folds away, and a solved step offers the next', async ({ visit })
   await expect.poll(() => link(she, 'Next: Send heartbeats').getAttribute('class')).not.toContain('primary');
 });
 
-test('in a course, a solved step offers the course’s next step', async ({ visit }) => {
+test('in an assignment, a solved step offers the assignment’s next step', async ({ visit }) => {
   const she = await visit();
   const step = { id: 'week-2', title: 'Our own', text: 'Vote.', checks: [], faults: [], schedules: 1 };
   const run = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], now: 0 };
   const text = programFile({ main: 'week-2.js', files: { 'week-2.js': '// TODO' }, step, ...run });
   const steps = [{ id: 'write-vote' }, { text }, { id: 'write-crash' }];
   await she.page.evaluate(() => localStorage.setItem('raft-playground.steps-solved', 'write-vote week-2'));
-  await she.drops('a.course.json', courseFileOf({ title: 'Week 2', lessons: [], exercises: [], steps }));
+  await she.drops('a.course.json', assignmentFileOf({ title: 'Week 2', lessons: [], exercises: [], steps }));
   await she.goesTo('Play');
   await writes(she, 'Learn by writing it', 'JavaScript', /^Answer a vote/);
   await link(she, 'Next: Our own').click();

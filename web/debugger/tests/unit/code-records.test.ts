@@ -22,7 +22,7 @@ async function openQuiz({ localStorage, programs }: Dump = STUDENT) {
   for (const program of programs) await database.put('programs', program);
 
   const tab = await openWithEditor(browser);
-  tab.openCourse(QUIZ);
+  tab.openAssignment(QUIZ);
   return { browser, tab };
 }
 
@@ -35,14 +35,14 @@ test('work from release 1.1 reaches each released assignment, and no new assignm
     'raft-playground.open-program': expect.any(String) as string,
   });
 
-  tab.openCourse({ ...QUIZ, title: 'Another quiz' });
+  tab.openAssignment({ ...QUIZ, title: 'Another quiz' });
   expect(textsIn((await tab.save())!)).toHaveLength(6);
   await tab.changeResponse(tab.task('what-if-skip-term'), { verdict: 'stalls' });
 
-  tab.openCourse({ ...QUIZ, identity: 'new' });
+  tab.openAssignment({ ...QUIZ, identity: 'new' });
   expect(await tab.save()).toBeNull();
 
-  tab.openCourse(QUIZ);
+  tab.openAssignment(QUIZ);
   tab.addStudent('Omar Diaz');
   expect([await tab.save(), tab.editor.draft.value]).toEqual([null, null]);
   await tab.removeStudent();
@@ -61,15 +61,15 @@ test('each student has their own programs and list of assignments, and can remov
   const write = (code: string): void => tab.editor.replace({ main: 'a.js', files: { 'a.js': code } }, true);
 
   write('// by Inés');
-  tab.openCourse({ ...QUIZ, identity: 'two', title: 'Week 2' });
+  tab.openAssignment({ ...QUIZ, identity: 'two', title: 'Week 2' });
   tab.addStudent('Omar Diaz');
   expect([titles(), tab.editor.draft.value]).toEqual([['Week 2'], null]);
 
   write('// by Omar');
   browser.storage.set('raft-playground.program-results', '// by Omar');
-  const left = tab.course.value!;
-  tab.leaveCourse();
-  tab.forgetCourse(left);
+  const left = tab.currentAssignment.value!;
+  tab.leaveAssignment();
+  tab.forgetAssignment(left);
   await tab.removeStudent();
 
   const stored = [...browser.storage, ...tab.editor.works.value.map(({ record }) => record.file)];

@@ -5,7 +5,7 @@ import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import { STEPS } from '../../../src/grading/steps';
 import type { SavedProgress } from '../../../src/lessons/progress-file/format';
-import type { Course } from '../../../src/share/course';
+import type { Assignment } from '../../../src/share/assignment';
 import { isJudged } from '../../../src/share/submission-files';
 import { programFile, UNPLAYED } from '../../../src/share/shared-program';
 import {
@@ -17,7 +17,7 @@ import {
 import { randomBelow, seeds } from '../../../tests/unit/random';
 import { stubStorage } from '../../../tests/unit/stored';
 import {
-  COURSE,
+  ASSIGNMENT,
   LOSES_DATA,
   RELEASED,
   STOPPING_RUN,
@@ -35,7 +35,7 @@ vi.mock('../../../src/lessons/exercise/examiner', () => {
 const NAMES = ['Dana Fox', 'Omar Diaz'];
 
 /** The first is from an earlier release, whose assignments inherit the first student's practice. */
-const ASSIGNMENTS: Course[] = [COURSE, { ...COURSE, identity: 'week-4', title: 'Week 4' }];
+const ASSIGNMENTS: Assignment[] = [ASSIGNMENT, { ...ASSIGNMENT, identity: 'week-4', title: 'Week 4' }];
 
 const storedText = (name: string): string =>
   readFileSync(new URL(`../../../tests/stored/${name}`, import.meta.url), 'utf8');
@@ -43,7 +43,7 @@ const storedText = (name: string): string =>
 async function openLearn(stored: Record<string, string> = {}) {
   const browser = new StudentBrowser(stored);
   const tab = await openWithEditor(browser);
-  tab.leaveCourse();
+  tab.leaveAssignment();
 
   const learn = {
     ...(await import('../../../src/lessons/answers/stored-work')),
@@ -147,17 +147,17 @@ async function work(page: Page, below: (limit: number) => number): Promise<void>
       for (let step = below(2); step < steps; step++) learn.finish(id, step);
     },
     () => writeCode(page, `// ${below(1000)}`, isRight),
-    () => tab.leaveCourse(),
+    () => tab.leaveAssignment(),
     () => {
-      tab.openCourse(assignment);
+      tab.openAssignment(assignment);
       tab.pickWinners(below(2), [below(3)]);
     },
     () => {
-      tab.openCourse(assignment);
+      tab.openAssignment(assignment);
       return tab.changeResponse(tab.task(WHAT_IF), isRight ? LOSES_DATA : { ...LOSES_DATA, moves: [] });
     },
     async () => {
-      tab.openCourse(assignment);
+      tab.openAssignment(assignment);
       await tab.enter('stop-the-cluster');
       await tab.settle();
       await tab.perform(
@@ -173,7 +173,7 @@ async function work(page: Page, below: (limit: number) => number): Promise<void>
 /** What Learn shows to the current person, with each assignment's answers and each step's code. */
 async function learnPageOf({ tab, learn }: Page) {
   const bundled = await tab.bundledExercises();
-  const codeIn = async (assignment: Course | null) => {
+  const codeIn = async (assignment: Assignment | null) => {
     const { draft, passed } = await tab.codeOf(tab.codeTaskOf({ id: STEPS[0]!.id }, tab.ownerIn(assignment)));
     return { draft: draft?.files, passed: passed?.files };
   };
@@ -409,7 +409,7 @@ test.for(SEEDS)('two people keep all their work in every row, and only theirs: s
       const piece = `${markOf(person)}-code${turn}x`;
       page.tab.editor.add({ ...UNPLAYED, typed: true, main: 'a.js', files: { 'a.js': `// ${piece}` } }, true);
       await page.tab.editor.flush();
-      page.tab.addToList({ ...COURSE, identity: piece, title: piece, steps: [] });
+      page.tab.addToList({ ...ASSIGNMENT, identity: piece, title: piece, steps: [] });
       page.tab.writeWork('raft-playground.known-bugs', piece);
       page.tab.writeWork('raft-playground.program-results', piece);
       programs.push({ person, piece });
@@ -736,7 +736,7 @@ describe('the file', () => {
 
   test('carries the answers that release 1.0 stored', async () => {
     const old = await openLearn(RELEASED.storage);
-    old.tab.openCourse(COURSE);
+    old.tab.openAssignment(ASSIGNMENT);
     const [before, file] = [await learnPageOf(old), await old.save()];
 
     const other = await openLearn();
@@ -765,7 +765,7 @@ describe('the file', () => {
       'raft-playground.marks abc': 'SECRET marks',
       'raft-playground.draft': 'SECRET draft',
     });
-    page.tab.openCourse({ ...COURSE, exercises: [{ text: sealed }], steps: [] });
+    page.tab.openAssignment({ ...ASSIGNMENT, exercises: [{ text: sealed }], steps: [] });
 
     const file = await page.save();
     expect(file).not.toContain('SECRET');

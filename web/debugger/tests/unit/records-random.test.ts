@@ -6,12 +6,12 @@ import { rowsOf, classTableOf } from '../../../src/grading/class/class-table/cla
 import { BLANK, type Result } from '../../../src/grading/results';
 import { STEPS as CODING_STEPS } from '../../../src/grading/steps';
 import { assignmentNamedIn, nameOfAssignment } from '../../../src/share/assignment-id';
-import { idsOfTasks, type Course } from '../../../src/share/course';
+import { idsOfTasks, type Assignment } from '../../../src/share/assignment';
 import { isCode } from '../../../src/share/submission-files';
 import { readCodeSubmission, type CodeSubmission } from '../../../src/share/shared-program';
 import { randomBelow, seeds } from '../../../tests/unit/random';
 import {
-  COURSE,
+  ASSIGNMENT,
   LOSES_DATA,
   STOPPING_RUN,
   StudentBrowser,
@@ -32,12 +32,12 @@ const STEPS = 50;
 const NAMES = ['Dana Fox', 'Omar Diaz'];
 
 /** The same tasks and the same salt, so that only the record keeps them apart. The first is from an earlier release. */
-const ASSIGNMENTS: Course[] = [COURSE, { ...COURSE, identity: 'week-4', title: 'Week 4' }];
+const ASSIGNMENTS: Assignment[] = [ASSIGNMENT, { ...ASSIGNMENT, identity: 'week-4', title: 'Week 4' }];
 
 type EditorTab = Awaited<ReturnType<typeof openWithEditor>>;
 
-async function sitDown(tab: EditorTab, name: string, assignment: Course): Promise<void> {
-  tab.openCourse(assignment);
+async function sitDown(tab: EditorTab, name: string, assignment: Assignment): Promise<void> {
+  tab.openAssignment(assignment);
   tab.enterName(name);
   if (tab.pendingName.value !== null) tab.addStudent(name);
   await tab.settle();
@@ -60,7 +60,7 @@ const withoutProfile = (text: string): string => text.replace(/,"profile":"\w+"/
 /** One student's work on one assignment, as saved on one computer. */
 interface Saved {
   name: string;
-  assignment: Course;
+  assignment: Assignment;
   files: string[];
 }
 
@@ -136,7 +136,7 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 2)))(
         async drop() {
           if (zips.length === 0) return;
           const { zip, label } = pick(zips);
-          for (const assignment of ASSIGNMENTS) tab.openCourse(assignment);
+          for (const assignment of ASSIGNMENTS) tab.openAssignment(assignment);
           await tab.drop(zip, pick(['browser', 'file']));
           changed = label;
         },

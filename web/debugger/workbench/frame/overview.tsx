@@ -37,7 +37,7 @@ function choose(language: Language | 'go'): void {
 /** Null until the user has said it or opened a program. */
 export function language(): Language | null {
   const fallback = chosen.value ?? (draft.value && !draft.value.go ? languageOf(draft.value) : null);
-  // Another tab, or the list of a course, may have asked already.
+  // Another tab, or the list of an assignment, may have asked already.
   return storedCodingLanguage() ?? fallback;
 }
 

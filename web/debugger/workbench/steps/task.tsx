@@ -17,8 +17,8 @@ import { studentName } from '../../../src/lessons/state/current';
 import { focusField, NameField } from '../../../src/lessons/assignment/name-field';
 import '../../../src/lessons/assignment/watch-submission';
 import { Prose } from '../../../src/lessons/card/prose';
-import { course } from '../../../src/panels/course';
-import { idOfStep, type Course } from '../../../src/share/course';
+import { currentAssignment } from '../../../src/panels/assignment';
+import { idOfStep, type Assignment } from '../../../src/share/assignment';
 import { codeSubmissionFile } from '../../../src/share/shared-program';
 import { ActivityFrame } from '../../../src/site/frame';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
@@ -35,8 +35,8 @@ import { student } from '../../../src/state/learner/student';
 /** The next step opens in the same language. */
 const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));
 
-export const assignmentOf = ({ id }: Step): Course | null =>
-  course.value?.steps?.some((one) => idOfStep(one) === id) ? course.value : null;
+export const assignmentOf = ({ id }: Step): Assignment | null =>
+  currentAssignment.value?.steps?.some((one) => idOfStep(one) === id) ? currentAssignment.value : null;
 
 interface TaskProps {
   step: Step;
@@ -105,10 +105,10 @@ function Methods({ title, names }: { title: string; names: string[] }) {
   );
 }
 
-async function saveAssignment(assignment: Course, step: Step): Promise<void> {
+async function saveAssignment(assignment: Assignment, step: Step): Promise<void> {
   const inEditor = { step: step.id, code: draft.peek()! };
   const author = student.peek();
-  const loaded = await importOrNotify(() => import('../../../src/lessons/assignment/course-submission'));
+  const loaded = await importOrNotify(() => import('../../../src/lessons/assignment/submission'));
   if (loaded === null || student.peek() !== author) return;
 
   const saved = await importOrNotify(() => loaded.saveSubmission(assignment, inEditor));

@@ -1,6 +1,6 @@
 /** The code for a step belongs to one student and one assignment. Other programs belong to one student. */
 import { ownerIn, ownerOfTask, type Owner } from '../../../src/lessons/answers/owner';
-import { course } from '../../../src/site/assignment';
+import { currentAssignment } from '../../../src/site/assignment';
 import type { Work } from './work';
 
 /** A program names a bundled step by its ID, and carries a teacher's step whole. */
@@ -13,5 +13,5 @@ export function ownerOfStep(step: unknown): Owner {
 export function isAvailable({ owner, program }: Work): boolean {
   const step = program.peek()?.step;
   if (owner === ownerOfStep(step)) return true;
-  return course.value !== null && owner === ownerIn(course.value);
+  return currentAssignment.value !== null && owner === ownerIn(currentAssignment.value);
 }

@@ -5,7 +5,7 @@
 import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
 import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
-import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
+import { idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
 import { codeSubmissionFile, readCodeSubmission, type CodeSubmission } from '../../share/shared-program';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { digest } from '../../share/digest';
@@ -14,7 +14,7 @@ import { answerOf, dateIn, storeUnlessWorse, recordOf, updateRecord, type Answer
 import { assignmentOf, isHeir, ORIGINAL_OWNER, ownerOfTask } from './owner';
 import { draftKey, type CodeTask } from './task';
 
-export function codeTaskOf(step: CourseStep, owner = ownerOfTask(idOfStep(step))): CodeTask {
+export function codeTaskOf(step: AssignmentStep, owner = ownerOfTask(idOfStep(step))): CodeTask {
   const id = idOfStep(step);
   if ('id' in step) return { kind: 'code', owner, id };
   return {
@@ -100,5 +100,5 @@ export function statusOfCode({ draft, passed, isOutdated }: StepCode): Status {
   return { label: draft === null ? '' : 'Needs a check', isDone: false };
 }
 
-export const statusOfStep = async (step: CourseStep): Promise<Status> =>
+export const statusOfStep = async (step: AssignmentStep): Promise<Status> =>
   statusOfCode(await codeOf(codeTaskOf(step)));

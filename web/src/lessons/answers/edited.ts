@@ -2,9 +2,9 @@
  * Each version of a task has its own record. After a teacher's edit, this replays the answers to the other versions,
  * and the core decides which of them still count. Their records stay, because the student may open the old link again.
  */
-import { idsOfTasks, nameOf } from '../../share/course';
+import { idsOfTasks, nameOf } from '../../share/assignment';
 import { digest } from '../../share/digest';
-import { course } from '../../site/assignment';
+import { currentAssignment } from '../../site/assignment';
 import { generatedSetOf } from '../../share/generated-set';
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { solve } from '../state/progress';
@@ -24,7 +24,7 @@ export function isAnswerTo(task: Answerable, text: string): boolean {
 
   // The ID of a generated set changes with its size and difficulty.
   const set = generatedSetOf(id);
-  const assignment = course.peek();
+  const assignment = currentAssignment.peek();
   if (!set || !assignment || idsOfTasks(assignment).includes(id)) return false;
   return set.subject === generatedSetOf(task.exercise)?.subject;
 }

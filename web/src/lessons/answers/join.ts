@@ -1,7 +1,7 @@
 /** Adds one task of a dropped submission to its owner's record. What the record lacks is taken, and the rest is asked. */
 import type { Program } from '../../files/program';
 import { programs } from '../../panels/programs';
-import type { CourseStep } from '../../share/course';
+import type { AssignmentStep } from '../../share/assignment';
 import { readCodeSubmission, type CodeSubmission } from '../../share/shared-program';
 import { whatIfResponseIn } from '../../share/single-question';
 import { objectIn } from '../../state/browser/saved-work';
@@ -162,7 +162,7 @@ async function draftLoader(task: Answerable, { draft, draftAt }: TaskExtras): Pr
 }
 
 export interface DroppedCode extends TaskExtras {
-  step: CourseStep;
+  step: AssignmentStep;
   text: string;
   code: CodeSubmission;
 }

@@ -1,13 +1,13 @@
 /** Finds the answers that a student gave before correcting their name, to tasks that depend on it. */
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import { objectIn, workKeys } from '../../state/browser/saved-work';
 import { answerOf } from './store';
 import { answerKey, isSameTag, legacyKey, PERSONAL_KINDS, type Answerable } from './task';
 import { isHeir, ORIGINAL_OWNER, ownerIn } from './owner';
 
-export function otherNamesIn(course: Course, tag: string): string[] {
-  const { exercises, key = '' } = course;
-  const owner = ownerIn(course);
+export function otherNamesIn(assignment: Assignment, tag: string): string[] {
+  const { exercises, key = '' } = assignment;
+  const owner = ownerIn(assignment);
   const tasks = exercises.flatMap((one) => {
     const exercise = 'id' in one ? one.id : one.text;
     return PERSONAL_KINDS.map((kind) => ({ exercise, key, kind, owner }));

@@ -3,8 +3,8 @@
  * A task keeps the owner with which it was opened, so a verdict that arrives late cannot reach someone else's record.
  */
 import { identityOf, isDerived } from '../../share/assignment-id';
-import { idsOfTasks, type Course } from '../../share/course';
-import { course } from '../../site/assignment';
+import { idsOfTasks, type Assignment } from '../../share/assignment';
+import { currentAssignment } from '../../site/assignment';
 import type { LearnerKey, LearnerName } from '../../state/browser/stored-keys';
 import { FIRST_STUDENT, learnerKey, student, type Owner } from '../../state/learner/student';
 
@@ -17,13 +17,13 @@ export const studentOf = (owner: Owner): string => owner.split('/')[0]!;
 
 export const assignmentOf = (owner: Owner): string => owner.split('/')[1] ?? '';
 
-export function ownerIn(assignment: Course | null, id = student.value): Owner {
+export function ownerIn(assignment: Assignment | null, id = student.value): Owner {
   return `${id}/${assignment ? identityOf(assignment) : ''}`;
 }
 
 /** Who owns the work that begins now on this exercise or step. */
 export function ownerOfTask(id: string): Owner {
-  const open = course.value;
+  const open = currentAssignment.value;
   return ownerIn(open && idsOfTasks(open).includes(id) ? open : null);
 }
 

@@ -2,7 +2,7 @@
  * The answers to a teacher's own questions. Each keystroke goes straight into the task's stored answer, beside the best
  * run so far. That answer's score is the run's alone, so a better run can replace a worse one without touching the rest.
  */
-import { nameOf } from '../../share/course';
+import { nameOf } from '../../share/assignment';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { wellFormed } from '../../ui/format';
 import { draftIn } from './exercise-draft';

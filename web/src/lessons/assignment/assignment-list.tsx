@@ -1,11 +1,11 @@
 /** The student's assignments, apart from the open one. */
-import { course, forgetCourse, openCourse } from '../../panels/course';
+import { currentAssignment, forgetAssignment, openAssignment } from '../../panels/assignment';
 import { identityOf } from '../../share/assignment-id';
 import { listedAssignments } from '../../site/assignment';
 import { Icon } from '../../ui/icons';
 
 export function AssignmentList() {
-  const open = course.value && identityOf(course.value);
+  const open = currentAssignment.value && identityOf(currentAssignment.value);
   const others = listedAssignments().filter((one) => identityOf(one) !== open);
   if (others.length === 0) return null;
 
@@ -15,12 +15,12 @@ export function AssignmentList() {
       <ul aria-labelledby="assignment-list">
         {others.map((one) => (
           <li key={identityOf(one)}>
-            <button onClick={() => openCourse(one)}>{one.title}</button>
+            <button onClick={() => openAssignment(one)}>{one.title}</button>
             <button
               class="quiet square"
               aria-label={`Remove ${one.title} from this list`}
               title="Remove from this list"
-              onClick={() => forgetCourse(one)}
+              onClick={() => forgetAssignment(one)}
             >
               <Icon name="close" />
             </button>

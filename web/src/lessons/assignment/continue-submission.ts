@@ -1,5 +1,5 @@
 /** Loads a submission into the record of the student and the assignment that it names. No work is lost. */
-import { course, openCourse } from '../../panels/course';
+import { currentAssignment, openAssignment } from '../../panels/assignment';
 import type { SubmittedFile } from '../../panels/own-submission';
 import { programs } from '../../panels/programs';
 import {
@@ -10,7 +10,7 @@ import {
   randomId,
   type AssignmentName,
 } from '../../share/assignment-id';
-import { idOfStep, type Course } from '../../share/course';
+import { idOfStep, type Assignment } from '../../share/assignment';
 import { isCode } from '../../share/submission-files';
 import { profileIdIn } from '../../share/profile-id';
 import { readCodeSubmission } from '../../share/shared-program';
@@ -40,13 +40,13 @@ import { statusOf } from '../answers/status';
 import { hasStoredWork } from '../answers/stored-work';
 import { isSameTag } from '../answers/task';
 import { bundledExercises, type BundledExercise } from '../exercise/bundled-exercises';
-import { exercisesOf, type CourseTask } from './course-tasks';
+import { exercisesOf, type AssignmentTask } from './tasks';
 import { MAX_TAG_LENGTH } from '../state/current';
 
 interface Submission {
   files: readonly SubmittedFile[];
   name: string;
-  assignment: Course;
+  assignment: Assignment;
   bundled: readonly BundledExercise[];
 }
 
@@ -61,9 +61,9 @@ export async function continueFrom(files: readonly SubmittedFile[]): Promise<boo
   if (name === undefined || others.some((other) => !isSameTag(other, name))) return false;
 
   const [named] = files.flatMap(({ text }) => assignmentNamedIn(text) ?? []);
-  const assignment = named ? assignmentWith(named) : course.peek();
+  const assignment = named ? assignmentWith(named) : currentAssignment.peek();
   if (!assignment) {
-    if (!named || course.peek() === null) return false;
+    if (!named || currentAssignment.peek() === null) return false;
     notify(
       `This submission is for another assignment, “${named.title}”. Open that assignment’s link, and drop it again.`,
       'bad',
@@ -73,14 +73,14 @@ export async function continueFrom(files: readonly SubmittedFile[]): Promise<boo
 
   const bundled = await importOrNotify(bundledExercises);
   if (bundled === null) return true;
-  if (assignment !== course.peek()) openCourse(assignment);
+  if (assignment !== currentAssignment.peek()) openAssignment(assignment);
 
   await loadForAuthor({ files, name, assignment, bundled });
   return true;
 }
 
-function assignmentWith(name: AssignmentName): Course | undefined {
-  const all = [course.peek() ?? [], storedAssignments()].flat();
+function assignmentWith(name: AssignmentName): Assignment | undefined {
+  const all = [currentAssignment.peek() ?? [], storedAssignments()].flat();
   const exact = all.find((one) => identityOf(one) === name.identity);
   return exact ?? all.find((one) => isSameAssignment(nameOfAssignment(one), name));
 }
@@ -170,7 +170,7 @@ async function load({ files, name, assignment, bundled }: Submission, author: st
 const extrasOf = ({ record, savedAt }: SubmittedFile, id: string): TaskExtras =>
   record === undefined ? { at: savedAt } : extrasIn(record, id);
 
-async function loadAnswer(file: SubmittedFile, tasks: readonly CourseTask[]): Promise<boolean> {
+async function loadAnswer(file: SubmittedFile, tasks: readonly AssignmentTask[]): Promise<boolean> {
   const { text } = file;
   const found = tasks.find(({ known }) => known && isAnswerTo(known.task, text));
   if (!found?.known) return false;
@@ -197,7 +197,7 @@ async function loadAnswer(file: SubmittedFile, tasks: readonly CourseTask[]): Pr
   return true;
 }
 
-async function loadCode(file: SubmittedFile, { steps = [] }: Course, owner: Owner): Promise<boolean> {
+async function loadCode(file: SubmittedFile, { steps = [] }: Assignment, owner: Owner): Promise<boolean> {
   const { text } = file;
   const code = readCodeSubmission(text);
   if ('place' in code) return false;

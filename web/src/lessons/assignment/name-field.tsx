@@ -3,7 +3,7 @@ import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { course } from '../../panels/course';
+import { currentAssignment } from '../../panels/assignment';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';
@@ -124,7 +124,8 @@ interface QuestionProps {
 
 const reveal = (box: HTMLElement | null): void => box?.scrollIntoView({ block: 'nearest' });
 
-const namesBeside = (name: string): string[] => (course.value ? otherNamesIn(course.value, name) : []);
+const namesBeside = (name: string): string[] =>
+  currentAssignment.value ? otherNamesIn(currentAssignment.value, name) : [];
 
 function NameQuestion({ field, correct }: QuestionProps) {
   const name = pendingName.value;

@@ -1,4 +1,4 @@
-/** An item of a course that only a later version of the page has. */
+/** An item of an assignment that only a later version of the page has. */
 export function Unknown({ what, id }: { what: string; id: string }) {
   return (
     <li class="quiet-text">

@@ -1,8 +1,8 @@
 /** Notices when an assignment's answers differ from those in its saved submission. */
 import { effect, signal, untracked } from '@preact/signals';
-import { idOfStep, type Course } from '../../share/course';
+import { idOfStep, type Assignment } from '../../share/assignment';
 import { digest } from '../../share/digest';
-import { course } from '../../site/assignment';
+import { currentAssignment } from '../../site/assignment';
 import { objectIn, readWork, workKeys } from '../../state/browser/saved-work';
 import { studentName } from '../../state/learner/student';
 import { codeOf, codeTaskOf, digestOfCode } from '../answers/code';
@@ -25,9 +25,9 @@ export function noteSubmission(owner: Owner, unchecked: readonly UncheckedStep[]
   noteSavedFile(owner, Object.fromEntries([...answersOf(owner), ...drafts]));
 }
 
-function watchSubmission({ steps = [] }: Course, owner: Owner): void {
+function watchSubmission({ steps = [] }: Assignment, owner: Owner): void {
   const hasCodeChanged = signal(false);
-  const savedIfOpen = () => (ownerIn(course.value) === owner ? savedContentOf(owner) : null);
+  const savedIfOpen = () => (ownerIn(currentAssignment.value) === owner ? savedContentOf(owner) : null);
 
   watchSavedFile(owner, {
     isOutdated() {
@@ -65,7 +65,7 @@ function answersOf(owner: Owner): Map<string, string | null> {
 
 // The submission may have been saved before a reload, or in another tab.
 effect(() => {
-  const assignment = course.value;
+  const assignment = currentAssignment.value;
   if (assignment === null || savedContentOf(ownerIn(assignment)) === null) return;
 
   untracked(() => {

@@ -8,7 +8,7 @@ import { storedDraft, submittedDraft, workIn, type ExerciseDraft } from '../answ
 import { migrate } from '../answers/migrate';
 import { acceptName, mayBeAnotherPerson, pendingName, studentNamed } from '../answers/people';
 import { normalizeTag, type Answerable } from '../answers/task';
-import { resolveExercise } from '../assignment/course-exercise';
+import { resolveExercise } from '../assignment/exercise';
 import {
   exercise,
   notifyAboutExercise,

@@ -2,7 +2,7 @@
 import { student } from '../../state/learner/student';
 import { assignmentOf, ORIGINAL_OWNER, ownerIn, ownerOfTask, type Owner } from '../answers/owner';
 import { hidesRule, normalizeTag, type Answerable } from '../answers/task';
-import { isInCourse } from '../assignment/course-exercise';
+import { isAssigned } from '../assignment/exercise';
 import { studentName, type CurrentExercise } from '../state/current';
 import { actsOnRun, isPersonal } from './kinds/all';
 
@@ -11,13 +11,13 @@ export const taskOf = ({ of, kind }: CurrentExercise): Answerable => ({ owner: O
 /** Who should own the exercise now. It stays in its assignment if the student only leaves that. */
 export function ownerFor({ id, of, back }: Pick<CurrentExercise, 'id' | 'of' | 'back'>): Owner {
   if (back) return ownerIn(null);
-  if (isInCourse(id) || of.owner === undefined) return ownerOfTask(id);
+  if (isAssigned(id) || of.owner === undefined) return ownerOfTask(id);
   return `${student.value}/${assignmentOf(of.owner)}`;
 }
 
 /** An author's preview belongs to no assignment. */
 export const isInAssignment = ({ back, id }: CurrentExercise): boolean =>
-  back === undefined && isInCourse(id);
+  back === undefined && isAssigned(id);
 
 /** A salted task stays open when the student leaves its assignment. */
 const isFromTeacher = (at: CurrentExercise): boolean =>

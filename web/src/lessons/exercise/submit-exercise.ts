@@ -1,5 +1,5 @@
 /** Adds the attempt on the stage to the submission, and saves the file. */
-import { course } from '../../panels/course';
+import { currentAssignment } from '../../panels/assignment';
 import { digest } from '../../share/digest';
 import { download, fileName } from '../../ui/download';
 import { dismissBad } from '../../state/browser/notices';
@@ -82,10 +82,10 @@ async function storeAttempt(exercise: CurrentExercise): Promise<boolean> {
 }
 
 async function saveAssignment(exercise: CurrentExercise): Promise<void> {
-  const assignment = course.peek();
+  const assignment = currentAssignment.peek();
   if (assignment === null || !(await storeAttempt(exercise))) return;
   const saved = await importOrNotify(async () =>
-    (await import('../assignment/course-submission')).saveSubmission(assignment),
+    (await import('../assignment/submission')).saveSubmission(assignment),
   );
   if (saved === null) return;
   dismissBad();

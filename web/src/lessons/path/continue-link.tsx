@@ -1,11 +1,11 @@
 /** Leads a returning learner from free play back to their assignment, or to their place on the path. */
-import { course } from '../../panels/course';
+import { currentAssignment } from '../../panels/assignment';
 import { activityToContinue, hasBegunPath, practiceToContinue } from './path-progress';
 
 export function ContinueLink() {
   const onPath = hasBegunPath() ? activityToContinue() : undefined;
-  const next = course.value
-    ? { title: course.value.title, address: '#learn' }
+  const next = currentAssignment.value
+    ? { title: currentAssignment.value.title, address: '#learn' }
     : (practiceToContinue() ?? onPath);
   if (!next) return null;
 

@@ -1,7 +1,7 @@
 /** Learn: the open assignment, the next step, and the map of the essay's chapters. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { course } from '../../panels/course';
+import { currentAssignment } from '../../panels/assignment';
 import { openProgress, saveProgress } from '../../state/learner/progress-file';
 import { pickFile } from '../../panels/scenario-list';
 import { addressOf, PRACTICE_PREFIX, type Activity } from '../../site/activity';
@@ -10,7 +10,7 @@ import { CORE } from '../../site/catalog';
 import { DESTINATIONS } from '../../site/destinations';
 import { takePassedProgress } from '../../site/progress-drop';
 import { notify } from '../../state/browser/notices';
-import { openCourseTask } from '../../state/places/course-task';
+import { openAssignmentTask } from '../../state/places/assignment-task';
 import { chapterNumber } from '../../state/learner/essay';
 import { practiceFilter } from '../../state/places/practice-filter';
 import { AskFirst } from '../../ui/fields';
@@ -20,7 +20,7 @@ import { ManualLink } from '../../ui/manual-link';
 import { StorageNote } from '../answers/storage-note';
 import { hasBegunChapter } from './chapter-progress';
 import { awaitsLanguage } from './code-steps';
-import { CourseList } from '../assignment/course-list';
+import { CurrentAssignment } from '../assignment/current-assignment';
 import css from './learn.css?inline';
 import { PathMap } from './path-map';
 import { activityToContinue, canSkip, hasBegunPath, resetPath, skip } from './path-progress';
@@ -50,18 +50,18 @@ export function Learn() {
 
   // The button that opens an assignment is gone once it is open.
   const assignment = useRef<HTMLHeadingElement>(null);
-  const hasAssignment = course.value !== null;
+  const hasAssignment = currentAssignment.value !== null;
   useEffect(() => {
     if (hasAssignment && isFocusFree()) assignment.current?.focus();
   }, [hasAssignment]);
 
   // The chapter whose practice is open. The essay links to each chapter's.
   const [practiced, setPracticed] = useState<Activity | null>(null);
-  const linked = CORE.find(({ id }) => openCourseTask.value === PRACTICE_PREFIX + id);
+  const linked = CORE.find(({ id }) => openAssignmentTask.value === PRACTICE_PREFIX + id);
   useEffect(() => {
     if (!linked) return;
     setPracticed(linked);
-    openCourseTask.value = null;
+    openAssignmentTask.value = null;
   }, [linked]);
 
   const next = activityToContinue();
@@ -74,7 +74,7 @@ export function Learn() {
           Your assignment
         </h2>
       )}
-      <CourseList />
+      <CurrentAssignment />
       <AssignmentList />
       <div class="learn-head">
         <Intro title="Learn Raft, one idea at a time">
@@ -84,7 +84,7 @@ export function Learn() {
           </button>
         </Intro>
         {/* In an assignment, the teacher decides what is next. */}
-        {course.value ? null : <NextStep next={next} />}
+        {currentAssignment.value ? null : <NextStep next={next} />}
       </div>
       <PathMap next={next} openPractice={setPracticed} />
       <nav class="learn-beyond" aria-label="Beyond the chapters">

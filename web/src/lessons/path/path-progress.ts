@@ -16,7 +16,7 @@ import {
   type Requirement,
 } from './chapter-progress';
 import { solvedCodeSteps } from './code-steps';
-import { resolveExercise } from '../assignment/course-exercise';
+import { resolveExercise } from '../assignment/exercise';
 import { doneIn, finish, isSolved, missedIn, startOver } from '../state/progress';
 
 interface ActivityProgress {

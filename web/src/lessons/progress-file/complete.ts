@@ -11,7 +11,7 @@ import { migrate } from '../answers/migrate';
 import { ownerIn } from '../answers/owner';
 import { readDraft } from '../answers/store';
 import { draftKey, type Answerable } from '../answers/task';
-import { exercisesOf } from '../assignment/course-tasks';
+import { exercisesOf } from '../assignment/tasks';
 import type { BundledExercise } from '../exercise/bundled-exercises';
 import { storeMark } from '../path/chapter-progress';
 

@@ -2,7 +2,7 @@
 import type { BadInput } from '../../engine/protocol/protocol';
 import type { Language } from '../../files/program';
 import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
-import { courseOf, type Course } from '../../share/course';
+import { assignmentAt, type Assignment } from '../../share/assignment';
 import { digest } from '../../share/digest';
 import { fileOf, readFile, type FileExtras, type FileFormat } from '../../share/format';
 import { isProfileId } from '../../share/profile-id';
@@ -27,7 +27,7 @@ export interface SavedProgress extends FileExtras {
   profile?: string;
   /** Texts as the browser stores them, by their names in `stored-keys.ts`, which also says which ones count. */
   work: Record<string, string>;
-  assignments: Course[];
+  assignments: Assignment[];
   /** The identity of the assignment that was open, or empty. */
   open: string;
   programs: SavedProgram[];
@@ -73,7 +73,7 @@ function progressAt(value: unknown, place: string): SavedProgress {
     work: Object.fromEntries(
       work.map(([name, text]) => [name, textAt(text, `${place}.work`, FILE.maxBytes)]),
     ),
-    assignments: listAt(all['assignments'], `${place}.assignments`, courseOf),
+    assignments: listAt(all['assignments'], `${place}.assignments`, assignmentAt),
     open: identityAt(all['open'], `${place}.open`),
     programs: listAt(all['programs'], `${place}.programs`, programAt),
     stepTitles: listAt(all['stepTitles'], `${place}.stepTitles`, stepTitleAt),

@@ -2,11 +2,11 @@
 import { batch } from '@preact/signals';
 import { textOf } from '../../files/decoded';
 import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
-import { addToList, openCourse } from '../../panels/course';
+import { addToList, openAssignment } from '../../panels/assignment';
 import { leaveTask } from '../../panels/leave-task';
 import { programs } from '../../panels/programs';
 import { identityOf } from '../../share/assignment-id';
-import { assignmentKey, course, listedAssignments, storedCourse } from '../../site/assignment';
+import { assignmentKey, currentAssignment, listedAssignments, storedAssignment } from '../../site/assignment';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { objectIn, readWork, rereadWork } from '../../state/browser/saved-work';
@@ -139,8 +139,8 @@ function addAssignments({ assignments, open, stepTitles }: SavedProgress): void 
   for (const { first, ...step } of stepTitles) rememberFirstTitle(step, first);
 
   for (const saved of assignments) {
-    const assignment = storedCourse(assignmentKey(identityOf(saved))) ?? saved;
-    if (identityOf(saved) === open && course.peek() === null) openCourse(assignment);
+    const assignment = storedAssignment(assignmentKey(identityOf(saved))) ?? saved;
+    if (identityOf(saved) === open && currentAssignment.peek() === null) openAssignment(assignment);
     else addToList(assignment);
   }
 }

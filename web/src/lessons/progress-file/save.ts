@@ -2,10 +2,10 @@
 import { tooLarge } from '../../files/decoded';
 import { LARGEST_PROGRESS_FILE, PROGRESS_FILE_PREFIX } from '../../files/progress-file';
 import { identityOf } from '../../share/assignment-id';
-import { nameOfStep, type Course } from '../../share/course';
-import { withoutEarlierTasks, withoutKeys } from '../../share/course-link';
+import { nameOfStep, type Assignment } from '../../share/assignment';
+import { withoutEarlierTasks, withoutKeys } from '../../share/assignment-link';
 import { readProgramFile } from '../../share/shared-program';
-import { course, listedAssignments } from '../../site/assignment';
+import { currentAssignment, listedAssignments } from '../../site/assignment';
 import { markDownloaded, readWork } from '../../state/browser/saved-work';
 import { storedCodingLanguage } from '../../state/learner/coding-language';
 import type { WorkRecord } from '../../state/learner/program-records';
@@ -25,7 +25,7 @@ export function currentProgress(records: readonly WorkRecord[]): SavedProgress {
     name: studentName.peek(),
     work: currentWork(),
     assignments: assignments.map((one) => withoutKeys(withoutEarlierTasks(one))),
-    open: course.peek() ? identityOf(course.peek()!) : '',
+    open: currentAssignment.peek() ? identityOf(currentAssignment.peek()!) : '',
     programs: records.flatMap(savedProgramsOf),
     stepTitles: assignments.flatMap(stepTitlesOf),
     language: storedCodingLanguage(),
@@ -50,7 +50,7 @@ function savedProgramsOf({ file, isOwn, changedAt, owner = ORIGINAL_OWNER }: Wor
   return [{ assignment: assignmentOf(owner), file, changedAt: Math.max(0, Math.round(changedAt)) }];
 }
 
-function stepTitlesOf({ steps = [] }: Course): SavedProgress['stepTitles'] {
+function stepTitlesOf({ steps = [] }: Assignment): SavedProgress['stepTitles'] {
   const names = steps.flatMap((step) => ('text' in step ? (nameOfStep(step.text) ?? []) : []));
   return names.map((name) => ({ ...name, first: firstTitleOf(name) }));
 }

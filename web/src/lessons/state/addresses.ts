@@ -1,8 +1,8 @@
 /** Opens lessons, exercises and coding steps by their addresses, and publishes the address of the open one. */
 import { effect, signal } from '@preact/signals';
-import { course } from '../../panels/course';
+import { currentAssignment } from '../../panels/assignment';
 import { programs } from '../../panels/programs';
-import { idOfStep } from '../../share/course';
+import { idOfStep } from '../../share/assignment';
 import { addressOf } from '../../site/activity';
 import { findActivity } from '../../site/catalog';
 import { tasksOf } from '../../site/next-target';
@@ -10,7 +10,7 @@ import { activityOnStage } from '../../state/learner/learning';
 import { notify } from '../../state/browser/notices';
 import { openDialog } from '../../ui/dialogs';
 import { awaitsLanguage, openCodeStep } from '../path/code-steps';
-import { resolveExercise } from '../assignment/course-exercise';
+import { resolveExercise } from '../assignment/exercise';
 import { exercise, leaveLesson, lesson, step } from './current';
 import { leaveExercise } from '../exercise/open';
 import { isOnStage } from '../exercise/stage';
@@ -52,7 +52,7 @@ export async function openLesson(target: string): Promise<void> {
 
 export async function openExercise(id: string): Promise<void> {
   const key = `exercise ${id}`;
-  const assignment = course.peek();
+  const assignment = currentAssignment.peek();
   const address = addressOf('exercise', id);
   const isAssigned = assignment !== null && tasksOf(assignment).some(({ link }) => link?.address === address);
 
@@ -64,7 +64,7 @@ export async function openExercise(id: string): Promise<void> {
 export const stepToOpen = signal('');
 
 export async function openStep(id: string): Promise<void> {
-  const assigned = course.peek()?.steps?.find((one) => idOfStep(one) === id);
+  const assigned = currentAssignment.peek()?.steps?.find((one) => idOfStep(one) === id);
   if (assigned && 'text' in assigned) {
     leave();
     await (await programs())?.openProgramFile(assigned.text);

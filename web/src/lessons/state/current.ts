@@ -12,7 +12,7 @@ import { startOver } from './progress';
 import type { Owner } from '../../state/learner/student';
 import { ScopedNotices, type notify } from '../../state/browser/notices';
 import type { Frame, Hold } from '../../engine/protocol/protocol';
-import { course } from '../../site/assignment';
+import { currentAssignment } from '../../site/assignment';
 import { held } from '../../state/run/limits';
 
 export const lesson = signal<Lesson | null>(null);
@@ -66,7 +66,7 @@ export { studentName } from '../../state/learner/student';
 const exerciseNotices = new ScopedNotices();
 
 exercise.subscribe(() => exerciseNotices.end());
-course.subscribe(() => exerciseNotices.end());
+currentAssignment.subscribe(() => exerciseNotices.end());
 
 /** Shows a notice that closes with the current exercise or its assignment, since it would be wrong for any other. */
 export const notifyAboutExercise = (...what: Parameters<typeof notify>): void =>

@@ -31,7 +31,7 @@ export function startOver(lesson: string): void {
   set(lesson, []);
 }
 
-/** An exercise from a course or the page, with its student and kind. */
+/** An exercise from an assignment or the page, with its student and kind. */
 export interface Solvable extends ForWhom {
   kind: ExerciseKind | 'what-if' | 'puzzles';
   owner?: Owner;
@@ -51,7 +51,7 @@ export function solve(exercise: Solvable): void {
 
 /**
  * The storage key of a solved exercise, stable for as long as its submission stays valid. The id is not enough:
- * another exercise may share it, and some exercises get other runs under another course key.
+ * another exercise may share it, and some exercises get other runs under another assignment key.
  */
 export function solvedKey({ exercise, kind, key = '' }: Solvable): string {
   const runs = kind === 'predict' || kind === 'bug' ? key : '';
@@ -67,7 +67,7 @@ function judgedOf(exercise: string): string {
   return JSON.stringify(parts.filter(([key]) => !UNJUDGED_FIELDS.includes(key)));
 }
 
-/** The storage key used by earlier versions: a hash of the whole text and the course key. */
+/** The storage key used by earlier versions: a hash of the whole text and the assignment key. */
 const legacySolvedKey = ({ exercise, key = '' }: ForWhom): string => `exercise ${digest(key + exercise)}`;
 
 /** Leaves alone what other tabs and later versions have stored. */

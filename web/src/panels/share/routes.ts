@@ -1,6 +1,6 @@
 /** The fragments that open something other than a shared run. The manual links to them. */
 import { computed } from '@preact/signals';
-import { openCourseTask } from '../../state/places/course-task';
+import { openAssignmentTask } from '../../state/places/assignment-task';
 import { activities } from '../../state/learner/learning';
 import { importOrNotify } from '../../state/browser/parts';
 import { practiceFilter, WHAT_IF_QUESTIONS } from '../../state/places/practice-filter';
@@ -33,7 +33,8 @@ const ROUTES: Record<string, Open> = {
   '#lesson.': async (target, _, cancel) => (await activitiesUnless(cancel))?.openLesson(target),
   '#exercise.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openExercise(id),
   '#step.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openStep(id),
-  '#course.': async (_, link) => (await importOrNotify(() => import('../course')))?.openCourseLink(link),
+  '#course.': async (_, link) =>
+    (await importOrNotify(() => import('../assignment')))?.openAssignmentLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
   '#scenario.': async (id, _, cancel) =>
@@ -64,7 +65,7 @@ const ROUTES: Record<string, Open> = {
 const VIEWS: Record<PlaceName, () => string> = {
   practice: () => (practiceFilter.value.kindName === WHAT_IF_QUESTIONS.kindName ? '#what-if' : '#challenges'),
   debug: () => '#debug',
-  lessons: () => (openCourseTask.value === null ? '#learn' : `#learn.${openCourseTask.value}`),
+  lessons: () => (openAssignmentTask.value === null ? '#learn' : `#learn.${openAssignmentTask.value}`),
   rules: () => rulesAddress.value,
   gallery: () => '#gallery',
   grader: () => '#course-tests',
@@ -96,7 +97,7 @@ async function activitiesUnless(cancel: AbortSignal): ReturnType<typeof activiti
 }
 
 function openLearn(task: string): void {
-  openCourseTask.value = task || null;
+  openAssignmentTask.value = task || null;
   openDialog.value = 'lessons';
 }
 

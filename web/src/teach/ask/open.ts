@@ -12,7 +12,7 @@ import type { DrawnLogs } from '../../state/places/puzzles';
 import { notifyAboutRun, runsSeen } from '../../state/run/run';
 import { teachPart } from '../../state/places/teach-part';
 import { openDialog } from '../../ui/dialogs';
-import { parseExercise } from '../assignment/course-files';
+import { parseExercise } from '../assignment/assignment-files';
 import { keysOf } from '../assignment/keys';
 import { editInForm } from '../write/draft';
 import { closeEditor, hasWork, openDraft, storedDraft, task, type Draft } from '../own-task/drafts';

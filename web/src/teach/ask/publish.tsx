@@ -10,7 +10,7 @@ import { download, fileName } from '../../ui/download';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { StorageWarning } from '../../ui/storage-warning';
-import { ownTasks, title as assignmentTitle } from '../assignment/course-form';
+import { ownTasks, title as assignmentTitle } from '../assignment/form';
 import { questionsInDoubt, textBeforeEdit } from '../assignment/earlier-tasks';
 import { CheckedWarning, Feedback } from '../assignment/parts';
 import { addOwn, saveReminder } from '../assignment/read-files';

@@ -3,7 +3,7 @@ import { openPuzzles } from '../../puzzles/open';
 import { AskFirst } from '../../ui/fields';
 import { Intro } from '../../site/cards';
 import { draft as formDraft, editInForm, EXAMPLE } from '../write/draft';
-import { nameOf } from '../../share/course';
+import { nameOf } from '../../share/assignment';
 import { allDrafts, deleteDraft } from '../own-task/drafts';
 import { askAboutRun, openEditor } from './open';
 import { newTask, titleOf } from '../own-task/task';

@@ -6,11 +6,11 @@ import {
   isFormEmpty,
   knownIdentity,
   newAssignment,
-  openAssignment,
+  editAssignment,
   otherAssignments,
   switchTo,
 } from './assignments';
-import { title } from './course-form';
+import { title } from './form';
 
 export function AssignmentPicker() {
   const others = otherAssignments();
@@ -25,7 +25,7 @@ export function AssignmentPicker() {
         <select
           aria-label="Your assignments"
           value={open.id}
-          onChange={(event) => openAssignment(event.currentTarget.value)}
+          onChange={(event) => editAssignment(event.currentTarget.value)}
         >
           {all.map((one) => (
             <option key={one.id} value={one.id}>

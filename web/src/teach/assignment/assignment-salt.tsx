@@ -6,7 +6,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { EvictionNote } from '../../ui/eviction-note';
 import { Switch } from '../../ui/fields';
 import { hasSalt } from './assignments';
-import { title as formTitle } from './course-form';
+import { title as formTitle } from './form';
 import { SaltField } from './salt-field';
 import { fillInSalt, keepInFilesOnly, saveSaltFile } from '../salts/salt-files';
 import { awaitsPermission, isFilesOnly, setFilesOnly } from '../salts/secret-storage';

@@ -1,7 +1,7 @@
 /** The teacher's assignments. One is in the form, and each of the others is stored whole under its identity. */
 import { batch, computed } from '@preact/signals';
 import { identityOf, randomId } from '../../share/assignment-id';
-import { COURSE_LIMITS, readCourse, type Course } from '../../share/course';
+import { ASSIGNMENT_LIMITS, readAssignment, type Assignment } from '../../share/assignment';
 import { notify } from '../../state/browser/notices';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { canStore } from '../../state/browser/storage';
@@ -16,8 +16,8 @@ import {
   taskTextsIn,
   parseForm,
   title,
-  type CourseForm,
-} from './course-form';
+  type AssignmentForm,
+} from './form';
 import { noteStorable, readSecret, secretKeys, writeSecret } from '../salts/secret-storage';
 import { freshSalt, isBlank, publishedSalts, formSalt, saltKeyOf, storedSpelling } from '../salts/salts';
 import { forgetDismissed, lastSharedVersion, rememberShared, sharedVersion } from '../salts/shared-version';
@@ -26,10 +26,10 @@ const PREFIX = 'raft-playground.created-assignment ';
 
 const formKeyOf = (id: string) => `${PREFIX}${id}` as const;
 
-export interface Assignment {
-  form: CourseForm;
+export interface TeacherAssignment {
+  form: AssignmentForm;
   salt: string;
-  shared: Course | null;
+  shared: Assignment | null;
 }
 
 /** A form from an earlier release has no identity, but its students have derived one from what it shared. */
@@ -66,32 +66,32 @@ export function ensureIdentity(): string {
   return identity.value;
 }
 
-export function storedAssignment(id: string): Assignment | null {
+export function storedTeacherAssignment(id: string): TeacherAssignment | null {
   const { form, shared } = objectIn(readSecret(formKeyOf(id)));
   if (typeof form !== 'object' || form === null) return null;
 
   const parsed = parseForm({ ...form, identity: id });
   if (readWork(formKeyOf(id)) === readSecret(formKeyOf(id))) noteStorable(taskTextsIn(parsed));
 
-  const course = readCourse(JSON.stringify(shared ?? null), 'course');
+  const assignment = readAssignment(JSON.stringify(shared ?? null), 'course');
   return {
     form: parsed,
     salt: readSecret(saltKeyOf(id)) ?? '',
-    shared: 'place' in course ? null : course,
+    shared: 'place' in assignment ? null : assignment,
   };
 }
 
 /** This browser's version of an assignment, whether or not it is in the form. */
-export function browserVersionOf(id: string | undefined): Assignment | null {
+export function browserVersionOf(id: string | undefined): TeacherAssignment | null {
   if (id === knownIdentity()) return { form: formNow(), salt: formSalt.value, shared: sharedVersion.value };
-  return id === undefined ? null : storedAssignment(id);
+  return id === undefined ? null : storedTeacherAssignment(id);
 }
 
 export function otherAssignments(): { id: string; title: string }[] {
   const keys = secretKeys(PREFIX);
   const ids = keys.map((key) => key.slice(PREFIX.length)).filter((id) => id !== knownIdentity());
 
-  return ids.map((id) => ({ id, title: storedAssignment(id)?.form.title ?? '' }));
+  return ids.map((id) => ({ id, title: storedTeacherAssignment(id)?.form.title ?? '' }));
 }
 
 export function isFormEmpty(): boolean {
@@ -104,7 +104,7 @@ export function isFormEmpty(): boolean {
 
 export const hasAssignments = (): boolean => !isFormEmpty() || otherAssignments().length > 0;
 
-export const assignmentInForm = (): Assignment => ({
+export const assignmentInForm = (): TeacherAssignment => ({
   form: { ...formNow(), identity: ensureIdentity() },
   salt: formSalt.value,
   shared: sharedVersion.value,
@@ -126,7 +126,7 @@ function putAside(): boolean {
   return !writes.includes(false) || !canStore();
 }
 
-function show(assignment: Assignment): void {
+function show(assignment: TeacherAssignment): void {
   batch(() => {
     fillIn(assignment.form);
     formSalt.value = assignment.salt;
@@ -135,7 +135,7 @@ function show(assignment: Assignment): void {
 }
 
 /** Keeps the assignment that was in the form. Returns false, with a notice, if there is no room for it. */
-export function switchTo(assignment: Assignment): boolean {
+export function switchTo(assignment: TeacherAssignment): boolean {
   if (!putAside()) {
     notify('The browser’s storage is full. Save this assignment as a file, and then delete it here.', 'bad');
     return false;
@@ -145,26 +145,29 @@ export function switchTo(assignment: Assignment): boolean {
   return true;
 }
 
-export function openAssignment(id: string): boolean {
-  const assignment = id === knownIdentity() ? null : storedAssignment(id);
+export function editAssignment(id: string): boolean {
+  const assignment = id === knownIdentity() ? null : storedTeacherAssignment(id);
   return assignment !== null && switchTo(assignment);
 }
 
-export const newAssignment = (): Assignment => ({
+export const newAssignment = (): TeacherAssignment => ({
   form: parseForm({ ...NEW_FORM, identity: randomId() }),
   salt: freshSalt(),
   shared: null,
 });
 
 /** The same tasks under a new identity and salt. */
-export function copyOfAssignment(original = formNow(), name = `Copy of ${original.title}`): Assignment {
+export function copyOfAssignment(
+  original = formNow(),
+  name = `Copy of ${original.title}`,
+): TeacherAssignment {
   const form = {
     ...original,
     ...NEW_FORM,
     identity: randomId(),
     earlier: undefined,
     version: undefined,
-    title: name.slice(0, COURSE_LIMITS.title),
+    title: name.slice(0, ASSIGNMENT_LIMITS.title),
   };
   return { ...newAssignment(), form };
 }

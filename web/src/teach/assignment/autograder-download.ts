@@ -1,11 +1,11 @@
-/** Saves the Gradescope autograder for the course in the form. Its files come from this site. */
+/** Saves the Gradescope autograder for the assignment in the form. Its files come from this site. */
 import { autograder, DEFAULT_MINUTES, questionNotes, zipOf } from '../../grading/autograder';
-import { DEFAULT_POINTS, idsOfTasks, ownTexts } from '../../share/course';
+import { DEFAULT_POINTS, idsOfTasks, ownTexts } from '../../share/assignment';
 import { spellingsOf } from '../../share/salt-spellings';
 import { download, fileName } from '../../ui/download';
 import { choicesFor } from './grading-choices';
 import { saltOf } from '../salts/salts';
-import { courseSetUp } from './set-up';
+import { assignmentFromForm } from './set-up';
 import { feedback } from './form-message';
 import { identityOf, nameOfAssignment } from '../../share/assignment-id';
 
@@ -19,24 +19,24 @@ async function readSiteFile(name: string): Promise<Uint8Array> {
 }
 
 export async function saveAutograder(): Promise<void> {
-  const course = await courseSetUp();
-  if (course === null) return;
-  const salt = course.key === undefined ? '' : (saltOf(course) ?? '');
+  const assignment = await assignmentFromForm();
+  if (assignment === null) return;
+  const salt = assignment.key === undefined ? '' : (saltOf(assignment) ?? '');
   const settings = {
     salts: spellingsOf(salt, salt),
-    own: ownTexts(course),
-    ...(course.earlier && { earlier: course.earlier }),
-    assignments: [nameOfAssignment(course)],
-    expected: idsOfTasks(course),
+    own: ownTexts(assignment),
+    ...(assignment.earlier && { earlier: assignment.earlier }),
+    assignments: [nameOfAssignment(assignment)],
+    expected: idsOfTasks(assignment),
     points: DEFAULT_POINTS,
-    ...(course.points && { pointsByTask: course.points }),
+    ...(assignment.points && { pointsByTask: assignment.points }),
     minutes: DEFAULT_MINUTES,
-    visibility: choicesFor(identityOf(course)).visibility,
+    visibility: choicesFor(identityOf(assignment)).visibility,
   };
   feedback.value = { text: 'Packing the autograder…', good: true };
   try {
     const zip = zipOf(await autograder(settings, readSiteFile));
-    const name = `${fileName(course.title, 'course')}-autograder.zip`;
+    const name = `${fileName(assignment.title, 'course')}-autograder.zip`;
     download(name, 'application/zip', new Blob([new Uint8Array(zip)]));
     const secret = salt === '' ? '' : ' It contains your salt, so keep it from students.';
     const warning = questionNotes(settings).join(' ');

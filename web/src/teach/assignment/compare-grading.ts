@@ -2,23 +2,23 @@
 import { compareGrading, type Comparison, type Graded } from '../../grading/versions';
 import type { BundledExercise } from '../../lessons/exercise/bundled-exercises';
 import { knownSalts } from '../salts/salts';
-import type { CourseForm } from './course-form';
+import type { AssignmentForm } from './form';
 import { keysOf } from './keys';
-import { inCourse } from './set-up';
+import { inAssignment } from './set-up';
 
 export function compareForms(
-  one: CourseForm,
-  other: CourseForm,
+  one: AssignmentForm,
+  other: AssignmentForm,
   bundled: readonly BundledExercise[],
   salts: readonly string[] = knownSalts(),
 ): Promise<Comparison> {
   return compareGrading(gradedIn(one, bundled), gradedIn(other, bundled), (task) => keysOf(task, salts));
 }
 
-function gradedIn(form: CourseForm, bundled: readonly BundledExercise[]): Graded {
+function gradedIn(form: AssignmentForm, bundled: readonly BundledExercise[]): Graded {
   const chosen = form.exercises.map((id) => {
     const known = bundled.find((one) => one.id === id);
-    return known ? inCourse(known, form.budgets) : { id };
+    return known ? inAssignment(known, form.budgets) : { id };
   });
 
   return {

@@ -5,7 +5,7 @@
 import type { AnswerKey } from '../../engine/protocol/exercise-protocol';
 import { isSameJson } from '../../share/same-json';
 import { examine } from '../../lessons/exercise/examiner';
-import { nameOf, ownTexts } from '../../share/course';
+import { nameOf, ownTexts } from '../../share/assignment';
 import {
   inDoubt,
   removesQuestion,
@@ -16,7 +16,7 @@ import {
   type TaskFile,
 } from '../own-task/changed-questions';
 import type { Ask } from '../own-task/task-file';
-import { earlier, identity, ownTasks, removeOwn } from './course-form';
+import { earlier, identity, ownTasks, removeOwn } from './form';
 import { keysOf, resealed } from './keys';
 import { isFilesOnly, noteStorable } from '../salts/secret-storage';
 import { isBlank } from '../salts/salts';

@@ -1,6 +1,6 @@
 /** Warns that the form no longer fits the assignment that students may be working on. */
-import type { Course } from '../../share/course';
-import { COURSE_FILE_ENDING, courseFileOf } from '../../share/course-link';
+import type { Assignment } from '../../share/assignment';
+import { ASSIGNMENT_FILE_ENDING, assignmentFileOf } from '../../share/assignment-link';
 import { download, fileName } from '../../ui/download';
 import { isOtherSalt, formSalt } from '../salts/salts';
 import { bundled, tasksSetUp } from './set-up';
@@ -10,9 +10,9 @@ import { ensureIdentity } from './assignments';
 
 const MAX_LINES = 4;
 
-function saveEarlier(shared: Course): void {
-  const name = `${fileName(shared.title, 'course')}-earlier${COURSE_FILE_ENDING}`;
-  download(name, 'application/json', courseFileOf(shared));
+function saveEarlier(shared: Assignment): void {
+  const name = `${fileName(shared.title, 'course')}-earlier${ASSIGNMENT_FILE_ENDING}`;
+  download(name, 'application/json', assignmentFileOf(shared));
 }
 
 function dismiss(): void {

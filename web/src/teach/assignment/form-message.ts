@@ -1,7 +1,7 @@
 /** The message below the assignment's form, which says how the last command went. */
 import { computed, signal } from '@preact/signals';
 import type { Remedy } from '../../state/browser/notices';
-import { formNow } from './course-form';
+import { formNow } from './form';
 import { formSalt } from '../salts/salts';
 
 export interface FeedbackMessage {
@@ -17,7 +17,7 @@ export interface FeedbackMessage {
 /** The result of the last command. */
 export const feedback = signal<FeedbackMessage | null>(null);
 
-// Editing the course makes the result stale.
+// Editing the assignment makes the result stale.
 computed(() => [formNow(), formSalt.value]).subscribe(() => {
   feedback.value = null;
 });

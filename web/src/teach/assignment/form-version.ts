@@ -1,9 +1,9 @@
 /** The form's place in its assignment's history. */
 import { digest } from '../../share/digest';
 import { canonicalJson } from '../../share/same-json';
-import type { CourseForm, FormVersion } from './course-form';
+import type { AssignmentForm, FormVersion } from './form';
 
-function digestOf(form: CourseForm): string {
+function digestOf(form: AssignmentForm): string {
   const { title, due, lessons, exercises, budgets, own, earlier = [], steps, points = {}, counts } = form;
   const texts = own.map(({ text }) => text);
   return digest(
@@ -12,16 +12,16 @@ function digestOf(form: CourseForm): string {
 }
 
 /** Whether the form differs from the last version in its history. */
-export const isEdited = (form: CourseForm): boolean => form.version?.digest !== digestOf(form);
+export const isEdited = (form: AssignmentForm): boolean => form.version?.digest !== digestOf(form);
 
 /** Makes the form as it is now the last version of this history. */
-export const versionOf = (form: CourseForm, history: readonly string[] = []): FormVersion => ({
+export const versionOf = (form: AssignmentForm, history: readonly string[] = []): FormVersion => ({
   history: [...history],
   digest: digestOf(form),
   declined: form.version?.declined ?? [],
 });
 
 /** No file can descend from edits that have never left the form. */
-export function historyOf(form: CourseForm): string[] {
+export function historyOf(form: AssignmentForm): string[] {
   return [...(form.version?.history ?? []), ...(isEdited(form) ? ['not saved'] : [])];
 }

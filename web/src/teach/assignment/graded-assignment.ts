@@ -2,23 +2,23 @@
 import { computed, signal } from '@preact/signals';
 import type { Result } from '../../grading/results';
 import { identityOf } from '../../share/assignment-id';
-import { idsOfTasks } from '../../share/course';
+import { idsOfTasks } from '../../share/assignment';
 import { knownIdentity } from './assignments';
-import type { DroppedCourse } from './course-files';
-import { counts, title, version } from './course-form';
+import type { DroppedAssignment } from './assignment-files';
+import { counts, title, version } from './form';
 import { bundled, tasksSetUp } from './set-up';
 
 /** Without the teacher's marks. */
 export const results = signal<readonly Result[]>([]);
 
-/** The submissions' course, if its file was dropped too, or if it is a ready homework. */
-export const droppedCourse = signal<DroppedCourse | null>(null);
+/** The submissions' assignment, if its file was dropped too, or if it is a ready homework. */
+export const droppedAssignment = signal<DroppedAssignment | null>(null);
 
-export const isReadyHomework = computed(() => droppedCourse.value?.file === null);
+export const isReadyHomework = computed(() => droppedAssignment.value?.file === null);
 
-/** The course in the form, if no other was dropped and some submission belongs to it, or none is judged yet. */
-export const setUpCourse = computed(() => {
-  if (droppedCourse.value !== null) return null;
+/** The assignment in the form, if no other was dropped and some submission belongs to it, or none is judged yet. */
+export const setUpAssignment = computed(() => {
+  if (droppedAssignment.value !== null) return null;
   const tasks = tasksSetUp(bundled.value);
   const ids = idsOfTasks(tasks);
   const isMeant =
@@ -36,7 +36,9 @@ export const setUpCourse = computed(() => {
 });
 
 export const gradedIdentity = (): string | undefined =>
-  droppedCourse.value ? identityOf(droppedCourse.value) : knownIdentity();
+  droppedAssignment.value ? identityOf(droppedAssignment.value) : knownIdentity();
 
 /** A graded item's `earlier` is a position in this list. */
-export const earlierTexts = computed(() => (droppedCourse.value ?? tasksSetUp(bundled.value)).earlier ?? []);
+export const earlierTexts = computed(
+  () => (droppedAssignment.value ?? tasksSetUp(bundled.value)).earlier ?? [],
+);

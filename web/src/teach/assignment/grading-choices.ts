@@ -6,7 +6,7 @@ import { computed, signal } from '@preact/signals';
 import { DEFAULT_VISIBILITY, type Visibility } from '../../grading/autograder';
 import type { GradeColumn } from '../../grading/class/gradebook/gradebook';
 import type { Result } from '../../grading/results';
-import { droppedCourse, gradedIdentity, isReadyHomework, setUpCourse } from './graded-assignment';
+import { droppedAssignment, gradedIdentity, isReadyHomework, setUpAssignment } from './graded-assignment';
 
 interface Choices {
   /** The gradebook's column, once the teacher has chosen it or saved grades in it. */
@@ -34,7 +34,7 @@ const DEFAULTS: Choices = {
 const byAssignment = signal<ReadonlyMap<string, Choices>>(new Map());
 
 function gradedKey(): string {
-  if (droppedCourse.value === null && setUpCourse.value === null) return 'no assignment';
+  if (droppedAssignment.value === null && setUpAssignment.value === null) return 'no assignment';
 
   // A teacher's edit of a ready homework's file has the homework's identity, but is another assignment.
   const identity = gradedIdentity() ?? '';

@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { generatedSetOf } from '../../share/generated-set';
 import { AssignmentSalt } from './assignment-salt';
-import { exercises, ownTasks, steps } from './course-form';
+import { exercises, ownTasks, steps } from './form';
 import { hasKeys } from './keys';
 import { saltOf } from '../salts/salts';
 import { saltedExercises } from './set-up';

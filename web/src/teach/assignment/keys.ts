@@ -4,11 +4,11 @@
  */
 import type { AnswerKeys } from '../../engine/protocol/exercise-protocol';
 import { examine } from '../../lessons/exercise/examiner';
-import { nameOf } from '../../share/course';
+import { nameOf } from '../../share/assignment';
 import { spellingsOf } from '../../share/salt-spellings';
 import { objectIn } from '../../state/browser/saved-work';
-import { otherAssignments, storedAssignment } from './assignments';
-import { formNow } from './course-form';
+import { otherAssignments, storedTeacherAssignment } from './assignments';
+import { formNow } from './form';
 import { linkedExercises, rememberLinked } from './linked-exercises';
 import { knownSalts } from '../salts/salts';
 
@@ -49,7 +49,10 @@ export function sharedForPractice(exercise: string): string | null {
   if (id === undefined) return null;
   rememberLinked(id, exercise);
 
-  const forms = [formNow(), ...otherAssignments().flatMap((other) => storedAssignment(other.id)?.form ?? [])];
+  const forms = [
+    formNow(),
+    ...otherAssignments().flatMap((other) => storedTeacherAssignment(other.id)?.form ?? []),
+  ];
   const form = forms.find(({ own }) => own.some((one) => revealsAnswers(exercise, one.text)));
   if (!form) return null;
 

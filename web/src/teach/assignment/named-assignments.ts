@@ -2,8 +2,8 @@
 import { indexBy } from '../../grading/class/names/index-by';
 import { readyHomeworkNamed } from '../../grading/ready-homework';
 import type { AssignmentName } from '../../share/assignment-id';
-import type { Course } from '../../share/course';
-import { knownIdentity, storedAssignment } from './assignments';
+import type { Assignment } from '../../share/assignment';
+import { knownIdentity, storedTeacherAssignment } from './assignments';
 
 export interface NamedAssignment {
   name: AssignmentName;
@@ -11,7 +11,7 @@ export interface NamedAssignment {
   files: number;
   /** Whether it was created in this browser. */
   isOwn: boolean;
-  ready: Course | undefined;
+  ready: Assignment | undefined;
 }
 
 /** The most frequent comes first. The teacher's own wins a tie, because a student can name any homework. */
@@ -21,7 +21,7 @@ export function assignmentsAmong(names: readonly AssignmentName[]): NamedAssignm
     ([identity, same]) => ({
       name: same[0]!,
       files: same.length,
-      isOwn: identity === knownIdentity() || storedAssignment(identity) !== null,
+      isOwn: identity === knownIdentity() || storedTeacherAssignment(identity) !== null,
       ready: readyAmong(same),
     }),
   );
@@ -29,7 +29,7 @@ export function assignmentsAmong(names: readonly AssignmentName[]): NamedAssignm
 }
 
 /** One edited file must not decide for the class. */
-function readyAmong(names: readonly AssignmentName[]): Course | undefined {
+function readyAmong(names: readonly AssignmentName[]): Assignment | undefined {
   const matches = names.flatMap((name) => readyHomeworkNamed(name) ?? []);
   return matches.length > names.length / 2 ? matches[0] : undefined;
 }

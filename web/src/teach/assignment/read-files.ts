@@ -5,19 +5,19 @@ import type { OpenExercise } from '../../engine/protocol/exercise-protocol';
 import { rounded } from '../../grading/class/class-table/counting';
 import { isSaltName } from '../../share/salt-spellings';
 import { plural } from '../../ui/format';
-import { isValidPoints, DEFAULT_POINTS, COURSE_LIMITS } from '../../share/course';
+import { isValidPoints, DEFAULT_POINTS, ASSIGNMENT_LIMITS } from '../../share/assignment';
 import { kindOf } from '../../share/format';
-import { earlier, exercises, fillIn, formNow, idsInForm, ownTasks, points } from './course-form';
+import { earlier, exercises, fillIn, formNow, idsInForm, ownTasks, points } from './form';
 import { compareForms } from './compare-grading';
-import { courseIn, parseExercise } from './course-files';
-import { addStep } from './course-steps';
+import { assignmentIn, parseExercise } from './assignment-files';
+import { addStep } from './steps';
 import { replaceVersion, textBeforeEdit } from './earlier-tasks';
 import { practiceWarning } from './keys';
 import { fillInSalt, saltInFile } from '../salts/salt-files';
 import { saltOf } from '../salts/salts';
 import { lastSharedVersion, sharedVersion } from '../salts/shared-version';
 import { identityOf } from '../../share/assignment-id';
-import { browserVersionOf, knownIdentity, openAssignment } from './assignments';
+import { browserVersionOf, knownIdentity, editAssignment } from './assignments';
 import { type FeedbackMessage, feedback, withWarnings } from './form-message';
 import { bundled } from './set-up';
 import { askAbout, compareWithFile, openInForm, relationOf } from './versions';
@@ -79,19 +79,19 @@ function pointsOfQuestions({ sheet }: OpenExercise): number | undefined {
   return sheet && rounded(sheet.asks.reduce((sum, ask) => sum + ask.points, sheet.goalPoints));
 }
 
-/** Loads a saved course for editing. Only a private file has the salt, but this browser may have stored it. */
-async function loadCourse(file: File): Promise<FeedbackMessage | null> {
-  const read = await courseIn({ name: file.name, file });
+/** Loads a saved assignment for editing. Only a private file has the salt, but this browser may have stored it. */
+async function loadAssignment(file: File): Promise<FeedbackMessage | null> {
+  const read = await assignmentIn({ name: file.name, file });
   if ('place' in read) return { text: `${file.name}: ${read.place}: ${read.message}`, good: false };
 
-  const course = { ...read, file: file.name };
-  const relation = await relationOf(course);
-  if (relation !== 'unclear' && relation !== 'declined') return openInForm(course, relation === 'same');
+  const assignment = { ...read, file: file.name };
+  const relation = await relationOf(assignment);
+  if (relation !== 'unclear' && relation !== 'declined') return openInForm(assignment, relation === 'same');
 
   // She opened the file on purpose, so an earlier answer does not hold.
-  openAssignment(identityOf(course));
+  editAssignment(identityOf(assignment));
   await fillInSalt();
-  askAbout(course, async () => void (feedback.value = await openInForm(course)));
+  askAbout(assignment, async () => void (feedback.value = await openInForm(assignment)));
   return null;
 }
 
@@ -106,8 +106,8 @@ export async function saveReminder(): Promise<string | null> {
 
 async function addFile(file: File): Promise<FeedbackMessage | null> {
   try {
-    const text = await textOf(file, COURSE_LIMITS.bytes);
-    return kindOf(text) === 'course' ? await loadCourse(file) : await addTaskFile(file.name, text);
+    const text = await textOf(file, ASSIGNMENT_LIMITS.bytes);
+    return kindOf(text) === 'assignment' ? await loadAssignment(file) : await addTaskFile(file.name, text);
   } catch (failure) {
     return { text: `${file.name}: ${(failure as Error).message}`, good: false };
   }

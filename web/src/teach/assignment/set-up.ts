@@ -1,4 +1,4 @@
-/** Builds a course from the form. */
+/** Builds an assignment from the form. */
 import { computed, signal } from '@preact/signals';
 import {
   bundledExercises,
@@ -12,11 +12,11 @@ import {
   idsOfTasks,
   nameOf,
   DEFAULT_POINTS,
-  COURSE_LIMITS,
-  type Course,
-  type CourseExercise,
-} from '../../share/course';
-import { courseFileOf } from '../../share/course-link';
+  ASSIGNMENT_LIMITS,
+  type Assignment,
+  type AssignmentExercise,
+} from '../../share/assignment';
+import { assignmentFileOf } from '../../share/assignment-link';
 import { questionIn } from '../../share/single-question';
 import { importOrNotify } from '../../state/browser/parts';
 import {
@@ -36,10 +36,10 @@ import {
   steps,
   title,
   version,
-  type CourseForm,
+  type AssignmentForm,
   type OwnExercise,
-} from './course-form';
-import { stepsInOrder } from './course-steps';
+} from './form';
+import { stepsInOrder } from './steps';
 import { sealEarlier } from './earlier-tasks';
 import { isEdited, versionOf } from './form-version';
 import { hasKeys, keysOf, resealed } from './keys';
@@ -56,8 +56,8 @@ export const missing = computed(() => {
   const ids = idsInForm(formNow());
   const twice = ids.find((id, nth) => ids.indexOf(id) < nth);
   if (twice !== undefined) return `An exercise and a step have the same id, ${twice}. Remove one of them.`;
-  if (exercises.value.length + ownTasks.value.length > COURSE_LIMITS.exercises)
-    return `An assignment has at most ${COURSE_LIMITS.exercises} exercises and questions. Remove some.`;
+  if (exercises.value.length + ownTasks.value.length > ASSIGNMENT_LIMITS.exercises)
+    return `An assignment has at most ${ASSIGNMENT_LIMITS.exercises} exercises and questions. Remove some.`;
   return lessons.value.length + ids.length === 0 ? 'Choose at least one lesson, exercise or step.' : null;
 });
 
@@ -90,8 +90,8 @@ export function toggle(chosen: typeof lessons, id: string): void {
   chosen.value = now.includes(id) ? now.filter((other) => other !== id) : [...now, id];
 }
 
-/** Builds the course and stores its salt. Reports a missing key or exercise, and returns null. */
-export async function courseSetUp(): Promise<Course | null> {
+/** Builds the assignment and stores its salt. Reports a missing key or exercise, and returns null. */
+export async function assignmentFromForm(): Promise<Assignment | null> {
   const identity = ensureIdentity();
   // Read the salt now: the field may change while the key is computed.
   const its = storedSpelling(formSalt.value) ?? formSalt.value.normalize('NFC');
@@ -133,19 +133,20 @@ export async function courseSetUp(): Promise<Course | null> {
 }
 
 /** All edits since the assignment last left the form count as one, and get one ID. */
-function withHistory(course: Course): Course {
+function withHistory(assignment: Assignment): Assignment {
   const form = formNow();
-  if (form.version === undefined && isUnchangedSinceEarlierRelease(course)) version.value = versionOf(form);
+  if (form.version === undefined && isUnchangedSinceEarlierRelease(assignment))
+    version.value = versionOf(form);
   else if (isEdited(form)) version.value = versionOf(form, [...(form.version?.history ?? []), randomId()]);
 
   const { history } = version.value!;
-  return history.length > 0 ? { ...course, history } : course;
+  return history.length > 0 ? { ...assignment, history } : assignment;
 }
 
 /** Such an assignment keeps its link and its file. The earliest releases did not note what they had shared. */
-function isUnchangedSinceEarlierRelease(course: Course): boolean {
+function isUnchangedSinceEarlierRelease(assignment: Assignment): boolean {
   const shared = sharedVersion.value;
-  return shared ? courseFileOf(shared) === courseFileOf(course) : isFromEarlierRelease();
+  return shared ? assignmentFileOf(shared) === assignmentFileOf(assignment) : isFromEarlierRelease();
 }
 
 /** The custom exercises, with their answer keys sealed under this salt. Reports why that failed, and returns null. */
@@ -209,11 +210,11 @@ export function tasksSetUp(
   all: readonly BundledExercise[],
   custom: readonly OwnExercise[] = ownTasks.value,
   earlierTexts: readonly string[] = earlier.value ?? [],
-): Pick<Course, 'exercises' | 'steps' | 'points' | 'earlier'> {
+): Pick<Assignment, 'exercises' | 'steps' | 'points' | 'earlier'> {
   const ids = isOrdered.value ? exercises.value : inUsualOrder(exercises.value, all);
   const chosen = ids.flatMap((id) => {
     const bundled = all.find((one) => one.id === id);
-    if (bundled) return [inCourse(bundled, budgets.value)];
+    if (bundled) return [inAssignment(bundled, budgets.value)];
     return generatedSetOf(id) ? [{ id }] : [];
   });
 
@@ -229,14 +230,17 @@ export function tasksSetUp(
   return { ...tasks, points: Object.fromEntries(worths) };
 }
 
-export function inCourse(exercise: BundledExercise, changed: CourseForm['budgets']): CourseExercise {
+export function inAssignment(
+  exercise: BundledExercise,
+  changed: AssignmentForm['budgets'],
+): AssignmentExercise {
   const [given, chosen] = [exercise.budget, changed[exercise.id]];
   const same = chosen?.actions === given?.actions && chosen?.time_ms === given?.time_ms;
   if (chosen === undefined || same) return { id: exercise.id };
   return { text: withBudget(exercise.text, chosen) };
 }
 
-/** An exercise with a changed budget. The course carries its full text, since judging goes by that. */
+/** An exercise with a changed budget. The assignment carries its full text, since judging goes by that. */
 export function withBudget(text: string, budget: Budget): string {
   // Drop `$schema`: its path is valid only inside this project.
   return JSON.stringify({ ...(JSON.parse(text) as object), $schema: undefined, budget });

@@ -2,9 +2,9 @@
 import { readStepFile, STEPS, stepVersionOf } from '../../grading/steps';
 import { gradedPartsOf } from '../../grading/versions';
 import { generatedSetOf } from '../../share/generated-set';
-import { idOfExercise, idOfStep, nameOf, nameOfStep, type Course } from '../../share/course';
+import { idOfExercise, idOfStep, nameOf, nameOfStep, type Assignment } from '../../share/assignment';
 
-type Tasks = Pick<Course, 'exercises' | 'steps'>;
+type Tasks = Pick<Assignment, 'exercises' | 'steps'>;
 type Bundled = readonly { id: string; text: string }[];
 
 function tasksById({ exercises, steps = [] }: Tasks, bundled: Bundled) {

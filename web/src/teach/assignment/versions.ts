@@ -7,25 +7,31 @@ import {
   type BundledExercise,
 } from '../../lessons/exercise/bundled-exercises';
 import { identityOf } from '../../share/assignment-id';
-import { idOfExercise, ownTexts, unknownCourseFields, type Course } from '../../share/course';
-import { courseFileOf } from '../../share/course-link';
+import { idOfExercise, ownTexts, unknownAssignmentFields, type Assignment } from '../../share/assignment';
+import { assignmentFileOf } from '../../share/assignment-link';
 import { digest } from '../../share/digest';
 import { importOrNotify } from '../../state/browser/parts';
 import { fillInSalt, fittingSalt } from '../salts/salt-files';
 import { isBlank, isOtherSalt, knownSalts, saltOf } from '../salts/salts';
 import { noteStorable } from '../salts/secret-storage';
-import { assignmentInForm, browserVersionOf, openAssignment, switchTo, type Assignment } from './assignments';
+import {
+  assignmentInForm,
+  browserVersionOf,
+  editAssignment,
+  switchTo,
+  type TeacherAssignment,
+} from './assignments';
 import { compareForms } from './compare-grading';
-import type { CourseFile } from './course-files';
-import { ownOf, version, type CourseForm, type OwnExercise } from './course-form';
+import type { AssignmentFile } from './assignment-files';
+import { ownOf, version, type AssignmentForm, type OwnExercise } from './form';
 import type { FeedbackMessage } from './form-message';
 import { historyOf, versionOf } from './form-version';
-import { droppedCourse } from './graded-assignment';
+import { droppedAssignment } from './graded-assignment';
 import { inUsualOrder, withBudget } from './set-up';
 
-export function formOf(course: Course, all: readonly BundledExercise[]): CourseForm {
+export function formOf(assignment: Assignment, all: readonly BundledExercise[]): AssignmentForm {
   const form = { exercises: [] as string[], budgets: {} as Record<string, Budget>, own: [] as OwnExercise[] };
-  for (const one of course.exercises) {
+  for (const one of assignment.exercises) {
     const id = idOfExercise(one);
     const bundled = all.find((other) => other.id === id);
     if ('id' in one) form.exercises.push(id);
@@ -38,25 +44,25 @@ export function formOf(course: Course, all: readonly BundledExercise[]): CourseF
       } else form.own.push(...ownOf(one.text));
     }
   }
-  const { title, due = '', lessons, steps = [], points } = course;
+  const { title, due = '', lessons, steps = [], points } = assignment;
   return {
     title,
     due,
     lessons,
     steps,
     points,
-    counts: course.counts,
-    earlier: course.earlier,
+    counts: assignment.counts,
+    earlier: assignment.earlier,
     ...form,
     ...(inUsualOrder(form.exercises, all).join() !== form.exercises.join() && { isOrdered: true }),
-    added: unknownCourseFields(course),
+    added: unknownAssignmentFields(assignment),
   };
 }
 
 /** Compares an assignment's file with this browser's version. */
 export async function compareWithFile(
-  stored: Assignment | null,
-  file: Course,
+  stored: TeacherAssignment | null,
+  file: Assignment,
   salts = knownSalts(),
 ): Promise<Comparison> {
   if (stored === null) return 'same';
@@ -67,20 +73,20 @@ export async function compareWithFile(
   return all ? compareForms(stored.form, formOf(file, all), all, salts) : 'unknown';
 }
 
-const contentOf = ({ file: _file, ...course }: CourseFile): Course => course;
+const contentOf = ({ file: _file, ...assignment }: AssignmentFile): Assignment => assignment;
 
-const digestOf = (file: CourseFile): string => digest(courseFileOf(contentOf(file)));
+const digestOf = (file: AssignmentFile): string => digest(assignmentFileOf(contentOf(file)));
 
 /** A file that was dropped for grading, of an assignment that this browser does not store. */
-function droppedVersionOf(identity: string): Course | null {
-  const dropped = droppedCourse.peek();
+function droppedVersionOf(identity: string): Assignment | null {
+  const dropped = droppedAssignment.peek();
   return dropped?.file && identityOf(dropped) === identity ? dropped : null;
 }
 
 /** `first`: the page has no other version. `same`: both grade alike. `unclear`: only the teacher can choose. */
 export type VersionRelation = 'first' | 'newer' | 'same' | 'declined' | 'unclear';
 
-export async function relationOf(file: CourseFile): Promise<VersionRelation> {
+export async function relationOf(file: AssignmentFile): Promise<VersionRelation> {
   const stored = browserVersionOf(identityOf(file));
   const dropped = droppedVersionOf(identityOf(file));
   if (!stored && !dropped) return 'first';
@@ -98,32 +104,32 @@ export async function relationOf(file: CourseFile): Promise<VersionRelation> {
 }
 
 /** Replaces this browser's version. If the two grade alike, the submissions for both stay known. */
-export async function openInForm(file: CourseFile, gradesAlike = false): Promise<FeedbackMessage | null> {
+export async function openInForm(file: AssignmentFile, gradesAlike = false): Promise<FeedbackMessage | null> {
   const all = await importOrNotify(bundledExercises);
   if (all === null) return null;
 
-  const course = contentOf(file);
-  const identity = identityOf(course);
+  const assignment = contentOf(file);
+  const identity = identityOf(assignment);
   const earlier = browserVersionOf(identity)?.form.version ?? droppedVersionOf(identity);
 
   // Undo has to restore both the assignment that was in the form, and the version that the file replaces.
   const before = assignmentInForm();
-  openAssignment(identity);
+  editAssignment(identity);
   const replaced = assignmentInForm();
 
   // A file with a salt has its keys encrypted.
-  if (course.key !== undefined) noteStorable([...ownTexts(course), ...(course.earlier ?? [])]);
+  if (assignment.key !== undefined) noteStorable([...ownTexts(assignment), ...(assignment.earlier ?? [])]);
 
-  const known = course.key === undefined ? '' : saltOf(course);
-  const form: CourseForm = { ...formOf(course, all), identity };
-  form.version = versionOf(form, joinedHistory(course.history, gradesAlike ? earlier?.history : []));
-  if (!switchTo({ form, salt: known ?? '', shared: course })) return null;
-  if (droppedVersionOf(identity)) droppedCourse.value = null;
+  const known = assignment.key === undefined ? '' : saltOf(assignment);
+  const form: AssignmentForm = { ...formOf(assignment, all), identity };
+  form.version = versionOf(form, joinedHistory(assignment.history, gradesAlike ? earlier?.history : []));
+  if (!switchTo({ form, salt: known ?? '', shared: assignment })) return null;
+  if (droppedVersionOf(identity)) droppedAssignment.value = null;
 
   const isSaltKnown = known !== undefined || (await fillInSalt());
   const salted = isSaltKnown ? '' : ' Drop its private file too, or enter the salt.';
   return {
-    text: `“${course.title}” is open for editing.${salted}`,
+    text: `“${assignment.title}” is open for editing.${salted}`,
     good: true,
     remedy: {
       text: 'Undo',
@@ -136,10 +142,10 @@ export async function openInForm(file: CourseFile, gradesAlike = false): Promise
 }
 
 /** Takes a file that grades like the version in use, whose assignment is in the form if this browser stores it. */
-export function addHistoryOf(file: Course): void {
-  const dropped = droppedCourse.peek();
+export function addHistoryOf(file: Assignment): void {
+  const dropped = droppedAssignment.peek();
   if (dropped && droppedVersionOf(identityOf(file))) {
-    droppedCourse.value = { ...dropped, history: joinedHistory(dropped.history, file.history) };
+    droppedAssignment.value = { ...dropped, history: joinedHistory(dropped.history, file.history) };
   } else if (file.history) {
     const own = version.peek() ?? UNSAVED;
     version.value = { ...own, history: joinedHistory(own.history, file.history) };
@@ -150,7 +156,7 @@ export function addHistoryOf(file: Course): void {
 const UNSAVED = { history: [], digest: '', declined: [] };
 
 export interface VersionQuestion {
-  file: CourseFile;
+  file: AssignmentFile;
   /** Whether the version in use descends from the file's. */
   isOlder: boolean;
   useFile(): Promise<void>;
@@ -159,7 +165,7 @@ export interface VersionQuestion {
 /** The files that grade differently from the version in use. No totals are saved until the teacher has chosen. */
 export const versionQuestions = signal<readonly VersionQuestion[]>([]);
 
-export function askAbout(file: CourseFile, useFile: () => Promise<void>): void {
+export function askAbout(file: AssignmentFile, useFile: () => Promise<void>): void {
   const stored = browserVersionOf(identityOf(file));
   const inUse = stored ? historyOf(stored.form) : droppedVersionOf(identityOf(file))?.history;
 
@@ -172,7 +178,7 @@ export async function answer(question: VersionQuestion, usesFile: boolean): Prom
   if (usesFile) {
     await question.useFile();
   } else if (browserVersionOf(identity)) {
-    openAssignment(identity);
+    editAssignment(identity);
     const own = version.peek() ?? UNSAVED;
     version.value = { ...own, declined: [...own.declined, digestOf(question.file)] };
   }

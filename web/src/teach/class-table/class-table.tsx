@@ -13,7 +13,7 @@ import {
   type Student,
 } from '../../grading/class/class-table/class-table';
 import { withoutOverride } from '../../grading/class/marks/overrides';
-import { DEFAULT_POINTS } from '../../share/course';
+import { DEFAULT_POINTS } from '../../share/assignment';
 import { Switch } from '../../ui/fields';
 import { plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
@@ -53,7 +53,7 @@ export function ClassTableView() {
                 <thead>
                   <tr>
                     <th scope="col">Student</th>
-                    {/* The sums come first: a long course does not fit across. */}
+                    {/* The sums come first: a long assignment does not fit across. */}
                     <th scope="col" class="number">
                       Total <small>of {points(most)}</small>
                     </th>

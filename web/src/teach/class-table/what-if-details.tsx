@@ -1,4 +1,4 @@
-/** A "What if?" task as the teacher sees it: in the course form, and with a student's answer. */
+/** A "What if?" task as the teacher sees it: in the assignment form, and with a student's answer. */
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { WhatIfResponse, WhatIfTask } from '../../engine/pkg/raft_playground';

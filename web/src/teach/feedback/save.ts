@@ -6,16 +6,16 @@ import { isZipName } from '../../files/decoded';
 import { feedbackWriter, getsFeedback } from '../../grading/feedback/feedback';
 import type { Core, Sources } from '../../grading/feedback/sources';
 import { examine } from '../../lessons/exercise/examiner';
-import { courseFragment } from '../../share/course-link';
+import { assignmentFragment } from '../../share/assignment-link';
 import { MAX_LINK_LENGTH } from '../../share/link';
 import { isLocalAddress } from '../../share/local-address';
 import { spellingsOf } from '../../share/salt-spellings';
 import { download, fileName } from '../../ui/download';
 import { earlierTexts } from '../assignment/graded-assignment';
-import { keyOfCourse } from '../submissions/graded-puzzles';
+import { keyOfAssignment } from '../submissions/graded-puzzles';
 import { choices } from '../assignment/grading-choices';
 import { judgedWith, linked, textOfSubmission } from '../submissions/submissions';
-import { linkOf } from '../assignment/share-course';
+import { linkOf } from '../assignment/share';
 import { assignmentTitle, classTable, textOfExercise } from '../submissions/class-table-state';
 import { feedbackPage } from './page';
 import { feedbackPaths } from './paths';
@@ -53,7 +53,7 @@ async function zippedPages(sources: Sources, onProgress: OnProgress): Promise<Bl
 }
 
 async function sourcesOnPage(core: Core): Promise<Sources> {
-  const key = await keyOfCourse();
+  const key = await keyOfAssignment();
   if (key === null) throw new Error('the grader failed');
 
   return {
@@ -79,6 +79,6 @@ async function practiceLink(exercise: string, title: string, keys: AnswerKeys): 
   const text = await examine({ ask: 'seal', exercise, keys, salt: '' });
   if (text === null) return undefined;
 
-  const fragment = await courseFragment({ title, lessons: [], exercises: [{ text }] });
+  const fragment = await assignmentFragment({ title, lessons: [], exercises: [{ text }] });
   return fragment.length <= MAX_LINK_LENGTH ? linkOf(fragment) : undefined;
 }

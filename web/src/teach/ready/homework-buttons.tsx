@@ -1,6 +1,6 @@
 /** The two ways to assign a ready homework: as it is, or as the teacher's own copy. */
 import { signal } from '@preact/signals';
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import { isLocalAddress } from '../../share/local-address';
 import { withNewestCases } from '../../share/replica-set';
 import { notify } from '../../state/browser/notices';
@@ -8,22 +8,22 @@ import { teachPart } from '../../state/places/teach-part';
 import { copyOfAssignment, switchTo } from '../assignment/assignments';
 import { Feedback } from '../assignment/parts';
 import { bundled } from '../assignment/set-up';
-import { copyCourse } from '../assignment/share-course';
+import { copyAssignment } from '../assignment/share';
 import { feedback, type FeedbackMessage } from '../assignment/form-message';
 import { formOf } from '../assignment/versions';
 
 interface HomeworkProps {
-  homework: Course;
+  homework: Assignment;
 }
 
 const LOCAL_ADVICE =
   'It works only on this computer. For your students, put the site on a web host, and copy the link there.';
 
 /** Set if the browser refused to copy the last link. */
-const blocked = signal<{ homework: Course; message: FeedbackMessage } | null>(null);
+const blocked = signal<{ homework: Assignment; message: FeedbackMessage } | null>(null);
 
-async function copyLink(homework: Course): Promise<void> {
-  const message = await copyCourse(Promise.resolve(homework));
+async function copyLink(homework: Assignment): Promise<void> {
+  const message = await copyAssignment(Promise.resolve(homework));
   if (message === null) return;
 
   blocked.value = message.link ? { homework, message } : null;
@@ -46,7 +46,7 @@ export function LinkToCopyByHand({ homework }: HomeworkProps) {
   );
 }
 
-function makePrivateCopy(homework: Course): void {
+function makePrivateCopy(homework: Assignment): void {
   // A ready homework keeps the generator that it was released with, but its copy is a new assignment.
   const form = formOf(homework, bundled.value);
   const exercises = form.exercises.map(withNewestCases);

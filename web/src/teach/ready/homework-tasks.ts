@@ -1,5 +1,5 @@
 /** What the cards and the slides say about a ready homework. */
-import { idsOfTasks, pointsOf, type Course } from '../../share/course';
+import { idsOfTasks, pointsOf, type Assignment } from '../../share/assignment';
 import type { Activity } from '../../site/activity';
 import { findActivity } from '../../site/catalog';
 import { puzzleSetOf } from '../../share/puzzle-set';
@@ -21,7 +21,7 @@ export interface HomeworkTask {
   points: number;
 }
 
-export function tasksOf(homework: Course): HomeworkTask[] {
+export function tasksOf(homework: Assignment): HomeworkTask[] {
   const lessons = homework.lessons.map((id) => {
     const activity = findActivity(`lesson ${id}`)!;
     return { title: activity.title, activity, facts: factsOfLesson(activity.minutes), points: 0 };
@@ -53,7 +53,7 @@ function gradedTask(id: string): Omit<HomeworkTask, 'points'> {
 /** The tasks' times are guesses, so their sum should not look exact. */
 const MINUTES_STEP = 5;
 
-export function totalsOf(homework: Course): { minutes: number; points: number } {
+export function totalsOf(homework: Assignment): { minutes: number; points: number } {
   const tasks = tasksOf(homework);
   const minutes = tasks.reduce((sum, { facts }) => sum + facts.minutes, 0);
   return {

@@ -5,7 +5,7 @@ import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../grading/ready-homework';
 import { filesOfDrop, filesOfInput, type Found } from '../../panels/dropped';
 import { pictureOf } from '../../panels/gallery/entries';
 import { Picture } from '../../panels/gallery/picture';
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import { PARTS } from '../../site/catalog';
 import { chapterNumber, LECTURE_LINK, LECTURE_NOTES_LINK } from '../../state/learner/essay';
 import { teachPart } from '../../state/places/teach-part';
@@ -75,7 +75,7 @@ export function Ready() {
   );
 }
 
-function sizeOf(homework: Course): string {
+function sizeOf(homework: Assignment): string {
   const { minutes, points } = totalsOf(homework);
   return `${minutes} min · ${plural(points, 'point')}`;
 }
@@ -141,7 +141,7 @@ function PartCard({ nth }: { nth: number }) {
   );
 }
 
-function Homework({ homework }: { homework: Course }) {
+function Homework({ homework }: { homework: Assignment }) {
   return (
     <div class="ready-section ready-homework">
       <div class="ready-row">

@@ -3,8 +3,8 @@ import { textOf } from '../../files/decoded';
 import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { examine } from '../../lessons/exercise/examiner';
 import type { Dropped } from '../../panels/dropped';
-import { COURSE_LIMITS } from '../../share/course';
-import { readCourseAndSalt } from '../../share/course-link';
+import { ASSIGNMENT_LIMITS } from '../../share/assignment';
+import { readAssignmentAndSalt } from '../../share/assignment-link';
 import { isPrivateName, isSaltName, MAX_SALT_LENGTH, spellingFor } from '../../share/salt-spellings';
 import { notify } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
@@ -39,7 +39,7 @@ export function saveSaltFile(title: string, salt: string): string {
 }
 
 async function saltInPrivateFile(file: File): Promise<string> {
-  const read = readCourseAndSalt(await textOf(file, COURSE_LIMITS.bytes));
+  const read = readAssignmentAndSalt(await textOf(file, ASSIGNMENT_LIMITS.bytes));
   if ('place' in read) throw new Error(`${read.place}: ${read.message}`);
   return read.salt.trim();
 }

@@ -1,10 +1,10 @@
 /**
- * The salts of a teacher's courses. By default the browser stores them, because submissions arrive weeks later and
+ * The salts of a teacher's assignments. By default the browser stores them, because submissions arrive weeks later and
  * predictions, bugs and timeouts cannot be judged without the salt. What students get never contains it.
  */
 import { computed, effect, signal, untracked } from '@preact/signals';
 import { examine } from '../../lessons/exercise/examiner';
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import { spellingFor } from '../../share/salt-spellings';
 import { markDownloaded } from '../../state/browser/saved-work';
 import { isFilesOnly, readSecret, SALT_LIST_KEY, SALT_PREFIX, saltKeys, writeSecret } from './secret-storage';
@@ -18,7 +18,7 @@ const MAX_SALTS = 200;
 
 const storedSalt = computed(() => readSecret(CURRENT_KEY) ?? '');
 
-/** The salt of the course being set up. */
+/** The salt of the assignment being set up. */
 export const formSalt = signal(storedSalt.peek());
 
 effect(() => void (formSalt.value = storedSalt.value));
@@ -34,7 +34,7 @@ const otherSaltKeys = () => saltKeys().filter((key) => key.startsWith(saltKeyOf(
 
 export const markSaltDownloaded = (): void => markDownloaded([CURRENT_KEY, PUBLISHED_KEY]);
 
-/** Whitespace around a salt is ignored. A course without a salt has no secrets. */
+/** Whitespace around a salt is ignored. An assignment without a salt has no secrets. */
 export const isBlank = (text: string): boolean => text.trim() === '';
 
 /** 20 letters and digits: about 100 bits. Letters that look like others are left out. */
@@ -44,10 +44,10 @@ export function freshSalt(): string {
   return Array.from(random, (byte) => letters[byte % letters.length]).join('');
 }
 
-/** The salt of a published course. */
+/** The salt of a published assignment. */
 export interface PublishedSalt {
   title: string;
-  /** The course key derived from the salt. */
+  /** The assignment key derived from the salt. */
   key: string;
   salt: string;
 }
@@ -81,17 +81,17 @@ export function forgetSalts(): void {
   writeSecret(PUBLISHED_KEY, null);
 }
 
-/** The salt of a course published from this browser. */
-export const saltOf = ({ key }: Course): string | undefined =>
+/** The salt of an assignment published from this browser. */
+export const saltOf = ({ key }: Assignment): string | undefined =>
   publishedSalts.value.find((one) => one.key === key)?.salt;
 
 /** The shared version of the assignment in the form, if only a file has its salt. */
-export function awaitingSalt(): Course | null {
+export function awaitingSalt(): Assignment | null {
   const shared = sharedVersion.value;
   return isFilesOnly.value && shared?.key !== undefined && saltOf(shared) === undefined ? shared : null;
 }
 
-/** The spelling of this salt in a course published from this browser. */
+/** The spelling of this salt in an assignment published from this browser. */
 export const storedSpelling = (text: string): string | undefined =>
   publishedSalts.value.findLast((one) => one.salt.trim().normalize() === text.trim().normalize())?.salt;
 
@@ -114,10 +114,10 @@ function isPublishedSalt(value: unknown): value is PublishedSalt {
 }
 
 /** Whether this browser knows that the assignment was made with another salt than `typed`. */
-export function isOtherSalt(course: Course, typed: string): boolean {
+export function isOtherSalt(assignment: Assignment, typed: string): boolean {
   const now = typed.trim().normalize();
-  if (course.key === undefined) return now !== '';
+  if (assignment.key === undefined) return now !== '';
 
-  const earlier = saltOf(course);
+  const earlier = saltOf(assignment);
   return earlier !== undefined && earlier.trim().normalize() !== now;
 }

@@ -3,30 +3,30 @@
  * a file, so this is also the version by which she can grade elsewhere.
  */
 import { signal } from '@preact/signals';
-import type { Course } from '../../share/course';
-import { courseFileOf, readCourseFile } from '../../share/course-link';
+import type { Assignment } from '../../share/assignment';
+import { assignmentFileOf, readAssignmentFile } from '../../share/assignment-link';
 import { writeStorage, readStorage } from '../../state/browser/storage';
 
 const STORAGE_KEY = 'raft-playground.shared-assignment';
 
 const dismissedKey = (identity: string) => `raft-playground.dismissed-assignment ${identity}` as const;
 
-function readStored(key: string = STORAGE_KEY): Course | null {
-  const course = readCourseFile(readStorage(key) ?? '');
-  return 'place' in course ? null : course;
+function readStored(key: string = STORAGE_KEY): Assignment | null {
+  const assignment = readAssignmentFile(readStorage(key) ?? '');
+  return 'place' in assignment ? null : assignment;
 }
 
 export const sharedVersion = signal(readStored());
 
-export function rememberShared(course: Course | null): void {
-  sharedVersion.value = course;
-  writeStorage(STORAGE_KEY, course && courseFileOf(course));
+export function rememberShared(assignment: Assignment | null): void {
+  sharedVersion.value = assignment;
+  writeStorage(STORAGE_KEY, assignment && assignmentFileOf(assignment));
 }
 
 /** Ends the warnings about edits. Students may still have that version, so `lastSharedVersion` keeps it. */
 export function dismissShared(identity: string): void {
   const shared = sharedVersion.peek();
-  if (shared) writeStorage(dismissedKey(identity), courseFileOf(shared));
+  if (shared) writeStorage(dismissedKey(identity), assignmentFileOf(shared));
   rememberShared(null);
 }
 
@@ -34,7 +34,7 @@ export function forgetDismissed(identity: string): void {
   writeStorage(dismissedKey(identity), null);
 }
 
-export function lastSharedVersion(identity: string | undefined): Course | null {
+export function lastSharedVersion(identity: string | undefined): Assignment | null {
   return sharedVersion.peek() ?? (identity === undefined ? null : readStored(dismissedKey(identity)));
 }
 

@@ -12,10 +12,10 @@ import { asCsvFile } from '../../grading/results';
 import { STEPS } from '../../grading/steps';
 import { identityOf } from '../../share/assignment-id';
 import { generatedSetOf } from '../../share/generated-set';
-import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../../share/course';
+import { idsOfTasks, nameOf, nameOfStep, ownTexts } from '../../share/assignment';
 import { numberIn } from '../../share/typed-number';
 import { download } from '../../ui/download';
-import { droppedCourse, gradedIdentity, results, setUpCourse } from '../assignment/graded-assignment';
+import { droppedAssignment, gradedIdentity, results, setUpAssignment } from '../assignment/graded-assignment';
 import { choices, choose, forgetChoices, isAccepted, isColumnTaken } from '../assignment/grading-choices';
 import {
   isOutdated,
@@ -53,7 +53,7 @@ export const canExport = computed(
 );
 
 // The teacher accepted certain totals, and an edit would give others.
-computed(() => JSON.stringify(droppedCourse.value ?? tasksSetUp(bundled.value))).subscribe(() =>
+computed(() => JSON.stringify(droppedAssignment.value ?? tasksSetUp(bundled.value))).subscribe(() =>
   forgetChoices('accepted'),
 );
 
@@ -62,7 +62,7 @@ export const knownTexts = computed(() => [
   ...linked.value.values(),
   ...bundled.value.map(({ text }) => text),
   ...droppedTasks.value.values(),
-  ...ownTexts(droppedCourse.value ?? tasksSetUp(bundled.value)),
+  ...ownTexts(droppedAssignment.value ?? tasksSetUp(bundled.value)),
 ]);
 
 export const textOfExercise = (id: string): string | undefined =>
@@ -70,7 +70,7 @@ export const textOfExercise = (id: string): string | undefined =>
 
 const titles = computed(() => {
   const named = knownTexts.value.flatMap((text) => nameOf(text) ?? nameOfStep(text) ?? []);
-  const tasks = droppedCourse.value ?? setUpCourse.value;
+  const tasks = droppedAssignment.value ?? setUpAssignment.value;
   const ids = new Set([
     ...(tasks ? idsOfTasks(tasks) : []),
     ...results.value.map(({ exercise }) => exercise),
@@ -87,14 +87,16 @@ const countsLatest = computed(() => choices.value.countsLatest);
 
 /** The graded assignment as submissions name it, if there is one. */
 export const gradedNames = computed(() => {
-  const tasks = droppedCourse.value ?? setUpCourse.value;
+  const tasks = droppedAssignment.value ?? setUpAssignment.value;
   const identity = gradedIdentity();
   return tasks && identity
     ? [{ identity, title: tasks.title, tasks: idsOfTasks(tasks), history: tasks.history }]
     : [];
 });
 
-export const assignmentTitle = computed(() => (droppedCourse.value ?? setUpCourse.value)?.title ?? '');
+export const assignmentTitle = computed(
+  () => (droppedAssignment.value ?? setUpAssignment.value)?.title ?? '',
+);
 
 // As text, the clues stay equal when the files are graded again, so a large class list is not searched again.
 const cluesAsText = computed(() => JSON.stringify(cluesOf(unmarkedRows.value, assignmentTitle.value)));
@@ -133,7 +135,9 @@ export const awaitsColumns = computed(() => {
 
 /** Whether the submissions name an assignment whose points are unknown here. Their totals would mean nothing. */
 export const lacksAssignment = computed(
-  () => (droppedCourse.value ?? setUpCourse.value) === null && results.value.some(({ made_for }) => made_for),
+  () =>
+    (droppedAssignment.value ?? setUpAssignment.value) === null &&
+    results.value.some(({ made_for }) => made_for),
 );
 
 const awaitsVersion = computed(() =>
@@ -145,7 +149,7 @@ export const canSaveTotals = computed(
 );
 
 export const classTable = computed(() => {
-  const tasks = droppedCourse.value ?? setUpCourse.value;
+  const tasks = droppedAssignment.value ?? setUpAssignment.value;
 
   return classTableOf(unmarkedRows.value, {
     assignments: gradedNames.value,

@@ -8,7 +8,7 @@ import type {
 import type { Row } from '../../grading/class/class-table/class-table';
 import { puzzleAnswersIn } from '../../lessons/answers/puzzles';
 import { examine } from '../../lessons/exercise/examiner';
-import { droppedCourse } from '../assignment/graded-assignment';
+import { droppedAssignment } from '../assignment/graded-assignment';
 import { judgedWith, textOfSubmission } from './submissions';
 import { storedSpelling } from '../salts/salts';
 import { textOfExercise } from './class-table-state';
@@ -19,16 +19,17 @@ export interface AnsweredPuzzle {
 }
 
 /** The key that the students' pages had. Null if the core has failed. */
-export async function keyOfCourse(): Promise<string | null> {
+export async function keyOfAssignment(): Promise<string | null> {
   const salt = judgedWith.peek() ?? '';
   return (
-    droppedCourse.peek()?.key ?? examine({ ask: 'key', salt: storedSpelling(salt) ?? salt.normalize('NFC') })
+    droppedAssignment.peek()?.key ??
+    examine({ ask: 'key', salt: storedSpelling(salt) ?? salt.normalize('NFC') })
   );
 }
 
 /** Whose puzzles or cases a file answers, and its answers. Null if the file is gone. */
 async function answeredIn({ file, exercise, tag }: Row) {
-  const key = await keyOfCourse();
+  const key = await keyOfAssignment();
   const text = await textOfSubmission(file);
   if (key === null || text === null) return null;
 

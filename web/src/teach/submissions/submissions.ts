@@ -14,13 +14,13 @@ import { descendsFrom, withTask } from '../../grading/versions';
 import { count, plural } from '../../ui/format';
 import { bundledExercises } from '../../lessons/exercise/bundled-exercises';
 import { variesByStudent } from '../../lessons/answers/task';
-import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Course } from '../../share/course';
+import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Assignment } from '../../share/assignment';
 import { isJudged, skippedMessage } from '../../share/submission-files';
 import { spellingsOf } from '../../share/salt-spellings';
 import { beginningOf, isSame, MAX_SUBMISSIONS, type Dropped, type Found } from '../../panels/dropped';
-import { courseFilesIn, type CourseFile, type TaskFile } from '../assignment/course-files';
+import { assignmentFilesIn, type AssignmentFile, type TaskFile } from '../assignment/assignment-files';
 import {
-  droppedCourse,
+  droppedAssignment,
   gradedIdentity,
   earlierTexts,
   isReadyHomework,
@@ -37,8 +37,8 @@ import { awaitingSalt, isBlank, formSalt, saltOf, storedSpelling, spellingOfKey 
 import { bundled, dependsOnSalt, tasksSetUp } from '../assignment/set-up';
 import { withZipsApart, withZipsOpened, type DatedFile } from './zipped';
 import { assignmentNamedIn, identityOf, randomId, type AssignmentName } from '../../share/assignment-id';
-import { browserVersionOf, openAssignment } from '../assignment/assignments';
-import { formNow, idsInForm } from '../assignment/course-form';
+import { browserVersionOf, editAssignment } from '../assignment/assignments';
+import { formNow, idsInForm } from '../assignment/form';
 import type { FeedbackMessage } from '../assignment/form-message';
 import { addTaskFile } from '../assignment/read-files';
 import { addHistoryOf, askAbout, openInForm, relationOf, versionQuestions } from '../assignment/versions';
@@ -75,10 +75,10 @@ export const marksRead = signal<readonly Mark[]>([]);
 /** Errors about the dropped files. */
 export const wrong = signal<readonly string[]>([]);
 
-/** The salt that was typed, or stored for the dropped course, and the assignment that was being graded then. */
+/** The salt that was typed, or stored for the dropped assignment, and the assignment that was being graded then. */
 const typed = signal<{ text: string; identity: string | undefined } | null>(null);
 
-/** The salt for judging. Defaults to that of the course being set up. */
+/** The salt for judging. Defaults to that of the assignment being set up. */
 export const gradingSalt = computed(() =>
   isReadyHomework.value ? '' : (typed.value?.text ?? formSalt.value),
 );
@@ -92,7 +92,7 @@ export const judgedWith = signal<string | null>(null);
 
 /** Everything besides the salt that decides a verdict: the texts of the teacher's tasks, with their answer keys. */
 const taskTexts = computed(() => {
-  const assigned = ownTexts(droppedCourse.value ?? tasksSetUp(bundled.value));
+  const assigned = ownTexts(droppedAssignment.value ?? tasksSetUp(bundled.value));
   return JSON.stringify([assigned, earlierTexts.value, [...droppedTasks.value], [...linkedExercises()]]);
 });
 
@@ -109,16 +109,16 @@ export const regradeAfterEdits = (): (() => void) =>
     if (isOutdated.value && preparing.value === null) untracked(() => void judge());
   });
 
-/** A warning, if the salt used for judging does not match the course. */
+/** A warning, if the salt used for judging does not match the assignment. */
 export const wrongSalt = signal<string | null>(null);
 
 const needsSalt = ({ kind, exercise }: Result): boolean => dependsOnSalt(kind) && !linked.value.has(exercise);
 
-/** Whether some submissions were judged without a salt although their course may have one. */
+/** Whether some submissions were judged without a salt although their assignment may have one. */
 export const lacksSalt = computed(
   () =>
     isBlank(gradingSalt.value) &&
-    (droppedCourse.value ?? awaitingSalt()) === null &&
+    (droppedAssignment.value ?? awaitingSalt()) === null &&
     results.value.some(needsSalt),
 );
 
@@ -234,65 +234,66 @@ async function takeFiles(found: Found): Promise<void> {
   ]);
   skippedFiles.value = Array.from(paths, (path) => skippedFile(path, submitters));
   const isAlone = others.length === files.length;
-  const given = await courseFilesIn(others, isAlone, gradingSalt.value);
+  const given = await assignmentFilesIn(others, isAlone, gradingSalt.value);
   wrong.value = [...wrong.value, ...given.wrong];
 
-  const { courses } = given;
-  const isSuperseded = (course: Course): boolean =>
-    courses.some(
-      (one) => identityOf(one) === identityOf(course) && descendsFrom(one.history, course.history),
+  const { assignments } = given;
+  const isSuperseded = (assignment: Assignment): boolean =>
+    assignments.some(
+      (one) => identityOf(one) === identityOf(assignment) && descendsFrom(one.history, assignment.history),
     );
-  for (const course of courses.filter((one) => !isSuperseded(one))) await takeCourse(course);
+  for (const assignment of assignments.filter((one) => !isSuperseded(one))) await takeAssignment(assignment);
   for (const task of given.tasks) await takeTask(task);
 
   if (given.marks.length > 0) {
     marksRead.value = given.marks;
     storeFromFile(given.marks);
   }
-  if (isFirstDrop && courses.length === 0 && droppedCourse.value === null) chooseAssignment(names);
+  if (isFirstDrop && assignments.length === 0 && droppedAssignment.value === null) chooseAssignment(names);
 }
 
-async function takeCourse(course: CourseFile): Promise<void> {
-  const identity = identityOf(course);
+async function takeAssignment(assignment: AssignmentFile): Promise<void> {
+  const identity = identityOf(assignment);
   const isStored = browserVersionOf(identity) !== null;
-  const relation = await relationOf(course);
+  const relation = await relationOf(assignment);
 
   async function useFile(): Promise<void> {
-    if (!isStored) droppedCourse.value = course;
-    const opened = isStored && (await openInForm(course));
-    if (opened) editNote.value = { ...opened, text: `${course.file} has replaced this browser’s version.` };
-    await typeSaltOf(course);
+    if (!isStored) droppedAssignment.value = assignment;
+    const opened = isStored && (await openInForm(assignment));
+    if (opened)
+      editNote.value = { ...opened, text: `${assignment.file} has replaced this browser’s version.` };
+    await typeSaltOf(assignment);
   }
 
   if (isStored) chooseOwn(identity);
   if (relation === 'first' || relation === 'newer') return useFile();
 
   if (relation === 'same') {
-    addHistoryOf(course);
-    editNote.value = { text: `${course.file} grades like the version in use.`, good: true };
+    addHistoryOf(assignment);
+    editNote.value = { text: `${assignment.file} grades like the version in use.`, good: true };
   }
   if (relation === 'declined')
     editNote.value = {
-      text: `You kept this browser’s version instead of ${course.file}. To change that, open the file under “Your assignments”.`,
+      text: `You kept this browser’s version instead of ${assignment.file}. To change that, open the file under “Your assignments”.`,
       good: true,
     };
-  if (relation === 'unclear') askAbout(course, () => useFile().then(judge));
+  if (relation === 'unclear') askAbout(assignment, () => useFile().then(judge));
 
   // The version in use may need this file's salt, but not another one.
-  const key = isStored ? lastSharedVersion(identity)?.key : droppedCourse.value?.key;
-  if (relation === 'same' || key === course.key) await typeSaltOf(course);
+  const key = isStored ? lastSharedVersion(identity)?.key : droppedAssignment.value?.key;
+  if (relation === 'same' || key === assignment.key) await typeSaltOf(assignment);
 }
 
-async function typeSaltOf(course: Course): Promise<void> {
-  const salt = saltOf(course) ?? (await fittingSalt(course.key)) ?? typed.value?.text;
+async function typeSaltOf(assignment: Assignment): Promise<void> {
+  const salt = saltOf(assignment) ?? (await fittingSalt(assignment.key)) ?? typed.value?.text;
   if (salt !== undefined) typeSalt(salt);
 }
 
 /** A task's file is an edit of the assignment that is being graded, if that has the task. */
 async function takeTask({ file, id, text }: TaskFile): Promise<void> {
-  const dropped = droppedCourse.value;
+  const dropped = droppedAssignment.value;
   if (dropped && idsOfTasks(dropped).includes(id)) {
-    droppedCourse.value = {
+    droppedAssignment.value = {
       ...withTask(dropped, id, text),
       history: [...(dropped.history ?? []), randomId()],
     };
@@ -315,15 +316,15 @@ function chooseAssignment(names: readonly AssignmentName[]): void {
 
 export function chooseOwn(identity: string): void {
   batch(() => {
-    openAssignment(identity);
-    droppedCourse.value = null;
+    editAssignment(identity);
+    droppedAssignment.value = null;
     if (typed.value?.identity !== identity && !isBlank(formSalt.value)) typed.value = null;
   });
 }
 
 /** Leaves the teacher's form and her salt alone. */
-export function chooseReady(homework: Course): void {
-  droppedCourse.value = { ...homework, file: null };
+export function chooseReady(homework: Assignment): void {
+  droppedAssignment.value = { ...homework, file: null };
 }
 
 /** The text of the submission with this name in the table; null if it has none. */
@@ -367,7 +368,7 @@ export async function judge(): Promise<void> {
   judgedWith.value = gradingSalt.value;
   judgedTaskTexts.value = taskTexts.value;
   const earlier = earlierTexts.value;
-  const key = (droppedCourse.value ?? awaitingSalt())?.key;
+  const key = (droppedAssignment.value ?? awaitingSalt())?.key;
   const spelling =
     key === undefined ? storedSpelling(gradingSalt.value) : await spellingOfKey(key, gradingSalt.value);
   const why = saltError(spelling);
@@ -409,8 +410,10 @@ export async function judge(): Promise<void> {
 
 /** Custom exercises, of the assignment that is being graded, and the dropped ones that it lacks. */
 async function ownTextsNow(): Promise<string[]> {
-  const ofCourse = ownTexts(droppedCourse.value ?? tasksSetUp(await bundledExercises().catch(() => [])));
-  return [...tasksById([...droppedTasks.value.values(), ...ofCourse]).values()];
+  const ofAssignment = ownTexts(
+    droppedAssignment.value ?? tasksSetUp(await bundledExercises().catch(() => [])),
+  );
+  return [...tasksById([...droppedTasks.value.values(), ...ofAssignment]).values()];
 }
 
 /** A link from long ago must not replace the assignment's exercise, or a bundled one. */
@@ -426,9 +429,9 @@ function tasksById(texts: readonly string[]): Map<string, string> {
   return new Map(texts.map((text) => [(nameOf(text) ?? nameOfStep(text))?.id ?? text, text]));
 }
 
-/** `spelling` is the spelling of the salt that matches the course's key, if any. */
+/** `spelling` is the spelling of the salt that matches the assignment's key, if any. */
 function saltError(spelling: string | undefined): string | null {
-  const assignment = droppedCourse.value ?? awaitingSalt();
+  const assignment = droppedAssignment.value ?? awaitingSalt();
   if (assignment === null) return null;
   const { key, title } = assignment;
   if (key === undefined) {
@@ -469,7 +472,7 @@ export function clear(): void {
     notJudged.value = 0;
     marksRead.value = [];
     progress.value = null;
-    droppedCourse.value = null;
+    droppedAssignment.value = null;
     editNote.value = null;
     versionQuestions.value = [];
     droppedTasks.value = new Map();

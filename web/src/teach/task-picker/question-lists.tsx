@@ -1,17 +1,17 @@
-/** The single questions in the course form. The form keeps them among the teacher's own exercises. */
+/** The single questions in the assignment form. The form keeps them among the teacher's own exercises. */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { WhatIfTask } from '../../engine/pkg/raft_playground';
 import { QUESTION_TITLES, type DrawnQuestion } from '../../share/puzzle-questions';
-import { COURSE_LIMITS } from '../../share/course';
+import { ASSIGNMENT_LIMITS } from '../../share/assignment';
 import { questionIn, textOfQuestion, whatIfTaskIn, type SingleQuestion } from '../../share/single-question';
 import { KIND_NAMES, type Activity } from '../../site/activity';
 import { findActivity } from '../../site/catalog';
 import { notifyError } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
-import { ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/course-form';
+import { ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/form';
 import { FACTS_OF_DRAWING, FACTS_OF_WHAT_IF } from '../assignment/task-facts';
 import { TaskRow } from './task-row';
 
@@ -45,7 +45,7 @@ function addWhatIf(task: WhatIfTask, name: string): void {
   const title = task.question ? `What if: ${name}` : `What if (${number}): ${name}`;
   const id = `what-if-${task.question ?? number}`;
   removeOwn(id);
-  addQuestion({ id, title: title.slice(0, COURSE_LIMITS.title), kind: 'what-if', task });
+  addQuestion({ id, title: title.slice(0, ASSIGNMENT_LIMITS.title), kind: 'what-if', task });
 }
 
 async function addOwnChange(task: WhatIfTask): Promise<void> {

@@ -1,4 +1,4 @@
-/** The rows of "You are the replica" in the course form. */
+/** The rows of "You are the replica" in the assignment form. */
 import { useSignal } from '@preact/signals';
 import {
   idOfReplicaSet,
@@ -10,7 +10,7 @@ import {
 } from '../../share/replica-set';
 import type { ChapterId } from '../../state/learner/essay';
 import { Select } from '../../ui/select';
-import { exercises, replaceExercise } from '../assignment/course-form';
+import { exercises, replaceExercise } from '../assignment/form';
 import { REPLICA_OFFERS } from '../assignment/replica-offers';
 import { toggle } from '../assignment/set-up';
 import { factsOfCases } from '../assignment/task-facts';

@@ -1,4 +1,4 @@
-/** The rows of the course form: lessons, exercises, puzzles, steps of code, and the teacher's own tasks. */
+/** The rows of the assignment form: lessons, exercises, puzzles, steps of code, and the teacher's own tasks. */
 import type { ComponentChildren } from 'preact';
 import { useSignal } from '@preact/signals';
 import type { ExerciseKind } from '../../engine/protocol/exercise-protocol';
@@ -13,14 +13,14 @@ import {
   type PuzzleSet,
 } from '../../share/puzzle-set';
 import { DIFFICULTIES, type QuestionId } from '../../share/puzzle-questions';
-import { nameOfStep } from '../../share/course';
+import { nameOfStep } from '../../share/assignment';
 import { questionIn } from '../../share/single-question';
 import { KIND_NAMES, type Activity } from '../../site/activity';
 import { NumberField } from '../../ui/fields';
 import { Select } from '../../ui/select';
-import { budgets, exercises, lessons, ownTasks, replaceExercise, steps } from '../assignment/course-form';
+import { budgets, exercises, lessons, ownTasks, replaceExercise, steps } from '../assignment/form';
 import { removeTask } from '../assignment/earlier-tasks';
-import { removeStep, toggleStep } from '../assignment/course-steps';
+import { removeStep, toggleStep } from '../assignment/steps';
 import { FilePicker } from '../assignment/parts';
 import { QuestionAdders, OwnQuestions } from './question-lists';
 import { hasSalt } from '../assignment/assignments';
@@ -105,7 +105,7 @@ export function ExerciseRow({ activity }: RowProps) {
 
 const chosenPuzzleSets = (): PuzzleSet[] => exercises.value.flatMap((id) => puzzleSetOf(id) ?? []);
 
-/** A course that was written by hand may have several sets with one question. The catalog's row has the first. */
+/** An assignment that was written by hand may have several sets with one question. The catalog's row has the first. */
 function FurtherPuzzleSets() {
   const chosen = chosenPuzzleSets();
   const further = chosen.filter((set) => chosen.find((other) => other.question === set.question) !== set);

@@ -6,7 +6,7 @@ import { KindFilter } from '../../site/cards';
 import { ACTIVITIES } from '../../site/catalog';
 import { CHAPTERS, type ChapterId } from '../../state/learner/essay';
 import { plural } from '../../ui/format';
-import { exercises, lessons, ownTasks, steps } from '../assignment/course-form';
+import { exercises, lessons, ownTasks, steps } from '../assignment/form';
 import { taskFor, WhatIfRow } from './question-lists';
 import { hasReplicaRows, ReplicaRows } from './replica-rows';
 import { ExerciseRow, LessonRow, Own, OwnRows, PuzzleRow, StepRow } from './task-lists';

@@ -1,11 +1,11 @@
-/** One task in the course form: what to know about it, its points, and a preview on request. */
+/** One task in the assignment form: what to know about it, its points, and a preview on request. */
 import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import { DEFAULT_POINTS, MAX_POINTS } from '../../share/course';
+import { DEFAULT_POINTS, MAX_POINTS } from '../../share/assignment';
 import { NumberField } from '../../ui/fields';
 import { Icon } from '../../ui/icons';
 import { onDemand } from '../../ui/on-demand';
-import { points } from '../assignment/course-form';
+import { points } from '../assignment/form';
 import type { TaskFacts } from '../assignment/task-facts';
 import type { Previewed } from './task-preview';
 
@@ -25,7 +25,7 @@ interface TaskRowProps {
   /** For a task that the teacher has added. */
   remove?(): void;
   edit?(): void;
-  /** The task's id, if it is in the course and earns points. */
+  /** The task's id, if it is in the assignment and earns points. */
   graded?: string | undefined;
   /** Further settings of a graded task. */
   children?: ComponentChildren;

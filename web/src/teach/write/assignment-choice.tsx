@@ -1,6 +1,6 @@
 /** An assignment's file is not an exercise, but it may hold some that the teacher wants to edit. */
-import { nameOf } from '../../share/course';
-import { readCourseFile } from '../../share/course-link';
+import { nameOf } from '../../share/assignment';
+import { readAssignmentFile } from '../../share/assignment-link';
 import { questionIn } from '../../share/single-question';
 
 interface Props {
@@ -11,19 +11,19 @@ interface Props {
 }
 
 export function AssignmentChoice({ file, choose, close }: Props) {
-  const course = readCourseFile(file);
-  const tasks = 'place' in course ? [] : course.exercises;
+  const assignment = readAssignmentFile(file);
+  const tasks = 'place' in assignment ? [] : assignment.exercises;
   const exercises = tasks.flatMap((one) => ('text' in one && questionIn(one.text) === null ? one.text : []));
 
   return (
     <div class="write-opened">
-      {'place' in course ? (
+      {'place' in assignment ? (
         <p role="alert">
-          This file is an assignment, and cannot be read: {course.place}: {course.message}
+          This file is an assignment, and cannot be read: {assignment.place}: {assignment.message}
         </p>
       ) : (
         <p role="status">
-          <b>{course.title}</b> is a whole assignment.{' '}
+          <b>{assignment.title}</b> is a whole assignment.{' '}
           {exercises.length > 0 ? 'Choose the exercise to edit.' : 'It has no exercises of your own to edit.'}
         </p>
       )}

@@ -11,8 +11,8 @@ import { openDialog } from '../../ui/dialogs';
 import { download } from '../../ui/download';
 import { markDownloaded, sharedText } from '../../state/browser/saved-work';
 import { settings } from '../../state/run/run';
-import { parseExercise } from '../assignment/course-files';
-import { copyCourse } from '../assignment/share-course';
+import { parseExercise } from '../assignment/assignment-files';
+import { copyAssignment } from '../assignment/share';
 import type { FeedbackMessage } from '../assignment/form-message';
 import { sharedForPractice } from '../assignment/keys';
 import { warningsAbout } from './warnings';
@@ -135,13 +135,13 @@ export function saveDraft({ id }: Pick<OpenExercise, 'id'>): FeedbackMessage {
   return noteShared(draft.peek(), { text: '', good: true });
 }
 
-/** Copies the link to a course that holds only this exercise. */
+/** Copies the link to an assignment that holds only this exercise. */
 export async function copyExercise(
   title: string,
   pending: Promise<string | null>,
 ): Promise<FeedbackMessage | null> {
   // Do not await first: some browsers allow copying only within the click itself.
-  const result = await copyCourse(
+  const result = await copyAssignment(
     pending.then((text) => (text === null ? null : { title, lessons: [], exercises: [{ text }] })),
   );
 

@@ -22,7 +22,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower l
   expect(lint('src/panels/share/address.ts', '../../teach/teach', kind)).toEqual([
     'panels must not import teach.',
   ]);
-  expect(lint('src/teach/assignment/course-files.ts', '../../../cli/files', kind)).toEqual([
+  expect(lint('src/teach/assignment/assignment-files.ts', '../../../cli/files', kind)).toEqual([
     'teach must not import cli.',
   ]);
   expect(lint('src/engine/run/queue.ts', '../../add-styles', kind)).toEqual(['engine must not import ui.']);

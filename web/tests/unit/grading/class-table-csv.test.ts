@@ -32,7 +32,7 @@ const lines = (results: Result[], more: Partial<GradingOptions> = {}): string[] 
     .split('\r\n');
 
 describe('the class table', () => {
-  test('has the course’s tasks in order, totals, and what is missing', () => {
+  test('has the assignment’s tasks in order, totals, and what is missing', () => {
     const results = [result('bob', 'vote', 1), result('ada', 'vote', 0.5), result('ada', 'split', 1)];
     expect(lines([...results, result('bob', 'extra', 1)])).toEqual([
       'Student,Split,Vote,Extra (not counted),Total,Out of,Missing,Notes',
@@ -63,7 +63,7 @@ describe('the class table', () => {
     );
   });
 
-  test('without a course counts every known task that was submitted', () => {
+  test('without an assignment counts every known task that was submitted', () => {
     const results = [result('ada', 'split', 1), result('bob', 'vote', 1)];
     expect(
       lines([...results, result('bob', 'made-up', 0, { verdict: 'unknown-exercise' })], { set: null }),

@@ -6,10 +6,10 @@ import { expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion, Judgement } from '../../../src/engine/protocol/exercise-protocol';
 import { rowsOf, classTableOf } from '../../../src/grading/class/class-table/class-table';
-import type { Course } from '../../../src/share/course';
+import type { Assignment } from '../../../src/share/assignment';
 import { randomBelow, seeds } from '../random';
 import {
-  COURSE,
+  ASSIGNMENT,
   HUNT,
   LOSES_DATA,
   PUZZLES,
@@ -249,8 +249,8 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
     let tab = await browser.open();
     const original = (await tab.bundledExercises()).find((one) => one.id === id)!.text;
 
-    let assignment: Course = { ...COURSE, identity: 'edited', steps: [], exercises: [{ id }] };
-    tab.openCourse(assignment);
+    let assignment: Assignment = { ...ASSIGNMENT, identity: 'edited', steps: [], exercises: [{ id }] };
+    tab.openAssignment(assignment);
     await tab.enter(id);
     await tab.perform(STOPPING_RUN);
     await tab.add();
@@ -280,12 +280,12 @@ test.each(seeds(Number(process.env['ANSWER_SEEDS'] ?? 4)))(
         browser = new StudentBrowser();
         tab = await browser.open();
       }
-      tab.openCourse(assignment);
+      tab.openAssignment(assignment);
       if (changesComputer) await tab.drop(latest);
 
       // An empty attempt must not turn a blank into a zero.
       if (below(4) === 0) {
-        await tab.goToExercise({ exercise: text, key: COURSE.key! });
+        await tab.goToExercise({ exercise: text, key: ASSIGNMENT.key! });
         await tab.startOver();
         await tab.add();
         tab.leaveExercise();
@@ -318,7 +318,7 @@ test('a smaller puzzle set names the task, and keeps the earlier answers until t
   tab.pickWinners(0, [1]);
 
   const id = 'puzzles-v2-winners-easy-1';
-  tab.openCourse({ ...COURSE, steps: [], exercises: [{ id }], points: { [id]: 1 } });
+  tab.openAssignment({ ...ASSIGNMENT, steps: [], exercises: [{ id }], points: { [id]: 1 } });
   expect(textsIn((await tab.save())!)).toEqual([expect.stringContaining(PUZZLES)]);
   expect(tab.label(id)).toBe('Changed: answer again');
 

@@ -3,10 +3,10 @@ import { describe, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
 import type { Program } from '../../../src/files/program';
-import { idOfExercise } from '../../../src/share/course';
+import { idOfExercise } from '../../../src/share/assignment';
 import { programFile, readCodeSubmission, UNPLAYED } from '../../../src/share/shared-program';
 import {
-  COURSE,
+  ASSIGNMENT,
   HUNT,
   LOSES_DATA,
   PUZZLES,
@@ -26,7 +26,7 @@ vi.mock('../../../src/lessons/exercise/examiner', () => {
 });
 
 const STOP = 'stop-the-cluster';
-const STEP = { kind: 'code', id: 'write-vote', owner: `first/${identityOf(COURSE)}` } as const;
+const STEP = { kind: 'code', id: 'write-vote', owner: `first/${identityOf(ASSIGNMENT)}` } as const;
 
 const code = (text: string): Program => ({ main: 'a.js', files: { 'a.js': text } });
 
@@ -47,7 +47,7 @@ function withEditor(tab: Tab, draft: Program | null) {
     },
   };
   tab.setDebuggerLoader(() => Promise.resolve({ parts: { programs: () => editor } as never }));
-  tab.course.value = COURSE;
+  tab.currentAssignment.value = ASSIGNMENT;
   return editor;
 }
 
@@ -141,7 +141,7 @@ test('code that passed an earlier version of a step stays, but is not listed as 
   async function openHarder(): Promise<Tab> {
     const tab = await new StudentBrowser().open();
     withEditor(tab, null);
-    tab.course.value = { ...COURSE, steps: [harder] };
+    tab.currentAssignment.value = { ...ASSIGNMENT, steps: [harder] };
     return tab;
   }
 
@@ -173,7 +173,7 @@ test('a retitled step keeps its code, and another step with the same ID gets non
     const file = { text: programFile({ ...UNPLAYED, ...code(starter), step }) };
     const tab = await browser.open();
     withEditor(tab, null);
-    tab.course.value = { ...COURSE, steps: [file] };
+    tab.currentAssignment.value = { ...ASSIGNMENT, steps: [file] };
     return { tab, file };
   }
 
@@ -318,7 +318,9 @@ describe('what release 9a5151be stored', () => {
     expect(parsed(textsIn((await tab.save())!))).toMatchObject(parsed(Object.values(RELEASED.submission)));
     expect(Object.fromEntries(browser.storage)).toMatchObject(RELEASED.storage);
 
-    expect(Object.fromEntries(COURSE.exercises.map(idOfExercise).map((id) => [id, tab.label(id)]))).toEqual({
+    expect(
+      Object.fromEntries(ASSIGNMENT.exercises.map(idOfExercise).map((id) => [id, tab.label(id)])),
+    ).toEqual({
       'who-wins': 'Not solved',
       [STOP]: 'Solved',
       // That release replaced the solved run with an empty one, and still listed it as solved.
@@ -333,7 +335,7 @@ describe('what release 9a5151be stored', () => {
 
     const { isSolved } = await import('../../../src/lessons/state/progress');
     expect(isSolved(tab.task('two-leaders')), 'on the learning path').toBe(true);
-    const { formNow } = await import('../../../src/teach/assignment/course-form');
+    const { formNow } = await import('../../../src/teach/assignment/form');
     expect(formNow()).toEqual(JSON.parse(RELEASED.storage['raft-playground.set-up']!));
   });
 
@@ -391,7 +393,7 @@ test('two tabs share the teacher’s form and salt', async () => {
   async function openForm() {
     await browser.open();
     return {
-      ...(await import('../../../src/teach/assignment/course-form')),
+      ...(await import('../../../src/teach/assignment/form')),
       ...(await import('../../../src/teach/salts/salts')),
     };
   }

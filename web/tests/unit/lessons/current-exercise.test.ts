@@ -100,6 +100,6 @@ test('a solved submission marks its exercise, unless only the teacher can judge 
     expect(mark()).toBe(verdict === 'solved');
   }
   expect(canJudgeLocally(await begins('bug', { kind: 'bug' }))).toBe(true);
-  const ofCourse = await begins('bug', { kind: 'bug', of: { exercise: 'bug', key: 'a' } });
-  expect(canJudgeLocally(ofCourse)).toBe(false);
+  const ofAssignment = await begins('bug', { kind: 'bug', of: { exercise: 'bug', key: 'a' } });
+  expect(canJudgeLocally(ofAssignment)).toBe(false);
 });

@@ -7,8 +7,8 @@ import { blocksOf, questionsOf, readDocument, readGlossary, readSource } from '.
 import { FIGURES } from '../../../src/essay/figures/figures';
 import { LECTURE_HOMEWORK } from '../../../src/grading/ready-homework';
 import { puzzleSetOf } from '../../../src/share/puzzle-set';
-import { idOfExercise, idsOfTasks, pointsOf } from '../../../src/share/course';
-import { readCourseLink } from '../../../src/share/course-link';
+import { idOfExercise, idsOfTasks, pointsOf } from '../../../src/share/assignment';
+import { readAssignmentLink } from '../../../src/share/assignment-link';
 import { CHAPTERS } from '../../../src/state/learner/essay';
 
 const essay = readDocument('essay');
@@ -160,10 +160,10 @@ test.for([
     expect(pieces.map(({ html }) => html.replace(/<[^>]*>/g, '')).join(' ')).toMatch(phrase);
 });
 
-test('the homework is a course of existing tasks, as a link', async () => {
+test('the homework is an assignment of existing tasks, as a link', async () => {
   const homework = LECTURE_HOMEWORK;
   const [, fragment] = /href="index.html(#course[^"]*)" target/.exec(files.get('lecture.html')!)!;
-  expect(await readCourseLink(fragment!)).toEqual(homework);
+  expect(await readAssignmentLink(fragment!)).toEqual(homework);
   expect(idsOfTasks(homework).flatMap((id) => puzzleSetOf(id)?.generator ?? [])).toEqual([2, 2, 2]);
   for (const id of homework.lessons)
     expect(existsSync(new URL(`../../../src/lessons/${id}`, import.meta.url)), id).toBe(true);

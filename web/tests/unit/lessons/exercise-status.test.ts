@@ -3,7 +3,7 @@ import { expect, onTestFinished, test, vi } from 'vitest';
 import STALE_READ from '../../../../crate/exercises/11-stale-read/solution.json';
 import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../src/engine/protocol/exercise-protocol';
-import { COURSE, STOPPING_RUN, StudentBrowser, textsIn } from '../student-browser';
+import { ASSIGNMENT, STOPPING_RUN, StudentBrowser, textsIn } from '../student-browser';
 
 vi.mock('../../../src/lessons/exercise/examiner', () => {
   const examine = (question: ExerciseQuestion) => Promise.resolve(askExercise(question));
@@ -13,7 +13,7 @@ vi.mock('../../../src/lessons/exercise/examiner', () => {
 
 test('an assignment plays on from the pause at a stale read, and keeps the solution', async () => {
   const tab = await new StudentBrowser().open();
-  tab.openCourse({ ...COURSE, steps: [], exercises: [{ id: 'stale-read' }] });
+  tab.openAssignment({ ...ASSIGNMENT, steps: [], exercises: [{ id: 'stale-read' }] });
   await tab.enter('stale-read');
   onTestFinished(tab.watchExercise(tab.exercise.value!));
 
@@ -37,8 +37,8 @@ test('a goal that holds for a moment stays met while the same run plays on', asy
     goal: [{ says: 'S1 is a candidate.', holds: 'S1.role = candidate' }],
   });
   const tab = await new StudentBrowser().open();
-  tab.openCourse({ ...COURSE, steps: [], exercises: [{ text }] });
-  await tab.goToExercise({ exercise: text, key: COURSE.key! });
+  tab.openAssignment({ ...ASSIGNMENT, steps: [], exercises: [{ text }] });
+  await tab.goToExercise({ exercise: text, key: ASSIGNMENT.key! });
   const at = tab.exercise.value!;
   onTestFinished(tab.watchExercise(at));
 
@@ -62,10 +62,10 @@ test('another homework shows neither the status nor the notice of this one’s a
   await tab.add();
   expect(tab.page.noticeText()).toContain('now in your submission');
 
-  tab.openCourse({ ...COURSE, title: 'Next week', steps: [], exercises: [{ id: 'stale-read' }] });
+  tab.openAssignment({ ...ASSIGNMENT, title: 'Next week', steps: [], exercises: [{ id: 'stale-read' }] });
   expect(tab.page.noticeText()).toBe('');
 
-  tab.openCourse({ ...COURSE, title: 'Review', steps: [] });
+  tab.openAssignment({ ...ASSIGNMENT, title: 'Review', steps: [] });
   await tab.settle();
   expect(tab.label('stop-the-cluster')).toBe('');
 });

@@ -82,7 +82,7 @@ describe('a page', () => {
     expect(judged(text.slice(0, -9)).verdict).toBe('truncated');
   });
 
-  test('gets a course’s key, which gives each student a different run', () => {
+  test('gets an assignment’s key, which gives each student a different run', () => {
     const key = ask({ ask: 'key', salt: 'autumn' });
     expect(key).toMatch(/^[0-9a-f]{64}$/);
     const seed = (tag: string) => ask({ ask: 'open', exercise: 'who-wins', key, tag }).seed;

@@ -110,7 +110,7 @@ describe('the bundled lessons', () => {
     expect(departureOf(await loadLesson('01-one-server'), 0, stamped([put]))).toBe('values');
   });
 
-  it('keep the released ids and numbers of steps, which course links and stored progress refer to', () => {
+  it('keep the released ids and numbers of steps, which assignment links and stored progress refer to', () => {
     expect(Object.fromEntries(LESSONS.map(({ id, steps }) => [id, steps]))).toMatchObject({
       '01-one-server': 6,
       '02-first-election': 6,

@@ -45,18 +45,18 @@ describe('lesson progress', () => {
     solve({ ...own({}), tag: 'ada' });
     expect(isSolved(own({}))).toBe(true);
     for (const words of wordsOnly()) expect(isSolved(own({ [words]: 'Mended' })), words).toBe(true);
-    expect(isSolved({ ...own({}), key: 'b' }), 'the course has another salt').toBe(true);
+    expect(isSolved({ ...own({}), key: 'b' }), 'the assignment has another salt').toBe(true);
     expect(isSolved(own({ budget: { actions: 4 } })), 'another exercise with its id').toBe(false);
   });
 
-  it('tracks a course-specific exercise separately for each course', async () => {
+  it('tracks an exercise with its own runs separately for each assignment', async () => {
     const { isSolved, solve } = await loaded();
-    const inCourse = (exercise: string, kind: ExerciseKind): boolean[] => {
+    const inAssignment = (exercise: string, kind: ExerciseKind): boolean[] => {
       solve({ exercise, kind });
       return ['', 'a'].map((key) => isSolved({ exercise, kind, key }));
     };
-    expect(inCourse('who-wins', 'predict')).toEqual([true, false]);
-    expect(inCourse('two-leaders', 'schedule')).toEqual([true, true]);
+    expect(inAssignment('who-wins', 'predict')).toEqual([true, false]);
+    expect(inAssignment('two-leaders', 'schedule')).toEqual([true, true]);
   });
 
   it('is read from an earlier version’s storage', async () => {

@@ -27,7 +27,7 @@ async function newStudent() {
   const task = () => tab.task(STRAGGLER.id);
 
   async function opens(exercise: string): Promise<void> {
-    tab.openCourseFile(assignmentFile(exercise));
+    tab.openAssignmentFile(assignmentFile(exercise));
     await tab.migrate(task());
     await carryOver(task());
   }

@@ -11,14 +11,14 @@ import { askExercise } from '../../../src/engine/jobs/ask-exercise';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { Queue } from '../../../src/engine/run/queue';
 import { readMarksFile } from '../../../src/grading/class/marks/marks-file';
-import { ownTexts, type Course } from '../../../src/share/course';
+import { ownTexts, type Assignment } from '../../../src/share/assignment';
 import {
-  courseFileOf,
-  courseFragment,
-  readCourseAndSalt,
-  readCourseFile,
-  readCourseLink,
-} from '../../../src/share/course-link';
+  assignmentFileOf,
+  assignmentFragment,
+  readAssignmentAndSalt,
+  readAssignmentFile,
+  readAssignmentLink,
+} from '../../../src/share/assignment-link';
 import { fragmentOf, readLink } from '../../../src/share/link';
 import { readRunFile, runFileOf, type SharedRun } from '../../../src/share/shared-run';
 import { realCore } from '../real-core';
@@ -140,22 +140,22 @@ describe('a run', () => {
   });
 });
 
-describe('a course', () => {
+describe('an assignment', () => {
   const file = stored('week-5.course.json');
 
   test('is the same in its link and in its file', async () => {
-    const course = good(readCourseFile(file));
-    expect(course.title).toBe('Systems, week 5');
-    expect(course.exercises).toHaveLength(3);
-    expect(good(await readCourseLink(stored('course-link.txt').trim()))).toEqual(course);
-    expect(JSON.parse(courseFileOf(course))).toEqual(JSON.parse(file));
+    const assignment = good(readAssignmentFile(file));
+    expect(assignment.title).toBe('Systems, week 5');
+    expect(assignment.exercises).toHaveLength(3);
+    expect(good(await readAssignmentLink(stored('assignment-link.txt').trim()))).toEqual(assignment);
+    expect(JSON.parse(assignmentFileOf(assignment))).toEqual(JSON.parse(file));
   });
 
   test('keeps fields from a later version when it is set up again', async () => {
     const added = { later: ['é'] };
-    const { course } = JSON.parse(file) as { course: Course };
-    const exercises = course.exercises.map((exercise) => ({ ...exercise, ...added }));
-    const later = { ...added, course: { ...course, ...added, exercises }, raft_playground_course: 1 };
+    const { course: assignment } = JSON.parse(file) as { course: Assignment };
+    const exercises = assignment.exercises.map((exercise) => ({ ...exercise, ...added }));
+    const later = { ...added, course: { ...assignment, ...added, exercises }, raft_playground_course: 1 };
     const browser = stubStorage('localStorage');
     for (const [name, text] of storedBy('teacher')) browser.set(name, text);
     const { files } = await pageOfTeacher();
@@ -164,9 +164,9 @@ describe('a course', () => {
     // The form has today's wording of the goal in the exercise with a custom budget.
     const { answer, versionQuestions } = await import('../../../src/teach/assignment/versions');
     await answer(versionQuestions.value[0]!, true);
-    const again = (await (await pageOfTeacher()).setUp.courseSetUp())!;
-    expect(JSON.parse(courseFileOf(again))).toEqual(later);
-    expect(good(await readCourseLink(await courseFragment(again)))).toEqual(again);
+    const again = (await (await pageOfTeacher()).setUp.assignmentFromForm())!;
+    expect(JSON.parse(assignmentFileOf(again))).toEqual(later);
+    expect(good(await readAssignmentLink(await assignmentFragment(again)))).toEqual(again);
   });
 });
 
@@ -178,27 +178,30 @@ describe('a submission', () => {
     expect(judge(stored(`submissions/${name}`)).verdict).toBe('solved');
   });
 
-  test('for a course counts with its file and its salt', () => {
-    const { exercises } = good(readCourseFile(stored('week-5.course.json')));
+  test('for an assignment counts with its file and its salt', () => {
+    const { exercises } = good(readAssignmentFile(stored('week-5.course.json')));
     const own = exercises.flatMap((exercise) => ('text' in exercise ? [exercise.text] : []));
-    const judged = judge(stored('two-leaders-of-course.json'), stored('week-5.salt.txt').trim(), own);
+    const judged = judge(stored('two-leaders-of-assignment.json'), stored('week-5.salt.txt').trim(), own);
     expect(judged).toMatchObject({ verdict: 'solved', tag: 'José Müller' });
   });
 
   test('for a question that was replaced is graded by the earlier key', () => {
-    const course = good(readCourseFile(stored('edited-1.6.course.json')));
+    const assignment = good(readAssignmentFile(stored('edited-1.6.course.json')));
     const hand_in = stored('answer-before-edit-1.6.json');
     const verdictWith = (earlier: string[]) =>
-      askExercise({ ask: 'judge', hand_in, salt: 'between us', own: ownTexts(course), earlier }).verdict;
+      askExercise({ ask: 'judge', hand_in, salt: 'between us', own: ownTexts(assignment), earlier }).verdict;
 
-    expect(verdictWith(course.earlier!)).toBe('solved');
+    expect(verdictWith(assignment.earlier!)).toBe('solved');
     expect(verdictWith([])).toBe('other-version');
   });
 });
 
 test('a private file has the assignment and its salt', () => {
-  const course = good(readCourseFile(stored('week-5.course.json')));
-  expect(readCourseAndSalt(stored('week-5-2.0.private.json'))).toEqual({ course, salt: 'between us' });
+  const assignment = good(readAssignmentFile(stored('week-5.course.json')));
+  expect(readAssignmentAndSalt(stored('week-5-2.0.private.json'))).toEqual({
+    assignment,
+    salt: 'between us',
+  });
 });
 
 type Owner = 'student' | 'teacher' | 'learner-1.6' | 'teacher-columns-1.10' | 'teacher-history';
@@ -228,12 +231,12 @@ describe('browser storage', () => {
     for (const [name, text] of storedBy(whose)) browser.set(name, text);
   };
 
-  test('restores a student’s course, name and solved exercises', async () => {
+  test('restores a student’s assignment, name and solved exercises', async () => {
     comesBack('student');
-    const { course } = await import('../../../src/panels/course');
+    const { currentAssignment } = await import('../../../src/panels/assignment');
     const { isSolved } = await import('../../../src/lessons/state/progress');
     const { studentName } = await import('../../../src/lessons/state/current');
-    const { key, exercises } = course.value!;
+    const { key, exercises } = currentAssignment.value!;
     const solved = exercises.flatMap((one) =>
       'text' in one && isSolved({ exercise: one.text, kind: 'schedule', key: key! }) ? [one.text] : [],
     );
@@ -242,10 +245,10 @@ describe('browser storage', () => {
     expect(solved[0]).toContain('"two-leaders"');
   });
 
-  test('restores a teacher’s draft course and its salt', async () => {
+  test('restores a teacher’s draft assignment and its salt', async () => {
     comesBack('teacher');
     const { setUp, salts } = await pageOfTeacher();
-    expect(salts.saltOf(good(readCourseFile(stored('week-5.course.json'))))).toBe('between us');
+    expect(salts.saltOf(good(readAssignmentFile(stored('week-5.course.json'))))).toBe('between us');
     // An exercise with a custom budget is copied with today's wording. Its version, which submissions name, must stay.
     const withVersions = (file: string): unknown =>
       JSON.parse(file, (key, value: unknown) => {
@@ -253,19 +256,19 @@ describe('browser storage', () => {
         const answer = JSON.stringify(askExercise({ ask: 'open', exercise: value as string, tag: 'Ada' }));
         return /"version":"(\w{16})"/.exec(answer)![1];
       });
-    expect(withVersions(courseFileOf((await setUp.courseSetUp())!))).toEqual(
+    expect(withVersions(assignmentFileOf((await setUp.assignmentFromForm())!))).toEqual(
       withVersions(stored('week-5.course.json')),
     );
   });
 
   test('restores an assignment’s history, the teacher’s choice of a version, and her marks', async () => {
     comesBack('teacher-history');
-    const file = (name: string) => good(readCourseAndSalt(stored(`classes/marks-5/${name}`))).course;
+    const file = (name: string) => good(readAssignmentAndSalt(stored(`classes/marks-5/${name}`))).assignment;
     const { relationOf } = await import('../../../src/teach/assignment/versions');
     expect(await relationOf({ ...file('older.json'), file: 'older.json' })).toBe('declined');
 
     const { setUp } = await pageOfTeacher();
-    expect((await setUp.courseSetUp())!.history).toEqual(file('assignment.json').history);
+    expect((await setUp.assignmentFromForm())!.history).toEqual(file('assignment.json').history);
 
     const { marks } = await import('../../../src/teach/submissions/stored-marks');
     const inFile = good(readMarksFile(stored('classes/marks-5/marks.json')));

@@ -1,5 +1,5 @@
 /** Arranges the results of submissions as a class table of students by tasks. A task is an exercise or a step. */
-import { pointsOf, type Points, type TaskName } from '../../../share/course';
+import { pointsOf, type Points, type TaskName } from '../../../share/assignment';
 import { isJsonOrZip } from '../../../share/submission-files';
 import { placed, unjudged, type Placed, type Result } from '../../results';
 import {

@@ -4,7 +4,7 @@ import type { Done, ExerciseQuestion } from '../../../../src/engine/protocol/exe
 import { leaderRow } from '../../../../src/engine/protocol/packed';
 import type { Puzzle } from '../../../../src/puzzles/types';
 import { splitAtLogs, splitAtTables } from '../../../../src/share/text-blocks';
-import { courseFragment, withoutKeys } from '../../../../src/share/course-link';
+import { assignmentFragment, withoutKeys } from '../../../../src/share/assignment-link';
 import { MAX_LINK_LENGTH } from '../../../../src/share/link';
 import type { Question } from '../../../../src/teach/own-task/task';
 import { randomBelow, seeds } from '../../random';
@@ -390,9 +390,9 @@ test('an assignment with five own tasks fits one link', async () => {
   await finish();
 
   const key = askExercise({ ask: 'key', salt: 'secret' });
-  const course = { title: 'Homework 3', key, lessons: [], exercises: texts.map((text) => ({ text })) };
-  expect((await courseFragment(course)).length).toBeGreaterThan(MAX_LINK_LENGTH);
-  expect((await courseFragment(withoutKeys(course))).length).toBeLessThan(MAX_LINK_LENGTH / 2);
+  const assignment = { title: 'Homework 3', key, lessons: [], exercises: texts.map((text) => ({ text })) };
+  expect((await assignmentFragment(assignment)).length).toBeGreaterThan(MAX_LINK_LENGTH);
+  expect((await assignmentFragment(withoutKeys(assignment))).length).toBeLessThan(MAX_LINK_LENGTH / 2);
 });
 
 test.each(seeds(3))('splitting a question at its tables loses no line (seed %i)', (seed) => {

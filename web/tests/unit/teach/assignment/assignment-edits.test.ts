@@ -5,11 +5,11 @@ import type { AnswerKey, ExerciseQuestion } from '../../../../src/engine/protoco
 import { STEPS } from '../../../../src/grading/steps';
 import { isSameJson } from '../../../../src/share/same-json';
 import { randomId } from '../../../../src/share/assignment-id';
-import { ownTexts } from '../../../../src/share/course';
+import { ownTexts } from '../../../../src/share/assignment';
 import { objectIn } from '../../../../src/state/browser/saved-work';
 import { newAssignment, switchTo } from '../../../../src/teach/assignment/assignments';
-import * as form from '../../../../src/teach/assignment/course-form';
-import { toggleStep } from '../../../../src/teach/assignment/course-steps';
+import * as form from '../../../../src/teach/assignment/form';
+import { toggleStep } from '../../../../src/teach/assignment/steps';
 import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import {
   correctEarlierKey,
@@ -21,8 +21,8 @@ import { keysOf } from '../../../../src/teach/assignment/keys';
 import { formSalt } from '../../../../src/teach/salts/salts';
 import { addFiles, addOwn, saveReminder } from '../../../../src/teach/assignment/read-files';
 import { isPrivateName } from '../../../../src/share/salt-spellings';
-import { copyLink, saveCourse } from '../../../../src/teach/assignment/share-course';
-import { courseSetUp, toggle } from '../../../../src/teach/assignment/set-up';
+import { copyLink, saveAssignmentFile } from '../../../../src/teach/assignment/share';
+import { assignmentFromForm, toggle } from '../../../../src/teach/assignment/set-up';
 import { feedback } from '../../../../src/teach/assignment/form-message';
 import { rememberShared } from '../../../../src/teach/salts/shared-version';
 import { KEYS, SALT, sealed, STRAGGLER } from '../../../straggler';
@@ -104,22 +104,22 @@ beforeEach(async () => {
   await editTask({});
   weigh(50);
 
-  await saveCourse();
+  await saveAssignmentFile();
   saved = new File([savedFiles.at(-1)!], 'old.course.json');
 });
 
 /** Every field of the assignment, of its task, and of the task's questions and keys, as they would be saved. */
 async function allFields(): Promise<Map<string, unknown>> {
-  const course = (await courseSetUp())!;
-  const text = ownTexts(course).at(-1)!;
-  const { exercises, points, history: _history, ...assignment } = course;
+  const assignment = (await assignmentFromForm())!;
+  const text = ownTexts(assignment).at(-1)!;
+  const { exercises, points, history: _history, ...rest } = assignment;
   const { asks, sealed: _, ...task } = objectIn(text) as typeof STRAGGLER & { sealed: string };
   const { asks: keys, ...otherKeys } = (await keysOf(text))!;
 
   const named = (prefix: string, fields: object) =>
     Object.entries(fields).map(([name, value]): [string, unknown] => [prefix + name, value]);
   return new Map([
-    ...named('', { ...assignment, bundled: exercises.slice(0, -1) }),
+    ...named('', { ...rest, bundled: exercises.slice(0, -1) }),
     ...named('points.', points!),
     ...named('task.', { ...task, ...otherKeys, order: asks.map(({ id }) => id) }),
     ...asks.flatMap((ask) => named(`${ask.id}.`, ask)),
@@ -239,7 +239,7 @@ test('an outdated file is noticed while another assignment is open, and is asked
 test('a key that was corrected in another browser replaces the stored one, unless that was edited too', async () => {
   const here = form.formNow();
   await editKey(1, { value: 40 });
-  await saveCourse();
+  await saveAssignmentFile();
   const corrected = new File([savedFiles.at(-1)!], 'new.course.json');
 
   form.fillIn(here);
@@ -264,7 +264,7 @@ test('a task’s file is an edit, which can be undone', async () => {
 
 test('Undo after an outdated file does not ask to save what was saved already', async () => {
   await editKey(1, { value: 40 });
-  await saveCourse();
+  await saveAssignmentFile();
 
   await addFiles([saved]);
   await answer(versionQuestions.value[0]!, true);

@@ -6,7 +6,7 @@ import { readClassList, type ClassList } from '../../../../src/grading/class/cla
 import { rowsOf, classTableOf } from '../../../../src/grading/class/class-table/class-table';
 import { BLANK, unjudged, type Result } from '../../../../src/grading/results';
 import { identityOf, type AssignmentName } from '../../../../src/share/assignment-id';
-import { courseFileOf } from '../../../../src/share/course-link';
+import { assignmentFileOf } from '../../../../src/share/assignment-link';
 import { PUZZLES, StudentBrowser } from '../../student-browser';
 import { dumpOf, QUIZ, STUDENT } from '../../dumps';
 import { realCore } from '../../real-core';
@@ -21,9 +21,9 @@ vi.mock('../../../../src/lessons/exercise/examiner', () => {
 
 test('a released assignment keeps its record under a new title', async () => {
   const tab = await new StudentBrowser(STUDENT.localStorage).open();
-  tab.openCourse(QUIZ);
+  tab.openAssignment(QUIZ);
   await tab.changeResponse(tab.task('what-if-skip-term'), { verdict: 'stalls' });
-  tab.openCourseFile(courseFileOf({ ...QUIZ, title: 'Quiz 1' }));
+  tab.openAssignmentFile(assignmentFileOf({ ...QUIZ, title: 'Quiz 1' }));
   expect(tab.submittedResponse(tab.task('what-if-skip-term'))).toEqual({ verdict: 'stalls' });
 });
 
@@ -51,7 +51,7 @@ test('the newer answer is suggested for each puzzle', async () => {
 
 test('a teacher’s assignment from release 1.1 keeps its identity and salt beside a new one', async () => {
   await new StudentBrowser(dumpOf('teacher').localStorage).open();
-  const { assignmentInForm, newAssignment, openAssignment, switchTo } =
+  const { assignmentInForm, newAssignment, editAssignment, switchTo } =
     await import('../../../../src/teach/assignment/assignments');
   const quiz = assignmentInForm();
   expect(quiz.form.identity).toBe(identityOf(QUIZ));
@@ -60,7 +60,7 @@ test('a teacher’s assignment from release 1.1 keeps its identity and salt besi
   expect(assignmentInForm().form.identity).not.toBe(quiz.form.identity);
   expect(assignmentInForm().salt).not.toBe(quiz.salt);
 
-  openAssignment(identityOf(QUIZ));
+  editAssignment(identityOf(QUIZ));
   expect(assignmentInForm()).toEqual(quiz);
 });
 

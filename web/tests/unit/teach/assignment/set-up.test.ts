@@ -1,8 +1,8 @@
-/** A course that is being set up. */
+/** An assignment that is being set up. */
 import { beforeEach, describe, expect, test, vi } from 'vitest';
-import { courseFileOf } from '../../../../src/share/course-link';
+import { assignmentFileOf } from '../../../../src/share/assignment-link';
 import { readStepFile } from '../../../../src/grading/steps';
-import { idsOfTasks, ownTexts } from '../../../../src/share/course';
+import { idsOfTasks, ownTexts } from '../../../../src/share/assignment';
 import { programFile } from '../../../../src/share/shared-program';
 import { stubStorage } from '../../stored';
 
@@ -30,12 +30,12 @@ beforeEach(() => {
 async function loaded() {
   vi.resetModules();
   return {
-    form: await import('../../../../src/teach/assignment/course-form'),
+    form: await import('../../../../src/teach/assignment/form'),
     setUp: {
       ...(await import('../../../../src/teach/assignment/form-message')),
       ...(await import('../../../../src/teach/assignment/set-up')),
       ...(await import('../../../../src/teach/assignment/read-files')),
-      ...(await import('../../../../src/teach/assignment/share-course')),
+      ...(await import('../../../../src/teach/assignment/share')),
     },
     useFile: async (): Promise<void> => {
       const { answer, versionQuestions } = await import('../../../../src/teach/assignment/versions');
@@ -69,19 +69,19 @@ test('the chosen exercises and the salt survive a reload', async () => {
   }
 });
 
-test('sharing a course stores its salt with it, and saves a private file', async () => {
+test('sharing an assignment stores its salt with it, and saves a private file', async () => {
   vi.stubGlobal('location', { href: 'https://page/' });
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.resolve() } });
   const { form, setUp, salts } = await loaded();
   form.fillIn(chosen);
   salts.formSalt.value = 'between us';
-  const course = (await setUp.courseSetUp())!;
+  const assignment = (await setUp.assignmentFromForm())!;
   await setUp.copyLink();
   expect(downloads.get('week-5.private.json')).toContain('between us');
   salts.formSalt.value = salts.freshSalt();
   const again = await loaded();
-  expect(again.salts.saltOf(course)).toBe('between us');
-  await again.setUp.addFiles([new File([courseFileOf(course)], 'week-5.course.json')]);
+  expect(again.salts.saltOf(assignment)).toBe('between us');
+  await again.setUp.addFiles([new File([assignmentFileOf(assignment)], 'week-5.course.json')]);
   await again.useFile();
   expect(again.salts.formSalt.value).toBe('between us');
   expect(again.setUp.feedback.value!.text).toBe('“Week 5” is open for editing.');
@@ -109,7 +109,7 @@ test('below a host’s root, readable keys stay in the tab, and stored salts sti
     expect(stored()).not.toContain(secret);
   expect(stored()).toContain('between us');
 
-  assignments.openAssignment(first);
+  assignments.editAssignment(first);
   expect([salts.formSalt.value, form.ownTasks.value[0]!.text]).toEqual(['between us', text]);
 
   (await import('../../../../src/teach/salts/secret-storage')).setFilesOnly(false);
@@ -138,7 +138,7 @@ test('forgotten salts leave the browser, and no other tab brings them back', asy
   expect(again.salts.publishedSalts.value.map(({ salt }) => salt)).toEqual(['next week']);
 });
 
-test('a salt typed while the link is being made does not become the course’s', async () => {
+test('a salt typed while the link is being made does not become the assignment’s', async () => {
   vi.stubGlobal('location', { href: 'https://page/' });
   vi.stubGlobal('navigator', { clipboard: { writeText: () => Promise.reject(new Error('no')) } });
   const { form, setUp, salts } = await loaded();
@@ -174,21 +174,21 @@ test('a new assignment gets a generated salt when it is first shared, and keeps 
   form.fillIn(chosen);
   expect(salts.formSalt.value).toBe('');
 
-  const course = (await setUp.courseSetUp())!;
-  expect(salts.saltOf(course)).toMatch(/^[a-z2-9]{20}$/);
-  expect((await (await loaded()).setUp.courseSetUp())!.key).toBe(course.key);
+  const assignment = (await setUp.assignmentFromForm())!;
+  expect(salts.saltOf(assignment)).toMatch(/^[a-z2-9]{20}$/);
+  expect((await (await loaded()).setUp.assignmentFromForm())!.key).toBe(assignment.key);
 });
 
-test('a dropped course file opens for editing, and the previous course can be restored', async () => {
+test('a dropped assignment file opens for editing, and the previous assignment can be restored', async () => {
   const { form, setUp } = await loaded();
   form.fillIn(chosen);
-  const course = (await setUp.courseSetUp())!;
+  const assignment = (await setUp.assignmentFromForm())!;
   form.title.value = 'Another';
-  await setUp.addFiles([new File([courseFileOf(course)], 'week-5.course.json')]);
+  await setUp.addFiles([new File([assignmentFileOf(assignment)], 'week-5.course.json')]);
   expect({ ...form.formNow(), exercises: [...form.exercises.value].sort() }).toEqual({
     ...chosen,
-    identity: course.identity,
-    version: expect.objectContaining({ history: course.history }) as object,
+    identity: assignment.identity,
+    version: expect.objectContaining({ history: assignment.history }) as object,
   });
   setUp.feedback.value!.remedy!.press();
   expect(setUp.feedback.value, 'it was said of what has changed').toBeNull();
@@ -214,17 +214,17 @@ describe('a step of the teacher’s', () => {
   const fileWith = (more: object) =>
     new File([programFile({ ...run, main: 'a.py', files, step, ...more })], 'vote.program.json');
 
-  test('goes into the course after the bundled ones, and comes back from its file', async () => {
+  test('goes into the assignment after the bundled ones, and comes back from its file', async () => {
     const { form, setUp, useFile } = await loaded();
     await setUp.addFiles([fileWith({})]);
     form.steps.value = [...form.steps.value, { id: 'write-commit' }, { id: 'write-vote' }];
-    const course = (await setUp.courseSetUp())!;
-    expect(idsOfTasks(course)).toEqual(['write-vote', 'write-commit', 'my-vote']);
-    expect(ownTexts(course).map(readStepFile)).toMatchObject([step]);
+    const assignment = (await setUp.assignmentFromForm())!;
+    expect(idsOfTasks(assignment)).toEqual(['write-vote', 'write-commit', 'my-vote']);
+    expect(ownTexts(assignment).map(readStepFile)).toMatchObject([step]);
     form.steps.value = [];
-    await setUp.addFiles([new File([courseFileOf(course)], 'a.course.json')]);
+    await setUp.addFiles([new File([assignmentFileOf(assignment)], 'a.course.json')]);
     await useFile();
-    expect(await setUp.courseSetUp()).toEqual(course);
+    expect(await setUp.assignmentFromForm()).toEqual(assignment);
   });
 
   test('never takes her solution along', async () => {
@@ -238,7 +238,7 @@ describe('a step of the teacher’s', () => {
       [],
     ]);
     await setUp.addFiles([fileWith({ ofFile: { methods: ['on_vote'] } })]);
-    const [text] = ownTexts((await setUp.courseSetUp())!);
+    const [text] = ownTexts((await setUp.assignmentFromForm())!);
     expect(text).toContain('TODO');
     expect(text).not.toContain('secret');
   });

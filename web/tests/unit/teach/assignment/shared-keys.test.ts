@@ -2,8 +2,8 @@
 import { beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import type { ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
-import { ownTexts, type Course } from '../../../../src/share/course';
-import { withoutKeys } from '../../../../src/share/course-link';
+import { ownTexts, type Assignment } from '../../../../src/share/assignment';
+import { withoutKeys } from '../../../../src/share/assignment-link';
 import { taskChanges } from '../../../../src/teach/assignment/task-changes';
 import {
   assignmentFile,
@@ -35,11 +35,11 @@ beforeEach(() => {
 async function newTeacher() {
   vi.resetModules();
   return {
-    ...(await import('../../../../src/teach/assignment/course-form')),
+    ...(await import('../../../../src/teach/assignment/form')),
     ...(await import('../../../../src/teach/assignment/form-message')),
     ...(await import('../../../../src/teach/assignment/set-up')),
     ...(await import('../../../../src/teach/assignment/read-files')),
-    ...(await import('../../../../src/teach/assignment/share-course')),
+    ...(await import('../../../../src/teach/assignment/share')),
     ...(await import('../../../../src/teach/salts/salts')),
     ...(await import('../../../../src/teach/assignment/assignments')),
     ...(await import('../../../../src/teach/salts/shared-version')),
@@ -47,21 +47,21 @@ async function newTeacher() {
   };
 }
 
-const keysIn = (course: Pick<Course, 'exercises'> | null, ...salts: string[]) =>
-  askExercise({ ask: 'unseal', exercise: ownTexts(course!)[0]!, salts });
+const keysIn = (assignment: Pick<Assignment, 'exercises'> | null, ...salts: string[]) =>
+  askExercise({ ask: 'unseal', exercise: ownTexts(assignment!)[0]!, salts });
 
 test('sharing seals the keys with the salt, and a duplicate seals them with its own', async () => {
   const teacher = await newTeacher();
   teacher.formSalt.value = SALT;
   await teacher.addOwn('task', sealed({}, ''));
 
-  const shared = await teacher.courseSetUp();
+  const shared = await teacher.assignmentFromForm();
   expect([keysIn(shared), keysIn(shared, SALT)]).toEqual([null, KEYS]);
   expect(shared!.points).toEqual({ straggler: 10 });
-  expect(await teacher.courseSetUp()).toEqual(shared);
+  expect(await teacher.assignmentFromForm()).toEqual(shared);
 
   teacher.switchTo(teacher.copyOfAssignment());
-  const copy = await teacher.courseSetUp();
+  const copy = await teacher.assignmentFromForm();
   expect([keysIn(copy, SALT), keysIn(copy, teacher.formSalt.value)]).toEqual([null, KEYS]);
 });
 
@@ -69,28 +69,28 @@ test('in another browser, a new salt is refused until the old one is known', asy
   const teacher = await newTeacher();
   await teacher.addFiles([new File([assignmentFile()], 'homework.course.json')]);
   teacher.formSalt.value = 'new';
-  expect(await teacher.courseSetUp()).toBeNull();
+  expect(await teacher.assignmentFromForm()).toBeNull();
   expect(teacher.feedback.value!.text).toContain('encrypted with another salt');
 
   teacher.formSalt.value = SALT;
-  await teacher.courseSetUp();
+  await teacher.assignmentFromForm();
   teacher.formSalt.value = 'new';
-  expect(keysIn(await teacher.courseSetUp(), 'new')).toEqual(KEYS);
+  expect(keysIn(await teacher.assignmentFromForm(), 'new')).toEqual(KEYS);
   expect(keysIn(teacher.tasksSetUp([]), 'new'), 'the page grades from the form').toEqual(KEYS);
 });
 
 test('a shared assignment gets a salt only if the teacher agrees', async () => {
   const teacher = await newTeacher();
   teacher.fillIn(teacher.parseForm({ identity: 'shared-earlier' }));
-  teacher.rememberShared(await teacher.courseSetUp());
+  teacher.rememberShared(await teacher.assignmentFromForm());
   await teacher.addOwn('task', sealed({}, ''));
 
-  expect(await teacher.courseSetUp()).toBeNull();
+  expect(await teacher.assignmentFromForm()).toBeNull();
   expect(teacher.formSalt.value).toBe('');
   expect(teacher.feedback.value!.text).toContain('A salt changes its puzzles');
 
   teacher.feedback.value!.remedy!.press();
-  expect(keysIn(await teacher.courseSetUp(), teacher.formSalt.value)).toEqual(KEYS);
+  expect(keysIn(await teacher.assignmentFromForm(), teacher.formSalt.value)).toEqual(KEYS);
 });
 
 test('using a task for practice and for grades gives a warning, in either order', async () => {
@@ -119,7 +119,7 @@ test('an assignment whose salt is missing is not shared again without one', asyn
   await teacher.addFiles([new File([assignmentFile()], 'homework.course.json')]);
   teacher.removeOwn('straggler');
 
-  expect(await teacher.courseSetUp()).toBeNull();
+  expect(await teacher.assignmentFromForm()).toBeNull();
   expect(teacher.feedback.value!.text).toBe('Enter the salt of “Homework 3” first.');
 });
 
@@ -128,8 +128,8 @@ test.each([{}, { asks: [], goal_position: 0 }])(
   (changes) => {
     const key = askExercise({ ask: 'key', salt: SALT });
     const exercise = sealed(changes);
-    const course = { title: 'Homework 3', key, lessons: [], exercises: [{ text: exercise }] };
-    const linked = ownTexts(withoutKeys(course))[0]!;
+    const assignment = { title: 'Homework 3', key, lessons: [], exercises: [{ text: exercise }] };
+    const linked = ownTexts(withoutKeys(assignment))[0]!;
 
     expect(JSON.parse(linked)).toMatchObject({ sealed: '' });
     expect(askExercise({ ask: 'open', exercise: linked, key })).toEqual(

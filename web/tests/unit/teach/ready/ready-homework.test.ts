@@ -5,8 +5,8 @@ import { readDocument } from '../../../../build/essay/text.ts';
 import { LECTURE_OUTLINE, PART_OUTLINES } from '../../../../build/site/lecture-outline.ts';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS, readyHomeworkNamed } from '../../../../src/grading/ready-homework';
 import { nameOfAssignment } from '../../../../src/share/assignment-id';
-import { courseOf } from '../../../../src/share/course';
-import { readCourseLink } from '../../../../src/share/course-link';
+import { assignmentAt } from '../../../../src/share/assignment';
+import { readAssignmentLink } from '../../../../src/share/assignment-link';
 import { PARTS } from '../../../../src/site/catalog';
 import { tasksOf, totalsOf } from '../../../../src/teach/ready/homework-tasks';
 import released from '../../../stored/ready-homeworks.json';
@@ -27,7 +27,7 @@ const parts = PARTS.map((part, nth) => ({
 
 test('every released homework is still recognized, with the same tasks and points', () => {
   for (const stored of released) {
-    expect(readyHomeworkNamed(nameOfAssignment(courseOf(stored, 'homework')))).toEqual(stored);
+    expect(readyHomeworkNamed(nameOfAssignment(assignmentAt(stored, 'homework')))).toEqual(stored);
   }
   expect(released).toEqual(expect.arrayContaining([...PART_HOMEWORKS, LECTURE_HOMEWORK]));
 });
@@ -65,7 +65,7 @@ test.for(parts)(
     expect(figures.map(({ part }) => part.figure)).toEqual(blocks.filter(({ kind }) => kind === 'figure'));
 
     const [, fragment] = /href="index.html(#course[^"]*)"/.exec(own.at(-1)!)!;
-    expect(await readCourseLink(fragment!)).toEqual(homework);
+    expect(await readAssignmentLink(fragment!)).toEqual(homework);
   },
 );
 

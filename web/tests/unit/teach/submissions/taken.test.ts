@@ -4,9 +4,9 @@ import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest';
 import type { ExerciseQuestion, TimedAction } from '../../../../src/engine/protocol/exercise-protocol';
 import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
-import { courseFileOf } from '../../../../src/share/course-link';
+import { assignmentFileOf } from '../../../../src/share/assignment-link';
 import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/dropped';
-import * as courseForm from '../../../../src/teach/assignment/course-form';
+import * as assignmentForm from '../../../../src/teach/assignment/form';
 import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import * as graded from '../../../../src/teach/assignment/graded-assignment';
 import * as submissions from '../../../../src/teach/submissions/submissions';
@@ -42,7 +42,7 @@ beforeEach(() => {
   judging.onJudge = () => undefined;
   submissions.clear();
   submissions.typeSalt('between us');
-  courseForm.ownTasks.value = [];
+  assignmentForm.ownTasks.value = [];
 });
 
 const folder = new URL('../../../../../crate/exercises/04-two-leaders/', import.meta.url);
@@ -55,8 +55,8 @@ const exercise = (actions: number): string => {
   const scenario = { ...given.scenario, seed: actions };
   return JSON.stringify({ ...given, scenario, budget: { actions, time_ms: 60_000 } });
 };
-const course = (text: string, ...history: string[]): string =>
-  courseFileOf({
+const assignment = (text: string, ...history: string[]): string =>
+  assignmentFileOf({
     ...(history.length > 0 && { history }),
     title: 'Week 5',
     key: askExercise({ ask: 'key', salt: 'between us' }),
@@ -75,16 +75,16 @@ const take = (files: Record<string, string>): Promise<void> =>
 const verdicts = (): string[] => graded.results.value.map(({ file, verdict }) => `${file}: ${verdict}`);
 
 describe('submissions are judged', () => {
-  test('by the dropped course, not by the one being set up', async () => {
-    courseForm.ownTasks.value = [{ id: 'two-leaders', title: 'Next week', text: exercise(4) }];
-    await take({ 'week-5.course.json': course(exercise(5)) });
+  test('by the dropped assignment, not by the one being set up', async () => {
+    assignmentForm.ownTasks.value = [{ id: 'two-leaders', title: 'Next week', text: exercise(4) }];
+    await take({ 'week-5.course.json': assignment(exercise(5)) });
     await take({ 'ada.json': submission(exercise(5)) });
     expect(verdicts()).toEqual(['ada.json: solved']);
     await take({ 'bob.json': submission(exercise(4), 'bob') });
     expect(verdicts()).toEqual(['ada.json: solved', 'bob.json: other-version']);
   });
 
-  test('only with their course’s salt if they depend on it, and a wrong salt is reported', async () => {
+  test('only with their assignment’s salt if they depend on it, and a wrong salt is reported', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     const [exercise, tag] = ['tune-timeouts', 'ada'];
     const settings = { election_timeout_ms: [200, 600] as [number, number], heartbeat_ms: 70 };
@@ -92,7 +92,7 @@ describe('submissions are judged', () => {
       'tuned.json': askExercise({ ask: 'submission', exercise, tag, key, settings }),
       'acted.json': submission('two-leaders'),
     };
-    await take({ 'week-5.course.json': course(read('exercise.json')) });
+    await take({ 'week-5.course.json': assignment(read('exercise.json')) });
     const without =
       ' Without it, your own questions, puzzles, predictions, bug hunts and timeouts cannot be graded.';
     for (const [salt, expected] of [
@@ -111,23 +111,23 @@ describe('submissions are judged', () => {
     expect(verdicts()).toEqual(['tuned.json: solved', 'acted.json: solved']);
   });
 
-  test('with the salt stored with their course, whatever was typed since', async () => {
+  test('with the salt stored with their assignment, whatever was typed since', async () => {
     const key = askExercise({ ask: 'key', salt: 'between us' });
     salts.storeSalt('Week 5', key, 'between us');
     submissions.typeSalt('last week');
     salts.formSalt.value = 'next week';
-    await take({ 'week-5.course.json': course(read('exercise.json')) });
+    await take({ 'week-5.course.json': assignment(read('exercise.json')) });
     expect(submissions.gradingSalt.value).toBe('between us');
-    expect(salts.formSalt.value, 'the course that is being set up keeps its own').toBe('next week');
+    expect(salts.formSalt.value, 'the assignment that is being set up keeps its own').toBe('next week');
     expect(submissions.wrongSalt.value).toBeNull();
     salts.forgetSalts();
   });
 
-  test('without a salt if their course has none', async () => {
+  test('without a salt if their assignment has none', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
     const handed = askExercise({ ask: 'submission', exercise: 'who-wins', tag: 'ada', draw: '1', answers });
     const unsalted = { title: 'Week 5', lessons: [], exercises: [{ text: read('exercise.json') }] };
-    await take({ 'week-5.course.json': courseFileOf(unsalted) });
+    await take({ 'week-5.course.json': assignmentFileOf(unsalted) });
     await take({ 'predicted.json': handed });
     expect(verdicts()).toEqual(['predicted.json: unjudged']);
     expect(submissions.wrongSalt.value).toMatch(/^“Week 5” has no salt\. Leave the field empty/);
@@ -137,7 +137,7 @@ describe('submissions are judged', () => {
     expect([submissions.wrongSalt.value, submissions.lacksSalt.value]).toEqual([null, false]);
   });
 
-  test('with a salt in either spelling, whichever their course was made with', async () => {
+  test('with a salt in either spelling, whichever their assignment was made with', async () => {
     const answers = [{ question: 'leader', answer: 'S3' }];
     const spellings = ['caf\u00e9', 'cafe\u0301'];
     for (const [made, typed] of [spellings, spellings.toReversed()] as [string, string][]) {
@@ -156,14 +156,14 @@ describe('submissions are judged', () => {
       });
       expect(verdicts()).toEqual([expect.stringMatching(/: (un)?solved$/)]);
       await take({
-        'c.course.json': courseFileOf({
+        'c.course.json': assignmentFileOf({
           title: 'Week 5',
           key,
           lessons: [],
           exercises: [{ text: exercise(5) }],
         }),
       });
-      expect([graded.droppedCourse.value?.key, submissions.wrongSalt.value]).toEqual([key, null]);
+      expect([graded.droppedAssignment.value?.key, submissions.wrongSalt.value]).toEqual([key, null]);
     }
   });
 
@@ -191,7 +191,7 @@ describe('submissions are judged', () => {
     expect(submissions.allUseAnotherSalt.value).toBe(false);
   });
 
-  test('as for a course without a salt if none is given, with a note where that matters', async () => {
+  test('as for an assignment without a salt if none is given, with a note where that matters', async () => {
     submissions.typeSalt(' ');
     await take({ 'acted.json': submission('two-leaders') });
     expect(submissions.lacksSalt.value).toBe(false);
@@ -212,8 +212,8 @@ describe('submissions are judged', () => {
     expect(verdicts()).toEqual(['ada.json: solved']);
   });
 
-  test('by a course among them if its key matches the salt', async () => {
-    const files = { 'ada.json': submission(exercise(5)), 'week-5.course.json': course(exercise(5)) };
+  test('by an assignment among them if its key matches the salt', async () => {
+    const files = { 'ada.json': submission(exercise(5)), 'week-5.course.json': assignment(exercise(5)) };
     submissions.typeSalt('another');
     await take(files);
     expect(verdicts()).toEqual(['ada.json: other-version']);
@@ -221,7 +221,7 @@ describe('submissions are judged', () => {
     await take(files);
     expect(verdicts()).toEqual(['ada.json: solved']);
     expect(submissions.wrong.value).toEqual([]);
-    const easier = course(exercise(4)).replace('Week 5', 'Mine');
+    const easier = assignment(exercise(4)).replace('Week 5', 'Mine');
     await take({ ...files, 'bob.json': easier });
     expect(submissions.wrong.value, 'which of two is the teacher’s nobody knows').toHaveLength(2);
   });
@@ -266,8 +266,8 @@ const askedAbout = (): string[] => versionQuestions.value.map(({ file }) => file
 describe('of two versions of an assignment', () => {
   test('the descendant grades, in any order of one drop', async () => {
     const files = Object.entries({
-      'a.json': course(exercise(4), 'x'),
-      'b.json': course(exercise(5), 'x', 'y'),
+      'a.json': assignment(exercise(4), 'x'),
+      'b.json': assignment(exercise(5), 'x', 'y'),
     });
     for (const order of [files, files.toReversed()]) {
       submissions.clear();
@@ -280,8 +280,8 @@ describe('of two versions of an assignment', () => {
   test.each([[['x']], [['x', 'z']], [[]]])(
     'one with the history %j replaces nothing unasked',
     async (history) => {
-      await take({ 'a.json': course(exercise(5), 'x', 'y') });
-      await take({ 'b.json': course(exercise(4), ...history) });
+      await take({ 'a.json': assignment(exercise(5), 'x', 'y') });
+      await take({ 'b.json': assignment(exercise(4), ...history) });
       await take({ 'ada.json': submission(exercise(5)) });
       expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['b.json']]);
 
@@ -292,20 +292,20 @@ describe('of two versions of an assignment', () => {
 
   test('nothing is asked if only their wording differs', async () => {
     const reworded = JSON.stringify({ ...(JSON.parse(exercise(4)) as object), title: 'Another title' });
-    await take({ 'a.json': course(exercise(4), 'x'), 'b.json': course(reworded, 'y') });
+    await take({ 'a.json': assignment(exercise(4), 'x'), 'b.json': assignment(reworded, 'y') });
     expect(askedAbout()).toEqual([]);
-    expect(graded.droppedCourse.value?.history?.toSorted()).toEqual(['x', 'y']);
+    expect(graded.droppedAssignment.value?.history?.toSorted()).toEqual(['x', 'y']);
   });
 });
 
 test('a task’s file is an edit of the dropped assignment, and two at once are refused', async () => {
-  await take({ 'week.json': course(exercise(5), 'x') });
+  await take({ 'week.json': assignment(exercise(5), 'x') });
   await take({ 'a.json': exercise(3), 'b.json': exercise(4) });
   expect(submissions.wrong.value).toHaveLength(2);
 
   await take({ 'task.json': exercise(4) });
   await take({ 'ada.json': submission(exercise(4)) });
-  await take({ 'week.json': course(exercise(5), 'x') });
+  await take({ 'week.json': assignment(exercise(5), 'x') });
   expect([verdicts(), askedAbout()]).toEqual([['ada.json: solved'], ['week.json']]);
 });
 

@@ -48,11 +48,11 @@ test('the last keystroke is stored, however soon the page is closed', async () =
   expect((await loaded()).draft.value).toBe('one letter more');
 });
 
-test('an exercise that replaces another in the course names it', async () => {
+test('an exercise that replaces another in the assignment names it', async () => {
   const { EXAMPLE } = await loaded();
   const { addFiles } = await import('../../../../src/teach/assignment/read-files');
   const { feedback } = await import('../../../../src/teach/assignment/form-message');
-  const { ownTasks } = await import('../../../../src/teach/assignment/course-form');
+  const { ownTasks } = await import('../../../../src/teach/assignment/form');
   const other = EXAMPLE.replace(/"title": "[^"]*"/, '"title": "Another"');
   const files = [EXAMPLE, other].map((text, nth) => new File([text], `${nth}.json`));
   await addFiles(files);

@@ -6,13 +6,13 @@ import { kindOfSet } from '../../share/generated-set';
 import { statusOf } from '../answers/status';
 import type { Answerable } from '../answers/task';
 
-export interface CourseTaskProps {
+export interface AssignmentTaskProps {
   id: string;
   title: string;
   task: Answerable;
 }
 
-interface CardProps extends CourseTaskProps {
+interface CardProps extends AssignmentTaskProps {
   /** What the student works on. */
   children: ComponentChildren;
   /** Takes the place of Next before the last puzzle. */
@@ -34,21 +34,21 @@ const GOALS = {
     'Decide what this change does to Raft. You can change your answer until you upload your submission.',
 };
 
-export function CourseTaskCard({ id, title, task, children, stepButton }: CardProps) {
+export function AssignmentTaskCard({ id, title, task, children, stepButton }: CardProps) {
   const kind = task.kind === 'puzzles' ? kindOfSet(task.exercise).name : 'what-if';
 
   return (
     <ActivityFrame
       {...{ kind, id, title, stepButton }}
       activityKey={`exercise ${id}`}
-      class="course-card"
+      class="assignment-card"
       label={KIND_NAMES[kind]}
       isDone={statusOf(task).isDone}
       // The task's row takes the focus. A new name renews the card, and must not move the focus.
       focusKey={null}
       work={children}
     >
-      <p class="course-goal">{GOALS[kind]}</p>
+      <p class="assignment-goal">{GOALS[kind]}</p>
     </ActivityFrame>
   );
 }

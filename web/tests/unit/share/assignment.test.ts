@@ -2,14 +2,19 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { deflateSync } from 'node:zlib';
 import { describe, expect, test } from 'vitest';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
-import { COURSE_LIMITS, type Course } from '../../../src/share/course';
-import { courseFileOf, courseFragment, readCourseFile, readCourseLink } from '../../../src/share/course-link';
+import { ASSIGNMENT_LIMITS, type Assignment } from '../../../src/share/assignment';
+import {
+  assignmentFileOf,
+  assignmentFragment,
+  readAssignmentFile,
+  readAssignmentLink,
+} from '../../../src/share/assignment-link';
 import { kindOf } from '../../../src/share/format';
 import { isLink } from '../../../src/share/link';
 
 const OWN = JSON.stringify({ id: 'my-own', title: 'Ein "eigenes" 值', kind: 'schedule' });
 
-const COURSE: Course = {
+const ASSIGNMENT: Assignment = {
   title: 'Distributed systems, week 5',
   due: 'Friday, 18:00',
   key: '0123456789abcdef'.repeat(4),
@@ -19,26 +24,26 @@ const COURSE: Course = {
 
 const linkTo = (json: string): string => `#course.1.${deflateSync(json).toString('base64url')}`;
 
-const changed = (part: object): string => linkTo(JSON.stringify({ ...COURSE, ...part }));
+const changed = (part: object): string => linkTo(JSON.stringify({ ...ASSIGNMENT, ...part }));
 
-const said = (read: Course | BadInput): string =>
+const said = (read: Assignment | BadInput): string =>
   'place' in read ? `${read.place}: ${read.message}` : 'not refused';
 
-const refusal = async (fragment: string): Promise<string> => said(await readCourseLink(fragment));
+const refusal = async (fragment: string): Promise<string> => said(await readAssignmentLink(fragment));
 
-describe('a course', () => {
+describe('an assignment', () => {
   test('survives a round trip through its link', async () => {
-    expect(await readCourseLink(await courseFragment(COURSE))).toEqual(COURSE);
-    const bare: Course = { title: 'Raft', lessons: [], exercises: [] };
-    expect(await readCourseLink(await courseFragment(bare))).toEqual(bare);
+    expect(await readAssignmentLink(await assignmentFragment(ASSIGNMENT))).toEqual(ASSIGNMENT);
+    const bare: Assignment = { title: 'Raft', lessons: [], exercises: [] };
+    expect(await readAssignmentLink(await assignmentFragment(bare))).toEqual(bare);
   });
 
   test('survives a round trip through a file, in any key order', () => {
-    const file = courseFileOf(COURSE);
-    expect(readCourseFile(file)).toEqual(COURSE);
-    const { raft_playground_course, course } = JSON.parse(file) as Record<string, unknown>;
-    const sorted = JSON.stringify({ course, raft_playground_course }, null, 2);
-    expect(readCourseFile(sorted)).toEqual(COURSE);
+    const file = assignmentFileOf(ASSIGNMENT);
+    expect(readAssignmentFile(file)).toEqual(ASSIGNMENT);
+    const { raft_playground_course, course: assignment } = JSON.parse(file) as Record<string, unknown>;
+    const sorted = JSON.stringify({ course: assignment, raft_playground_course }, null, 2);
+    expect(readAssignmentFile(sorted)).toEqual(ASSIGNMENT);
     for (const text of [file, sorted]) {
       expect([text, text.slice(0, 60)].map(kindOf), 'also where only its beginning is there').toEqual([
         'course',
@@ -62,15 +67,15 @@ describe('a course', () => {
     }
   });
 
-  test('is not mistaken for a run, nor a run for a course', async () => {
-    expect(isLink(await courseFragment(COURSE))).toBe(false);
+  test('is not mistaken for a run, nor a run for an assignment', async () => {
+    expect(isLink(await assignmentFragment(ASSIGNMENT))).toBe(false);
     expect(await refusal('#1.abc')).toBe(
       'link: is not a link to a course assignment, which begins with "#course.", a version and "."',
     );
   });
 });
 
-describe('an invalid course is refused with its place', () => {
+describe('an invalid assignment is refused with its place', () => {
   test.each<[object, string]>([
     [{ steps: 'write-vote' }, 'course.steps: is missing or not a list'],
     [{ steps: [{ text: OWN }] }, 'course.steps[0].text: is not a step with an id and a title'],
@@ -124,7 +129,7 @@ describe('an invalid course is refused with its place', () => {
   });
 
   test('wherever its link was cut short', async () => {
-    const whole = await courseFragment(COURSE);
+    const whole = await assignmentFragment(ASSIGNMENT);
     for (let length = '#course.1.'.length; length < whole.length; length++) {
       expect(await refusal(whole.slice(0, length)), `cut to ${length}`).toMatch(/^link: is damaged/);
     }
@@ -136,7 +141,7 @@ describe('an invalid course is refused with its place', () => {
     );
     const bomb = deflateSync(Buffer.alloc(40_000_000, ' '), { level: 9 }).toString('base64url');
     expect(await refusal(`#course.1.${bomb}`)).toBe(
-      `link: unpacks to more than the limit of ${COURSE_LIMITS.bytes} bytes`,
+      `link: unpacks to more than the limit of ${ASSIGNMENT_LIMITS.bytes} bytes`,
     );
   });
 
@@ -144,30 +149,30 @@ describe('an invalid course is refused with its place', () => {
     const newer =
       'was made by a newer version of Raft Playground: it has format version 2, and this version reads 1';
     expect(await refusal('#course.2.abc')).toBe(`link: ${newer}`);
-    expect(said(readCourseFile(courseFileOf(COURSE).replace('_course":1', '_course":2')))).toBe(
+    expect(said(readAssignmentFile(assignmentFileOf(ASSIGNMENT).replace('_course":1', '_course":2')))).toBe(
       `file: ${newer}`,
     );
   });
 
   test('a truncated file', () => {
-    expect(said(readCourseFile(courseFileOf(COURSE).slice(0, -20)))).toBe(
+    expect(said(readAssignmentFile(assignmentFileOf(ASSIGNMENT).slice(0, -20)))).toBe(
       'file: is damaged: it is not valid JSON',
     );
   });
 });
 
-/** One recorded link to `COURSE` per format version. `RECORD=1` adds the current version's if it is missing. */
-const file = new URL('../course-links.txt', import.meta.url);
+/** One recorded link to `ASSIGNMENT` per format version. `RECORD=1` adds the current version's if it is missing. */
+const file = new URL('../assignment-links.txt', import.meta.url);
 
-describe('an old link to a course keeps working', () => {
+describe('an old link to an assignment keeps working', () => {
   const recorded = readFileSync(file, 'utf8').trim().split('\n').filter(Boolean);
 
   test.each(recorded)('%#', async (fragment) => {
-    expect(await readCourseLink(fragment)).toEqual(COURSE);
+    expect(await readAssignmentLink(fragment)).toEqual(ASSIGNMENT);
   });
 
   test('one is recorded for the current version', async () => {
-    const fragment = await courseFragment(COURSE);
+    const fragment = await assignmentFragment(ASSIGNMENT);
     const [begins = ''] = /^#course\.\d+\./.exec(fragment) ?? [];
     const known = recorded.some((line) => line.startsWith(begins));
     if (!known && process.env['RECORD'] === '1')

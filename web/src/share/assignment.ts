@@ -1,4 +1,4 @@
-/** A teacher's course. Fields added by later versions are preserved. */
+/** A teacher's assignment. Fields added by later versions are preserved. */
 import type { BadInput } from '../engine/protocol/protocol';
 import type { FileExtras } from './format';
 import {
@@ -11,7 +11,7 @@ import {
   type UnknownFields,
 } from './untrusted';
 
-export interface Course extends FileExtras {
+export interface Assignment extends FileExtras {
   /** Stays the same when the teacher edits the assignment. Read it with `identityOf`. */
   identity?: string;
   title: string;
@@ -20,9 +20,9 @@ export interface Course extends FileExtras {
   /** Derived from the salt: 64 hex digits. The salt itself stays with the teacher. */
   key?: string;
   lessons: string[];
-  exercises: CourseExercise[];
+  exercises: AssignmentExercise[];
   /** Left out if there are none. */
-  steps?: CourseStep[];
+  steps?: AssignmentStep[];
   /** Left out if every task is worth one point. */
   points?: Points;
   /** Set if the latest upload counts for the teacher's choices and numbers. Without it, the worst answer counts. */
@@ -49,12 +49,12 @@ export const isValidPoints = (value: unknown): value is number =>
   typeof value === 'number' && value >= 0 && value <= MAX_POINTS;
 
 /** A bundled exercise by id, or the full text of one that the teacher wrote or whose budget was changed. */
-export type CourseExercise = { id: string } | { text: string };
+export type AssignmentExercise = { id: string } | { text: string };
 
 /** A bundled step of code by id, or the text of a teacher's `.program.json`, which holds the teacher's step and its starter. */
-export type CourseStep = { id: string } | { text: string };
+export type AssignmentStep = { id: string } | { text: string };
 
-export const COURSE_LIMITS = {
+export const ASSIGNMENT_LIMITS = {
   /** Bytes of JSON. */
   bytes: 2_000_000,
   title: 100,
@@ -68,10 +68,10 @@ export const COURSE_LIMITS = {
 } as const;
 
 /** Parses and validates untrusted JSON. */
-export const readCourse = (json: string, place: string): Course | BadInput =>
-  readJson(json, place, COURSE_LIMITS.bytes, courseOf);
+export const readAssignment = (json: string, place: string): Assignment | BadInput =>
+  readJson(json, place, ASSIGNMENT_LIMITS.bytes, assignmentAt);
 
-const COURSE_FIELDS = [
+const ASSIGNMENT_FIELDS = [
   'identity',
   'title',
   'lessons',
@@ -86,34 +86,35 @@ const COURSE_FIELDS = [
 ];
 const EXERCISE_FIELDS = ['id', 'text'];
 
-export function courseOf(value: unknown, place: string): Course {
-  const course = objectWith(value, place, ['title', 'lessons', 'exercises']);
-  const { identity, due, key, steps, points, counts, earlier, history } = course;
-  if ('salt' in course)
+export function assignmentAt(value: unknown, place: string): Assignment {
+  const assignment = objectWith(value, place, ['title', 'lessons', 'exercises']);
+  const { identity, due, key, steps, points, counts, earlier, history } = assignment;
+  if ('salt' in assignment)
     throw new ValidationError(`${place}.salt`, 'must not be in an assignment: students could read it');
-  const read: Course = {
-    ...unknownFields(course, place, COURSE_FIELDS),
-    title: textAt(course['title'], `${place}.title`, COURSE_LIMITS.title),
-    lessons: listAt(course['lessons'], `${place}.lessons`, COURSE_LIMITS.lessons, idAt),
-    exercises: listAt(course['exercises'], `${place}.exercises`, COURSE_LIMITS.exercises, exerciseAt),
+  const read: Assignment = {
+    ...unknownFields(assignment, place, ASSIGNMENT_FIELDS),
+    title: textAt(assignment['title'], `${place}.title`, ASSIGNMENT_LIMITS.title),
+    lessons: listAt(assignment['lessons'], `${place}.lessons`, ASSIGNMENT_LIMITS.lessons, idAt),
+    exercises: listAt(assignment['exercises'], `${place}.exercises`, ASSIGNMENT_LIMITS.exercises, exerciseAt),
   };
   if (identity !== undefined) read.identity = idAt(identity, `${place}.identity`);
-  if (due !== undefined) read.due = textAt(due, `${place}.due`, COURSE_LIMITS.due);
+  if (due !== undefined) read.due = textAt(due, `${place}.due`, ASSIGNMENT_LIMITS.due);
   if (key !== undefined) {
     if (typeof key !== 'string' || !/^[0-9a-f]{64}$/.test(key)) {
       throw new ValidationError(`${place}.key`, 'is not 64 hexadecimal digits');
     }
     read.key = key;
   }
-  if (steps !== undefined) read.steps = listAt(steps, `${place}.steps`, COURSE_LIMITS.steps, stepAt);
+  if (steps !== undefined) read.steps = listAt(steps, `${place}.steps`, ASSIGNMENT_LIMITS.steps, stepAt);
   if (points !== undefined) read.points = pointsAt(points, `${place}.points`);
   if (counts !== undefined) {
     if (counts !== 'latest') throw new ValidationError(`${place}.counts`, 'is not "latest"');
     read.counts = counts;
   }
   if (earlier !== undefined)
-    read.earlier = listAt(earlier, `${place}.earlier`, COURSE_LIMITS.earlier, earlierAt);
-  if (history !== undefined) read.history = listAt(history, `${place}.history`, COURSE_LIMITS.earlier, idAt);
+    read.earlier = listAt(earlier, `${place}.earlier`, ASSIGNMENT_LIMITS.earlier, earlierAt);
+  if (history !== undefined)
+    read.history = listAt(history, `${place}.history`, ASSIGNMENT_LIMITS.earlier, idAt);
 
   // A submission names its task by id alone, so exercises and steps share their ids.
   const ids = idsOfTasks(read);
@@ -152,25 +153,25 @@ function idAt(value: unknown, place: string): string {
   throw new ValidationError(place, 'is not 1 to 60 lowercase letters, digits and hyphens');
 }
 
-const exerciseAt = (value: unknown, place: string): CourseExercise =>
+const exerciseAt = (value: unknown, place: string): AssignmentExercise =>
   taskAt(value, place, 'an exercise', nameOf);
 
 function earlierAt(value: unknown, place: string): string {
-  const text = textAt(value, place, COURSE_LIMITS.text);
+  const text = textAt(value, place, ASSIGNMENT_LIMITS.text);
   if (nameOf(text) === null) throw new ValidationError(place, 'is not an exercise with an id and a title');
   return text;
 }
 
-export const stepAt = (value: unknown, place: string): CourseStep =>
+export const stepAt = (value: unknown, place: string): AssignmentStep =>
   taskAt(value, place, 'a step', nameOfStep);
 
-function taskAt(value: unknown, place: string, what: string, named: typeof nameOf): CourseExercise {
+function taskAt(value: unknown, place: string, what: string, named: typeof nameOf): AssignmentExercise {
   const task = objectAt(value, place);
   const { id, text } = task;
   const others = unknownFields(task, place, EXERCISE_FIELDS);
   if (text === undefined) return { ...others, id: idAt(id, `${place}.id`) };
   if (id !== undefined) throw new ValidationError(place, 'has both "id" and "text": give only one');
-  const own = { ...others, text: textAt(text, `${place}.text`, COURSE_LIMITS.text) };
+  const own = { ...others, text: textAt(text, `${place}.text`, ASSIGNMENT_LIMITS.text) };
   if (named(own.text) === null)
     throw new ValidationError(`${place}.text`, `is not ${what} with an id and a title`);
   return own;
@@ -192,31 +193,33 @@ function nameIn(text: string, part: (value: unknown) => unknown): TaskName | nul
   try {
     const { id, title } = part(JSON.parse(text)) as Record<string, unknown>;
     if (typeof title !== 'string') return null;
-    return { id: idAt(id, ''), title: title.slice(0, COURSE_LIMITS.title) };
+    return { id: idAt(id, ''), title: title.slice(0, ASSIGNMENT_LIMITS.title) };
   } catch {
     return null;
   }
 }
 
 /** The id used in submissions. */
-export function idOfExercise(exercise: CourseExercise): string {
+export function idOfExercise(exercise: AssignmentExercise): string {
   return 'id' in exercise ? exercise.id : (nameOf(exercise.text)?.id ?? '');
 }
 
-export const idOfStep = (step: CourseStep): string =>
+export const idOfStep = (step: AssignmentStep): string =>
   'id' in step ? step.id : (nameOfStep(step.text)?.id ?? '');
 
 /** The ids of everything that students submit: the exercises, then the steps. */
-export const idsOfTasks = ({ exercises, steps = [] }: Pick<Course, 'exercises' | 'steps'>): string[] => [
+export const idsOfTasks = ({ exercises, steps = [] }: Pick<Assignment, 'exercises' | 'steps'>): string[] => [
   ...exercises.map(idOfExercise),
   ...steps.map(idOfStep),
 ];
 
-/** Fields added by later versions, if any: the course's under "", each exercise's under its id. */
-export function unknownCourseFields(course: Course): Readonly<Record<string, UnknownFields>> | undefined {
+/** Fields added by later versions, if any: the assignment's under "", each exercise's under its id. */
+export function unknownAssignmentFields(
+  assignment: Assignment,
+): Readonly<Record<string, UnknownFields>> | undefined {
   const all: [string, UnknownFields][] = [
-    ['', unknownFields({ ...course }, 'course', COURSE_FIELDS)],
-    ...course.exercises.map((one): [string, UnknownFields] => [
+    ['', unknownFields({ ...assignment }, 'course', ASSIGNMENT_FIELDS)],
+    ...assignment.exercises.map((one): [string, UnknownFields] => [
       idOfExercise(one),
       unknownFields({ ...one }, 'exercise', EXERCISE_FIELDS),
     ]),
@@ -226,5 +229,5 @@ export function unknownCourseFields(course: Course): Readonly<Record<string, Unk
 }
 
 /** The texts of custom and modified exercises, and of custom steps. Judging their submissions needs them. */
-export const ownTexts = ({ exercises, steps = [] }: Pick<Course, 'exercises' | 'steps'>): string[] =>
+export const ownTexts = ({ exercises, steps = [] }: Pick<Assignment, 'exercises' | 'steps'>): string[] =>
   [...exercises, ...steps].flatMap((task) => ('text' in task ? [task.text] : []));

@@ -1,4 +1,4 @@
-/** A "What if?" task of the student's course. */
+/** A "What if?" task of the student's assignment. */
 import { useEffect, useRef } from 'preact/hooks';
 import { whatIfTaskIn } from '../../share/single-question';
 import { TaskAnswer } from '../../what-if/task';
@@ -15,9 +15,9 @@ import {
   submittedResponse,
   whatIfDraftOf,
 } from '../answers/what-if';
-import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
+import { AssignmentTaskCard, type AssignmentTaskProps } from './task-card';
 
-export function CourseWhatIf(props: CourseTaskProps) {
+export function AssignmentWhatIf(props: AssignmentTaskProps) {
   const { task } = props;
   const { response } = whatIfDraftOf(task);
   const submitted = submittedResponse(task);
@@ -37,7 +37,7 @@ export function CourseWhatIf(props: CourseTaskProps) {
   }
 
   return (
-    <CourseTaskCard {...props}>
+    <AssignmentTaskCard {...props}>
       <TaskAnswer
         task={whatIfTaskIn(task.exercise)}
         response={response}
@@ -53,6 +53,6 @@ export function CourseWhatIf(props: CourseTaskProps) {
           submitDraft={() => void submitDraft()}
         />
       ) : null}
-    </CourseTaskCard>
+    </AssignmentTaskCard>
   );
 }

@@ -6,11 +6,11 @@ import { PuzzleQuestionView } from '../../puzzles/question';
 import { Segments } from '../../ui/fields';
 import { answerPuzzle, storeShownPuzzle, lastShownPuzzle, puzzleAnswersIn } from '../answers/puzzles';
 import { answerOf } from '../answers/store';
-import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
+import { AssignmentTaskCard, type AssignmentTaskProps } from './task-card';
 import { examine } from '../exercise/examiner';
 
 /** Give it a new `key` for another task or student. */
-export function CoursePuzzles(props: CourseTaskProps) {
+export function AssignmentPuzzles(props: AssignmentTaskProps) {
   const { task } = props;
   const puzzles = useSignal<readonly GeneratedPuzzle[]>([]);
   const blankFile = useSignal('');
@@ -44,9 +44,9 @@ export function CoursePuzzles(props: CourseTaskProps) {
   const generated = puzzles.value[shown.value];
   if (!generated) {
     return (
-      <CourseTaskCard {...props}>
+      <AssignmentTaskCard {...props}>
         <p class="quiet-text">Generating your puzzles…</p>
-      </CourseTaskCard>
+      </AssignmentTaskCard>
     );
   }
 
@@ -58,7 +58,7 @@ export function CoursePuzzles(props: CourseTaskProps) {
   );
 
   return (
-    <CourseTaskCard {...props} stepButton={isLast ? null : nextPuzzle}>
+    <AssignmentTaskCard {...props} stepButton={isLast ? null : nextPuzzle}>
       {puzzles.value.length > 1 ? (
         <Segments
           label="Puzzle"
@@ -76,6 +76,6 @@ export function CoursePuzzles(props: CourseTaskProps) {
         answer={answers[shown.value] ?? null}
         onAnswer={(answer) => answerPuzzle(task, blankFile.value, shown.value, answer)}
       />
-    </CourseTaskCard>
+    </AssignmentTaskCard>
   );
 }

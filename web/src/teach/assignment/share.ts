@@ -1,34 +1,36 @@
-/** Gives the course in the form to students, as a link or as a file. */
+/** Gives the assignment in the form to students, as a link or as a file. */
 import { copied } from '../../ui/clipboard';
 import { download, fileName } from '../../ui/download';
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import {
-  COURSE_FILE_ENDING,
-  courseFileOf,
-  courseFragment,
+  ASSIGNMENT_FILE_ENDING,
+  assignmentFileOf,
+  assignmentFragment,
   withoutEarlierTasks,
   withoutKeys,
-} from '../../share/course-link';
+} from '../../share/assignment-link';
 import { MAX_LINK_LENGTH } from '../../share/link';
 import { isLocalAddress, LOCAL_LINK } from '../../share/local-address';
-import { markFormDownloaded, ownTasks } from './course-form';
+import { markFormDownloaded, ownTasks } from './form';
 import { practiceWarning } from './keys';
 import { hasPrivateFile, savePrivateFile } from './private-file';
 import { rememberShared } from '../salts/shared-version';
 import { type FeedbackMessage, feedback, withWarnings } from './form-message';
-import { courseSetUp } from './set-up';
+import { assignmentFromForm } from './set-up';
 
 export async function copyLink(): Promise<void> {
   // Do not await first: some browsers allow copying only within the click itself.
-  const setUp = courseSetUp();
-  const came = await copyCourse(setUp.then((course) => course && withoutKeys(withoutEarlierTasks(course))));
+  const setUp = assignmentFromForm();
+  const came = await copyAssignment(
+    setUp.then((assignment) => assignment && withoutKeys(withoutEarlierTasks(assignment))),
+  );
   const made = await setUp;
   if (made !== null && came?.good) rememberShared(made);
   if (made !== null && came !== null) feedback.value = came.good ? withPrivateFile(made, came) : came;
 }
 
 /** Saves what grading needs, if the assignment is new or changed. A browser may block that, so a button repeats it. */
-function withPrivateFile(made: Course, came: FeedbackMessage): FeedbackMessage {
+function withPrivateFile(made: Assignment, came: FeedbackMessage): FeedbackMessage {
   const save = (): string =>
     `Saved ${savePrivateFile(made)}, which you need to grade. Don’t give it to students.`;
   const press = (): void => void (feedback.value = { text: save(), good: true });
@@ -40,9 +42,9 @@ function withPrivateFile(made: Course, came: FeedbackMessage): FeedbackMessage {
   };
 }
 
-/** Returns null without a course. A link shown for copying by hand counts as success. */
-export async function copyCourse(made: Promise<Course | null>): Promise<FeedbackMessage | null> {
-  const fragment = made.then((course) => course && courseFragment(course));
+/** Returns null without an assignment. A link shown for copying by hand counts as success. */
+export async function copyAssignment(made: Promise<Assignment | null>): Promise<FeedbackMessage | null> {
+  const fragment = made.then((assignment) => assignment && assignmentFragment(assignment));
   const isCopied = await copied(
     fragment.then((text) => (text !== null && text.length <= MAX_LINK_LENGTH ? linkOf(text) : null)),
   );
@@ -67,10 +69,14 @@ export async function copyCourse(made: Promise<Course | null>): Promise<Feedback
 
 export const linkOf = (fragment: string): string => location.href.split('#')[0]! + fragment;
 
-export async function saveCourse(): Promise<void> {
-  const made = await courseSetUp();
+export async function saveAssignmentFile(): Promise<void> {
+  const made = await assignmentFromForm();
   if (made === null) return;
-  download(`${fileName(made.title, 'course')}${COURSE_FILE_ENDING}`, 'application/json', courseFileOf(made));
+  download(
+    `${fileName(made.title, 'course')}${ASSIGNMENT_FILE_ENDING}`,
+    'application/json',
+    assignmentFileOf(made),
+  );
   markFormDownloaded();
   rememberShared(made);
   const text = 'Assignment saved. You and your students can open it by dropping it on this page.';

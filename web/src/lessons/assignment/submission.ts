@@ -4,7 +4,7 @@
  */
 import { strToU8, zipSync } from 'fflate';
 import type { Program } from '../../files/program';
-import { type Course, type CourseStep } from '../../share/course';
+import { type Assignment, type AssignmentStep } from '../../share/assignment';
 import { codeSubmissionFile } from '../../share/shared-program';
 import { markDownloaded, objectIn } from '../../state/browser/saved-work';
 import { download, fileName } from '../../ui/download';
@@ -18,7 +18,7 @@ import { answerKey, draftKey, needsName, type Answerable, type Task } from '../a
 import { attemptsJudged } from '../answers/unchecked';
 import { pendingResponses } from '../answers/what-if';
 import { bundledExercises } from '../exercise/bundled-exercises';
-import { exercisesOf } from './course-tasks';
+import { exercisesOf } from './tasks';
 import { studentName as typedName } from '../state/current';
 import { nameOfAssignment } from '../../share/assignment-id';
 import { RECORD_FILE } from '../../share/submission-files';
@@ -54,20 +54,20 @@ const quoted = (titles: readonly string[]): string => titles.map((title) => `“
 
 /** Saves the whole assignment under the student's name, and returns what to tell them. */
 export async function saveSubmission(
-  course: Course,
+  assignment: Assignment,
   inEditor?: InEditor,
 ): Promise<{ text: string; isComplete: boolean }> {
   if (pendingName.peek() !== null) return { text: 'Choose which name to use first.', isComplete: false };
 
-  const owner = ownerIn(course);
+  const owner = ownerIn(assignment);
   if (differencesOf(owner).length > 0)
     return { text: 'First choose which answers to keep, above the assignment’s tasks.', isComplete: false };
 
   const name = typedName.peek().trim();
-  const parts = await partsOf(course, owner, name, inEditor);
+  const parts = await partsOf(assignment, owner, name, inEditor);
 
   const files: Record<string, Uint8Array> = {};
-  const origin = { made_for: nameOfAssignment(course), profile: profileIdOf(studentOf(owner)) };
+  const origin = { made_for: nameOfAssignment(assignment), profile: profileIdOf(studentOf(owner)) };
   const bytesOf = (text: string): Uint8Array =>
     strToU8(`${JSON.stringify({ ...objectIn(text), ...origin })}\n`);
 
@@ -85,7 +85,7 @@ export async function saveSubmission(
     const tasks = Object.fromEntries(parts.map(({ id, extras = {} }) => [id, extras]));
     files[RECORD_FILE] = strToU8(recordFileOf(tasks));
 
-    const zip = `${fileName(course.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
+    const zip = `${fileName(assignment.title, 'assignment')}-${fileName(name, 'submission')}.zip`;
     download(zip, 'application/zip', new Blob([new Uint8Array(zipSync(files, { mtime: zipDate() }))]));
     sentences.push(savedMessage(zip), ...caveatsOf(parts));
 
@@ -94,7 +94,7 @@ export async function saveSubmission(
   }
 
   const isComplete = parts.every(({ state }) => state === 'done');
-  const others = otherNamesIn(course, name);
+  const others = otherNamesIn(assignment, name);
   if (!isComplete && others.length > 0)
     sentences.push(
       `For tasks that depend on your name, the answers given as ${quoted(others)} are not included.`,
@@ -147,17 +147,22 @@ function caveatsOf(parts: readonly Part[]): string[] {
   return sentences;
 }
 
-async function partsOf(course: Course, owner: Owner, tag: string, inEditor?: InEditor): Promise<Part[]> {
+async function partsOf(
+  assignment: Assignment,
+  owner: Owner,
+  tag: string,
+  inEditor?: InEditor,
+): Promise<Part[]> {
   // The editor may take seconds to load, and the student may change another answer meanwhile.
   const code: Part[] = [];
-  for (const step of course.steps ?? []) code.push(await codeFor(step, owner, tag, inEditor));
+  for (const step of assignment.steps ?? []) code.push(await codeFor(step, owner, tag, inEditor));
 
   const bundled = await bundledExercises();
   await Promise.all(pendingResponses.peek());
   await attemptsJudged();
 
   const parts: Part[] = [];
-  for (const { id, known } of exercisesOf(course, bundled, tag, owner)) {
+  for (const { id, known } of exercisesOf(assignment, bundled, tag, owner)) {
     if (known)
       parts.push({
         id,
@@ -193,7 +198,7 @@ function extrasOf(task: Answerable): TaskExtras {
   return { at, outdatedScore, draft: readDraft(task) ?? undefined, draftAt: dateOfDraft(task) };
 }
 
-async function codeFor(step: CourseStep, owner: Owner, tag: string, inEditor?: InEditor): Promise<Part> {
+async function codeFor(step: AssignmentStep, owner: Owner, tag: string, inEditor?: InEditor): Promise<Part> {
   const task = codeTaskOf(step, owner);
   const { id } = task;
   const title = titleOfStep(task);

@@ -1,7 +1,7 @@
 /** The end of the assignment's list: the student's name, and the button that saves the submission. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import type { Course } from '../../share/course';
+import type { Assignment } from '../../share/assignment';
 import { dismissBad } from '../../state/browser/notices';
 import { importOrNotify } from '../../state/browser/parts';
 import { EvictionNote } from '../../ui/eviction-note';
@@ -14,11 +14,11 @@ import { studentName } from '../state/current';
 import { focusField, NameField } from './name-field';
 import './watch-submission';
 
-const NAME_FIELD = 'course-name';
+const NAME_FIELD = 'assignment-name';
 
 export const focusName = (): void => focusField(NAME_FIELD);
 
-const SAVE_BUTTON = 'course-save';
+const SAVE_BUTTON = 'assignment-save';
 
 export const focusSave = (): void => document.getElementById(SAVE_BUTTON)?.focus();
 
@@ -29,7 +29,7 @@ export function pressSave(): void {
   button?.click();
 }
 
-export function Submit({ of }: { of: Course }) {
+export function Submit({ of }: { of: Assignment }) {
   const said = useSignal('');
   useEffect(() => void (said.value = ''), [of, studentName.value]);
   useEffect(compareSavedCode, []);
@@ -48,12 +48,12 @@ export function Submit({ of }: { of: Course }) {
       return;
     }
     dismissBad();
-    const saved = await importOrNotify(async () => (await import('./course-submission')).saveSubmission(of));
+    const saved = await importOrNotify(async () => (await import('./submission')).saveSubmission(of));
     if (saved) said.value = saved.text;
   }
 
   return (
-    <div class="course-submit">
+    <div class="assignment-submit">
       <NameField id={NAME_FIELD} take={enterName}>
         <button id={SAVE_BUTTON} class="primary" onClick={() => void save()}>
           <Icon name="save" />
@@ -65,7 +65,7 @@ export function Submit({ of }: { of: Course }) {
         </p>
         <EvictionNote of="answers" />
       </NameField>
-      <p class="quiet-text course-rule">{UPLOAD_RULE}</p>
+      <p class="quiet-text assignment-rule">{UPLOAD_RULE}</p>
     </div>
   );
 }

@@ -1,4 +1,4 @@
-/** The form for setting up a course. It survives a reload, and all tabs share it. */
+/** The form for setting up an assignment. It survives a reload, and all tabs share it. */
 import { batch, computed, signal } from '@preact/signals';
 import type { Budget } from '../../lessons/exercise/bundled-exercises';
 import {
@@ -6,10 +6,10 @@ import {
   isValidPoints,
   nameOf,
   stepAt,
-  type Course,
-  type CourseStep,
+  type Assignment,
+  type AssignmentStep,
   type Points,
-} from '../../share/course';
+} from '../../share/assignment';
 import type { UnknownFields } from '../../share/untrusted';
 import { markDownloaded, objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { isFilesOnly, mayHaveOpenKeys, noteStorable } from '../salts/secret-storage';
@@ -31,7 +31,7 @@ export interface FormVersion {
   declined: string[];
 }
 
-export interface CourseForm {
+export interface AssignmentForm {
   /** Read it with `knownIdentity`. */
   identity?: string | undefined;
   title: string;
@@ -44,13 +44,13 @@ export interface CourseForm {
   /** Changed budgets of bundled exercises. */
   budgets: Readonly<Record<string, Budget>>;
   own: readonly OwnExercise[];
-  earlier?: Course['earlier'];
-  steps: readonly CourseStep[];
+  earlier?: Assignment['earlier'];
+  steps: readonly AssignmentStep[];
   /** The points that the teacher has typed. */
   points?: Points | undefined;
-  counts?: Course['counts'];
+  counts?: Assignment['counts'];
   version?: FormVersion | undefined;
-  /** Fields that a later version added to the course being edited. */
+  /** Fields that a later version added to the assignment being edited. */
   added?: Readonly<Record<string, UnknownFields>> | undefined;
 }
 
@@ -74,7 +74,7 @@ export const counts = signal(initial.counts);
 export const version = signal(initial.version);
 export const added = signal(initial.added);
 
-export const formNow = (): CourseForm => ({
+export const formNow = (): AssignmentForm => ({
   identity: identity.value,
   title: title.value,
   due: due.value,
@@ -92,7 +92,7 @@ export const formNow = (): CourseForm => ({
 });
 
 /** The IDs of the graded tasks. */
-export function idsInForm(form: CourseForm): string[] {
+export function idsInForm(form: AssignmentForm): string[] {
   return [...form.exercises, ...form.own.map(({ id }) => id), ...form.steps.map(idOfStep)];
 }
 
@@ -100,7 +100,7 @@ export function removeOwn(id: string): void {
   ownTasks.value = ownTasks.value.filter((other) => other.id !== id);
 }
 
-export function fillIn(form: CourseForm): void {
+export function fillIn(form: AssignmentForm): void {
   batch(() => {
     identity.value = form.identity;
     title.value = form.title;
@@ -122,7 +122,7 @@ export function fillIn(form: CourseForm): void {
 /** The stored text and the form, when they last agreed. */
 let synced = { text: readWork(STORAGE_KEY), form: formNow() };
 
-export const taskTextsIn = ({ own, earlier = [] }: CourseForm): string[] => [
+export const taskTextsIn = ({ own, earlier = [] }: AssignmentForm): string[] => [
   ...own.map(({ text }) => text),
   ...earlier,
 ];
@@ -130,11 +130,11 @@ export const taskTextsIn = ({ own, earlier = [] }: CourseForm): string[] => [
 noteStorable(taskTextsIn(initial));
 
 /** Such tasks stay in this tab, until sharing encrypts their keys with the salt. */
-export const mustHoldBack = (form: CourseForm): boolean =>
+export const mustHoldBack = (form: AssignmentForm): boolean =>
   isFilesOnly.value && taskTextsIn(form).some(mayHaveOpenKeys);
 
 /** The form with the tasks that may be stored. */
-function storableForm(): CourseForm {
+function storableForm(): AssignmentForm {
   const form = formNow();
   return mustHoldBack(form)
     ? { ...form, own: storedTasks(form.own), earlier: form.earlier?.filter((text) => !mayHaveOpenKeys(text)) }
@@ -149,9 +149,9 @@ function storedTasks(own: readonly OwnExercise[]): OwnExercise[] {
 }
 
 /** Writes only the fields that this tab has changed, which keeps those of other tabs and of later versions. */
-function store(form: CourseForm): void {
+function store(form: AssignmentForm): void {
   const changed = Object.entries(form).filter(
-    ([name, value]) => JSON.stringify(value) !== JSON.stringify(synced.form[name as keyof CourseForm]),
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(synced.form[name as keyof AssignmentForm]),
   );
   if (changed.length === 0) return;
 
@@ -193,7 +193,7 @@ function mapOf(byId: Points = {}): ReadonlyMap<string, number> {
   return new Map(Object.entries(byId));
 }
 
-export function parseForm(read: Record<string, unknown>): CourseForm {
+export function parseForm(read: Record<string, unknown>): AssignmentForm {
   const text = (value: unknown): string => (typeof value === 'string' ? value : '');
   const list = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
   const ids = (value: unknown): string[] => list(value).filter((id) => typeof id === 'string');
@@ -221,7 +221,7 @@ export function parseForm(read: Record<string, unknown>): CourseForm {
   };
 }
 
-function stepOf(value: unknown): CourseStep[] {
+function stepOf(value: unknown): AssignmentStep[] {
   try {
     return [stepAt(value, 'step')];
   } catch {

@@ -1,9 +1,9 @@
-/** The steps of code in the student's course. */
+/** The steps of code in the student's assignment. */
 import { effect, useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import { STEPS } from '../../grading/steps';
 import { programs } from '../../panels/programs';
-import { idOfStep, nameOfStep, type CourseStep } from '../../share/course';
+import { idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
 import { openDialog } from '../../ui/dialogs';
 import { codeAnswer, codeOf, codeTaskOf, statusOfCode, type StepCode } from '../answers/code';
 import { chooseAnswer } from '../answers/replace';
@@ -11,7 +11,7 @@ import { canRestore, recordOf } from '../answers/store';
 import { SubmittedAnswer } from '../answers/submitted-answer';
 import { LANGUAGES } from '../../state/learner/coding-language';
 import { awaitsLanguage, openCodeStep } from '../path/code-steps';
-import { withPoints } from './course-exercise';
+import { withPoints } from './exercise';
 import { TaskStatus } from '../card/task-status';
 import { Unknown } from './unknown-task';
 import { leaveActivity } from '../../state/learner/learning';
@@ -25,7 +25,7 @@ async function openFile(text: string): Promise<void> {
   await workbench.openProgramFile(text);
 }
 
-function StepRow({ step, title }: { step: CourseStep; title: string }) {
+function StepRow({ step, title }: { step: AssignmentStep; title: string }) {
   const task = codeTaskOf(step);
   const code = useSignal<StepCode>({ draft: null, passed: null, isEdited: false, isOutdated: false });
   const { draft, passed, isEdited } = code.value;
@@ -59,7 +59,7 @@ function StepRow({ step, title }: { step: CourseStep; title: string }) {
         <TaskStatus {...status} />
       </button>
       {isEdited || canRestore(task) ? (
-        <div class="course-puzzles">
+        <div class="assignment-puzzles">
           <SubmittedAnswer
             task={task}
             label={passed ? 'the code that passed its check' : 'your latest code'}
@@ -73,7 +73,7 @@ function StepRow({ step, title }: { step: CourseStep; title: string }) {
   );
 }
 
-export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
+export function AssignmentSteps({ steps }: { steps: readonly AssignmentStep[] }) {
   return (
     <>
       {steps.map((step) => {
@@ -83,7 +83,7 @@ export function CourseSteps({ steps }: { steps: readonly CourseStep[] }) {
         return (
           <li key={id}>
             <StepRow step={step} title={named.title} />
-            <div class="course-language" role="status">
+            <div class="assignment-language" role="status">
               {awaitsLanguage.value === id ? (
                 <>
                   Which language do you want to use?

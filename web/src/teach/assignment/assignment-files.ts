@@ -1,15 +1,15 @@
 /**
- * Courses, exercises and marks among the files dropped on "Submissions". Dropped alone, they are the teacher's. Mixed
+ * Assignments, exercises and marks among the files dropped on "Submissions". Dropped alone, they are the teacher's. Mixed
  * with submissions, they may be a student's: an easy exercise with the id of the real one would count for
- * everyone. There a course counts only if it is the only one whose key matches the teacher's salt.
+ * everyone. There an assignment counts only if it is the only one whose key matches the teacher's salt.
  */
 import { textOf } from '../../files/decoded';
 import type { BadInput } from '../../engine/protocol/protocol';
 import type { Mark } from '../../grading/class/marks/marks';
 import { MARKS_FILE, readMarksFile } from '../../grading/class/marks/marks-file';
 import { examine, inquire } from '../../lessons/exercise/examiner';
-import { COURSE_LIMITS, type Course } from '../../share/course';
-import { readCourseAndSalt } from '../../share/course-link';
+import { ASSIGNMENT_LIMITS, type Assignment } from '../../share/assignment';
+import { readAssignmentAndSalt } from '../../share/assignment-link';
 import { kindOf } from '../../share/format';
 import { PROGRESS_IS_NO_SUBMISSION } from '../../share/submission-files';
 import { beginningOf, type Dropped } from '../../panels/dropped';
@@ -17,12 +17,12 @@ import { spellingFor } from '../../share/salt-spellings';
 import { noteSaltInFile } from '../salts/salt-files';
 import type { ExerciseReply } from '../../engine/jobs/core-client';
 
-export interface DroppedCourse extends Course {
+export interface DroppedAssignment extends Assignment {
   /** Null for a ready homework. */
   file: string | null;
 }
 
-export interface CourseFile extends Course {
+export interface AssignmentFile extends Assignment {
   file: string;
 }
 
@@ -32,9 +32,9 @@ export interface TaskFile {
   text: string;
 }
 
-export interface CourseFiles {
+export interface AssignmentFiles {
   /** Those with the longest history come first. */
-  courses: CourseFile[];
+  assignments: AssignmentFile[];
   tasks: TaskFile[];
   marks: readonly Mark[];
   /** Why the other files were rejected. */
@@ -42,40 +42,40 @@ export interface CourseFiles {
 }
 
 /** Picks the trusted files among those that are not submissions. `alone`: no submissions came with them. */
-export async function courseFilesIn(
+export async function assignmentFilesIn(
   dropped: readonly Dropped[],
   alone: boolean,
   salt: string,
-): Promise<CourseFiles> {
+): Promise<AssignmentFiles> {
   const tasks: TaskFile[] = [];
-  const courses: CourseFile[] = [];
+  const assignments: AssignmentFile[] = [];
   const marks: Mark[][] = [];
   const wrong: string[] = [];
-  const hasSalt = async ({ key }: Course): Promise<boolean> =>
+  const hasSalt = async ({ key }: Assignment): Promise<boolean> =>
     key !== undefined &&
     (await spellingFor(key, salt, (one) => examine({ ask: 'key', salt: one }))) !== undefined;
   const take = async (
     { name }: Dropped,
-    read: Course | Mark[] | { id: string; text: string } | BadInput,
+    read: Assignment | Mark[] | { id: string; text: string } | BadInput,
   ): Promise<void> => {
     if ('place' in read) wrong.push(`${name}: ${read.place}: ${read.message}`);
     else if (Array.isArray(read)) marks.push(read);
     else if ('text' in read) tasks.push({ file: name, ...read });
-    else if (alone || (await hasSalt(read))) courses.push({ ...read, file: name });
+    else if (alone || (await hasSalt(read))) assignments.push({ ...read, file: name });
     else wrong.push(untrustedMessage(name));
   };
   for (const one of dropped) {
     const read = await beginningOf(one);
     const text = typeof read === 'string' ? read : '';
-    const isCourse = kindOf(text) === 'course';
+    const isAssignment = kindOf(text) === 'assignment';
     if (kindOf(text) === 'progress') wrong.push(`${one.name}: ${PROGRESS_IS_NO_SUBMISSION}`);
-    else if (one.name.includes('/') || !(alone || isCourse)) wrong.push(untrustedMessage(one.name));
+    else if (one.name.includes('/') || !(alone || isAssignment)) wrong.push(untrustedMessage(one.name));
     else if (kindOf(text) === 'marks')
       await take(one, await readDropped(one, MARKS_FILE.maxBytes, readMarksFile));
-    else await take(one, isCourse ? await courseIn(one) : await exerciseIn(text));
+    else await take(one, isAssignment ? await assignmentIn(one) : await exerciseIn(text));
   }
-  if (!alone && courses.length > 1)
-    wrong.push(...courses.splice(0).map(({ file }) => untrustedMessage(file)));
+  if (!alone && assignments.length > 1)
+    wrong.push(...assignments.splice(0).map(({ file }) => untrustedMessage(file)));
 
   // Nothing says which of two files of one task is the later edit.
   const rivalsOf = ({ id, text }: TaskFile) =>
@@ -83,8 +83,13 @@ export async function courseFilesIn(
   for (const task of tasks.filter((one) => rivalsOf(one).length > 0))
     wrong.push(`${task.file} has the same task as ${rivalsOf(task)[0]!.file}. Drop the right one by itself.`);
 
-  courses.sort((one, other) => (other.history?.length ?? 0) - (one.history?.length ?? 0));
-  return { courses, tasks: tasks.filter((one) => rivalsOf(one).length === 0), marks: marks.flat(), wrong };
+  assignments.sort((one, other) => (other.history?.length ?? 0) - (one.history?.length ?? 0));
+  return {
+    assignments,
+    tasks: tasks.filter((one) => rivalsOf(one).length === 0),
+    marks: marks.flat(),
+    wrong,
+  };
 }
 
 const untrustedMessage = (name: string): string =>
@@ -101,12 +106,12 @@ async function exerciseIn(text: string): Promise<{ id: string; text: string } | 
 }
 
 /** A private file's salt is then found like that of a salt's file. */
-export async function courseIn(dropped: Dropped): Promise<Course | BadInput> {
-  const read = await readDropped(dropped, COURSE_LIMITS.bytes, readCourseAndSalt);
+export async function assignmentIn(dropped: Dropped): Promise<Assignment | BadInput> {
+  const read = await readDropped(dropped, ASSIGNMENT_LIMITS.bytes, readAssignmentAndSalt);
   if ('place' in read) return read;
 
   noteSaltInFile(read.salt);
-  return read.course;
+  return read.assignment;
 }
 
 async function readDropped<T>(

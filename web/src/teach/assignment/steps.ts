@@ -1,8 +1,8 @@
-/** The steps of code in the course that is being set up. */
+/** The steps of code in the assignment that is being set up. */
 import { methodsOf, readStep, STEPS, withBodies } from '../../grading/steps';
-import { COURSE_LIMITS, idOfStep, nameOfStep, type CourseStep } from '../../share/course';
+import { ASSIGNMENT_LIMITS, idOfStep, nameOfStep, type AssignmentStep } from '../../share/assignment';
 import { programFile, readProgramFile, type SharedProgram } from '../../share/shared-program';
-import { steps } from './course-form';
+import { steps } from './form';
 import type { FeedbackMessage } from './form-message';
 
 export function removeStep(id: string): void {
@@ -15,8 +15,8 @@ export function toggleStep(id: string): void {
 }
 
 /** Bundled steps in their order, then the teacher's own in the order of adding. */
-export function stepsInOrder(): CourseStep[] {
-  const rank = (step: CourseStep): number => {
+export function stepsInOrder(): AssignmentStep[] {
+  const rank = (step: AssignmentStep): number => {
     const nth = STEPS.findIndex(({ id }) => id === idOfStep(step));
     return nth < 0 ? STEPS.length : nth;
   };
@@ -41,9 +41,9 @@ export function addStep(file: string, text: string): FeedbackMessage {
   if (hasNothingToWrite(program))
     return refused('it has your whole solution, because no method is ticked for students to write.');
   const added = { text: programFile(starter) };
-  if (added.text.length > COURSE_LIMITS.text)
+  if (added.text.length > ASSIGNMENT_LIMITS.text)
     return refused(
-      `a step in an assignment can have at most ${COURSE_LIMITS.text.toLocaleString('en')} characters.`,
+      `a step in an assignment can have at most ${ASSIGNMENT_LIMITS.text.toLocaleString('en')} characters.`,
     );
   const before = steps.value.find((other) => idOfStep(other) === id);
   const replaced = before && 'text' in before && before.text !== added.text && nameOfStep(before.text);

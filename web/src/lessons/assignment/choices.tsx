@@ -10,7 +10,7 @@ import {
   type Side,
 } from '../answers/differences';
 import type { Owner } from '../answers/owner';
-import { focusSave } from './course-submit';
+import { focusSave } from './submit';
 
 const DATE = new Intl.DateTimeFormat('en', { dateStyle: 'medium', timeStyle: 'short' });
 
@@ -39,7 +39,7 @@ export function Differences({ owner }: { owner: Owner }) {
   }
 
   return (
-    <div class="course-differences">
+    <div class="assignment-differences">
       <h4 ref={heading} tabIndex={-1}>
         Which answers do you want to keep?
       </h4>

@@ -1,10 +1,21 @@
 /** Opens and leaves the student's assignments, which come from links or files. Each student has a list of them. */
 import { batch, effect, untracked } from '@preact/signals';
 import type { BadInput } from '../engine/protocol/protocol';
-import { nameOf, nameOfStep, ownTexts, type Course } from '../share/course';
-import { readCourseFile, readCourseLink, withoutEarlierTasks, withoutKeys } from '../share/course-link';
+import { nameOf, nameOfStep, ownTexts, type Assignment } from '../share/assignment';
+import {
+  readAssignmentFile,
+  readAssignmentLink,
+  withoutEarlierTasks,
+  withoutKeys,
+} from '../share/assignment-link';
 import { readProgramFile } from '../share/shared-program';
-import { assignmentKey, course, COURSE_KEY, storedAssignments, storedCourse } from '../site/assignment';
+import {
+  assignmentKey,
+  currentAssignment,
+  ASSIGNMENT_KEY,
+  storedAssignments,
+  storedAssignment,
+} from '../site/assignment';
 import { activities } from '../state/learner/learning';
 import { notify, notifyError, ScopedNotices } from '../state/browser/notices';
 import { objectIn, readWork, workKeys, writeWork } from '../state/browser/saved-work';
@@ -15,10 +26,10 @@ import { identityOf, isDerived } from '../share/assignment-id';
 import { embedded, writeStorage } from '../state/browser/storage';
 import type { StoredKey } from '../state/browser/stored-keys';
 
-export { course };
+export { currentAssignment };
 
 /** Students share the assignment's text, which can be large. */
-export function addToList(assignment: Course): void {
+export function addToList(assignment: Assignment): void {
   writeWork(assignmentKey(identityOf(assignment)), JSON.stringify(assignment), { asksBeforeClosing: false });
   markListed(listedKey(identityOf(assignment)));
 }
@@ -28,19 +39,19 @@ function markListed(key: StoredKey): void {
 }
 
 // Earlier releases stored only one assignment.
-const latest = embedded ? null : storedCourse();
+const latest = embedded ? null : storedAssignment();
 if (latest && readWork(assignmentKey(identityOf(latest))) === null) addToList(latest);
 
 // The next student continues in the assignment that is open.
 effect(() => {
-  if (course.value === null || embedded) return;
+  if (currentAssignment.value === null || embedded) return;
 
-  const key = listedKey(identityOf(course.value));
+  const key = listedKey(identityOf(currentAssignment.value));
   untracked(() => markListed(key));
 });
 
-course.subscribe((joined) => {
-  if (joined) writeStorage(COURSE_KEY, identityOf(joined), 'sessionStorage');
+currentAssignment.subscribe((joined) => {
+  if (joined) writeStorage(ASSIGNMENT_KEY, identityOf(joined), 'sessionStorage');
 
   for (const step of joined?.steps ?? []) {
     if (!('text' in step)) continue;
@@ -51,8 +62,8 @@ course.subscribe((joined) => {
   }
 });
 
-export async function openCourseLink(fragment: string): Promise<boolean> {
-  const read = await readCourseLink(fragment);
+export async function openAssignmentLink(fragment: string): Promise<boolean> {
+  const read = await readAssignmentLink(fragment);
   const isTaken = take(read);
 
   // A lecturer follows a practice link in front of a room, so it skips the list of its one task.
@@ -62,15 +73,16 @@ export async function openCourseLink(fragment: string): Promise<boolean> {
 }
 
 /** Only a practice link has answer keys but no salt. */
-function practiceTaskIn(read: Course): string | undefined {
+function practiceTaskIn(read: Assignment): string | undefined {
   const [text] = ownTexts(read);
   if (text === undefined || read.key !== undefined || read.exercises.length > 1) return undefined;
   return 'sealed' in objectIn(text) ? nameOf(text)?.id : undefined;
 }
 
-export const openCourseFile = (text: string, from?: string): boolean => take(readCourseFile(text), from);
+export const openAssignmentFile = (text: string, from?: string): boolean =>
+  take(readAssignmentFile(text), from);
 
-/** Opens an exercise file as a course with one exercise. */
+/** Opens an exercise file as an assignment with one exercise. */
 export function openExerciseFile(text: string, from?: string): boolean {
   const name = nameOf(text);
   const message = 'it needs an "id" of lowercase letters, digits and hyphens, and a "title"';
@@ -78,21 +90,21 @@ export function openExerciseFile(text: string, from?: string): boolean {
   return take(read ?? { place: 'exercise', message }, from);
 }
 
-export function leaveCourse(): void {
-  const left = course.peek();
+export function leaveAssignment(): void {
+  const left = currentAssignment.peek();
   if (left) stopReopening(left);
 
-  writeStorage(COURSE_KEY, '', 'sessionStorage');
-  course.value = null;
+  writeStorage(ASSIGNMENT_KEY, '', 'sessionStorage');
+  currentAssignment.value = null;
 }
 
 /** Another tab may have joined a different assignment since. */
-function stopReopening(assignment: Course): void {
-  const stored = storedCourse();
-  if (stored && identityOf(stored) === identityOf(assignment)) writeWork(COURSE_KEY, null);
+function stopReopening(assignment: Assignment): void {
+  const stored = storedAssignment();
+  if (stored && identityOf(stored) === identityOf(assignment)) writeWork(ASSIGNMENT_KEY, null);
 }
 
-export function forgetCourse(assignment: Course): void {
+export function forgetAssignment(assignment: Assignment): void {
   const identity = identityOf(assignment);
   stopReopening(assignment);
   writeWork(listedKey(identity), null);
@@ -111,18 +123,18 @@ export function forgetCourse(assignment: Course): void {
 }
 
 /** Joins the assignment and shows its tasks. */
-export function openCourse(assignment: Course): void {
+export function openAssignment(assignment: Assignment): void {
   batch(() => {
-    course.value = assignment;
+    currentAssignment.value = assignment;
     openDialog.value = 'lessons';
   });
 
   addToList(assignment);
-  writeWork(COURSE_KEY, JSON.stringify(assignment), { asksBeforeClosing: false });
+  writeWork(ASSIGNMENT_KEY, JSON.stringify(assignment), { asksBeforeClosing: false });
 }
 
 /** Earlier releases let teachers change a title freely, so a known assignment keeps its record under a new one. */
-function withKnownIdentity(read: Course): Course {
+function withKnownIdentity(read: Assignment): Assignment {
   const identity = identityOf(read);
   if (!isDerived(identity)) return read;
 
@@ -130,7 +142,7 @@ function withKnownIdentity(read: Course): Course {
   const alias = readWork(aliasKey);
   if (alias !== null) return alias === identity ? read : { ...read, identity: alias };
 
-  const tasksOf = ({ key, lessons, exercises, steps }: Course): string =>
+  const tasksOf = ({ key, lessons, exercises, steps }: Assignment): string =>
     JSON.stringify([key, lessons, exercises, steps]);
   const earlier = storedAssignments().find(
     (one) => isDerived(identityOf(one)) && tasksOf(one) === tasksOf(read),
@@ -150,21 +162,21 @@ openDialog.subscribe((dialog) => {
   if (dialog === null) versionNotices.end();
 });
 
-function take(read: Course | BadInput, from?: string): boolean {
+function take(read: Assignment | BadInput, from?: string): boolean {
   if ('place' in read) {
     notifyError(read, from);
     return false;
   }
 
   const assignment = withKnownIdentity(withoutEarlierTasks(read));
-  const before = storedCourse(assignmentKey(identityOf(assignment)));
-  openCourse(assignment);
+  const before = storedAssignment(assignmentKey(identityOf(assignment)));
+  openAssignment(assignment);
 
-  const after = storedCourse(assignmentKey(identityOf(assignment)));
+  const after = storedAssignment(assignmentKey(identityOf(assignment)));
   // An assignment's file has its keys, and its link does not.
-  const textOf = (one: Course | null) => JSON.stringify(one && withoutKeys(one));
+  const textOf = (one: Assignment | null) => JSON.stringify(one && withoutKeys(one));
   if (before !== null && textOf(before) !== textOf(after)) {
-    const undo = { text: 'Undo', press: () => openCourse(before) };
+    const undo = { text: 'Undo', press: () => openAssignment(before) };
     versionNotices.notify(
       `This version of “${assignment.title}” replaces the one that you had. The list marks any task to answer again.`,
       'info',

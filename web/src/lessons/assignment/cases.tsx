@@ -15,11 +15,11 @@ import {
   storeShownPuzzle,
 } from '../answers/puzzles';
 import { answerOf } from '../answers/store';
-import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
+import { AssignmentTaskCard, type AssignmentTaskProps } from './task-card';
 import { examine } from '../exercise/examiner';
 
 /** Give it a new `key` for another task or student. */
-export function CourseCases(props: CourseTaskProps) {
+export function AssignmentCases(props: AssignmentTaskProps) {
   const { task } = props;
   const words = useReplicaWords();
   const cases = useSignal<readonly ReplicaCase[]>([]);
@@ -50,9 +50,9 @@ export function CourseCases(props: CourseTaskProps) {
   const given = cases.value[nth];
   if (!given) {
     return (
-      <CourseTaskCard {...props}>
+      <AssignmentTaskCard {...props}>
         <p class="quiet-text">Generating your cases…</p>
-      </CourseTaskCard>
+      </AssignmentTaskCard>
     );
   }
 
@@ -67,7 +67,7 @@ export function CourseCases(props: CourseTaskProps) {
   const isChanged = saved && changesText(given, draft, words) !== changesText(given, saved, words);
 
   return (
-    <CourseTaskCard {...props}>
+    <AssignmentTaskCard {...props}>
       <div class="replica-numbers" role="group" aria-label="Cases">
         {cases.value.map((_case, other) => (
           <button
@@ -96,6 +96,6 @@ export function CourseCases(props: CourseTaskProps) {
           {isChanged && ' To replace that with your changes, answer again.'}
         </p>
       </div>
-    </CourseTaskCard>
+    </AssignmentTaskCard>
   );
 }

@@ -1,12 +1,12 @@
-/** The student's course with its deadline, its tasks and its submission, shown above the learning path. */
+/** The student's assignment with its deadline, its tasks and its submission, shown above the learning path. */
 import { effect, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { course, leaveCourse } from '../../panels/course';
-import { idsOfTasks, type Course } from '../../share/course';
+import { currentAssignment, leaveAssignment } from '../../panels/assignment';
+import { idsOfTasks, type Assignment } from '../../share/assignment';
 import { kindOfSet } from '../../share/generated-set';
-import { openCourseTask } from '../../state/places/course-task';
+import { openAssignmentTask } from '../../state/places/assignment-task';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
 import { StorageWarning } from '../../ui/storage-warning';
@@ -15,36 +15,36 @@ import { bundledExercises, type BundledExercise } from '../exercise/bundled-exer
 import { migrate } from '../answers/migrate';
 import { statusOf } from '../answers/status';
 import { answerKey, needsName } from '../answers/task';
-import { forWhom, withPoints } from './course-exercise';
-import css from './course-list.css?inline';
-import { focusName, pressSave, Submit } from './course-submit';
-import { CourseTaskCard, type CourseTaskProps } from './course-task-card';
-import { exercisesOf } from './course-tasks';
+import { forWhom, withPoints } from './exercise';
+import css from './current-assignment.css?inline';
+import { focusName, pressSave, Submit } from './submit';
+import { AssignmentTaskCard, type AssignmentTaskProps } from './task-card';
+import { exercisesOf } from './tasks';
 import { studentName } from '../state/current';
 import { LESSONS } from '../lesson/lesson';
 import { doneIn } from '../state/progress';
 import { TaskStatus } from '../card/task-status';
 import { Unknown } from './unknown-task';
 import { ownerIn } from '../answers/owner';
-import { Differences } from './course-choices';
+import { Differences } from './choices';
 import { differencesOf } from '../answers/differences';
 import { authorQuestion, pendingName } from '../answers/people';
 
 addStyles(css);
 
-const Steps = onDemand(() => import('./course-steps').then((m) => m.CourseSteps));
-const Puzzles = onDemand(() => import('./course-puzzles').then((m) => m.CoursePuzzles));
-const Cases = onDemand(() => import('./course-cases').then((m) => m.CourseCases));
-const WhatIf = onDemand(() => import('./course-what-if').then((m) => m.CourseWhatIf));
+const Steps = onDemand(() => import('./steps').then((m) => m.AssignmentSteps));
+const Puzzles = onDemand(() => import('./puzzles').then((m) => m.AssignmentPuzzles));
+const Cases = onDemand(() => import('./cases').then((m) => m.AssignmentCases));
+const WhatIf = onDemand(() => import('./what-if').then((m) => m.AssignmentWhatIf));
 
-export function CourseList() {
+export function CurrentAssignment() {
   // Bundled exercises are fetched for their titles. A teacher's own exercise carries its title in its text.
   const bundled = useSignal<readonly BundledExercise[] | null>(null);
-  const now = course.value;
+  const now = currentAssignment.value;
   useEffect(() => {
     if (now !== null) void importOrNotify(bundledExercises).then((all) => (bundled.value = all ?? []));
   }, [now]);
-  useEffect(() => () => void (openCourseTask.value = null), []);
+  useEffect(() => () => void (openAssignmentTask.value = null), []);
   if (now === null) return null;
 
   const isGraded = idsOfTasks(now).length > 0;
@@ -54,17 +54,17 @@ export function CourseList() {
     pendingName.value !== null || authorQuestion.value !== null || differencesOf(ownerIn(now)).length > 0;
 
   return (
-    <section class="course" aria-label="Assignment">
+    <section class="assignment" aria-label="Assignment">
       <header>
         <h3>{now.title}</h3>
-        <button class="quiet" onClick={leaveCourse}>
+        <button class="quiet" onClick={leaveAssignment}>
           Leave the assignment
         </button>
       </header>
-      {now.due ? <p class="course-due">Due: {now.due}</p> : null}
+      {now.due ? <p class="assignment-due">Due: {now.due}</p> : null}
       <Differences owner={ownerIn(now)} />
       {isGraded ? <StorageWarning file="submission" save={pressSave} /> : null}
-      <ol key={ownerIn(now)} class="lesson-list course-tasks" inert={isGraded && isAsking}>
+      <ol key={ownerIn(now)} class="lesson-list assignment-tasks" inert={isGraded && isAsking}>
         {now.lessons.map((id) => (
           <LessonOf key={id} id={id} />
         ))}
@@ -94,12 +94,12 @@ function LessonOf({ id }: { id: string }) {
   );
 }
 
-interface CourseProps {
-  of: Course;
+interface AssignmentProps {
+  of: Assignment;
   bundled: readonly BundledExercise[];
 }
 
-function Exercises({ of, bundled }: CourseProps) {
+function Exercises({ of, bundled }: AssignmentProps) {
   const migrateAll = (): void => {
     for (const { known } of exercisesOf(of, bundled, studentName.value.trim())) {
       if (known) void migrate(known.task);
@@ -129,7 +129,7 @@ function Exercises({ of, bundled }: CourseProps) {
   );
 }
 
-interface RowProps extends CourseTaskProps {
+interface RowProps extends AssignmentTaskProps {
   about: string;
   /** Whether the task cannot begin before the student has entered a name. */
   awaitsName?: boolean;
@@ -139,7 +139,7 @@ interface RowProps extends CourseTaskProps {
 /** A task that opens below its row. */
 function OpeningRow({ id, title, task, about, awaitsName, children }: RowProps) {
   const row = useRef<HTMLButtonElement>(null);
-  const isOpen = openCourseTask.value === id;
+  const isOpen = openAssignmentTask.value === id;
 
   // Next opens a task too, and that button is then gone.
   useEffect(() => {
@@ -155,17 +155,21 @@ function OpeningRow({ id, title, task, about, awaitsName, children }: RowProps) 
 
   return (
     <li>
-      <button ref={row} aria-expanded={isOpen} onClick={() => (openCourseTask.value = isOpen ? null : id)}>
+      <button
+        ref={row}
+        aria-expanded={isOpen}
+        onClick={() => (openAssignmentTask.value = isOpen ? null : id)}
+      >
         <span class="lesson-title">{title}</span>
         <span class="lesson-about">{withPoints(about, id)}</span>
         <TaskStatus {...statusOf(task)} />
       </button>
-      {isOpen ? <div class="course-puzzles">{children}</div> : null}
+      {isOpen ? <div class="assignment-puzzles">{children}</div> : null}
     </li>
   );
 }
 
-function WhatIfRow(props: CourseTaskProps) {
+function WhatIfRow(props: AssignmentTaskProps) {
   return (
     <OpeningRow {...props} about="A change to Raft">
       <WhatIf key={answerKey(props.task)} {...props} />
@@ -175,7 +179,7 @@ function WhatIfRow(props: CourseTaskProps) {
 
 const SET_CARDS = { puzzle: Puzzles, replica: Cases };
 
-function PuzzleSetRow(props: CourseTaskProps) {
+function PuzzleSetRow(props: AssignmentTaskProps) {
   const { task } = props;
   const awaitsName = needsName(task) && task.tag === '';
   const { name, noun, about } = kindOfSet(task.exercise);
@@ -184,9 +188,9 @@ function PuzzleSetRow(props: CourseTaskProps) {
   return (
     <OpeningRow {...props} about={about} awaitsName={awaitsName}>
       {awaitsName ? (
-        <CourseTaskCard {...props}>
+        <AssignmentTaskCard {...props}>
           <p role="status">{`Type your name below, and press Enter to get your ${noun}s.`}</p>
-        </CourseTaskCard>
+        </AssignmentTaskCard>
       ) : (
         <Work key={answerKey(task)} {...props} />
       )}

@@ -1,26 +1,26 @@
-/** Which version of an exercise a student in a course gets. */
+/** Which version of an exercise a student in an assignment gets. */
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { course } from '../../panels/course';
-import { idOfExercise, pointsOf, type Course, type CourseExercise } from '../../share/course';
+import { currentAssignment } from '../../panels/assignment';
+import { idOfExercise, pointsOf, type Assignment, type AssignmentExercise } from '../../share/assignment';
 
-/** Prefers the course's version of a bundled exercise, because the teacher judges only that one. */
+/** Prefers the assignment's version of a bundled exercise, because the teacher judges only that one. */
 export function resolveExercise(id: string): ForWhom {
-  const now = course.value;
+  const now = currentAssignment.value;
   const found = now?.exercises.find((exercise) => idOfExercise(exercise) === id);
   return now && found ? forWhom(found, now) : { exercise: id };
 }
 
-export const forWhom = (exercise: CourseExercise, { key }: Course) => ({
+export const forWhom = (exercise: AssignmentExercise, { key }: Assignment) => ({
   exercise: 'id' in exercise ? exercise.id : exercise.text,
   ...(key === undefined ? {} : { key }),
 });
 
-export const isInCourse = (id: string): boolean =>
-  course.value?.exercises.some((exercise) => idOfExercise(exercise) === id) ?? false;
+export const isAssigned = (id: string): boolean =>
+  currentAssignment.value?.exercises.some((exercise) => idOfExercise(exercise) === id) ?? false;
 
 /** Adds what the task is worth, if the teacher has given points. */
 export function withPoints(about: string, id: string): string {
-  const points = course.value?.points;
+  const points = currentAssignment.value?.points;
   if (points === undefined) return about;
   const worth = pointsOf(points, id);
   return `${about} · ${worth} ${worth === 1 ? 'point' : 'points'}`;

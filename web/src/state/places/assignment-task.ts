@@ -1,4 +1,4 @@
 import { signal } from '@preact/signals';
 
 /** The ID of the puzzles or the "What if?" task that is open in the assignment's list. */
-export const openCourseTask = signal<string | null>(null);
+export const openAssignmentTask = signal<string | null>(null);
