@@ -41,7 +41,7 @@ export async function readScenario(instance: Instance, file: string): Promise<Sc
   throw new Failure(`${file}: this is ${kind === 'exercise' ? 'an' : 'a'} ${kind}, not a scenario`);
 }
 
-/** The text of a scenario or course test, from its own file or from a saved run. */
+/** The text of a scenario or CS 3700 test, from its own file or from a saved run. */
 export async function textOfScenario(file: string): Promise<string> {
   const text = await readText(file, RUN_FILE.largest);
   if (kindOf(text) !== 'run') return text;
@@ -129,7 +129,7 @@ const files = import.meta.glob<string>(
   { query: '?raw', import: 'default', eager: true },
 );
 
-/** The scenarios and course tests that come with the page, in the order of its menu. */
+/** The scenarios and CS 3700 tests that come with the page, in the order of its menu. */
 export const bundled = index.map(({ id, title, group, file }) => ({
   id,
   title,

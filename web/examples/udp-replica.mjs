@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 // A Raft replica as a UDP server: `node udp-replica.mjs PORT ID OTHER_ID…`. This is an example, not a database.
 //
-// It exchanges one JSON object per datagram with a relay at PORT on 127.0.0.1: udp-relay.mjs, or the course's grader.
+// It exchanges one JSON object per datagram with a relay at PORT on 127.0.0.1: udp-relay.mjs, or the CS 3700 grader.
 // It ignores datagrams from anywhere else.
 // With STATE=FILE it keeps its durable state there and recovers from it on restart. Without STATE, never restart it: it
 // would have forgotten its votes. A missing FILE is created, so never delete it either. RAFT=JSON replaces the settings below.
@@ -25,8 +25,8 @@ const SOCKET_OPTIONS = { type: 'udp4', sendBufferSize: 256 * 1024, recvBufferSiz
 /** A file is compacted once it has this size, and has also doubled since its last compaction. */
 const MIN_COMPACTION_BYTES = 1024 * 1024;
 
-/** The default settings are tuned for the course, which counts messages and loses some. */
-export const COURSE_SETTINGS = {
+/** The default settings are tuned for CS 3700, which counts messages and loses some. */
+export const CS3700_SETTINGS = {
   election_timeout_ms: [2200, 2400],
   heartbeat_ms: 1100,
   resend_ms: 1,
@@ -48,7 +48,7 @@ export async function host({
   port,
   id,
   peers,
-  raft = COURSE_SETTINGS,
+  raft = CS3700_SETTINGS,
   kept = [],
   keep = () => {},
   check = () => {},
@@ -270,7 +270,7 @@ async function main([port, id, ...peers]) {
 
   try {
     const state = file === undefined ? {} : streamState(file, { cluster, replica: id });
-    const raft = settings === undefined ? COURSE_SETTINGS : JSON.parse(settings);
+    const raft = settings === undefined ? CS3700_SETTINGS : JSON.parse(settings);
     const failed = (error) => exitWith(`has stopped, because ${whyStopped(file, error)}`, false);
 
     const hosted = await host({ port: Number(port), id, peers, raft, secret, failed, ...state });
@@ -281,7 +281,7 @@ async function main([port, id, ...peers]) {
   }
 }
 
-// The program may have been started through a symbolic link, such as the course's `3700kvstore`.
+// The program may have been started through a symbolic link, such as CS 3700's `3700kvstore`.
 const program = process.argv[1] ?? '';
 if (existsSync(program) && realpathSync(program) === realpathSync(fileURLToPath(import.meta.url))) {
   await main(process.argv.slice(2));

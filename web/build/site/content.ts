@@ -232,7 +232,7 @@ function scenarioFile(id: string): ScenarioFile {
 export const rulesOffIn = (scenarioId: string): string[] => scenarioFile(scenarioId).rules_off ?? [];
 
 function scenarios(): Content[] {
-  // The story of a real bug leads to its fixed run, and the course's tests are not for learning.
+  // The story of a real bug leads to its fixed run, and the CS 3700 tests are not for learning.
   const tours = scenarioIndex.filter(
     ({ id, group, unlisted }) => !unlisted && group !== 'Course tests' && !id.endsWith('-fixed'),
   );

@@ -13,7 +13,7 @@ export interface Listener {
   now(): number;
   /** A process printed a line. */
   printed(id: string, line: string, isError: boolean): void;
-  /** A process exited, or closed its output, which the course's grader treats as an exit. */
+  /** A process exited, or closed its output, which the CS 3700 grader treats as an exit. */
   ended(id: string): void;
   /** The program cannot be started. */
   failed(why: Failure): void;

@@ -1,9 +1,9 @@
 /** Which protocol a submission speaks. `search` and `open` both ask this table, once for each path. */
-import { COURSE_CHECK } from './cs3700/check';
-import { ANYTHING_ELSE, COURSE } from './cs3700/protocol';
+import { CS3700_CHECK } from './cs3700/check';
+import { ANYTHING_ELSE, CS3700 } from './cs3700/protocol';
 import { realTimeCheck } from './cs3700/real-time/checker';
 import { buildsLauncher, launcherAt, launcherOfCommand } from './cs3700/real-time/launcher';
-import { openCourseFailure } from './cs3700/show';
+import { openCs3700Failure } from './cs3700/show';
 import { openGoFailure } from './go-test/show/open';
 import { SERVICE } from './kv/protocol';
 import { labTestsHere } from './lab/check/checker';
@@ -18,7 +18,7 @@ import { Failure } from '../../cli/status';
  * The first row that matches decides. Students keep a copy of etcd's Raft in their lab for reference, so a lab goes
  * before a RawNode further down.
  */
-const TABLE = [SERVICE, RAW_NODE_ITSELF, LAB, RAW_NODE_BELOW, COURSE, OTHER_GO];
+const TABLE = [SERVICE, RAW_NODE_ITSELF, LAB, RAW_NODE_BELOW, CS3700, OTHER_GO];
 
 export async function protocolAt(path: string): Promise<Protocol> {
   for (const protocol of TABLE) if (await protocol.matches(path)) return protocol;
@@ -48,7 +48,7 @@ export async function checkOf(path: string, command?: string): Promise<{ checker
 
   let launcher;
   if (command !== undefined) launcher = await launcherOfCommand(path, command);
-  else if (protocol.check === COURSE_CHECK || (await buildsLauncher(path))) launcher = await launcherAt(path);
+  else if (protocol.check === CS3700_CHECK || (await buildsLauncher(path))) launcher = await launcherAt(path);
 
   if (launcher) return { checker: realTimeCheck(launcher), kind: 'CS 3700, in real time' };
   return { checker: protocol.check, kind: protocol.search.title };
@@ -59,7 +59,7 @@ const refuse: FailureOpener<{ kind: string; reason: string }> = ({ reason }) =>
 
 /** How `show` opens each kind of stored failure. */
 export const OPENERS = new Map<string, FailureOpener<never>>([
-  ['cs3700', openCourseFailure],
+  ['cs3700', openCs3700Failure],
   ['go-test', openGoFailure],
   ['go-search', openLabFailure],
   ['no replay', refuse],

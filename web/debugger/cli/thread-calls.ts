@@ -1,5 +1,5 @@
 /** What the debugger adds to the command line's threads. */
-import { courseTests, type CourseTest } from '../../cli/course-tests';
+import { cs3700Tests, type Cs3700Test } from '../../cli/cs3700-tests';
 import { refusable } from '../../src/engine/core/core';
 import { judge_live_milestones } from '../core/pkg/raft_debugger.js';
 import type { Program } from '../../src/files/program';
@@ -21,8 +21,8 @@ function withCore<Args extends unknown[], Answer>(call: (...args: Args) => Answe
 export function programCalls(reportProgress: () => void) {
   const service = new Service(loadPython);
   return {
-    judgeTests: withCore((program: Program, tests: readonly CourseTest[]) =>
-      judgeTests(program, { courseTests: tests, startSandbox }),
+    judgeTests: withCore((program: Program, tests: readonly Cs3700Test[]) =>
+      judgeTests(program, { cs3700Tests: tests, startSandbox }),
     ),
     examine: withCore((setup: Setup, records: boolean) =>
       examineVirtually(service, setup, records, reportProgress),
@@ -37,5 +37,5 @@ export function programCalls(reportProgress: () => void) {
 }
 
 export const judgeCodeInSandbox = withCore((text: string, salt: string, own: readonly string[]) =>
-  judgeCode(text, { salt, own, courseTests, startSandbox }),
+  judgeCode(text, { salt, own, cs3700Tests, startSandbox }),
 );

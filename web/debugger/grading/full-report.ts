@@ -15,7 +15,7 @@ import { lacksConsequence, NO_CONSEQUENCE } from './report';
 export interface ShownReport extends FullReport {
   /** "3 peers, seed 0." */
   cluster: string;
-  /** What the bug has led to, and how the course's tests would show it. */
+  /** What the bug has led to, and how the CS 3700 tests would show it. */
   notes: string[];
   /** For a recorded test: whether the run links this bug to the test's failure. */
   link?: string;

@@ -33,7 +33,7 @@ export interface JudgeOptions {
   salt: string;
   /** The texts of the teacher's own files. Those of steps count. */
   own: readonly string[];
-  courseTests: readonly { name: string; text: string }[];
+  cs3700Tests: readonly { name: string; text: string }[];
   /** Makes a new place for a program. Throws if there is no safe one. */
   startSandbox(): JudgeSandbox;
   onFailure?(run: FailedRun): void;
@@ -86,7 +86,7 @@ export async function judgeCode(text: string, options: JudgeOptions): Promise<Om
 
 function judgeFor(step: Step, options: JudgeOptions): CodeJudge {
   const hiddenSeed = hidden_seed({ salt: options.salt, id: step.id }) % 2 ** 31;
-  const tests = (step.courseTests ? options.courseTests : []).map(({ name, text }) => ({
+  const tests = (step.courseTests ? options.cs3700Tests : []).map(({ name, text }) => ({
     name,
     text,
     seed: ownSeed(text),
@@ -125,9 +125,9 @@ async function judgementOf(program: Program, step: Step, options: JudgeOptions):
 /** Grades a whole program on each of the tests. Those that its sandbox does not finish get no verdict. */
 export async function judgeTests(
   program: Program,
-  options: Pick<JudgeOptions, 'courseTests' | 'startSandbox'>,
+  options: Pick<JudgeOptions, 'cs3700Tests' | 'startSandbox'>,
 ): Promise<TestJudgement[]> {
-  const tests = options.courseTests.map(({ name, text }) => ({ name, text, seed: ownSeed(text) }));
+  const tests = options.cs3700Tests.map(({ name, text }) => ({ name, text, seed: ownSeed(text) }));
   const judges = tests.map((test) => new ProjectJudge(test));
   let reason = '';
 

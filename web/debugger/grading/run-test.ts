@@ -1,4 +1,4 @@
-/** Runs one of the course's tests on a program, and words the causes of its result. */
+/** Runs one of the CS 3700 tests on a program, and words the causes of its result. */
 import type { ProblemReport } from '../core/pkg/raft_debugger.js';
 import type { RunTrace } from '../runtimes/replay/trace';
 import type { Runner, Setup, Verdict } from '../runtimes/service';

@@ -59,7 +59,7 @@ export interface Descriptor<Settings extends AnyProtocol = AnyProtocol> {
   isEditable: boolean;
   /** Whether a step can be walked through line by line. */
   canWalk: boolean;
-  /** Whether the course's tests can judge it, and our replicas can be its peers. */
+  /** Whether the CS 3700 tests can judge it, and our replicas can be its peers. */
   hasTests: boolean;
   mixesWithOurs: boolean;
   /** Whether a person can choose the variables that hold Raft's state, and the kinds of fault of a search. */

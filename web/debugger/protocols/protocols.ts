@@ -3,7 +3,7 @@
  *
  * To add a protocol, first write its Rust, as `../ARCHITECTURE.md` says. Then, with paths from `web/debugger`:
  *
- * 1. Write `protocols/NAME/descriptor.ts`, and add it to `ALL` below. Put it before `COURSE`, which claims every
+ * 1. Write `protocols/NAME/descriptor.ts`, and add it to `ALL` below. Put it before `CS3700`, which claims every
  *    program that is left.
  * 2. Give the protocol a key in `StoredSettings` (`protocols/descriptor.ts`) and in `test`
  *    (`web/src/share/shared-program.ts`), as `lab` has. It needs that key even if it has no settings. Write the
@@ -15,14 +15,14 @@
  *    it to `TABLE` in `cli/protocols.ts`.
  */
 import type { AnyProtocol } from '../core/pkg/raft_debugger.js';
-import { COURSE } from './cs3700/descriptor';
+import { CS3700 } from './cs3700/descriptor';
 import type { Descriptor } from './descriptor';
 import { KV } from './kv/descriptor';
 import { LAB } from './lab/descriptor';
 import { RAW_NODE } from './rawnode/descriptor';
 
 /** The last one claims whatever is left. */
-const ALL: Descriptor[] = [RAW_NODE, KV, LAB, COURSE];
+const ALL: Descriptor[] = [RAW_NODE, KV, LAB, CS3700];
 
 /** That of a program or a stored schedule. Without either, it is the one that a new program would speak. */
 export const protocolOf = (subject: Parameters<Descriptor['claims']>[0] | null | undefined): Descriptor =>

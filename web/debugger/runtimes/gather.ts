@@ -119,7 +119,7 @@ export async function projectTextsOf(candidates: readonly Candidate[]): Promise<
     if (isOfTool(path) || (hasExtension && !isSource(path, ''))) continue;
 
     const { text } = await load(candidate);
-    // The course's grader is no candidate, but a replica may well call `os.system`.
+    // The CS 3700 grader is no candidate, but a replica may well call `os.system`.
     const isRunner = startsPrograms(text) && (isLauncher(path) || /kvstore['"]|\.\/run\b/.test(text));
 
     if (isMakefile(path)) scripts.set(path, text);

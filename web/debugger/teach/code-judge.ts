@@ -29,7 +29,7 @@ export async function judgeOnPage(
     const result = await judgeCode(text, {
       salt,
       own,
-      courseTests: bundledTests.peek(),
+      cs3700Tests: bundledTests.peek(),
       startSandbox,
       onFailure: (run) => (failed.failedRun = run),
     });

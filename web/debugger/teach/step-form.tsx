@@ -212,7 +212,7 @@ export function StepForm() {
             whole
             set={(schedules) => set({ schedules })}
           />
-          <Switch on={step.courseTests} set={(courseTests) => set({ courseTests })}>
+          <Switch on={step.courseTests} set={(isOn) => set({ courseTests: isOn })}>
             Also run the course’s tests on five replicas
           </Switch>
         </fieldset>

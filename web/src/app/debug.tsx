@@ -35,7 +35,7 @@ const EXAMPLES = [
     summary: 'A tutorial that makes a rare failure repeat, and explains it.',
     address: 'manual/go-tutorial.html',
   },
-  DESTINATIONS.courseTests,
+  DESTINATIONS.cs3700Tests,
 ];
 
 function openOnStage(transfer: DataTransfer): void {

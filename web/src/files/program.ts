@@ -3,7 +3,7 @@
 export type Language = 'python' | 'javascript';
 
 export interface Program {
-  /** The file that the course would start. Its name decides the language. */
+  /** The file that CS 3700 would start. Its name decides the language. */
   main: string;
   /** The text of each file, by its path. */
   files: Record<string, string>;

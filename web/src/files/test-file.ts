@@ -1,6 +1,6 @@
-/** What the page needs to know about a test file of the course before the core reads it. */
+/** What the page needs to know about a test file of CS 3700 before the core reads it. */
 
-/** The version of the course's grader for test files that are opened now (`GraderVersion` in the core). */
+/** The version of the CS 3700 grader for test files that are opened now (`GraderVersion` in the core). */
 export const GRADER = 2;
 
 /**

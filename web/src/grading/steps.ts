@@ -16,7 +16,7 @@ export interface Step {
   schedules: number;
   /** The case that all schedules target. Without one they are random. */
   aim?: 'figure-8';
-  /** Whether five processes also have to pass the course's tests. */
+  /** Whether five processes also have to pass the CS 3700 tests. A step's file has this key. */
   courseTests: boolean;
 }
 

@@ -1,11 +1,11 @@
-/** The results of one test of the course over several seeds: sums, and the seeds that are worth a look. */
-import type { GradeReport } from '../engine/jobs/course-tests';
+/** The results of one test of CS 3700 over several seeds: sums, and the seeds that are worth a look. */
+import type { GradeReport } from '../engine/jobs/cs3700-tests';
 
 type Figure = GradeReport['figures'][number];
 export type FigureName = Figure['name'];
 export type Tier = NonNullable<Figure['tier']>;
 
-/** As the course prints them, best first. */
+/** As CS 3700 prints them, best first. */
 export const TIERS: readonly Tier[] = ['bonus', 'full', 'partial', 'none'];
 
 export interface Range {
@@ -25,7 +25,7 @@ export interface FigureTally {
 /** A seed that is worth a look, and the time at which to look. */
 export interface Finding {
   seed: number;
-  /** Whether the course fails it; if not, only our own checks object. */
+  /** Whether CS 3700 fails it; if not, only our own checks object. */
   failed: boolean;
   reasons: string[];
   at: number | null;
@@ -102,7 +102,7 @@ function widened(range: Range | null, value: number | null): Range | null {
   return { least: Math.min(range?.least ?? value, value), most: Math.max(range?.most ?? value, value) };
 }
 
-/** Everything that speaks against a run: the course's reasons, figures that earn nothing, and our own objections. */
+/** Everything that speaks against a run: CS 3700's reasons, figures that earn nothing, and our own objections. */
 function findingOf({ seed, passed, reasons, figures, opinion, failedAt }: GradeReport): Finding | null {
   const all = [...reasons];
   for (const { name, value, bounds, tier } of figures) {
@@ -114,7 +114,7 @@ function findingOf({ seed, passed, reasons, figures, opinion, failedAt }: GradeR
   return all.length === 0 ? null : { seed, failed: !passed, reasons: all, at: failedAt };
 }
 
-/** Seeds that the course fails come first, then the lowest. They must be sorted, since workers answer in any order. */
+/** Seeds that CS 3700 fails come first, then the lowest. They must be sorted, since workers answer in any order. */
 function withFinding(findings: readonly Finding[], finding: Finding): Finding[] {
   const rank = ({ failed, seed }: Finding) => (failed ? 0 : 1e15) + seed;
   return [...findings, finding].sort((a, b) => rank(a) - rank(b)).slice(0, MAX_FINDINGS);

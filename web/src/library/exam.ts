@@ -4,7 +4,7 @@ import './core';
 import { refusing } from './refused';
 
 /**
- * A test of the course for programs in any language: the course's grader and its clients. The host owns the
+ * A test of CS 3700 for programs in any language: the CS 3700 grader and its clients. The host owns the
  * processes, the sockets and the clock. It starts a program for each of `replicas`, then reports what happens, with
  * the time since that start in ms.
  */
@@ -20,7 +20,7 @@ export class Exam {
   }
 
   /**
-   * Call this when a datagram arrives. The course's grader has one socket per replica and so knows which one speaks;
+   * Call this when a datagram arrives. The CS 3700 grader has one socket per replica and so knows which one speaks;
    * a host that does the same passes `replica`. Otherwise the replica is the one that the datagram names as `src`.
    */
   receive(datagram: string, now: number, replica?: string): ExamOutput {
@@ -37,7 +37,7 @@ export class Exam {
 
   /**
    * Does what is due by now. Call it also when a program prints something, since that
-   * wakes up the course's grader, too.
+   * wakes up the CS 3700 grader, too.
    */
   tick(now: number): ExamOutput {
     return this.#core.tick(now);
@@ -58,7 +58,7 @@ export class Exam {
     this.#core.free();
   }
 
-  /** The course's verdict so far. The grader cannot see inside the programs, so invariants are not checked. */
+  /** CS 3700's verdict so far. The grader cannot see inside the programs, so invariants are not checked. */
   report(): GradeReport {
     return this.#core.report();
   }

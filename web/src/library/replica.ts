@@ -66,7 +66,7 @@ export class Replica {
     this.#deadline = this.hello().deadline;
   }
 
-  /** A replica's first message, `hello`, which tells the course's grader that it is running. */
+  /** A replica's first message, `hello`, which tells the CS 3700 grader that it is running. */
   hello(): Output {
     return this.#noted(this.#core.hello());
   }

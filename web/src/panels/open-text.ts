@@ -8,7 +8,7 @@ import { computed, signal } from '@preact/signals';
 export const LARGEST = 1_000_000;
 
 /** The title that the core gives to an untitled file. */
-const COURSE_TEST = 'Course test';
+const CS3700_TEST = 'Course test';
 
 /** Opens a scenario unless it is too large. On an error, reports it and keeps the current run. */
 export async function openText(
@@ -18,7 +18,7 @@ export async function openText(
 ): Promise<BadInput | null> {
   if (text.length <= LARGEST) {
     const why = await open(text, at);
-    if (!why) openedAs.value = settings.value?.title === COURSE_TEST ? name : null;
+    if (!why) openedAs.value = settings.value?.title === CS3700_TEST ? name : null;
     return why;
   }
   const why = { place: 'file', message: 'is larger than the 1 MB limit' };
@@ -26,7 +26,7 @@ export async function openText(
   return why;
 }
 
-/** The name that the current run was opened under. Course tests have no title of their own. */
+/** The name that the current run was opened under. CS 3700 tests have no title of their own. */
 const openedAs = signal<string | null>(null);
 
 export const title = computed(

@@ -1,4 +1,4 @@
-/** The course tests in the gallery, and the ways to open a file. */
+/** The CS 3700 tests in the gallery, and the ways to open a file. */
 import { computed, signal } from '@preact/signals';
 import type { Bundled } from '../state/run/scenario-list';
 import { ownTests } from '../state/learner/own-tests';
@@ -7,7 +7,7 @@ import { bundledScenarios } from '../state/run/scenarios';
 import { openDialog } from '../ui/dialogs';
 import { title as current, openText } from './open-text';
 
-export const COURSE_TESTS = 'Course tests';
+export const CS3700_TESTS = 'Course tests';
 
 const bundled = signal<readonly Bundled[]>([]);
 void importOrNotify(bundledScenarios).then((all) => (bundled.value = all ?? []));
@@ -15,28 +15,28 @@ void importOrNotify(bundledScenarios).then((all) => (bundled.value = all ?? []))
 const own = computed(() =>
   ownTests.value.map(({ id, name, text }): Bundled => {
     const load = () => Promise.resolve(text);
-    return { id, title: name, group: COURSE_TESTS, load, loadFile: load };
+    return { id, title: name, group: CS3700_TESTS, load, loadFile: load };
   }),
 );
 
 /** A user's test replaces a bundled one of the same name, since the list could not tell them apart. */
-const courseTests = computed(() => {
-  const all = [...bundled.value.filter(({ group }) => group === COURSE_TESTS), ...own.value];
+const cs3700Tests = computed(() => {
+  const all = [...bundled.value.filter(({ group }) => group === CS3700_TESTS), ...own.value];
   return [...new Map(all.map((test) => [test.title, test])).values()];
 });
 
-export function courseTestsMatching(typed: string): Bundled[] {
+export function cs3700TestsMatching(typed: string): Bundled[] {
   const words = typed.toLowerCase().split(/\s+/);
-  return courseTests.value.filter(({ title, group }) =>
+  return cs3700Tests.value.filter(({ title, group }) =>
     words.every((word) => `${title} ${group}`.toLowerCase().includes(word)),
   );
 }
 
-export function CourseTestList({ of }: { of: Bundled[] }) {
+export function Cs3700TestList({ of }: { of: Bundled[] }) {
   if (of.length === 0) return null;
   return (
     <section class="site-group">
-      <h3>{COURSE_TESTS}</h3>
+      <h3>{CS3700_TESTS}</h3>
       <div class="gallery-names">
         {of.map(({ id, title, load }) => (
           <button

@@ -1,6 +1,6 @@
 /**
- * Recognizes a submission to the course that is written in neither Python nor JavaScript. Its folder nearly always has
- * a script or two, such as the course's grader, and starting one of those as the replica would give a false verdict.
+ * Recognizes a submission to CS 3700 that is written in neither Python nor JavaScript. Its folder nearly always has
+ * a script or two, such as the CS 3700 grader, and starting one of those as the replica would give a false verdict.
  */
 
 const EXTENSIONS: Record<string, RegExp> = {
@@ -28,11 +28,11 @@ const EXTENSIONS: Record<string, RegExp> = {
 export const languageOfFile = (path: string): string | undefined =>
   Object.keys(EXTENSIONS).find((language) => EXTENSIONS[language]!.test(path));
 
-/** The file that the course starts, such as `3700kvstore`. */
+/** The file that CS 3700 starts, such as `3700kvstore`. */
 export const isLauncher = (path: string): boolean => /(^|\/)\d*kvstore$/i.test(path);
 
 /**
- * The course's grader and its test runner start other processes, and so does a launcher in Python. A replica has no
+ * The CS 3700 grader and its test runner start other processes, and so does a launcher in Python. A replica has no
  * reason to. The grader binds sockets like a replica, but only it names the file to start.
  */
 export function startsPrograms(text: string): boolean {
@@ -43,7 +43,7 @@ export function startsPrograms(text: string): boolean {
   );
 }
 
-/** Whether a script speaks the course's protocol, or builds on our starter code. */
+/** Whether a script speaks the CS 3700 protocol, or builds on our starter code. */
 export const isReplica = (text: string): boolean =>
   !startsPrograms(text) &&
   (/\bclass \w+( extends Server\b|\(Server\))/.test(text) ||
@@ -73,7 +73,7 @@ export function otherLanguageOf(files: readonly Sample[]): string | undefined {
   const launcher = files.find(({ path }) => isLauncher(path));
   if (launcher && !launcher.isScript && !/python|\.py\b/.test(launcher.text)) return language;
   const scripts = files.filter(({ isScript, text }) => isScript && !startsPrograms(text));
-  // The course's starter code is in Python, and often stays behind. It redirects no client.
+  // CS 3700's starter code is in Python, and often stays behind. It redirects no client.
   const redirects = ({ text }: Sample): boolean => /redirect/i.test(text);
   if (foreign.some(redirects) && !scripts.some(redirects)) return language;
   const mayBeReplica = ({ path, text }: Sample): boolean =>

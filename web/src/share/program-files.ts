@@ -30,7 +30,7 @@ export function withoutTools<T>(
   };
 }
 
-/** The course has students name their program `3700kvstore`, so a file without an extension counts by its content. */
+/** CS 3700 has students name their program `3700kvstore`, so a file without an extension counts by its content. */
 export function isSource(path: string, start: string): boolean {
   if (/\.(py|[cm]?js)(\.txt)?$/i.test(path)) return true;
   return !/\.[^/]*$/.test(path) && /^#!.*python|^(import \w|from [\w.]+ import )/m.test(start);
@@ -99,7 +99,7 @@ export function programOf(all: Record<string, string>, main?: string): Program |
   };
 }
 
-/** The file that the course would most likely start. */
+/** The file that CS 3700 would most likely start. */
 export function mainOf(texts: ReadonlyMap<string, string>): string | undefined {
   const paths = [...texts.keys()].sort();
   const { length } = sharedFolder(paths);
@@ -123,7 +123,7 @@ export function mainOf(texts: ReadonlyMap<string, string>): string | undefined {
 /** The name by which a file is imported. */
 export const moduleOf = (path: string): string => path.replace(/(\/__init__)?\.py$/, '').replace(/.*\//, '');
 
-/** How much a file looks like the one that the course starts. Its grader is called `run`. */
+/** How much a file looks like the one that CS 3700 starts. Its grader is called `run`. */
 function rank(path: string, text: string): number {
   const signs: [number, boolean][] = [
     [8, /kvstore$/i.test(path)],

@@ -29,7 +29,7 @@ export interface SharedRun extends FileExtras {
   moment: SharedMoment;
   view: SharedView;
   /**
-   * The version of the course's grader that ran a test file. Defaults to 1, the only version in the first
+   * The version of the CS 3700 grader that ran a test file. Defaults to 1, the only version in the first
    * pages, which refuse a run that names one.
    */
   grader?: number;

@@ -136,7 +136,7 @@ export const DESTINATIONS = {
     address: '#logs',
     keywords: 'debug etcd Consul Vault Nomad, production outage, analyze logs',
   },
-  courseTests: {
+  cs3700Tests: {
     title: 'Course tests on our Raft',
     summary: 'See how a correct Raft does on the CS 3700 tests.',
     address: '#course-tests',

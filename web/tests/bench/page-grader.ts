@@ -9,7 +9,7 @@ const TESTS = 17;
 const FEW = 5;
 const MANY = 50;
 
-/** Seconds for all course tests with one seed each in the page's workers, cold and warm. */
+/** Seconds for all CS 3700 tests with one seed each in the page's workers, cold and warm. */
 export async function grader(bench: Bench): Promise<Record<string, number>> {
   const page = await opened(bench);
   const first = await run(page, 1);

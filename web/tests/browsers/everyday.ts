@@ -71,7 +71,9 @@ export function everyday<D extends Driver>(start: () => Promise<D>) {
     await expect.poll(() => she.clock()).toBeGreaterThan(before);
   });
 
-  test('a run can be copied as a link and as HTML, and a course test runs and is graded', async ({ she }) => {
+  test('a run can be copied as a link and as HTML, and a CS 3700 test runs and is graded', async ({
+    she,
+  }) => {
     await she.opens();
     await she.types('l');
     await she.sees('.notice', /The link to this moment was copied/);

@@ -38,9 +38,15 @@ test('a program and a seed give one hash, also beside other clusters, and its li
   }
 });
 
-test('a link replays the workload of the course with the same version of its grader', async () => {
-  const course = { requests: 100, mix: 0.5, start_wait_ms: 500, lifetime_ms: 3000, max_packets: 20_000 };
-  const { cluster } = start({ clients: 3, workload: { course } });
+test('a link replays the workload of CS 3700 with the same version of its grader', async () => {
+  const cs3700Workload = {
+    requests: 100,
+    mix: 0.5,
+    start_wait_ms: 500,
+    lifetime_ms: 3000,
+    max_packets: 20_000,
+  };
+  const { cluster } = start({ clients: 3, workload: { course: cs3700Workload } });
   await cluster.sleep(2000);
 
   expect(await replayedHash(cluster)).toBe(cluster.hash);
@@ -169,12 +175,12 @@ test('a broken invariant rejects all waiting and later calls, and the link still
   expect(await replayedHash(cluster)).toBe(cluster.hash);
 });
 
-const COURSE = { requests: 10, mix: 0.5, start_wait_ms: 0, lifetime_ms: 5000, max_packets: 50 };
+const CS3700 = { requests: 10, mix: 0.5, start_wait_ms: 0, lifetime_ms: 5000, max_packets: 50 };
 const SLOW_TIMERS = { election_timeout_ms: [60_000, 60_000], heartbeat_ms: 30_000 };
 
 test.for([
   ['end_ms', { end_ms: 1000 }],
-  ['max_packets', { workload: { course: COURSE } }],
+  ['max_packets', { workload: { course: CS3700 } }],
   ['one day', { replicas: 1, raft: SLOW_TIMERS }],
 ] as const)('a run ends at its limit: %s', async ([limit, scenario]) => {
   const { cluster, client } = start(scenario);

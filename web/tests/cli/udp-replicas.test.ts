@@ -22,11 +22,11 @@ interface State {
   keep: (writes: Write[]) => void;
 }
 interface Example {
-  COURSE_SETTINGS: unknown;
+  CS3700_SETTINGS: unknown;
   host: (how: { port: number; id: string; peers: string[] } & Partial<State>) => Promise<Hosted>;
 }
 const { Exam } = (await import(built.href)) as typeof Library;
-const { COURSE_SETTINGS, host } = (await import(
+const { CS3700_SETTINGS, host } = (await import(
   new URL('../../examples/udp-replica.mjs', import.meta.url).href
 )) as Example;
 const { openState } = (await import(new URL('../../examples/state-file.mjs', import.meta.url).href)) as {
@@ -37,16 +37,16 @@ const IDS = ['0000', '0001', '0002', '0003', '0004'];
 const CLIENT = '0015';
 
 /**
- * Stands in for the course's grader: a socket that forwards the replicas' messages to each other. It learns each
+ * Stands in for the CS 3700 grader: a socket that forwards the replicas' messages to each other. It learns each
  * replica's port from its hello.
  */
-class Course {
+class Cs3700Grader {
   readonly #socket: Socket = createSocket('udp4');
   readonly #ports = new Map<string, number>();
   /** The ports of killed replicas. Their earlier datagrams may still be in flight. */
   readonly #gone = new Set<number>();
   readonly #alive = new Map<string, Hosted>();
-  /** Checks each datagram with the course's grader. */
+  /** Checks each datagram with the CS 3700 grader. */
   readonly #exam = new Exam(JSON.stringify({ lifetime: 5, replicas: IDS.length, requests: 0 }));
   #heard: ((message: Message) => void)[] = [];
   #asked = 0;
@@ -56,14 +56,14 @@ class Course {
     this.#folder = folder;
   }
 
-  static async begin(): Promise<Course> {
-    const course = new Course(await mkdtemp(join(tmpdir(), 'raft-replicas-')));
-    course.#socket.on('message', (datagram, { port }) => {
-      course.#judge(datagram.toString());
-      course.#route(JSON.parse(datagram.toString()) as Message, port);
+  static async begin(): Promise<Cs3700Grader> {
+    const grader = new Cs3700Grader(await mkdtemp(join(tmpdir(), 'raft-replicas-')));
+    grader.#socket.on('message', (datagram, { port }) => {
+      grader.#judge(datagram.toString());
+      grader.#route(JSON.parse(datagram.toString()) as Message, port);
     });
-    await new Promise<void>((resolve) => course.#socket.bind(0, '127.0.0.1', resolve));
-    return course;
+    await new Promise<void>((resolve) => grader.#socket.bind(0, '127.0.0.1', resolve));
+    return grader;
   }
 
   /** The exam's clients send nothing, so its only complaint about an answer to ours is that nobody asked. */
@@ -134,7 +134,7 @@ class Course {
   }
 
   /**
-   * Sends a request as the course's clients do, and follows redirects. After a redirect to a dead replica it waits
+   * Sends a request as the CS 3700 clients do, and follows redirects. After a redirect to a dead replica it waits
    * for a new leader. Also returns the replicas that it asked.
    */
   async ask(
@@ -162,75 +162,75 @@ class Course {
   }
 }
 
-let course: Course;
+let grader: Cs3700Grader;
 beforeEach(async () => {
-  course = await Course.begin();
+  grader = await Cs3700Grader.begin();
 });
-afterEach(() => course.end());
+afterEach(() => grader.end());
 
-test("the example's default settings are the course profile", async () => {
+test("the example's default settings are the CS 3700 profile", async () => {
   const profile = await readFile(
     new URL('../../../crate/sim/src/course/course.json', import.meta.url),
     'utf8',
   );
-  expect(COURSE_SETTINGS).toEqual((JSON.parse(profile) as { raft: unknown }).raft);
+  expect(CS3700_SETTINGS).toEqual((JSON.parse(profile) as { raft: unknown }).raft);
 });
 
 test('five replicas over UDP keep what they acknowledged when their leader dies and comes back', async () => {
-  const elected = course.leaderBut();
-  for (const id of IDS) await course.start(id);
+  const elected = grader.leaderBut();
+  for (const id of IDS) await grader.start(id);
   const first = await elected;
 
-  const put = await course.ask(first, { type: 'put', key: 'x', value: '3' });
+  const put = await grader.ask(first, { type: 'put', key: 'x', value: '3' });
   expect(put.answer).toMatchObject({ type: 'ok', dst: CLIENT, leader: put.asked.at(-1)! });
-  const missing = await course.ask(first, { type: 'get', key: 'y' });
+  const missing = await grader.ask(first, { type: 'get', key: 'y' });
   expect(missing.answer).toMatchObject({ type: 'ok', value: '' });
   // The followers redirect to the leader.
   let asked = 0;
   for (const id of IDS) {
-    const got = await course.ask(id, { type: 'get', key: 'x' });
+    const got = await grader.ask(id, { type: 'get', key: 'x' });
     expect(got.answer).toMatchObject({ type: 'ok', value: '3' });
     asked += got.asked.length;
   }
   expect(asked).toBeGreaterThan(IDS.length);
 
-  course.kill(first);
-  const second = await course.leaderBut(first);
-  const got = await course.ask(second, { type: 'get', key: 'x' });
+  grader.kill(first);
+  const second = await grader.leaderBut(first);
+  const got = await grader.ask(second, { type: 'get', key: 'x' });
   expect(got.answer).toMatchObject({ type: 'ok', value: '3' });
-  await course.ask(second, { type: 'put', key: 'x', value: '4' });
+  await grader.ask(second, { type: 'put', key: 'x', value: '4' });
 
   // It recovers from its file, follows, and catches up.
-  const caughtUp = course.hears(
+  const caughtUp = grader.hears(
     (message) =>
       message.src === first &&
       message.type === 'AppendEntriesResponse' &&
       message.success &&
-      message.matchIndex >= course.replica(second).status().lastLogIndex,
+      message.matchIndex >= grader.replica(second).status().lastLogIndex,
   );
-  await course.start(first);
+  await grader.start(first);
   await caughtUp;
 
   // With two others killed, the majority needs it: the acknowledged writes are still there.
-  for (const id of IDS.filter((id) => id !== first && id !== second).slice(0, 2)) course.kill(id);
-  const last = await course.ask(second, { type: 'get', key: 'x' });
+  for (const id of IDS.filter((id) => id !== first && id !== second).slice(0, 2)) grader.kill(id);
+  const last = await grader.ask(second, { type: 'get', key: 'x' });
   expect(last.answer).toMatchObject({ type: 'ok', value: '4' });
 });
 
 test('the state file has a header and one write per line, and a torn last line is dropped', async () => {
-  const elected = course.leaderBut();
-  for (const id of IDS) await course.start(id);
+  const elected = grader.leaderBut();
+  for (const id of IDS) await grader.start(id);
   const leader = await elected;
-  await course.ask(leader, { type: 'put', key: 'x', value: '3' });
+  await grader.ask(leader, { type: 'put', key: 'x', value: '3' });
   const follower = IDS.find((id) => id !== leader)!;
-  const before = course.replica(follower).durable();
-  course.kill(follower);
-  const file = course.stateOf(follower);
+  const before = grader.replica(follower).durable();
+  grader.kill(follower);
+  const file = grader.stateOf(follower);
   const lines = (await readFile(file, 'utf8')).trimEnd().split('\n').slice(1);
   expect(lines.map((line) => (JSON.parse(line) as Write).write)).toEqual(lines.map((_, index) => index + 1));
   await appendFile(file, '{"write":9');
-  await course.start(follower);
-  expect(course.replica(follower).durable()).toEqual(before);
+  await grader.start(follower);
+  expect(grader.replica(follower).durable()).toEqual(before);
 });
 
 test.each([
@@ -238,8 +238,8 @@ test.each([
   // JSON takes six bytes for each of these characters.
   ['an AppendEntries', '\u0001'.repeat(900), '\u0001'.repeat(10_000), /too large/],
 ])('a put that is too large for %s fails, and the answer says why', async (_, key, value, reason) => {
-  await course.start('0000');
-  const { answer } = await course.ask('0000', { type: 'put', key, value });
+  await grader.start('0000');
+  const { answer } = await grader.ask('0000', { type: 'put', key, value });
 
   expect(answer).toMatchObject({ type: 'fail', error: expect.stringMatching(reason) as string });
 });

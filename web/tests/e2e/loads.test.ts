@@ -4,7 +4,7 @@ import { expect, inject } from 'vitest';
 import { BUILT } from '../built-files';
 import { test } from './browser';
 
-const COURSE_TEST = readFileSync(
+const CS3700_TEST = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),
   'utf8',
 );
@@ -76,7 +76,7 @@ test('the rest of the core is fetched when it is first needed', async ({ visit }
   await she.asks('put x 1');
   await she.seesAnswer(/put x=1 .*\bok\b/);
   expect(rest()).toEqual([]);
-  await she.drops('crash-3.json', COURSE_TEST);
+  await she.drops('crash-3.json', CS3700_TEST);
   await she.seesRun('crash-3');
   expect(rest()).toHaveLength(1);
 });

@@ -6,7 +6,7 @@ import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test, WITH_EVENTS } from './page';
 
-const COURSE_TEST = readFileSync(
+const CS3700_TEST = readFileSync(
   new URL('../../../crate/scenarios/course/crash-3.json', import.meta.url),
   'utf8',
 );
@@ -22,10 +22,10 @@ async function linkOf(she: Person, name: string): Promise<string> {
   return she.page.url();
 }
 
-test('a dropped course test runs to its end', async ({ visit }) => {
+test('a dropped CS 3700 test runs to its end', async ({ visit }) => {
   const she = await visit();
   await she.setSpeed('100');
-  await she.drops('crash-3.json', COURSE_TEST);
+  await she.drops('crash-3.json', CS3700_TEST);
   await she.seesRun('crash-3');
   await she.seesNotice(/Opened crash-3\.json/);
   // It sends 400 requests in 30 s, kills its leader at 10 s, then waits for the last answers.
@@ -40,22 +40,22 @@ test('a dropped course test runs to its end', async ({ visit }) => {
   expect(ok).toBeGreaterThan(100);
 });
 
-test('a dropped course test joins the bundled ones in the menu', async ({ visit }) => {
+test('a dropped CS 3700 test joins the bundled ones in the menu', async ({ visit }) => {
   const she = await visit();
-  await she.drops('mine.json', COURSE_TEST);
+  await she.drops('mine.json', CS3700_TEST);
   await she.seesRun('mine');
   // It replaces a bundled test of the same name.
-  await she.drops('crash-3.json', COURSE_TEST);
+  await she.drops('crash-3.json', CS3700_TEST);
   await she.seesRun('crash-3');
   await she.chooses('mine');
   await she.chooses('crash-3');
 });
 
-test('test files opened on the stage join the course tests, each once', async ({ visit }) => {
+test('test files opened on the stage join the CS 3700 tests, each once', async ({ visit }) => {
   const she = await visit();
-  const another = COURSE_TEST.replace('"lifetime"', ' "lifetime"');
+  const another = CS3700_TEST.replace('"lifetime"', ' "lifetime"');
   for (let times = 0; times < 2; times++) {
-    await she.drops('mine.json', COURSE_TEST);
+    await she.drops('mine.json', CS3700_TEST);
     await she.seesRun('mine');
     await she.pastes(another);
     await she.seesRun('pasted-1');
@@ -70,9 +70,9 @@ test('test files opened on the stage join the course tests, each once', async ({
 
 test("a user's test files and the speed survive a reload, until the files are removed", async ({ visit }) => {
   const she = await visit();
-  await she.drops('mine.json', COURSE_TEST);
+  await she.drops('mine.json', CS3700_TEST);
   await she.seesRun('mine');
-  await she.pastes(COURSE_TEST.replace('"lifetime"', ' "lifetime"'));
+  await she.pastes(CS3700_TEST.replace('"lifetime"', ' "lifetime"'));
   await she.seesRun('pasted-1');
   await she.setSpeed('1/4');
   await linkOf(she, 'pasted-1');
@@ -100,20 +100,20 @@ test("a user's test files and the speed survive a reload, until the files are re
   await expect.poll(() => runs('pasted-1').count()).toBe(0);
 });
 
-test('a test file from a link joins the course tests without replacing any', async ({ visit }) => {
+test('a test file from a link joins the CS 3700 tests without replacing any', async ({ visit }) => {
   const other = await visit();
   // Change the text, or the link would name the bundled test by its id.
-  await other.drops('mine.json', COURSE_TEST.replace('"lifetime"', '  "lifetime"'));
+  await other.drops('mine.json', CS3700_TEST.replace('"lifetime"', '  "lifetime"'));
   await other.seesRun('mine');
   const link = await linkOf(other, 'mine');
 
   const she = await visit();
-  await she.drops('mine.json', COURSE_TEST.replace('"lifetime"', ' "lifetime"'));
+  await she.drops('mine.json', CS3700_TEST.replace('"lifetime"', ' "lifetime"'));
   await she.seesRun('mine');
   await she.pause();
   await she.page.goto(link);
 
-  // A link that is still opening would close the course tests again.
+  // A link that is still opening would close the CS 3700 tests again.
   await expect
     .poll(() => she.page.evaluate(() => localStorage.getItem('raft-playground.own-tests')))
     .toContain('mine-2');
@@ -127,9 +127,9 @@ test('broken files among several dropped ones are named', async ({ visit }) => {
   const she = await visit();
   await she.dropsAll([
     ['broken.json', '{\n  "replicas": 5,\n  "seed": \n}'],
-    ['one.json', COURSE_TEST],
+    ['one.json', CS3700_TEST],
     ['many.json', '{"replicas": 99}'],
-    ['two.json', COURSE_TEST.replace('"lifetime"', ' "lifetime"')],
+    ['two.json', CS3700_TEST.replace('"lifetime"', ' "lifetime"')],
   ]);
   await she.seesRun('two');
   await she.seesNotice(/broken\.json: line 4.*; many\.json: scenario\.replicas: /);

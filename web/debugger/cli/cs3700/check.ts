@@ -1,29 +1,29 @@
-/** What `check` does for Python and JavaScript programs of the course. */
+/** What `check` does for Python and JavaScript programs of CS 3700. */
 import { dirname } from 'node:path';
 import type { CheckRecord } from '../../grading/check/record';
-import { courseParts, type CourseCheck } from '../../grading/check/course';
+import { cs3700Parts, type Cs3700Check } from '../../grading/check/cs3700';
 import type { Program } from '../../../src/files/program';
 import type { Pool } from '../../../src/workers/pool';
-import { courseTests } from '../../../cli/course-tests';
+import { cs3700Tests } from '../../../cli/cs3700-tests';
 import { programAt, readProgram } from '../programs/read-program';
 import type { Checker } from '../protocol';
 import { ProgramRecord } from '../record/programs';
 import { foldersAround, pathOf } from '../../../cli/paths';
 import type { Thread } from '../../../cli/threads';
-import { rememberCourseFailure } from './show';
+import { rememberCs3700Failure } from './show';
 
 export const limit = {
   ms: 300_000,
   why: 'the check was stopped: one run took more than 300 seconds. Look for an infinite loop',
 };
 
-function inThreads(program: Program, pool: Pool<Thread>, record: CheckRecord): CourseCheck<Thread> {
+function inThreads(program: Program, pool: Pool<Thread>, record: CheckRecord): Cs3700Check<Thread> {
   return {
     program,
     pool,
     record,
     variables: {},
-    tests: courseTests,
+    tests: cs3700Tests,
     milestones: (thread, ...args) => thread.call('milestones', args, { limit }),
     test: (thread, ...args) => thread.call('runTest', args, { limit }),
     annotate: (thread, ...args) => thread.call('annotate', args, { limit }),
@@ -31,7 +31,7 @@ function inThreads(program: Program, pool: Pool<Thread>, record: CheckRecord): C
   };
 }
 
-export const COURSE_CHECK: Checker = {
+export const CS3700_CHECK: Checker = {
   options: [],
   stateOf: (path) => programAt(path, 'check').then(({ program }) => JSON.stringify(program), String),
 
@@ -45,8 +45,8 @@ export const COURSE_CHECK: Checker = {
       main,
       stored,
       pathOf: (file) => pathOf(file, folders),
-      remember: (replay) => rememberCourseFailure(path, replay),
-      parts: courseParts(inThreads(program, pool, stored.record)),
+      remember: (replay) => rememberCs3700Failure(path, replay),
+      parts: cs3700Parts(inThreads(program, pool, stored.record)),
     });
   },
 };

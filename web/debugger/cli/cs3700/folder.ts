@@ -1,4 +1,4 @@
-/** Recognizes a submission to the networks course by the files at the top of its folder. */
+/** Recognizes a submission to CS 3700 by the files at the top of its folder. */
 import { readdir, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { isLauncher, isReplica, startsPrograms } from '../../../src/share/other-language';

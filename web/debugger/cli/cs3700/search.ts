@@ -1,20 +1,20 @@
-/** What `search` does differently for Python and JavaScript programs of the course. */
-import { basicsSetup } from '../../grading/check/course';
+/** What `search` does differently for Python and JavaScript programs of CS 3700. */
+import { basicsSetup } from '../../grading/check/cs3700';
 import { NO_RESTARTS, OFFERED_FAULTS, type FaultKind } from '../../grading/found-schedule';
 import { FAULTS } from '../../../src/grading/step-checks';
 import { planFor } from '../../grading/search-program';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import { readProgram } from '../programs/read-program';
 import type { ProgramKind } from '../search/kind';
 import { foldersAround, pathOf } from '../../../cli/paths';
 import { Failure } from '../../../cli/status';
 import { limit } from './check';
-import { rememberCourseFailure } from './show';
+import { rememberCs3700Failure } from './show';
 
-export const COURSE_SEARCH: ProgramKind = {
+export const CS3700_SEARCH: ProgramKind = {
   title: 'CS 3700, Python or JavaScript',
   options: ['faults', 'among-ours', 'unput-keys'],
-  protocol: COURSE,
+  protocol: CS3700,
   secondsPerRun: 300,
   codeAt: (path, { main }) => Promise.resolve(pathOf(main, foldersAround(path, main), path)),
   read: (path) => readProgram([path], 'search'),
@@ -24,7 +24,7 @@ export const COURSE_SEARCH: ProgramKind = {
     if (unknown !== undefined)
       throw new Failure(`--faults has "${unknown}": choose from ${OFFERED_FAULTS.join(', ')}`);
     if (savedSchedule) return planFor(savedSchedule.found, variables);
-    return COURSE.plan({
+    return CS3700.plan({
       ...{ faults: chosen ?? FAULTS, probes: !chosen, seeds, variables },
       ...{ amongOurs: values['among-ours'] === true, unputKeys: values['unput-keys'] === true },
     });
@@ -36,6 +36,6 @@ export const COURSE_SEARCH: ProgramKind = {
       : []),
   ],
   basics: (program, thread) => thread.call('milestones', [basicsSetup(program), 0], { limit }),
-  remember: rememberCourseFailure,
+  remember: rememberCs3700Failure,
   fixedStandsAlone: true,
 };

@@ -1,4 +1,4 @@
-/** What `show` does for Python and JavaScript programs of the course. */
+/** What `show` does for Python and JavaScript programs of CS 3700. */
 import { dirname, resolve } from 'node:path';
 import { recordedRunIn } from '../../grading/check/saved-failure';
 import { fingerprintOf } from '../../../src/files/program';
@@ -10,7 +10,7 @@ import type { FailureOpener } from '../show/open-failure';
 import { Failure } from '../../../cli/status';
 import { asFailure, startThreads } from '../../../cli/threads';
 
-interface CourseFailure {
+interface Cs3700Failure {
   kind: 'cs3700';
   /** The file, folder or zip that was checked. */
   path: string;
@@ -21,13 +21,13 @@ interface CourseFailure {
 const limit = { ms: 300_000, why: 'the replay was stopped after 300 seconds' };
 
 /** Returns the folder in which `show` finds the failure, unless it cannot be stored. */
-export function rememberCourseFailure(path: string, replay: SharedProgram): string | undefined {
+export function rememberCs3700Failure(path: string, replay: SharedProgram): string | undefined {
   const folder = dirname(pathOf(replay.main, foldersAround(path, replay.main), path));
-  const failure: CourseFailure = { kind: 'cs3700', path: resolve(path), run: programFile(replay) };
+  const failure: Cs3700Failure = { kind: 'cs3700', path: resolve(path), run: programFile(replay) };
   return rememberFailure(folder, failure) ? folder : undefined;
 }
 
-export const openCourseFailure: FailureOpener<CourseFailure> = async ({ path, run: text }, use) => {
+export const openCs3700Failure: FailureOpener<Cs3700Failure> = async ({ path, run: text }, use) => {
   const saved = readProgramFile(text);
   const run = 'files' in saved ? recordedRunIn(saved) : undefined;
   if (!run || !('files' in saved)) throw new Failure('The last failure cannot be replayed. Run check again.');

@@ -3,10 +3,10 @@ import { whole } from '../../../cli/arguments';
 import { command } from '../../../cli/command';
 import { flag, grouped, input, output, value } from '../../../cli/options';
 import { loadCore } from '../core';
-import { testsNamed, type CourseTest } from '../../../cli/course-tests';
+import { testsNamed, type Cs3700Test } from '../../../cli/cs3700-tests';
 import { readText, writeText } from '../../../cli/files';
 import type { Refusable } from '../../../src/engine/jobs/core-calls';
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import { RUN_FILE } from '../../../src/share/shared-run';
 import { linesOf } from '../../../src/engine/playback/format';
 import type { Setup } from '../../runtimes/service';
@@ -143,7 +143,7 @@ interface Grading {
 }
 
 async function graded(
-  tests: readonly CourseTest[],
+  tests: readonly Cs3700Test[],
   { seeds, json, markdown, program, virtual, record, ...which }: Grading,
 ): Promise<Row[]> {
   const rows = tests.map(({ name }) => new Row(name, program === null));
@@ -183,7 +183,7 @@ async function graded(
 }
 
 function* jobs(
-  tests: readonly CourseTest[],
+  tests: readonly Cs3700Test[],
   { seeds, first, profile }: Pick<Grading, 'seeds' | 'first' | 'profile'>,
 ) {
   for (const { name, text } of tests) {

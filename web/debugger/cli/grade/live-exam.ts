@@ -1,5 +1,5 @@
 /**
- * Runs a test on a program as the course does: one process per replica, started as `PROGRAM … PORT ID OTHER_ID…`,
+ * Runs a test on a program as CS 3700 does: one process per replica, started as `PROGRAM … PORT ID OTHER_ID…`,
  * over local UDP with a port each. It runs in real time. `grade` and `check` both use it.
  */
 import { isUtf8 } from 'node:buffer';
@@ -10,7 +10,7 @@ import type { BadInput } from '../../../src/engine/protocol/protocol';
 import { reading } from '../../../cli/arguments';
 import { Failure } from '../../../cli/status';
 import { Processes } from '../processes';
-import type { CourseTest } from '../../../cli/course-tests';
+import type { Cs3700Test } from '../../../cli/cs3700-tests';
 
 /** The longest wait for all replicas' first datagrams, and how many datagrams are kept meanwhile. */
 const STARTUP = { ms: 15_000, datagrams: 1000 };
@@ -28,7 +28,7 @@ export interface LiveOptions {
   cwd?: string;
   /** Whether the notes keep the printed lines. */
   records: boolean;
-  /** Starts the test's clock only once all replicas are up. The course does not wait. */
+  /** Starts the test's clock only once all replicas are up. CS 3700 does not wait. */
   waitsForStartup?: boolean;
   passed?: (ms: number) => void;
   printed: (id: string, line: string, isError: boolean) => void;
@@ -60,7 +60,7 @@ export class LiveExam {
   #onOver: (() => void) | undefined;
   #onFailure: ((why: Failure) => void) | undefined;
 
-  constructor({ name, text }: CourseTest, seed: number, options: LiveOptions) {
+  constructor({ name, text }: Cs3700Test, seed: number, options: LiveOptions) {
     this.exam = reading(name, () => new Exam(text, seed));
     this.text = text;
     this.#seed = seed;
@@ -123,7 +123,7 @@ export class LiveExam {
       failed,
       printed: (replica, line, isError) => {
         printed(replica, line, isError);
-        // Printing wakes the course's grader, too.
+        // Printing wakes the CS 3700 grader, too.
         this.#tell({ replica, line: records ? line : '' });
       },
       ended: (replica) => {

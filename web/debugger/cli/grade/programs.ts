@@ -1,9 +1,9 @@
 import { basename } from 'node:path';
 import { observe_exam } from '../../core/pkg/raft_debugger.js';
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import type { BadInput } from '../../../src/engine/protocol/protocol';
 import type { Playback } from '../../../src/engine/playback/events';
-import type { CourseTest } from '../../../cli/course-tests';
+import type { Cs3700Test } from '../../../cli/cs3700-tests';
 import { LiveExam } from './live-exam';
 import { plain } from '../../../cli/output';
 
@@ -39,7 +39,7 @@ export interface Observer {
 
 /** Runs a test on a program in real time. */
 export async function examine(
-  { name, text }: CourseTest,
+  { name, text }: Cs3700Test,
   call: readonly string[],
   seed: number,
   observer: Observer,

@@ -1,6 +1,6 @@
 import { tierOf, type FigureTally, type Tally } from '../../../src/grading/tally';
 
-/** The latency of one hop in the course tests' network model, in s. */
+/** The latency of one hop in the CS 3700 tests' network model, in s. */
 const HOP = 0.0001;
 /** The grader's default share of gets. */
 const MIX = 0.8;

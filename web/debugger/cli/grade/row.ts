@@ -1,5 +1,5 @@
 /** What `grade` prints of a test: its tally, and what only the command line shows. */
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import { NOTHING, withReport, type FigureName } from '../../../src/grading/tally';
 
 /** Max failed seeds to list. */

@@ -1,12 +1,12 @@
 import { tierOf, TIERS, type FigureTally } from '../../../src/grading/tally';
-import type { CourseTest } from '../../../cli/course-tests';
+import type { Cs3700Test } from '../../../cli/cs3700-tests';
 import { whyBelowBonus } from './reasons';
 import type { Row } from './row';
 
 /** A table shows the tier that a figure earned on this share of the seeds. */
 const MAX_SEEDS = 0.95;
 
-/** For our replicas this comes from the network model, and is not what the course would measure. */
+/** For our replicas this comes from the network model, and is not what CS 3700 would measure. */
 const LATENCY = 'median_latency';
 
 /** A test's result as text for the terminal. */
@@ -69,7 +69,7 @@ function invariants({ tally, seenInside, withBrokenRule }: Row): string {
 }
 
 /** All tests as a table in Markdown, with the reasons why figures are below bonus. */
-export function inMarkdown(all: readonly Row[], tests: readonly CourseTest[]): string {
+export function inMarkdown(all: readonly Row[], tests: readonly Cs3700Test[]): string {
   const seeds = all[0]?.tally.seeds ?? 0;
   const names = all[0]?.tally.figures.map(({ name }) => name) ?? [];
   const headings = names.map((name) => (name === LATENCY ? `${name} (model)` : name));

@@ -8,7 +8,7 @@ import { changeTo, commandLines, programCall, quoted } from '../../../cli/shell'
 const USUAL_LAUNCHER = '3700kvstore';
 
 export interface Submission {
-  /** Where the course would run make, and start the launcher. */
+  /** Where CS 3700 would run make, and start the launcher. */
   folder: string;
   launcher: string;
   isPresent: boolean;

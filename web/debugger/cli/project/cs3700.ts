@@ -1,17 +1,17 @@
 /** Grades Python and JavaScript programs with CS 3700's tests, in virtual time and in the sandbox. */
 import { posix } from 'node:path';
 import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
-import { courseTests } from '../../../cli/course-tests';
+import { cs3700Tests } from '../../../cli/cs3700-tests';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { MAX_THREADS, startThreads } from '../../../cli/threads';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
 import { submittedProgram, type Submitted } from './program';
 
-export function courseGrader(mainNames: readonly string[]): ProjectGrader {
+export function cs3700Grader(mainNames: readonly string[]): ProjectGrader {
   const pool = startThreads(MAX_THREADS);
   return {
-    tests: courseTests.map(({ name }) => name),
-    hash: hashOf(courseTests),
+    tests: cs3700Tests.map(({ name }) => name),
+    hash: hashOf(cs3700Tests),
     jobs: pool.workers.length,
     close: () => pool.close(),
 
@@ -20,7 +20,7 @@ export function courseGrader(mainNames: readonly string[]): ProjectGrader {
       const { program, ran, doubt } = submitted;
 
       async function run(names: readonly string[]): Promise<Outcome[]> {
-        const tests = names.map((name) => courseTests.find((test) => test.name === name)!);
+        const tests = names.map((name) => cs3700Tests.find((test) => test.name === name)!);
         const judgements = await pool.run((thread) => thread.call('judgeTests', [program, tests]));
         return judgements.map((judgement, nth) => outcomeOf(judgement, names[nth]!, submitted));
       }

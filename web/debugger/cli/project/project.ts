@@ -15,7 +15,7 @@ import { gradeOutputOf } from '../../../cli/teach/grades';
 import { shardOf } from '../../../cli/teach/submissions';
 import { outputResults } from '../../../cli/teach/results';
 import type { VerifyValues, WholeProjects } from '../../../cli/teach/verify';
-import { courseGrader } from './cs3700';
+import { cs3700Grader } from './cs3700';
 import { finishedTests, storeFinished } from './finished';
 import { goGrader } from './go';
 import { hashOf, type Outcome, type ProjectGrader } from './grader';
@@ -58,7 +58,7 @@ async function graderFor({ tests, unsandboxed, count, main }: ProjectValues): Pr
       throw new Failure(
         '--unsandboxed and --count are for Go labs, which need your copy of the tests: --tests FOLDER',
       );
-    return courseGrader(main ?? []);
+    return cs3700Grader(main ?? []);
   }
 
   if (main) throw new Failure('--main is for Python and JavaScript, and a Go lab has no main file');

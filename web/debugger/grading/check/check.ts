@@ -1,6 +1,6 @@
 /**
  * The check, for the page and the command line: runs parts in order until one fails. It knows no protocol, and has no
- * diagnosis of its own. `course.ts` has the parts for a CS 3700 program.
+ * diagnosis of its own. `cs3700.ts` has the parts for a CS 3700 program.
  */
 import type {
   CheckObstacle,

@@ -14,7 +14,7 @@ export interface KnownFailure {
   key: string;
   /** A hash of the code that has failed. */
   code: string;
-  /** For one of the course's tests. */
+  /** For one of the CS 3700 tests. */
   seed?: number | undefined;
   /** A run in real time has none. */
   replay?: SharedProgram | undefined;
@@ -25,7 +25,7 @@ export interface CheckRecord {
   code: string;
   /** How many schedules of the search it has survived. */
   schedules: number;
-  /** How often it has passed all of the course's tests. */
+  /** How often it has passed all of the CS 3700 tests. */
   rounds: number;
   /** The newest first. */
   failures: KnownFailure[];

@@ -1,8 +1,8 @@
-/** The course's protocol: a key-value store whose replicas and clients send JSON over UDP. */
+/** The CS 3700 protocol: a key-value store whose replicas and clients send JSON over UDP. */
 import type { AnyProtocol, Check } from '../../core/pkg/raft_debugger.js';
 import type { Descriptor } from '../descriptor';
 
-export const COURSE: Descriptor<AnyProtocol & { name: 'course' }> = {
+export const CS3700: Descriptor<AnyProtocol & { name: 'course' }> = {
   name: 'course',
   programName: 'a CS 3700 program',
   ...{ isEditable: true, canWalk: true, hasTests: true, mixesWithOurs: true },

@@ -65,7 +65,7 @@ export function filesRunBy(main: string, sources: Texts): string[] {
 const TEST_FILE = /(^|\/)(tests?\/|test[^/]*$)|[_.]test\.\w+$/i;
 export const STARTS_REPLICA = /\b(argv|parse_(known_)?args|click|typer)\b|extends Server\b|\(Server\)/;
 
-/** The course's handout neither votes nor redirects, and a program that does neither passes no test. */
+/** CS 3700's handout neither votes nor redirects, and a program that does neither passes no test. */
 export const hasRaft = (code: string): boolean => /vote|redirect/i.test(code);
 
 const codeRunBy = (main: string, sources: Texts): string =>
@@ -95,7 +95,7 @@ function launchOfSource(path: string, sources: Texts): Launch {
   return { main: isTarget ? likeliest : path, script: path, folder: dirname(path), before: [], after: [] };
 }
 
-/** What the project says should be started, most binding first. The course runs `make`, and then the launcher. */
+/** What the project says should be started, most binding first. CS 3700 runs `make`, and then the launcher. */
 function instructionsIn({ sources, scripts }: ProjectTexts): Launch[][] {
   const paths = [...sources.keys()];
   const built: Launch[] = [];
@@ -175,7 +175,7 @@ function replicaRank(path: string, sources: Texts): number {
 
 /** The programs that look more like a replica than `main`. A Makefile may start a demo or a client, for example. */
 function likelierThan(main: string, sources: Texts): string[] {
-  // The course starts this file, and it may read its arguments in a way that we do not know.
+  // CS 3700 starts this file, and it may read its arguments in a way that we do not know.
   if (isLauncher(main) && hasRaft(codeRunBy(main, sources))) return [];
 
   const rank = replicaRank(main, sources);

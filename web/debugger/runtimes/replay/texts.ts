@@ -1,9 +1,9 @@
-/** Writes the course's messages and values short enough for an answer. */
+/** Writes CS 3700's messages and values short enough for an answer. */
 
 /** `EPOCH` in python/_playground/clock.py. */
 const PYTHON_EPOCH = 1_704_067_200;
 
-/** Reports cut the course's random keys and values to this many characters. */
+/** Reports cut CS 3700's random keys and values to this many characters. */
 const PREFIX_LENGTH = 8;
 
 const LONGEST_MESSAGE = 1000;

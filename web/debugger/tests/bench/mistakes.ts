@@ -21,7 +21,7 @@ import type { Program } from '../../../src/files/program';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
 import { Service } from '../../runtimes/service';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import { LAB } from '../../protocols/lab/descriptor';
 import { Pool } from '../../../src/workers/pool';
 import { expectConsistent } from '../programs/contradictions';
@@ -58,7 +58,7 @@ function firstReport(program: Program, plan: SearchPlan) {
 
 async function outcomeOf(language: 'go' | 'python', name: string, planted: string[]): Promise<string> {
   const program = language === 'go' ? await builtInGo(name) : known.inPython(name);
-  const plan = language === 'go' ? LAB.plan({ seeds }) : COURSE.plan({ seeds, faults: FAULTS, probes: true });
+  const plan = language === 'go' ? LAB.plan({ seeds }) : CS3700.plan({ seeds, faults: FAULTS, probes: true });
   const { found, tried } = await firstReport(program, plan);
   const report = found && fullReportOf(found, program.files);
   if (!report) return `missed-${language}-${name} ${tried}`;

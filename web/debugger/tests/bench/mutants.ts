@@ -21,7 +21,7 @@ import type { Program } from '../../../src/files/program';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
 import { Service } from '../../runtimes/service';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import { LAB } from '../../protocols/lab/descriptor';
 import type * as LabFolders from '../programs/lab-folders';
 import { GO, mutantsOf, PYTHON, type Mutant } from './mutations';
@@ -78,7 +78,7 @@ async function outcomeOf({ name, source }: Mutant): Promise<string> {
   if (harmless.has(name)) return `harmless-${name} 0`;
   const program = language === 'go' ? await inGo(source) : { main: 'raft.py', files: { 'raft.py': source } };
   if (!program) return `unbuilt-${name} 0`;
-  const plan = language === 'go' ? LAB.plan({ seeds }) : COURSE.plan({ seeds, faults: FAULTS, probes: true });
+  const plan = language === 'go' ? LAB.plan({ seeds }) : CS3700.plan({ seeds, faults: FAULTS, probes: true });
   const { isFound, tried } = await firstFinding(program, plan);
   return `${isFound ? 'found' : 'missed'}-${name} ${tried}`;
 }

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { loadPyodide } from 'pyodide';
 import { initSync, milestone_test, type RunQuestion } from '../../core/pkg/raft_debugger.js';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Python } from '../../runtimes/python/runtime';
 import { Service } from '../../runtimes/service';
@@ -29,7 +29,7 @@ async function secondsOf(work: () => Promise<object>): Promise<number> {
 
 for (const language of ['python', 'javascript'] as const) {
   const program = starter(language, 'complete');
-  const protocol = COURSE.toCore({ amongOurs: false });
+  const protocol = CS3700.toCore({ amongOurs: false });
   const script = {
     setup: { program, protocol, test: milestone_test(WITH_CRASH)!.text, seed: 1 },
     actions: [],

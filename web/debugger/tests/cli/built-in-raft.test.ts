@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { CLI, call } from '../../../tests/command-line';
 
-test('a course test is graded with its tiers and a second opinion', async () => {
+test('a CS 3700 test is graded with its tiers and a second opinion', async () => {
   const { status, stdout } = await call(['grade', 'simple-2', '--seeds', '3']);
   expect(stdout).toMatch(/simple-2: passed 3 of 3 seeds/);
   expect(stdout).toMatch(/total_msgs +\d+ +bonus +below 2200, 4000, 5000/);

@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { IS_WINDOWS } from '../../../tests/scripts';
 import { folder, install, run, unzipSite } from '../../../tests/install/installed';
 
-test('the zip grades a course test', async () => {
+test('the zip grades a CS 3700 test', async () => {
   unzipSite();
   expect(await run('node', ['raft-playground/cli.mjs', 'grade', 'simple-1'])).toMatch(/pass/i);
 });
 
-test('the npm package grades a course test, and lists that command', async () => {
+test('the npm package grades a CS 3700 test, and lists that command', async () => {
   await install('--global');
   const program = join(folder, IS_WINDOWS ? 'raft-playground.cmd' : 'bin/raft-playground');
   expect(await run(program, ['grade', 'simple-1', '--seeds', '2'])).toMatch(/pass/i);

@@ -8,7 +8,7 @@ import { judged, searched, testFile } from './run';
 const programOf = (main: string, code: string) => ({ main, files: { [main]: code, 'settings.json': '{}' } });
 
 const UDP = 'import socket\nlink = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)\n';
-const OF_COURSE = `${UDP}first = 'hello'\n`;
+const CS3700_PROGRAM = `${UDP}first = 'hello'\n`;
 const UNIX = 'import socket\nlink = socket.socket(socket.AF_UNIX, socket.SOCK_SEQPACKET)\n';
 
 test.each([
@@ -22,11 +22,11 @@ test.each([
   ['a.py', 'print(f"{1}")\nprint "up"', 'syntax'],
   ['a.py', 'print("up"', 'syntax'],
   ['a.py', 'raise MemoryError', 'memory'],
-  ['a.py', `${OF_COURSE}raise ValueError("out of memory")`, undefined],
+  ['a.py', `${CS3700_PROGRAM}raise ValueError("out of memory")`, undefined],
   ['a.py', 'open("../other/answers")', 'trespass'],
-  ['a.py', `${OF_COURSE}open("missing")`, undefined],
+  ['a.py', `${CS3700_PROGRAM}open("missing")`, undefined],
   ['a.py', 'open("missing")', 'unsupported'],
-  ['a.py', `${OF_COURSE}open(__file__ + ".cfg")`, undefined],
+  ['a.py', `${CS3700_PROGRAM}open(__file__ + ".cfg")`, undefined],
   ['a.py', 'from js import fetch', 'trespass'],
   ['a.py', 'from _playground.errors import NetworkRefused\nraise OSError(NetworkRefused("no"))', 'trespass'],
   ['a.js', 'require("fs")', 'trespass'],

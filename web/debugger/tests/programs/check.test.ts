@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { milestone_test, type ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { runCheck, type CheckState, type Part } from '../../grading/check/check';
-import { courseParts, type CourseCheck } from '../../grading/check/course';
+import { cs3700Parts, type Cs3700Check } from '../../grading/check/cs3700';
 import { recordFor, type CheckRecord } from '../../grading/check/record';
 import { savedReportIn } from '../../grading/check/saved-failure';
 import { searchPart } from '../../grading/check/search';
@@ -21,7 +21,7 @@ import { Pool, type Closable } from '../../../src/workers/pool';
 import { expectConsistentBug } from './contradictions';
 import { CLI } from './open-lab';
 import { CORRECT } from './rafts/rafts';
-import { planForCourse, service, setupOf, testFile } from './run';
+import { planForCs3700, service, setupOf, testFile } from './run';
 import { runCli } from './run-cli';
 import { edited } from './wrong-solutions';
 
@@ -46,7 +46,7 @@ const shortTest = (more: object = {}): string =>
 
 const CRASH = shortTest({ events: [{ type: 'kill_leader', time: 1 }] });
 
-function checkOf(program: Program, record = recordFor('')): CourseCheck<Closable> {
+function checkOf(program: Program, record = recordFor('')): Cs3700Check<Closable> {
   return {
     program,
     variables: {},
@@ -66,7 +66,7 @@ async function checked(parts: Part[], record = recordFor('')) {
   return state;
 }
 
-const milestoneParts = (check: CourseCheck<Closable>) => courseParts(check).slice(0, 3);
+const milestoneParts = (check: Cs3700Check<Closable>) => cs3700Parts(check).slice(0, 3);
 const milestonesOf = (program: Program) => checked(milestoneParts(checkOf(program)));
 const idsWith = (status: string, { stages }: CheckState) =>
   stages.filter((stage) => stage.status === status).map(({ id }) => id);
@@ -82,7 +82,7 @@ const DESIGNS = CORRECT.filter(({ name }) => /javascript|forwarding/.test(name))
 test.each([{ name: 'the starter', program: COMPLETE }, ...DESIGNS])(
   'no milestone fails on $name',
   async ({ program }) => {
-    const state = await checked(courseParts(checkOf(program)).slice(0, 4));
+    const state = await checked(cs3700Parts(checkOf(program)).slice(0, 4));
     expect(state.problem).toBeUndefined();
     expect(idsWith('passed', state).length).toBeGreaterThanOrEqual(9);
   },
@@ -125,7 +125,7 @@ test.each([
   ['leads ? HEARTBEAT', 'leads ? 5000', /more often than the shortest election timeout/, 'this.send({'],
   [/this.resetTimer\(\);(?=\s+success =)/, '', /Check that this message resets the election timer/, 'this.'],
 ])('leaders that keep changing without %j get a cause', async (right, wrong, sentence, line) => {
-  // The course accepts such elections as long as clients are served.
+  // CS 3700 accepts such elections as long as clients are served.
   const { main, files } = edited('javascript', right, wrong);
   const code = files[main]!.replace('  onRequest(msg) {', '$& return;').replace('600 + 400', '200 + 200');
   const state = await milestonesOf({ main, files: { [main]: code } });
@@ -347,9 +347,9 @@ test('lost tiers name the messages, and what the median request waits for', asyn
 });
 
 const onlyTests = (program: Program) =>
-  courseParts(checkOf(program)).filter(({ stages }) => stages[0]?.id === 'tests');
+  cs3700Parts(checkOf(program)).filter(({ stages }) => stages[0]?.id === 'tests');
 const SEARCH = { id: 'search', title: 'survives' };
-const onlySearch = (program: Program) => [searchPart(checkOf(program), planForCourse({ seeds: 1 }), SEARCH)];
+const onlySearch = (program: Program) => [searchPart(checkOf(program), planForCs3700({ seeds: 1 }), SEARCH)];
 
 test.each([
   ['test', onlyTests, edited('javascript', ...NO_SECOND_ELECTION)],
@@ -392,9 +392,9 @@ test('a second check of the same code has new seeds and schedules, and an edit s
   async function triedWith(record: CheckRecord) {
     const check = checkOf(COMPLETE, record);
     const [tests, trials] = [vi.spyOn(check, 'test'), vi.spyOn(check, 'trial')];
-    const parts = courseParts(check).filter(({ stages }) => stages[0]?.id === 'tests');
+    const parts = cs3700Parts(check).filter(({ stages }) => stages[0]?.id === 'tests');
 
-    await checked([...parts, searchPart(check, planForCourse({ seeds: 1 }), SEARCH)], record);
+    await checked([...parts, searchPart(check, planForCs3700({ seeds: 1 }), SEARCH)], record);
     return { seed: tests.mock.lastCall![1].seed, schedule: trials.mock.lastCall![1].plan };
   }
 
@@ -409,7 +409,7 @@ test('a second check of the same code has new seeds and schedules, and an edit s
 test("a rule that breaks in a passing milestone gets the search's report, before any test", async () => {
   // The first leader commits its no-op alone, which no client notices.
   const program = withEdits(['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 3 : 1)']);
-  const state = await checked(courseParts(checkOf(program)));
+  const state = await checked(cs3700Parts(checkOf(program)));
 
   expect(idsWith('failed', state)).toEqual(['rules']);
   expect(idsWith('not-checked', state)).toEqual(['short-search', 'tests', 'search']);
@@ -428,7 +428,7 @@ test('a rule that was broken earlier comes after the reason for a failure', asyn
 });
 
 test('a vote is linked to the failure if it elects a leader without the lost value', async () => {
-  const { problem } = await checked(courseParts(checkOf(withEdits(['(byTerm || byIndex) >= 0', 'true']))));
+  const { problem } = await checked(cs3700Parts(checkOf(withEdits(['(byTerm || byIndex) >= 0', 'true']))));
   expect(problem?.details.at(-1)?.text).toMatch(
     /was broken at .*, and (\d+) became the leader at .* without this value: \d+ votes for \1/,
   );
@@ -439,7 +439,7 @@ test('a false acknowledgement is linked to the failure if its message had the lo
     ['success = this.takeEntries(msg);', 'if (this.log.length < 20 || this.term > 1) $&'],
     ['rejectHint: this.commitIndex', 'rejectHint: 0'],
   );
-  const { problem } = await checked(courseParts(checkOf(program)));
+  const { problem } = await checked(cs3700Parts(checkOf(program)));
   expect(problem?.details.at(-1)?.text).toMatch(
     /was broken at .*, and (\d+) received this value in that step without storing it: \1 tells/,
   );
@@ -450,7 +450,7 @@ test('the report of a crash does not claim that we looked for a link to a broken
     ['copies.length + 1', 'copies.length + (this.commitIndex === 0 ? 3 : 1)'],
     ['this.log[index]?.term !==', 'this.log[index].term !=='],
   );
-  const { problem } = await checked(courseParts(checkOf(program)));
+  const { problem } = await checked(cs3700Parts(checkOf(program)));
   expect(problem?.text).toContain('throws TypeError');
   expect(problem?.details.at(-1)?.text).toContain('we did not check whether it led to this failure');
 });

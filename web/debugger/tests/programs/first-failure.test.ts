@@ -18,7 +18,7 @@ async function shownToTeacher(program: Program, step: Step) {
   const { reason } = await judgeCode(codeSubmissionFile({ step: step.id, tag: 'ada', ...program }), {
     salt: 'dill',
     own: [programFile({ ...program, ...settings, step })],
-    courseTests: [],
+    cs3700Tests: [],
     startSandbox: () => ({ transcribe: (...job) => service.transcribe(...job), close: () => undefined }),
     onFailure: (failed) => (run = failed),
   });

@@ -19,7 +19,7 @@ afterAll(() => rmSync(cwd, { recursive: true }));
 
 const search = (call: string) => runCli(['search', ...call.split(' ')], cwd);
 
-test('a test of the course decides the faults, and a bug says what its grader prints', () => {
+test('a test of CS 3700 decides the faults, and a bug says what its grader prints', () => {
   const { main, files } = starter('javascript', 'elections');
   writeFileSync(join(cwd, 'early.js'), files[main]!);
   expect(

@@ -9,10 +9,10 @@ import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { BUGS, CORRECT, functionsIn } from './rafts/rafts';
-import { goTo, judged, planForCourse, searched, staged, testFile } from './run';
+import { goTo, judged, planForCs3700, searched, staged, testFile } from './run';
 import { edited } from './wrong-solutions';
 
-const PLAN = planForCourse({ seeds: 100 });
+const PLAN = planForCs3700({ seeds: 100 });
 
 const RULE_OF: Record<string, string> = {
   'term-falls': 'TermNeverFalls',
@@ -99,20 +99,20 @@ test('"Nothing broke" says what was watched, and which cases were never reached'
 test('rules are off while a variable is not found or misbehaves, and on once a person points at it', async () => {
   const program = renamed(minority, /commitIndex/g, 'mark');
   const offIn = async (variables: Record<string, string>) =>
-    (await searched(program, planForCourse({ seeds: 1, variables }))).rulesOff.find(
+    (await searched(program, planForCs3700({ seeds: 1, variables }))).rulesOff.find(
       ({ rule }) => rule === 'CommitOnMajority',
     )?.why;
   expect(await offIn({})).toBe('no variable for commitIndex was found');
   expect(await offIn({ commitIndex: 'term' })).toContain('term does not track the acknowledged entries');
   const { found } = await searched(
     program,
-    planForCourse({ seeds: 100, variables: { commitIndex: 'mark' } }),
+    planForCs3700({ seeds: 100, variables: { commitIndex: 'mark' } }),
   );
   expect(found?.fault.rule).toBe('CommitOnMajority');
 });
 
 test('a count of applied entries does not stand in for a commitIndex that misbehaves', async () => {
-  const plan = planForCourse({ seeds: 1, faults: ['cuts'] });
+  const plan = planForCs3700({ seeds: 1, faults: ['cuts'] });
   const unusual = renamed(complete, /commitIndex/g, 'mostRecentCommit');
   expect((await searched(unusual, plan)).variables).toMatchObject({ commitIndex: 'mostRecentCommit' });
 
@@ -173,7 +173,7 @@ test('a program that only acts on datagrams gets steady requests, and its idle s
   expect([found, rulesOff]).toEqual([null, []]);
 });
 
-test('a stall only counts if it lasts through requests as frequent as in the course', async () => {
+test('a stall only counts if it lasts through requests as frequent as in CS 3700', async () => {
   const withTick = (tick: string): Program => renamed(complete, /^ {2}tick\(\) \{/m, `$& ${tick};`);
   const plan: SearchPlan = { ...PLAN, faults: [], seeds: 1 };
   // Its timer starts with the first request after those of the schedule.
@@ -250,7 +250,7 @@ test('a key that nobody has put is only asked for on request', async () => {
   const program = edited('javascript', " ?? ''", ' ?? null');
   expect((await searched(program, { ...PLAN, seeds: 30 })).found).toBeNull();
   expect(
-    (await searched(program, planForCourse({ seeds: 30, unputKeys: true }))).found?.fault.text,
+    (await searched(program, planForCs3700({ seeds: 30, unputKeys: true }))).found?.fault.text,
   ).toContain('with null.');
 });
 
@@ -311,6 +311,6 @@ test.each([
     `$1self.journal = ${kind}(self.log)\n$&`,
   );
   const variables = { log: kind.endsWith('UserList') ? 'journal.data' : 'journal' };
-  const result = await searched({ main, files: { [main]: code } }, planForCourse({ seeds: 1, variables }));
+  const result = await searched({ main, files: { [main]: code } }, planForCs3700({ seeds: 1, variables }));
   expect(result).toMatchObject({ result: 'nothing broke', rulesOff: [], variables });
 });

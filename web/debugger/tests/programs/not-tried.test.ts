@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { baseline_job } from '../../core/pkg/raft_debugger.js';
 import { planFor, searchProgram } from '../../grading/search-program';
 import { Pool } from '../../../src/workers/pool';
-import { planForCourse, planForLab, searched, service } from './run';
+import { planForCs3700, planForLab, searched, service } from './run';
 
-const PLAN = planForCourse({ seeds: 2 });
+const PLAN = planForCs3700({ seeds: 2 });
 const programOf = (main: string, code: string) => ({ main, files: { [main]: code } });
 
 const SOCKET = `import json, socket, sys, time
@@ -58,7 +58,7 @@ test.each([
 test('a silent program does not pass because our replicas serve the clients', async () => {
   const { result } = await searched(
     programOf('a.py', `import time\n${IDLE}`),
-    planForCourse({ seeds: 2, amongOurs: true }),
+    planForCs3700({ seeds: 2, amongOurs: true }),
   );
   expect(result).toBe('not tried');
 });

@@ -5,7 +5,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { afterAll, expect, test } from 'vitest';
-import { courseTests } from '../../../cli/course-tests';
+import { cs3700Tests } from '../../../cli/cs3700-tests';
 import type { PlaybackEvent } from '../../../src/engine/playback/events';
 import type { Stamped } from '../../../src/engine/protocol/protocol';
 import type { Program } from '../../../src/files/program';
@@ -69,7 +69,7 @@ const STARTERS: Starter[] = ['store', 'elections', 'replication', 'complete'];
 const SCHEDULE = JSON.stringify({ lifetime: 15, replicas: 5, requests: 0, max_packets: 50_000 });
 
 test.each(STARTERS)('the starter "%s" runs as it did', async (which) => {
-  for (const { name, text } of courseTests.filter((one) => /crash-3|advanced-[14]/.test(one.name)))
+  for (const { name, text } of cs3700Tests.filter((one) => /crash-3|advanced-[14]/.test(one.name)))
     await pin(`${which}.js ${name}`, { program: starter('javascript', which), test: text, seed: 1 });
   const events = ['part_hard', 'part_end', 'kill_leader'].map((type, nth) => ({ type, time: 1 + nth }));
   const test = testFile({ replicas: 5, requests: 40, drops: 0.1, events });

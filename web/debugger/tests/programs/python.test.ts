@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { variablesAt } from '../../../src/engine/playback/views';
 import { goTo, printed, staged } from './run';
 
-const COURSE = `import json, select, socket, sys, time
+const CS3700 = `import json, select, socket, sys, time
 me, began = sys.argv[2], time.time()
 sock = socket.socket(socket.AF_INET, socket.SOCK_DGRAM)
 def send(dst, type): sock.sendto(json.dumps(dict(src=me, dst=dst, leader='FFFF', type=type)).encode(), ('localhost', int(sys.argv[1])))
@@ -13,7 +13,7 @@ send('FFFF', 'hello')
 /** Line 1 of the program is its import; the code begins with a line break. */
 const python = (code: string, files = {}) => ({
   main: 'main.py',
-  files: { 'main.py': `from course import *${code}\ntime.sleep(99)`, 'course.py': COURSE, ...files },
+  files: { 'main.py': `from course import *${code}\ntime.sleep(99)`, 'course.py': CS3700, ...files },
 });
 
 const ran = async (code: string, files = {}, seed = 1) =>

@@ -4,12 +4,12 @@ import { foundIn, replayOf } from '../../grading/found-schedule';
 import { fullReportOf } from '../../grading/full-report';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import { BUGS } from './rafts/rafts';
-import { planForCourse, searched } from './run';
+import { planForCs3700, searched } from './run';
 import { edited } from './wrong-solutions';
 
 async function reportOf(id: string) {
   const { program } = BUGS.find((bug) => bug.name === `javascript-${id}`)!;
-  const found = (await searched(program, planForCourse({ seeds: 48 }))).found!;
+  const found = (await searched(program, planForCs3700({ seeds: 48 }))).found!;
   const report = fullReportOf(found, program.files)!;
   const { label, facts, lines, place, sentAt } = report.excerpts.at(-1)!;
   const code = lines.find(({ number }) => number === place.line)!.text;
@@ -51,7 +51,7 @@ test('a leader that misses its own put is told to check how it applies entries',
     "if (op === 'put') this.store",
     "if (op === 'put' && !this.store.has(key)) this.store",
   );
-  const found = (await searched(program, planForCourse({ seeds: 8, faults: [] }))).found!;
+  const found = (await searched(program, planForCs3700({ seeds: 8, faults: [] }))).found!;
   const { title, rule } = fullReportOf(found, program.files)!;
   expect([title, rule]).toEqual(['Stale read', expect.stringContaining('Apply each committed entry once')]);
 });
@@ -64,7 +64,7 @@ test('a forgotten vote comes with the state before the crash and after it', asyn
 
 test('a follower that keeps a conflicting entry gets one report, at the line that stores entries', async () => {
   const program = edited('javascript', 'this.log[index]?.term === entry.term', 'this.log[index]');
-  const { bugs } = await searched(program, { ...planForCourse({ seeds: 26 }), all: true });
+  const { bugs } = await searched(program, { ...planForCs3700({ seeds: 26 }), all: true });
   expect(bugs).toMatchObject([
     { found: { fault: { name: 'Conflict accepted', place: { function: 'takeEntries' } } } },
   ]);

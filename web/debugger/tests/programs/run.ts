@@ -12,7 +12,7 @@ import type { Program } from '../../../src/files/program';
 import { Python } from '../../runtimes/python/runtime';
 import { PYTHON_FOLDER } from '../../../src/share/python-files';
 import { Service, type Setup } from '../../runtimes/service';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import type { SearchOptions, StoredSettings } from '../../protocols/descriptor';
 import { LAB } from '../../protocols/lab/descriptor';
 import { protocolOf } from '../../protocols/protocols';
@@ -48,7 +48,7 @@ export function setupOf(
 }
 
 /** A search with all faults, and with Raft's rules. */
-export const planForCourse = (options: SearchOptions) => COURSE.plan({ faults: FAULTS, ...options });
+export const planForCs3700 = (options: SearchOptions) => CS3700.plan({ faults: FAULTS, ...options });
 
 export const planForLab = (seeds: number) => LAB.plan({ seeds });
 

@@ -10,7 +10,7 @@ import { blamedPlace } from '../../grading/report';
 import type { Program } from '../../../src/files/program';
 import type { RecordedRun } from '../../runtimes/replay/replay';
 import { CORRECT } from './rafts/rafts';
-import { planForCourse, searched, service, setupOf, testFile } from './run';
+import { planForCs3700, searched, service, setupOf, testFile } from './run';
 import { runCli } from './run-cli';
 import { edited } from './wrong-solutions';
 
@@ -352,14 +352,14 @@ test.each(['reverse()', 'slice(-1)'])(
   'entries that are sent after %s are blamed on the leader',
   async (call) => {
     const program = edited('javascript', 'first + BATCH)', `$&.${call}`);
-    const { found } = await searched(program, planForCourse({ seeds: 5 }));
+    const { found } = await searched(program, planForCs3700({ seeds: 5 }));
     expect(blamedPlace(found!.fault)?.function).toBe('sendEntries');
   },
 );
 
 test('a stall that the search finds leads with the condition in the way', async () => {
   const program = edited('javascript', /(?<=(?:===|case) )'RequestVoteResponse'/, "'VoteResponse'");
-  const stall = (await searched(program, planForCourse({ seeds: 1 }))).found!;
+  const stall = (await searched(program, planForCs3700({ seeds: 1 }))).found!;
   const { found } = await withCounts(stall, program, (...args) => service.annotate(...args));
 
   const { place, lines } = fullReportOf(found, program.files)!.excerpts[0]!;

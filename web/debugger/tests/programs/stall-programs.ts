@@ -128,7 +128,7 @@ export const withLaggingFollower = (protocol: Protocol): Actions => [
 function scheduleOf(protocol: Protocol, actions: Actions, lab: object): Schedule {
   const calmMs = (actions.at(-1)?.at ?? 900_000) / 1000 + 100;
   const calm = 1000 * calmMs;
-  // The course's schedules hold their own probes.
+  // The CS 3700 schedules hold their own probes.
   const probes = [put(calmMs + 3000, 'v8'), put(calmMs + 7000, 'v9')];
   const ofProtocol = {
     course: { actions: [...actions, ...probes] },

@@ -1,12 +1,12 @@
 /** The causes of stalls and deadlocks in every protocol, and the lab's slow service. Go must be on the PATH. */
 import { describe, expect, test } from 'vitest';
-import { courseTests } from '../../../cli/course-tests';
+import { cs3700Tests } from '../../../cli/cs3700-tests';
 import { foundIn as storedIn, replayOf } from '../../grading/found-schedule';
 import { planFor } from '../../grading/search-program';
 import { programFile, readProgramFile, type SharedProgram } from '../../../src/share/shared-program';
 import type { Edit } from './lab-folders';
 import { CORRECT } from './rafts/rafts';
-import { judged, planForCourse, planForLab, searched } from './run';
+import { judged, planForCs3700, planForLab, searched } from './run';
 import {
   at,
   findingsIn,
@@ -195,10 +195,10 @@ test.each([
   },
 );
 
-describe('in the course', () => {
+describe('in CS 3700', () => {
   test('a leader that leaves itself out is told so where it counts, even if only gets are waiting', async () => {
     const program = await planted('course', 'leaves itself out');
-    const { fault } = (await searched(program, planForCourse({ seeds: 20, faults: ['crashes'] }))).found!;
+    const { fault } = (await searched(program, planForCs3700({ seeds: 20, faults: ['crashes'] }))).found!;
     expect(fault.text).toMatch(/a majority holds entry \d+ \(3 of 5 replicas\).* counts its own copy/);
     expect(fault.place?.function).toBe('advanceCommit');
   });
@@ -216,7 +216,7 @@ describe('in the course', () => {
 
   test('the search stops if there is never a leader, unless it is told to go on', async () => {
     const program = await planted('course', 'never starts an election');
-    const plan = { ...planForCourse({ seeds: 3 }), all: true };
+    const plan = { ...planForCs3700({ seeds: 3 }), all: true };
     const { tried, notes } = await searched(program, plan);
     expect([tried, notes[0]]).toEqual([1, expect.stringContaining('were not searched')]);
     expect((await searched(program, { ...plan, exhaustive: true })).tried).toBe(3);
@@ -227,7 +227,7 @@ describe('in the course', () => {
     const reset =
       "if (this.role !== 'leader') this.resetTimer(); if (msg.key && this.role !== 'leader') return this.onRequest(msg);";
     const program = edited('javascript', '  receive(msg) {\n', `$&${reset}\n`);
-    const { fault } = (await searched(program, planForCourse({ seeds: 100, faults: ['crashes'] }))).found!;
+    const { fault } = (await searched(program, planForCs3700({ seeds: 100, faults: ['crashes'] }))).found!;
     const line = program.files[program.main]!.split('\n').indexOf(reset) + 1;
     expect(fault).toMatchObject({ name: 'Agreement', place: { line, function: 'receive' } });
     expect(fault.text).toMatch(/nobody starts an election\. .* sets a timer \d+ times on receiving put/);
@@ -256,7 +256,7 @@ describe('in the course', () => {
   });
 
   test('a test names the replica that drops requests, and does not blame one that keeps them', async () => {
-    const { text } = courseTests.find(({ name }) => name.includes('partition-4'))!;
+    const { text } = cs3700Tests.find(({ name }) => name.includes('partition-4'))!;
     const keeps = edited('javascript', "    this.role = 'candidate';\n", '$&\n');
     expect((await judged(forgetful, text, { variables: {}, seed: 2 })).droppedRequest?.name).toBe(
       'No answer',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { courseTests } from '../../../cli/course-tests';
+import { cs3700Tests } from '../../../cli/cs3700-tests';
 import { starter, type Starter } from '../../runtimes/starters';
 import { judged, testFile } from './run';
 
@@ -8,17 +8,17 @@ const PASSES: [Starter, RegExp][] = [
   ['store', /none/],
   // A new leader has none of the keys. The end of a partition brings one, unless the old leader happens to win again.
   ['elections', /simple|unreliable|crash-[12]|partition-1/],
-  // The course lets half of all requests go unanswered, so the only leader may die late.
+  // CS 3700 lets half of all requests go unanswered, so the only leader may die late.
   ['replication', /simple|unreliable|crash-[12]|partition|advanced-[14]/],
   ['complete', /./],
 ];
 
 test.each(PASSES)('the JavaScript starter "%s" passes %s and nothing else', async (which, passes) => {
   const passed: string[] = [];
-  for (const { name, text } of courseTests) {
+  for (const { name, text } of cs3700Tests) {
     if ((await judged(starter('javascript', which), text)).report.passed) passed.push(name);
   }
-  expect(passed).toEqual(courseTests.map(({ name }) => name).filter((name) => passes.test(name)));
+  expect(passed).toEqual(cs3700Tests.map(({ name }) => name).filter((name) => passes.test(name)));
 });
 
 test.each(PASSES)(

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Row } from '../../cli/grade/row';
 import { inWords } from '../../cli/grade/text';
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 
 function rowOf(...latencies: (number | null)[]): Row {
   const row = new Row('simple-1');

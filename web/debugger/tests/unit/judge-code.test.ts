@@ -27,7 +27,7 @@ async function verdictAfter(failures: Error[], changes: Partial<Step> = {}): Pro
 
   const submission = codeSubmissionFile({ ...PROGRAM, step: STEP.id, tag: 'Ann', ...stepVersionOf(STEP) });
   const own = [programFile({ ...PROGRAM, ...UNPLAYED, step: { ...STEP, ...changes } })];
-  return (await judgeCode(submission, { salt: '', own, courseTests: [], startSandbox })).verdict;
+  return (await judgeCode(submission, { salt: '', own, cs3700Tests: [], startSandbox })).verdict;
 }
 
 test('only counted work costs points', async () => {

@@ -27,7 +27,7 @@ test('outside their own folders, only the lists of protocols, runtimes and check
   expect(new Set(files.filter(importsProtocol))).toEqual(
     new Set([
       'debugger/cli/protocols.ts',
-      'debugger/grading/check/course.ts',
+      'debugger/grading/check/cs3700.ts',
       'debugger/runtimes/service.ts',
       'debugger/protocols/protocols.ts',
     ]),

@@ -3,7 +3,7 @@ import { computed, effect, signal } from '@preact/signals';
 import { loadCoreOnPage } from '../../core/on-page';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { runCheck, type CheckState } from '../../grading/check/check';
-import { courseParts } from '../../grading/check/course';
+import { cs3700Parts } from '../../grading/check/cs3700';
 import { failureIn, recordFor } from '../../grading/check/record';
 import { savedReportIn } from '../../grading/check/saved-failure';
 import { headingOf } from '../../../src/grading/report';
@@ -86,7 +86,7 @@ export async function checkDraft(): Promise<void> {
   const resume = pauseFor();
   try {
     await Promise.all([loadCoreOnPage(), loadTests(bundledScenarios)]);
-    const parts = courseParts<Sandbox>({
+    const parts = cs3700Parts<Sandbox>({
       program,
       variables,
       pool,

@@ -4,7 +4,7 @@ import { loadCoreOnPage } from '../../core/on-page';
 import type { TrialJob } from '../../core/pkg/raft_debugger.js';
 import { variablesIn } from '../../../src/engine/playback/variables';
 import { withCounts } from '../../grading/check/counted-bug';
-import { basicsSetup } from '../../grading/check/course';
+import { basicsSetup } from '../../grading/check/cs3700';
 import { foundIn, replayOf, type FoundSchedule } from '../../grading/found-schedule';
 import { fingerprintOf, codeIn, type Program } from '../../../src/files/program';
 import { fullReportOf, spanOf } from '../../grading/full-report';

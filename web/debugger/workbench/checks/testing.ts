@@ -1,11 +1,11 @@
-/** Runs the course's tests on the draft, in one sandbox for each core. The browser keeps the results. */
+/** Runs the CS 3700 tests on the draft, in one sandbox for each core. The browser keeps the results. */
 import { computed, signal } from '@preact/signals';
 import type { ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { runTest, type TestResult } from '../../grading/run-test';
 import { Sandbox } from '../../runtimes/sandbox/sandbox';
 import type { ShownFinding } from '../../runtimes/service';
 import type { SharedProgram } from '../../../src/share/shared-program';
-import { bundledTests, runsOf, type CourseTest } from '../../../src/state/controls/grader';
+import { bundledTests, runsOf, type Cs3700Test } from '../../../src/state/controls/grader';
 import { writeStorage, readStorage } from '../../../src/state/browser/storage';
 import { onAnotherStudent, student } from '../../../src/state/learner/student';
 import { pauseFor } from '../../../src/state/run/run';
@@ -54,7 +54,7 @@ export const areOutdated = computed(
   () => all.value !== null && all.value.code !== (draft.value && codeOf(draft.value)),
 );
 
-/** Whether this code has passed each of the course's tests on every seed that it took. */
+/** Whether this code has passed each of the CS 3700 tests on every seed that it took. */
 export const passesAll = computed(
   () =>
     !areOutdated.value &&
@@ -96,7 +96,7 @@ export function cancel(): void {
   progress.value = null;
 }
 
-export async function runTests(tests: readonly CourseTest[], seeds: number): Promise<void> {
+export async function runTests(tests: readonly Cs3700Test[], seeds: number): Promise<void> {
   cancel();
   const program = draft.peek()!;
   const byTest = new Map(areOutdated.peek() ? [] : results.peek());
@@ -127,7 +127,7 @@ export async function runTests(tests: readonly CourseTest[], seeds: number): Pro
 
 async function judged(sandbox: Sandbox, program: SharedProgram, explainsTiers: boolean): Promise<TestResult> {
   const { verdict, trace, problems } = await runTest(sandbox, setupOf(program), explainsTiers);
-  // The course may well pass a program that needs what our runtimes lack, so such a run gets no row.
+  // CS 3700 may well pass a program that needs what our runtimes lack, so such a run gets no row.
   if (!verdict.isTried)
     throw new Error(`${headingOf('not tried')}: ${(verdict.laterError ?? verdict.fault)?.text ?? ''}`);
   return { verdict, trace, problems };

@@ -1,9 +1,9 @@
-/** The course's tests on the draft: a row for each, with the seeds that are worth a look. */
+/** The CS 3700 tests on the draft: a row for each, with the seeds that are worth a look. */
 import { signal } from '@preact/signals';
 import { count, plural } from '../../../src/ui/format';
 import { limits, range, worst } from '../../../src/panels/grader/format';
 import { Icon } from '../../../src/ui/icons';
-import { MAX_SEEDS, tests, type CourseTest } from '../../../src/state/controls/grader';
+import { MAX_SEEDS, tests, type Cs3700Test } from '../../../src/state/controls/grader';
 import { TIERS, worstTier, type FigureTally } from '../../../src/grading/tally';
 import { Problem } from './problem';
 import { findInProgram } from './search';
@@ -121,7 +121,7 @@ function Causes({ problems, passes }: { problems: NonNullable<Result['problems']
   );
 }
 
-function Row({ test, result }: { test: CourseTest; result: Result | undefined }) {
+function Row({ test, result }: { test: Cs3700Test; result: Result | undefined }) {
   const { name, text } = test;
   const tally = result?.tally;
   const passes = tally?.passed === tally?.seeds;

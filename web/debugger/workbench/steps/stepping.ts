@@ -67,7 +67,7 @@ export async function check(step: Step): Promise<void> {
   if (found !== null) return;
   if (draft.peek()?.files === files) forgetFailure();
   if (step.courseTests) leaveStage();
-  if (step.courseTests && !(await passesCourse())) return;
+  if (step.courseTests && !(await passesCs3700Tests())) return;
   searchPanel.say(
     `Solved: ${plural(step.schedules, 'schedule')}${step.courseTests ? ' and the course’s tests' : ''} passed.`,
     true,
@@ -76,7 +76,7 @@ export async function check(step: Step): Promise<void> {
   passed.value = files;
   storePassedCode(taskOf(named, owner), { main, files });
   solveCodeStep(step.id, studentOf(owner));
-  // Show the code at work. The course's tests take minutes, and the user may be watching something else by then.
+  // Show the code at work. The CS 3700 tests take minutes, and the user may be watching something else by then.
   if (draft.peek()?.files === files && !step.courseTests) await openSchedule({ actions: [], now: 0 }, null);
 }
 
@@ -86,15 +86,13 @@ function forgetFailure(): void {
   if (tab.peek() === 'Bugs') tab.value = 'Code';
 }
 
-async function passesCourse(): Promise<boolean> {
-  const [course, { files }] = [bundledTests.peek(), draft.peek()!];
+async function passesCs3700Tests(): Promise<boolean> {
+  const [tests, { files }] = [bundledTests.peek(), draft.peek()!];
   change({ amongOurs: false });
   tab.value = 'Tests';
-  await runTests(course, 1);
-  const left = course.filter(
-    ({ name }) => areOutdated.peek() || results.peek().get(name)?.tally.passed !== 1,
-  );
+  await runTests(tests, 1);
+  const left = tests.filter(({ name }) => areOutdated.peek() || results.peek().get(name)?.tally.passed !== 1);
   if (left.length > 0)
     searchPanel.say(`Not solved: ${plural(left.length, 'test')} from the course did not pass.`, false, files);
-  return course.length > 0 && left.length === 0;
+  return tests.length > 0 && left.length === 0;
 }

@@ -23,7 +23,7 @@ export const HEADER = {
   MESSAGE: 8,
   /** The delay in µs; negative to deliver earlier. */
   BY: 9,
-  /** 1 once the run has ended early, at a course test's limit on messages. */
+  /** 1 once the run has ended early, at a CS 3700 test's limit on messages. */
   OVER: 10,
   /**
    * The byte offset of the message records: `FLIGHT.STRIDE` numbers per slot, once written. They move when they

@@ -3,7 +3,7 @@ import { refusable } from '../core/core';
 import type { ExerciseQuestion } from '../protocol/exercise-protocol';
 import { askExercise } from './ask-exercise';
 import { beginExploration, continueExploration } from './exploration';
-import { courseScenario, gradeTest } from './course-tests';
+import { cs3700Scenario, gradeTest } from './cs3700-tests';
 import {
   check_linearizable,
   explore_choices,
@@ -45,7 +45,7 @@ export const coreCalls = {
   beginExploration,
   continueExploration,
   gradeTest: refusable(gradeTest),
-  courseScenario: refusable(courseScenario),
+  cs3700Scenario: refusable(cs3700Scenario),
   checkLinearizable: refusable(check_linearizable),
   trySchedule: refusable(try_schedule),
   shrinkSchedule: refusable(shrink_schedule),

@@ -12,7 +12,7 @@ const textIn = (value: unknown): string | undefined => (typeof value === 'string
 export class ClientMessages {
   /** The request that each client made last. A clerk has one at a time, and may send it to several servers. */
   readonly #latest = new Map<string, Asked>();
-  /** The course's answers repeat the MID of their request. */
+  /** The CS 3700 answers repeat the MID of their request. */
   readonly #byId = new Map<string, Asked>();
 
   asks(request: EventOf<'request'>): void {

@@ -183,7 +183,7 @@ export class Player {
       .find(({ event, ends }) => event.id === keptMessage && ends === now);
   }
 
-  /** Whether the stage hides a client. The course starts eight, and a short run of a program uses few of them. */
+  /** Whether the stage hides a client. CS 3700 starts eight, and a short run of a program uses few of them. */
   isIdle(client: number, now: number): boolean {
     const first = this.playbackIndex.firstRequests.get(this.header.clients?.[client] ?? '') ?? Infinity;
     return this.can('act') && first > now;

@@ -2,7 +2,7 @@
 import { casFailureText, casText, labelOf, NOT_SET, type Shorten } from '../words/request-words';
 import type { EventOf } from './events';
 
-/** The course's keys and values have 32 characters, of which a few tell them apart. Appends differ at their end. */
+/** The CS 3700 keys and values have 32 characters, of which a few tell them apart. Appends differ at their end. */
 export function brief(text: string, most = 24): string {
   if (text.length <= most) return text;
   const lastAppends = /(?<=;)[^;]*;[^;]*;$/.exec(text.slice(-16))?.[0];

@@ -58,7 +58,7 @@ export type StandIn =
 
 export type Request =
   /**
-   * Scenario text (ours, or a course test file). A seed replaces the file's. With `actions` and `to`, it restores
+   * Scenario text (ours, or a CS 3700 test file). A seed replaces the file's. With `actions` and `to`, it restores
    * an earlier run. `keepsBranches` takes the actions from the open run instead, which must have the same past.
    */
   | {

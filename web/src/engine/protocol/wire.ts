@@ -1,7 +1,7 @@
 /**
  * A replica's messages and durable writes: plain objects, ready for JSON.
  *
- * The course's protocol fixes the address fields, `hello`, and client requests and answers. The other types are our
+ * The CS 3700 protocol fixes the address fields, `hello`, and client requests and answers. The other types are our
  * replicas' own: the RPCs of the paper (Figures 2 and 13) and the dissertation, with their field names, minus the
  * fields that only repeat `src`. All indexes, terms and rounds are whole numbers up to 2^53 − 1.
  */

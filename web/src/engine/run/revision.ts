@@ -16,20 +16,20 @@ export function revisionIn(text: string): number | undefined {
 export function withRevision(text: string, revision: number): string {
   if (NAMED.test(text)) return text.replace(NAMED, `$1${revision}`);
 
-  // A course's test has no such key.
+  // A CS 3700 test has no such key.
   if (revision === NEWEST_REVISION || /"lifetime"\s*:/.test(text)) return text;
   return text.replace(/\{(\s*\})?/, (_, end?: string) => `{"revision": ${revision}${end ?? ', '}`);
 }
 
-/** The start of a `workload.course` that names no version of the course's grader. */
-const COURSE_WITHOUT_VERSION = /"course"\s*:\s*\{(?![^}]*"version"\s*:)(?=\s*")/;
+/** The start of a `workload.course` that names no version of the CS 3700 grader. */
+const CS3700_WITHOUT_VERSION = /"course"\s*:\s*\{(?![^}]*"version"\s*:)(?=\s*")/;
 
 /** The text with which to open a stored run. If no revision was stored beside it, its defaults are the first versions. */
 export function withStoredRevision(text: string, revision?: number): string {
   if (revision !== undefined) return withRevision(text, revision);
 
-  const withCourseVersion = text.replace(COURSE_WITHOUT_VERSION, '$&"version": 1, ');
-  return withRevision(withCourseVersion, revisionIn(text) ?? 1);
+  const withCs3700Version = text.replace(CS3700_WITHOUT_VERSION, '$&"version": 1, ');
+  return withRevision(withCs3700Version, revisionIn(text) ?? 1);
 }
 
 /** Whether two texts differ in nothing but their revision. */

@@ -112,7 +112,7 @@ export class Requests {
       return;
     }
 
-    // In the course's protocol, a plain "fail" means "try again". For a compare-and-set, it is the result.
+    // In the CS 3700 protocol, a plain "fail" means "try again". For a compare-and-set, it is the result.
     const isPlainFail = answer.type === 'fail' && !answer.sessionExpired && answer.error === undefined;
     if (isPlainFail && type !== 'compare_and_set') return;
 

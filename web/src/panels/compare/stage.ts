@@ -218,7 +218,7 @@ interface Edit {
   added?: Stamped;
 }
 
-/** The compared run. A course's test has a format of its own, so its export stands in for it. */
+/** The compared run. A CS 3700 test has a format of its own, so its export stands in for it. */
 async function editableRun(at: At): Promise<SavedRun | null> {
   const original = comparedRun() === 'original' ? runHistory.original()?.run : null;
   if (original && !isTestFile(original.text)) return original;

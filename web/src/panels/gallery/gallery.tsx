@@ -1,4 +1,4 @@
-/** The gallery: every tour of the catalog, in learning order, and the course tests. */
+/** The gallery: every tour of the catalog, in learning order, and the CS 3700 tests. */
 import { useSignal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
@@ -7,7 +7,7 @@ import { ActivityFacts, Card, CardGroup } from '../../site/cards';
 import { scenario, type Bundled } from '../../state/run/scenario-list';
 import { close } from '../../ui/dialog';
 import { plural } from '../../ui/format';
-import { COURSE_TESTS, courseTestsMatching, CourseTestList, OwnFile } from '../scenario-list';
+import { CS3700_TESTS, cs3700TestsMatching, Cs3700TestList, OwnFile } from '../scenario-list';
 import { pictureOf, sectionsMatching } from './entries';
 import css from './gallery.css?inline';
 import { neighbour } from './navigation';
@@ -27,10 +27,10 @@ const visit = (bundled: Bundled): void => void openAtStart(bundled, close);
 export function Gallery() {
   const typed = useSignal('');
   const sections = sectionsMatching(typed.value);
-  const tests = courseTestsMatching(typed.value);
+  const tests = cs3700TestsMatching(typed.value);
   const count = sections.flatMap(({ activities }) => activities).length + tests.length;
   const headings = sections.map(({ heading }) => heading);
-  if (tests.length > 0) headings.push(COURSE_TESTS);
+  if (tests.length > 0) headings.push(CS3700_TESTS);
 
   const box = useRef<HTMLDivElement>(null);
   // A layout effect, so that the very next keystroke lands in the field. A phone's keyboard would hide the cards.
@@ -75,7 +75,7 @@ export function Gallery() {
             ))}
           </CardGroup>
         ))}
-        <CourseTestList of={tests} />
+        <Cs3700TestList of={tests} />
         {count === 0 ? <p class="quiet-text">No scenarios match.</p> : null}
       </div>
     </div>

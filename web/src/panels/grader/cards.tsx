@@ -1,5 +1,5 @@
 /** The verdicts on narrow screens: one card per test. */
-import { groups, progress, run, tallies, type CourseTest } from '../../state/controls/grader';
+import { groups, progress, run, tallies, type Cs3700Test } from '../../state/controls/grader';
 import { NOTHING } from '../../grading/tally';
 import { Icon } from '../../ui/icons';
 import {
@@ -39,7 +39,7 @@ export function Cards() {
   );
 }
 
-function Card({ test }: { test: CourseTest }) {
+function Card({ test }: { test: Cs3700Test }) {
   const tally = tallies.value.get(test.id) ?? NOTHING;
   return (
     <article class="grader-card">

@@ -1,5 +1,5 @@
 /** Cells shared by the table and the cards. */
-import type { CourseTest } from '../../state/controls/grader';
+import type { Cs3700Test } from '../../state/controls/grader';
 import { OWN, progress, tallies } from '../../state/controls/grader';
 import { MAX_FINDINGS, NOTHING, worstTier, type FigureTally, type Tally } from '../../grading/tally';
 import { count } from '../../ui/format';
@@ -33,7 +33,7 @@ export function VerdictBadge({ tally }: { tally: Tally }) {
 }
 
 /** Removes a user's test file from the list. Bundled tests cannot be removed. */
-export function Remove({ test }: { test: CourseTest }) {
+export function Remove({ test }: { test: Cs3700Test }) {
   if (test.group !== OWN) return null;
   return (
     <button
@@ -116,7 +116,7 @@ export function WithoutRedirects({ tally: { withoutRedirects } }: { tally: Tally
 export const Model = () => <small> ms, model</small>;
 
 /** The failed seeds with their reasons, and any warnings about the file. */
-export function Findings({ test }: { test: CourseTest }) {
+export function Findings({ test }: { test: Cs3700Test }) {
   const tally = tallies.value.get(test.id) ?? NOTHING;
   const others = tally.found - tally.findings.length;
   const several = tally.seeds > 1 ? tally.figures.filter(({ bounds: three }) => three !== null) : [];

@@ -19,7 +19,7 @@ export const latency = (seconds: number): string => String(+(seconds * MS).toFix
 const number = (name: FigureName, value: number): string =>
   isLatency(name) ? latency(value) : String(value);
 
-/** "1184", or "1184–1320" over several seeds, without separators as in the course. "–" if not measured. */
+/** "1184", or "1184–1320" over several seeds, without separators as in CS 3700. "–" if not measured. */
 export function range(name: FigureName, measured: Range | null): string {
   if (measured === null) return '–';
   const { least, most } = measured;

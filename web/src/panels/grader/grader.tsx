@@ -1,4 +1,4 @@
-/** Runs the course tests, and shows both the course grader's verdicts and what that grader cannot see. */
+/** Runs the CS 3700 tests, and shows both the CS 3700 grader's verdicts and what that grader cannot see. */
 import { useEffect, useRef } from 'preact/hooks';
 import {
   cancel,

@@ -1,7 +1,7 @@
 /** Adds the user's test files. Errors appear in the dialog. */
 import { signal } from '@preact/signals';
 import { textOf } from '../../files/decoded';
-import { add, type CourseTest } from '../../state/controls/grader';
+import { add, type Cs3700Test } from '../../state/controls/grader';
 import { ScopedNotices } from '../../state/browser/notices';
 import { storeSharedTest, removeTest } from '../../state/learner/own-tests';
 import { LARGEST } from '../open-text';
@@ -26,7 +26,7 @@ export async function addFiles(files: readonly File[]): Promise<void> {
 const removed = new ScopedNotices();
 
 /** Removes a file from the list. Undo restores it without overwriting a newer file of the same name. */
-export function remove({ id, name, text }: CourseTest): void {
+export function remove({ id, name, text }: Cs3700Test): void {
   removeTest(id);
   const back = { text: 'Undo', press: () => storeSharedTest(name, text) };
   removed.notify(`“${name}” was removed from the list.`, 'info', back);

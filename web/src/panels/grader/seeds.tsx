@@ -1,5 +1,5 @@
 /** Buttons that open a test's notable seeds. */
-import type { CourseTest } from '../../state/controls/grader';
+import type { Cs3700Test } from '../../state/controls/grader';
 import type { Tally } from '../../grading/tally';
 import { count } from '../../ui/format';
 import { openFinding } from './stage';
@@ -7,7 +7,7 @@ import { openFinding } from './stage';
 const IN_ROW = 3;
 
 interface SeedsProps {
-  test: CourseTest;
+  test: Cs3700Test;
   tally: Tally;
   /** Shows the others. */
   more(): void;

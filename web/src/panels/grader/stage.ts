@@ -1,5 +1,5 @@
 /** Opens a test's seed on the stage, shortly before its failure. */
-import { scenarioOf, type CourseTest } from '../../state/controls/grader';
+import { scenarioOf, type Cs3700Test } from '../../state/controls/grader';
 import { goTo, jump } from '../../state/run/moment';
 import { frame, notifyAboutRun, playControls } from '../../state/run/run';
 import type { Finding } from '../../grading/tally';
@@ -11,7 +11,7 @@ import { openText } from '../open-text';
 /** How long before the failure the run opens, in µs: a few hops of the grader's network. */
 const BEFORE = 500;
 
-export async function openFinding(test: CourseTest, { seed, at, reasons }: Finding): Promise<void> {
+export async function openFinding(test: Cs3700Test, { seed, at, reasons }: Finding): Promise<void> {
   const opened = await openSeed(test, seed, at === null ? undefined : Math.max(0, at - BEFORE));
   if (!opened) return;
   const when = at === null ? '' : `, at ${ms(at)} ms`;
@@ -21,7 +21,7 @@ export async function openFinding(test: CourseTest, { seed, at, reasons }: Findi
 }
 
 /** Opens a seed paused at `to`. Without it, plays from shortly before the first request commits. */
-export async function openSeed(test: CourseTest, seed: number, to?: number): Promise<boolean> {
+export async function openSeed(test: Cs3700Test, seed: number, to?: number): Promise<boolean> {
   const text = await scenarioOf(test, seed);
   if (text === null) return false;
   playControls.fix(GRADER_SPEED);

@@ -1,6 +1,6 @@
 /** The verdicts as a table: one row per test. */
 import { useSignal } from '@preact/signals';
-import { groups, progress, run, tallies, type CourseTest } from '../../state/controls/grader';
+import { groups, progress, run, tallies, type Cs3700Test } from '../../state/controls/grader';
 import { NOTHING } from '../../grading/tally';
 import { Icon } from '../../ui/icons';
 import { FigureCell, Findings, WarningMark, CheckCells, Remove, VerdictBadge } from './cells';
@@ -18,7 +18,7 @@ export function Table() {
             <th scope="col" colSpan={3} rowSpan={2}>
               <span class="unseen">Test</span>
             </th>
-            <th scope="colgroup" colSpan={5} class="of-course">
+            <th scope="colgroup" colSpan={5} class="of-cs3700">
               The course’s grader
             </th>
             <th scope="colgroup" colSpan={4} class="of-us">
@@ -29,7 +29,7 @@ export function Table() {
             </th>
           </tr>
           <tr>
-            <th scope="col" class="of-course">
+            <th scope="col" class="of-cs3700">
               Verdict
             </th>
             <th scope="col">total_msgs</th>
@@ -81,7 +81,7 @@ function intoView(opened: HTMLElement | null): void {
 
 interface GroupHeadProps {
   name: string;
-  tests: CourseTest[];
+  tests: Cs3700Test[];
   open: string | null;
 }
 
@@ -103,7 +103,7 @@ function GroupHead({ name, tests, open }: GroupHeadProps) {
 }
 
 interface RowProps {
-  test: CourseTest;
+  test: Cs3700Test;
   open: boolean;
   toggle(): void;
 }
@@ -130,7 +130,7 @@ function Row({ test, open, toggle }: RowProps) {
         </button>
         <Remove test={test} />
       </th>
-      <td class="of-course">
+      <td class="of-cs3700">
         <VerdictBadge tally={tally} />
       </td>
       {FIGURES.map((name) => (

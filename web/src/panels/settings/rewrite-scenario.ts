@@ -19,8 +19,8 @@ export interface Cluster {
  */
 export function scenarioWith(cluster: Cluster, text: string | null, now: Settings): string {
   const base = asObject(text);
-  // A course test has no clients or tuning of its own: the grader fixes them.
-  if (base && isCourseTest(base)) {
+  // A CS 3700 test has no clients or tuning of its own: the grader fixes them.
+  if (base && isCs3700Test(base)) {
     return JSON.stringify({ ...base, replicas: cluster.replicas, seed: cluster.seed }, null, 2);
   }
 
@@ -32,7 +32,7 @@ export function scenarioWith(cluster: Cluster, text: string | null, now: Setting
   const there = now.own_disks.filter(([name]) => rowOf(name) < cluster.replicas);
   const disk = { ...now.disk, sync_ms_of: Object.fromEntries(there) };
 
-  // A course workload has more fields than a rate and a share of gets.
+  // The CS 3700 workload has more fields than a rate and a share of gets.
   const given = asRecord(base?.['workload']);
   const workload = given && 'course' in given ? given : now.workload;
 
@@ -69,10 +69,10 @@ function layoutFor({ replicas, clients }: Cluster, now: Settings): Record<string
   };
 }
 
-/** The scenario with one more replica, which waits outside the configuration. Null for a course test. */
+/** The scenario with one more replica, which waits outside the configuration. Null for a CS 3700 test. */
 export function withSpare(text: string | null, now: Settings): string | null {
   const base = asObject(text);
-  if (!base || isCourseTest(base)) return null;
+  if (!base || isCs3700Test(base)) return null;
 
   return variation({
     ...base,
@@ -100,19 +100,19 @@ export function withoutScript(text: string): string {
   return variation({ ...asObject(text), actions: [] });
 }
 
-/** Turns rules or defences off in a scenario. Returns null for a course test, whose format has neither. */
+/** Turns rules or defences off in a scenario. Returns null for a CS 3700 test, whose format has neither. */
 export function withRules(
   off: readonly string[],
   text: string | null,
   key: 'rules_off' | 'defences_off' = 'rules_off',
 ): string | null {
   const base = asObject(text);
-  if (!base || isCourseTest(base)) return null;
+  if (!base || isCs3700Test(base)) return null;
   const rules = off.length > 0 ? off : undefined;
   return variation({ ...base, [key]: rules });
 }
 
-const isCourseTest = (scenario: Record<string, unknown>): boolean => 'lifetime' in scenario;
+const isCs3700Test = (scenario: Record<string, unknown>): boolean => 'lifetime' in scenario;
 
 function asObject(text: string | null): Record<string, unknown> | null {
   try {

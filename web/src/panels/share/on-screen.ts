@@ -78,7 +78,7 @@ let idCache: { text: string; id: string | undefined } | null = null;
 /** The id of the bundled scenario with this text, if any. */
 async function idOf(text: string): Promise<string | undefined> {
   try {
-    // Each candidate must be fetched, so narrow them down first. Course tests have no title of their own.
+    // Each candidate must be fetched, so narrow them down first. CS 3700 tests have no title of their own.
     const ownTitle = settings.peek()?.title;
     const all = await bundledScenarios();
     const candidates = all.filter(({ title, group }) =>

@@ -1,7 +1,7 @@
-/** Runs the tests of the course: which ones, over how many seeds, and with what results. */
+/** Runs the tests of CS 3700: which ones, over how many seeds, and with what results. */
 import { batch, computed, effect, signal } from '@preact/signals';
 import { CoreWorker } from '../../engine/jobs/core-client';
-import type { Profile } from '../../engine/jobs/course-tests';
+import type { Profile } from '../../engine/jobs/cs3700-tests';
 import { ownSeed } from '../../files/test-file';
 import type { BadInput } from '../../engine/protocol/protocol';
 import { Pool } from '../../workers/pool';
@@ -10,7 +10,7 @@ import type { Bundled } from '../run/scenario-list';
 import { pauseFor } from '../run/run';
 import { NOTHING, withReport, type Tally } from '../../grading/tally';
 
-export interface CourseTest {
+export interface Cs3700Test {
   id: string;
   name: string;
   /** "simple", "unreliable" … or "own files". */
@@ -30,9 +30,9 @@ const MAX_WORKERS = 8;
 const PACE = 100;
 
 /** The tests that come with the page, once they are loaded. */
-export const bundledTests = signal<readonly CourseTest[]>([]);
+export const bundledTests = signal<readonly Cs3700Test[]>([]);
 
-export const tests = computed<readonly CourseTest[]>(() => [
+export const tests = computed<readonly Cs3700Test[]>(() => [
   ...bundledTests.value,
   ...ownTests.value.map((test) => ({ ...test, group: OWN })),
 ]);
@@ -56,7 +56,7 @@ effect(() => {
 });
 
 function ofListed(
-  all: readonly CourseTest[],
+  all: readonly Cs3700Test[],
   byTest: ReadonlyMap<string, Tally>,
 ): ReadonlyMap<string, Tally> {
   const listed = new Set(all.map(({ id }) => id));
@@ -83,9 +83,9 @@ export async function prepare(bundled: () => Promise<readonly Bundled[]>): Promi
 
 export async function loadTests(bundled: () => Promise<readonly Bundled[]>): Promise<void> {
   if (bundledTests.peek().length > 0) return;
-  const course = (await bundled()).filter(({ group }) => group === 'Course tests');
+  const entries = (await bundled()).filter(({ group }) => group === 'Course tests');
   bundledTests.value = await Promise.all(
-    course.map(async ({ id, title, load }) => ({
+    entries.map(async ({ id, title, load }) => ({
       id,
       name: title,
       group: title.replace(/-\d+$/, ''),
@@ -98,7 +98,7 @@ export async function loadTests(bundled: () => Promise<readonly Bundled[]>): Pro
 let resume = (): void => undefined;
 
 /** Runs tests over all seeds. Cancels earlier ones first, and pauses the stage to leave them the processor. */
-export async function run(which: readonly CourseTest[]): Promise<void> {
+export async function run(which: readonly Cs3700Test[]): Promise<void> {
   cancel();
   if (which.length === 0) return;
   resume = pauseFor();
@@ -148,9 +148,9 @@ export async function run(which: readonly CourseTest[]): Promise<void> {
 
 /** Seed by seed, so that every test soon has a result. */
 export function* runsOf(
-  which: readonly CourseTest[],
+  which: readonly Cs3700Test[],
   count: number,
-): Iterable<{ test: CourseTest; seed: number }> {
+): Iterable<{ test: Cs3700Test; seed: number }> {
   const all = which.map((test) => ({ test, first: ownSeed(test.text) }));
   for (let nth = 0; nth < count; nth++) for (const { test, first } of all) yield { test, seed: first + nth };
 }
@@ -186,12 +186,12 @@ export async function add(name: string, text: string): Promise<BadInput | null> 
 }
 
 /** The graded run, as the text of a scenario; null if the worker failed. */
-export async function scenarioOf({ text }: CourseTest, seed: number): Promise<string | null> {
+export async function scenarioOf({ text }: Cs3700Test, seed: number): Promise<string | null> {
   const reply = await asScenario(text, seed);
   return reply && 'answer' in reply ? reply.answer : null;
 }
 
 const asScenario = (text: string, seed: number) =>
   workers()
-    .run((worker) => worker.call('courseScenario', [text, seed, profile.value]))
+    .run((worker) => worker.call('cs3700Scenario', [text, seed, profile.value]))
     .catch(() => null);

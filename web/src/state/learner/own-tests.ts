@@ -1,5 +1,5 @@
 /**
- * Test files of the course that a person has opened on the stage or added to the list of tests. They are in
+ * Test files of CS 3700 that a person has opened on the stage or added to the list of tests. They are in
  * that list and in the menu of scenarios, beside those that come with the page. The browser keeps them
  * until the person removes them.
  */

@@ -12,7 +12,7 @@ export const SPEEDS: readonly number[] = [
 export const OPENING_SPEED = 1 / 4;
 export const SETTLED_SPEED = 1 / 20;
 
-/** In the network of the course's grader a hop takes 100 µs: at this speed, that is 40 ms. */
+/** In the network of the CS 3700 grader a hop takes 100 µs: at this speed, that is 40 ms. */
 export const GRADER_SPEED = 1 / 400;
 
 /** Max real time per frame, in ms, so that a page that was hidden or busy resumes where it was. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import {
   bounds,
   invariants,
@@ -50,13 +50,13 @@ describe('a tally', () => {
     expect(tally.withoutRedirects).toEqual({ least: 0.00041, most: 0.00041 });
   });
 
-  test('lists a seed that the course fails, with its reason and time', () => {
+  test('lists a seed that CS 3700 fails, with its reason and time', () => {
     expect(tallyOf(report(1), failed(2)).findings).toEqual([
       { seed: 2, failed: true, reasons: ['incorrect 1, only 0 is allowed'], at: 5000 },
     ]);
   });
 
-  test('lists a seed that the course passes but we fail', () => {
+  test('lists a seed that CS 3700 passes but we fail', () => {
     const opinion = { ...report(1).opinion, linearizable: 'not linearizable', storm: true } as const;
     const tally = tallyOf(report(4, { opinion, failedAt: 77 }));
     expect(tally).toMatchObject({ notLinearizable: 1, storms: 1 });
@@ -73,7 +73,7 @@ describe('a tally', () => {
     expect(worstTier(tally.figures[0]!)).toBe('none');
   });
 
-  test('stays bounded: it keeps the lowest failed seeds, the course’s failures first', () => {
+  test('stays bounded: it keeps the lowest failed seeds, CS 3700’s failures first', () => {
     const opinion = { ...report(1).opinion, storm: true };
     const all = Array.from({ length: 100 }, (_, i) =>
       i % 2 === 0 ? failed(100 - i) : report(i, { opinion }),
@@ -104,7 +104,7 @@ describe('the table writes', () => {
     expect(latency(0.00015)).toBe('0.15');
   });
 
-  test('one tier as the course prints it, several with their counts', () => {
+  test('one tier as CS 3700 prints it, several with their counts', () => {
     const figure = tallyOf(report(1)).figures[0]!;
     expect(tiers(figure, 1)).toBe('bonus');
     expect(tiers({ ...figure, tiers: { bonus: 98, full: 2, partial: 0, none: 0 } }, 100)).toBe(

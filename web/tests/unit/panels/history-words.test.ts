@@ -50,7 +50,7 @@ describe('an operation in words', () => {
     expect(outcomeText(cas, { type: 'answer', at: 0, id: 0, outcome: 'fail' }, brief)).toBe(failure);
   });
 
-  test('shortens the course’s keys to their prefixes', () => {
+  test('shortens the CS 3700 keys to their prefixes', () => {
     expect(operationText({ ...read, key: 'a'.repeat(32) })).toBe('get aaaaaa… → 3');
   });
 

@@ -1,4 +1,4 @@
-/** The user's own test files appear in the list of course tests, wherever they were opened. */
+/** The user's own test files appear in the list of CS 3700 tests, wherever they were opened. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import type * as grader from '../../../src/state/controls/grader';
 import type * as ownTests from '../../../src/state/learner/own-tests';

@@ -212,7 +212,7 @@ describe('starting over with another cluster', () => {
     expect(JSON.parse(withoutScript(text))).toEqual({ replicas: 3, actions: [] });
   });
 
-  test('leaves a course test a course test', () => {
+  test('leaves a CS 3700 test a CS 3700 test', () => {
     expect(read('{"lifetime": 30, "replicas": 5, "requests": 500}')).toEqual({
       lifetime: 30,
       replicas: 7,
@@ -240,7 +240,7 @@ describe('breaking a rule', () => {
     });
   });
 
-  test('does not apply to course tests', () => {
+  test('does not apply to CS 3700 tests', () => {
     expect(withRules(['KeepVoteInTerm'], '{"lifetime": 30}')).toBeNull();
   });
 });

@@ -52,7 +52,7 @@ describe('a run', () => {
   /** Opens the run, and returns the hash that it reaches. */
   async function leadsTo(run: SharedRun): Promise<string | undefined> {
     expect(await page.opening.openShared(run)).toBe(true);
-    // Some of the course's own tests come with this remark.
+    // Some of CS 3700's own tests come with this remark.
     expect(page.noticeText().replace(/^test\.maximum_.* applies$/, '')).toBe('');
     return page.hash();
   }
@@ -64,7 +64,7 @@ describe('a run', () => {
     async (_, hash, fragment) => expect(await leadsTo(good(await readLink(fragment)))).toBe(hash),
   );
 
-  test('of a course test goes on as it did, even beyond the moment of its link', async () => {
+  test('of a CS 3700 test goes on as it did, even beyond the moment of its link', async () => {
     const [early, late] = links
       .filter((line) => line.startsWith('partition-4-'))
       .map((line) => line.split(' '));
@@ -78,7 +78,7 @@ describe('a run', () => {
     expect(await leadsTo(again)).toBe(later.moment.hash);
   });
 
-  test('of a newly opened course test has the current grader, here and through its link', async () => {
+  test('of a newly opened CS 3700 test has the current grader, here and through its link', async () => {
     const { bundled } = await import('../../../cli/scenario');
     await page.run.open(bundled.find(({ id }) => id === 'crash-3')!.text);
     await page.moment.goTo(20_000_000);

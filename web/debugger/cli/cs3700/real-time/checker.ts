@@ -5,10 +5,10 @@ import { refusable, type Refusable } from '../../../../src/engine/core/core';
 import { judge_live_test, type LiveMilestones } from '../../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../../src/files/test-file';
 import type { CheckState, Part } from '../../../grading/check/check';
-import { testsPart, type PlayedTest, type Test } from '../../../grading/check/course-tests';
+import { testsPart, type PlayedTest, type Test } from '../../../grading/check/cs3700-tests';
 import { milestoneParts, type MilestoneRun, type PlayedMilestones } from '../../../grading/check/milestones';
 import { Pool } from '../../../../src/workers/pool';
-import { courseTests } from '../../../../cli/course-tests';
+import { cs3700Tests } from '../../../../cli/cs3700-tests';
 import type { CheckCall, Checker } from '../../protocol';
 import { ProgramRecord } from '../../record/programs';
 import { Failure } from '../../../../cli/status';
@@ -34,7 +34,7 @@ export function realTimeCheck(launcher: Launcher): Checker {
       const stored = new ProgramRecord(folder, folder, JSON.stringify([command, files]));
 
       const tests = testsPart({
-        tests: courseTests,
+        tests: cs3700Tests,
         record: stored.record,
         // Two runs at once would slow each other down, and share their replicas' files.
         pool: new Pool(() => ({ isOpen: true, close: () => undefined }), 1, 1),

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import { observe_exam, type LiveRun, type ProblemReport } from '../../../core/pkg/raft_debugger.js';
 import type { PartResult } from '../../../grading/check/check';
 import type { ErrorOutput } from '../../../grading/check/problem';
-import type { CourseTest } from '../../../../cli/course-tests';
+import type { Cs3700Test } from '../../../../cli/cs3700-tests';
 import { LiveExam } from '../../grade/live-exam';
 import { Complaints } from '../../grade/programs';
 import { plain } from '../../../../cli/output';
@@ -28,7 +28,7 @@ export class RealTimeRun {
   #lagMs = 0;
   #isOver = false;
 
-  constructor(launcher: Launcher, test: CourseTest, seed: number) {
+  constructor(launcher: Launcher, test: Cs3700Test, seed: number) {
     this.#launcher = launcher;
     this.#name = test.name;
     this.#seed = seed;

@@ -23,14 +23,14 @@ test('the core runs without its second file until it first needs it', async () =
   simulator.answer({ type: 'act', action: { do: 'crash', replica: 'S1' } });
   expect(loaded).toBe(0);
 
-  const course = await scenario('advanced-4')!.load();
-  expect(simulator.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
+  const cs3700Test = await scenario('advanced-4')!.load();
+  expect(simulator.answer({ type: 'open', text: cs3700Test })).toMatchObject({ type: 'opened' });
   expect(simulator.answer({ type: 'export' })).toMatchObject({ type: 'export' });
   expect(loaded).toBe(1);
 
   // A new instance has an empty table, which the same module fills.
   const another = new Simulator(load, () => 0);
-  expect(another.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
+  expect(another.answer({ type: 'open', text: cs3700Test })).toMatchObject({ type: 'opened' });
   expect(loaded).toBe(1);
 });
 
@@ -48,12 +48,12 @@ test('the run on screen goes on if the second file cannot be fetched', async () 
   simulator.answer({ type: 'open', text: FREE_PLAY, seed: 7 });
   const before = simulator.answer({ type: 'advance', to: 500_000 });
   const hash = 'frame' in before ? before.frame.hash : '';
-  const course = await scenario('advanced-4')!.load();
-  const reply = simulator.answer({ type: 'open', text: course });
+  const cs3700Test = await scenario('advanced-4')!.load();
+  const reply = simulator.answer({ type: 'open', text: cs3700Test });
   expect(reply).toMatchObject({ type: 'restored', frame: { hash } });
   expect(reply.type === 'restored' && reply.text).toContain('could not be fetched');
   gone = false;
-  expect(simulator.answer({ type: 'open', text: course })).toMatchObject({ type: 'opened' });
+  expect(simulator.answer({ type: 'open', text: cs3700Test })).toMatchObject({ type: 'opened' });
 });
 
 test('two copies of the core in one program each load their own second file', async () => {

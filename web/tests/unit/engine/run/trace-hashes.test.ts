@@ -29,7 +29,7 @@ describe('same scenario, seed and actions: same trace', () => {
 
   function line(file: string): string {
     const instance = load();
-    // "#new" after a course test's file marks a new run; without it, the run is as in version 1 links.
+    // "#new" after a CS 3700 test's file marks a new run; without it, the run is as in version 1 links.
     const [path = '', isNew] = file.split('#');
     const text = readFileSync(new URL(path, crate), 'utf8');
     const core = instance.open(isNew ? text : withStoredRevision(withGrader(text)), undefined);

@@ -5,7 +5,7 @@ import { FIRST_SCENARIO } from '../../../../src/state/run/scenarios';
 
 const folder = new URL('../../../../../crate/scenarios/', import.meta.url);
 
-const course = [
+const cs3700Tests = [
   ...['simple-1', 'simple-2', 'unreliable-1', 'unreliable-2', 'unreliable-3'],
   ...['crash-1', 'crash-2', 'crash-3', 'crash-4'],
   ...['partition-1', 'partition-2', 'partition-3', 'partition-4'],
@@ -13,18 +13,18 @@ const course = [
 ];
 
 describe('the bundled scenarios', () => {
-  test('are ordered: the first election, the gallery’s chapters, the rules, the course tests', () => {
+  test('are ordered: the first election, the gallery’s chapters, the rules, the CS 3700 tests', () => {
     expect(scenarios[0]?.id).toBe('first-election');
     const inGallery = scenarios.map(({ chapter }) => chapter !== undefined);
     expect(inGallery.indexOf(true)).toBe(1);
     expect(inGallery.slice(1).indexOf(false)).toBe(inGallery.filter(Boolean).length);
   });
 
-  test('have the 17 course tests as their last group, in the order of the course', () => {
+  test('have the 17 CS 3700 tests as their last group, in the order of CS 3700', () => {
     const of = (group: string): string[] =>
       scenarios.filter((bundled) => bundled.group === group).map(({ id }) => id);
-    expect(of('Course tests')).toEqual(course);
-    expect(scenarios.slice(-course.length).map(({ id }) => id)).toEqual(course);
+    expect(of('Course tests')).toEqual(cs3700Tests);
+    expect(scenarios.slice(-cs3700Tests.length).map(({ id }) => id)).toEqual(cs3700Tests);
   });
 
   test('have a scenario for each rule as a group of its own', () => {

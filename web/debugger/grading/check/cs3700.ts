@@ -8,7 +8,7 @@ import {
 import { ownSeed } from '../../../src/files/test-file';
 import type { Program } from '../../../src/files/program';
 import type { MilestoneResult, Runner, Setup } from '../../runtimes/service';
-import { COURSE } from '../../protocols/cs3700/descriptor';
+import { CS3700 } from '../../protocols/cs3700/descriptor';
 import { UNPLAYED, type SharedProgram } from '../../../src/share/shared-program';
 import type { Closable, Pool } from '../../../src/workers/pool';
 import { FAULTS } from '../../../src/grading/step-checks';
@@ -16,7 +16,7 @@ import type { TestResult } from '../run-test';
 import { brokenRulesIn, withBrokenRule, type Symptom } from './broken-rule';
 import type { Part, PartResult } from './check';
 import { withCounts } from './counted-bug';
-import { testsPart, type PlayedTest, type Test } from './course-tests';
+import { testsPart, type PlayedTest, type Test } from './cs3700-tests';
 import { milestoneParts, milestoneRuns, type MilestoneRun, type PlayedMilestones } from './milestones';
 import type { CheckRecord } from './record';
 import { withFailure } from './saved-failure';
@@ -38,7 +38,7 @@ const BEFORE = 500;
 /** If one of these milestones fails, a broken rule would only say the same again. */
 const SELF_EVIDENT = ['stays-up', 'replicates'];
 
-export interface CourseCheck<Worker extends Closable> {
+export interface Cs3700Check<Worker extends Closable> {
   program: Program;
   variables: Record<string, string>;
   tests: readonly Test[];
@@ -50,9 +50,9 @@ export interface CourseCheck<Worker extends Closable> {
   annotate(worker: Worker, ...args: Parameters<Runner['annotate']>): ReturnType<Runner['annotate']>;
 }
 
-export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>): Part[] {
+export function cs3700Parts<Worker extends Closable>(check: Cs3700Check<Worker>): Part[] {
   const { program, variables, pool } = check;
-  const planOf = (seeds: number) => COURSE.plan({ faults: FAULTS, probes: true, seeds, variables });
+  const planOf = (seeds: number) => CS3700.plan({ faults: FAULTS, probes: true, seeds, variables });
 
   const played: Promise<MilestoneResult>[] = [];
   function play(run: MilestoneRun): Promise<MilestoneResult> {
@@ -74,11 +74,11 @@ export function courseParts<Worker extends Closable>(check: CourseCheck<Worker>)
   ];
 }
 
-const withRulesOn = (variables: Record<string, string>) => COURSE.toCore({ amongOurs: false }, variables);
+const withRulesOn = (variables: Record<string, string>) => CS3700.toCore({ amongOurs: false }, variables);
 
 /** Without Raft's rules, which would only slow the run down. */
 function setupOf(program: Program, { text }: Test, seed: number): Setup {
-  return { program, protocol: COURSE.toCore({ amongOurs: false }), test: text, seed };
+  return { program, protocol: CS3700.toCore({ amongOurs: false }), test: text, seed };
 }
 
 function replayAt(
@@ -97,7 +97,7 @@ export function basicsSetup(program: Program): Setup {
 }
 
 function rulesBrokenIn<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   worker: Worker,
   test: string,
   seed: number,
@@ -109,7 +109,7 @@ function rulesBrokenIn<Worker extends Closable>(
 }
 
 function explainable<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   result: MilestoneResult,
 ): PlayedMilestones {
   const { text, trace, hasBrokenRule } = result;
@@ -134,7 +134,7 @@ function explainable<Worker extends Closable>(
 
 /** A program that is half written breaks rules all the time, so a broken rule only counts after the last milestone. */
 function rulesPart<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   play: (run: MilestoneRun) => Promise<MilestoneResult>,
 ): Part {
   async function judgeAll(): Promise<PartResult> {
@@ -170,7 +170,7 @@ function rulesPart<Worker extends Closable>(
 
 /** Reports a broken rule as the search does. */
 async function firstBrokenRule<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   { name }: MilestoneRun,
   { text, trace }: MilestoneResult,
 ): Promise<PartResult | undefined> {
@@ -208,7 +208,7 @@ async function firstBrokenRule<Worker extends Closable>(
 }
 
 async function playTest<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   worker: Worker,
   test: Test,
   seed: number,
@@ -230,7 +230,7 @@ async function playTest<Worker extends Closable>(
 }
 
 async function adviceOn<Worker extends Closable>(
-  check: CourseCheck<Worker>,
+  check: Cs3700Check<Worker>,
   test: Test,
   seed: number,
 ): Promise<ProblemReport[]> {

@@ -1,5 +1,5 @@
-/** The course's tests as a part of the check, in virtual time or in real time. */
-import type { GradeReport } from '../../../src/engine/jobs/course-tests';
+/** The CS 3700 tests as a part of the check, in virtual time or in real time. */
+import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import type { CheckStage, ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../src/files/test-file';
 import type { Closable, Pool } from '../../../src/workers/pool';
