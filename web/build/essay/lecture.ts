@@ -22,7 +22,7 @@ import { LECTURE_LINK, LECTURE_NOTES_LINK } from '../../src/state/learner/essay.
 import { answerOf, blockHtml, documentOf, emblem, siteHeader, type Assets } from './html.ts';
 import { blocksOf, readDocument, type Block, type Document, type Section } from './text.ts';
 
-export interface Part {
+export interface LecturePart {
   title: string;
   minutes: number;
   isLettered: boolean;
@@ -40,7 +40,7 @@ export interface Part {
   notes: string;
 }
 
-export function partOf({ title, blocks }: Section, essay: Document): Part {
+export function partOf({ title, blocks }: Section, essay: Document): LecturePart {
   const at = blocks.findIndex(({ kind }) => kind === 'slide');
   const block = blocks[at];
   if (block?.kind !== 'slide') throw new Error(`the lecture's part "${title}" has no slide block`);
@@ -74,7 +74,7 @@ export function partOf({ title, blocks }: Section, essay: Document): Part {
 }
 
 interface Slide {
-  part: Part;
+  part: LecturePart;
   title: string;
   kind: string;
   html: string;
@@ -98,7 +98,7 @@ function numbered(slides: Slide[]): NumberedSlide[] {
 const slideHtml = ({ title, kind, html, number }: NumberedSlide): string =>
   `<section class="slide ${kind}" data-number="${number}" hidden><h1>${escaped(title)}</h1>${html}</section>`;
 
-function slidesOf(part: Part): Slide[] {
+function slidesOf(part: LecturePart): Slide[] {
   const { opening, figure, rule, diagram, question } = part;
   const slide = (kind: string, html: string): Slide => ({ part, title: part.title, kind, html });
   const slides: Slide[] = [];
@@ -111,7 +111,7 @@ function slidesOf(part: Part): Slide[] {
   return slides;
 }
 
-function homeworkSlide(part: Part, number: number): Slide {
+function homeworkSlide(part: LecturePart, number: number): Slide {
   const homework = PART_HOMEWORKS[number - 1]!;
   const tasks = tasksOf(homework).map(({ title }) => `<li>${escaped(title)}</li>`);
   const link = `<a href="homework-${number}">${filled(WORDS.slides.partHomework, { part: number })}</a>`;
@@ -142,7 +142,7 @@ function clicksHtml(text: FigureText): string {
 const clock = (minutes: number): string =>
   `${Math.floor(minutes / 60)}:${String(minutes % 60).padStart(2, '0')}`;
 
-function notesHtml(parts: Part[], deck: NumberedSlide[]): string {
+function notesHtml(parts: LecturePart[], deck: NumberedSlide[]): string {
   let start = 0;
   return parts
     .map((part) => {

@@ -1,5 +1,5 @@
 /** The lecture's numbers, for the cards in Teach. `plugin.ts` gives the page only the result. */
-import { readLecture, type Part } from '../essay/lecture.ts';
+import { readLecture, type LecturePart } from '../essay/lecture.ts';
 import { readDocument } from '../essay/text.ts';
 
 export interface Outline {
@@ -13,7 +13,7 @@ const TITLE_SLIDE = '1';
 
 const { parts: sections, deck } = readLecture(readDocument('essay'));
 
-function outlineOf(some: Part[]): Outline {
+function outlineOf(some: LecturePart[]): Outline {
   const slides = deck.filter(({ part }) => some.includes(part)).map(({ number }) => number);
   return {
     minutes: some.reduce((sum, { minutes }) => sum + minutes, 0),

@@ -1,4 +1,4 @@
-import type { CheckState, Part } from '../grading/check/check';
+import type { CheckState, CheckPart } from '../grading/check/check';
 import type { Program } from '../../src/files/program';
 import type { SharedProgram } from '../../src/share/shared-program';
 import type { Pool } from '../../src/workers/pool';
@@ -49,7 +49,7 @@ export interface PreparedCheck {
   /** The file or folder that is checked. */
   main: string;
   pathOf: Printing['pathOf'];
-  parts: Part[];
+  parts: CheckPart[];
   stored: ProgramRecord;
   /** What a user should know before the first row. */
   intro?: string[];

@@ -1,9 +1,9 @@
 import type { TrialJob } from '../core/pkg/raft_debugger.js';
-import type { Step } from '../../src/grading/steps';
+import type { CodingStep } from '../../src/grading/steps';
 
 /** The run in which the judge failed a program. */
 export interface FailedRun {
-  step: Step;
+  step: CodingStep;
   job: TrialJob;
   /** Whether it is one of the schedules that the student's own Check runs. */
   isInCheck: boolean;

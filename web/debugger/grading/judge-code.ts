@@ -21,7 +21,7 @@ import { readCodeSubmission } from '../../src/share/shared-program';
 import { startWatchdog } from '../../src/workers/watchdog';
 import { BLANK, type Result } from '../../src/grading/results';
 import type { FailedRun } from './failed-run';
-import { readStepFile, STEPS, stepVersionOf, type Step } from '../../src/grading/steps';
+import { readStepFile, STEPS, stepVersionOf, type CodingStep } from '../../src/grading/steps';
 
 /** Where one program runs, and no other. A call fails once it is closed. */
 export interface JudgeSandbox extends Pick<Runner, 'transcribe'> {
@@ -84,7 +84,7 @@ export async function judgeCode(text: string, options: JudgeOptions): Promise<Om
   }
 }
 
-function judgeFor(step: Step, options: JudgeOptions): CodeJudge {
+function judgeFor(step: CodingStep, options: JudgeOptions): CodeJudge {
   const hiddenSeed = hidden_seed({ salt: options.salt, id: step.id }) % 2 ** 31;
   const tests = (step.courseTests ? options.cs3700Tests : []).map(({ name, text }) => ({
     name,
@@ -96,7 +96,11 @@ function judgeFor(step: Step, options: JudgeOptions): CodeJudge {
 }
 
 /** Throws if the program could not be run to the end. */
-async function judgementOf(program: Program, step: Step, options: JudgeOptions): Promise<CodeJudgement> {
+async function judgementOf(
+  program: Program,
+  step: CodingStep,
+  options: JudgeOptions,
+): Promise<CodeJudgement> {
   const judge = judgeFor(step, options);
   let last = undefined as FailedRun | undefined;
   let finished = 0;

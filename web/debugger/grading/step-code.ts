@@ -1,10 +1,10 @@
 /** The code that a step of "Write Raft" starts with, and the search that checks it. */
 import type { SearchPlan } from '../core/pkg/raft_debugger.js';
-import { methodsOf, methodsToWrite, STEPS, withBodies, type Step } from '../../src/grading/steps';
+import { methodsOf, methodsToWrite, STEPS, withBodies, type CodingStep } from '../../src/grading/steps';
 import type { Language, Program } from '../../src/files/program';
 import { starter } from '../runtimes/starters';
 
-export const planOf = ({ checks, faults, schedules, aim }: Step): SearchPlan => ({
+export const planOf = ({ checks, faults, schedules, aim }: CodingStep): SearchPlan => ({
   protocol: { name: 'course', amongOurs: true, checks },
   faults,
   seeds: schedules,
@@ -13,9 +13,9 @@ export const planOf = ({ checks, faults, schedules, aim }: Step): SearchPlan => 
 
 /** The starter of a bundled step. "All of it" takes what the student has written in the steps before it. */
 export function starterOf(
-  step: Step,
+  step: CodingStep,
   language: Language,
-  written: (step: Step) => Program | undefined,
+  written: (step: CodingStep) => Program | undefined,
 ): Program {
   const bodies = STEPS.flatMap((one, nth) => {
     if (step.courseTests ? nth > STEPS.indexOf(step) : one !== step) return [];
@@ -26,7 +26,10 @@ export function starterOf(
 }
 
 /** The methods that a bundled step leaves out, and the other methods that our solution calls there; in the file's order. */
-export function methodsOfStep(step: Step, language: Language): { missing: string[]; helpers: string[] } {
+export function methodsOfStep(
+  step: CodingStep,
+  language: Language,
+): { missing: string[]; helpers: string[] } {
   const all = methodsOf(starter(language, 'complete'));
   const names = methodsToWrite(step);
   const missing = [...all.keys()].filter((name) => names.includes(name));

@@ -1,9 +1,9 @@
 /** Steps the processes of a program as the core asks for it. `crate/programs/src` decides everything else. */
 import type { Launch, ProcessCall, ProgramNames } from '../core/pkg/raft_debugger.js';
-import type { Guest, Process, Step } from './guest';
+import type { Guest, Process, GuestStep } from './guest';
 import type { StepCall } from './replay/trace';
 
-type OnStep = (call: StepCall, step: Step) => void;
+type OnStep = (call: StepCall, step: GuestStep) => void;
 
 export class Driver {
   readonly #guest: Guest;
@@ -17,7 +17,7 @@ export class Driver {
     [this.#guest, this.#names, this.#options] = [guest, names, options];
   }
 
-  async drive(next: () => ProcessCall | undefined, took: (step: Step) => void): Promise<void> {
+  async drive(next: () => ProcessCall | undefined, took: (step: GuestStep) => void): Promise<void> {
     for (let call = next(); call !== undefined; call = next()) {
       if (call.do === 'kill') await this.#kill(call.process, call.slowDisk);
       else {

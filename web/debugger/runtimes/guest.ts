@@ -48,12 +48,12 @@ export interface Launch {
 
 export interface Process {
   /** Lets the process work until it waits again, because a datagram has arrived or its time has come. */
-  step(now: number, datagram: string | null, probe?: Probe): Step | Promise<Step>;
+  step(now: number, datagram: string | null, probe?: Probe): GuestStep | Promise<GuestStep>;
   /** With a slow disk it also loses what it has written but not synced. */
   kill(slowDisk: boolean): void | Promise<void>;
 }
 
-export interface Step {
+export interface GuestStep {
   /** When it wants to go on; Infinity if it only waits for datagrams. */
   wake: number;
   output: readonly Output[];

@@ -27,7 +27,7 @@ import { Driver } from './driver';
 import { compiled } from './go/built';
 import { goGuest } from './go/process';
 import { rawNodeGuest } from './go/rawnode/guest';
-import type { CompilerWarning, Guest, Step } from './guest';
+import type { CompilerWarning, Guest, GuestStep } from './guest';
 import { languageOf, type Program } from '../../src/files/program';
 import { javascriptGuest } from './javascript/runtime';
 import { Prober, type ProbedStep, type Query } from './probe';
@@ -290,14 +290,14 @@ export class Service {
   }
 
   /** The program's steps in a job, for a judge elsewhere. Without a job it only loads the interpreter. */
-  async transcribe(program: Program, job: TrialJob | null): Promise<Step[]> {
-    const steps: Step[] = [];
-    const add = ({ wake, output }: Step) => steps.push({ wake, output: output.slice(0, MAX_OUTPUTS) });
+  async transcribe(program: Program, job: TrialJob | null): Promise<GuestStep[]> {
+    const steps: GuestStep[] = [];
+    const add = ({ wake, output }: GuestStep) => steps.push({ wake, output: output.slice(0, MAX_OUTPUTS) });
     await (job ? this.#trial(program, job, add) : this.#guestOf(program));
     return steps;
   }
 
-  async #trial(program: Program, job: TrialJob, onStep: (step: Step) => unknown): Promise<TrialOutcome> {
+  async #trial(program: Program, job: TrialJob, onStep: (step: GuestStep) => unknown): Promise<TrialOutcome> {
     const guest = await this.#guestOf(program);
     const trial = new Trial(job);
     const trace = job.plan.explains && !program.go?.library ? new CuttableTrace() : undefined;

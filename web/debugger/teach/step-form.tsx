@@ -24,7 +24,14 @@ import {
 } from '../../src/share/shared-program';
 import { writeStorage, readStorage } from '../../src/state/browser/storage';
 import { notify } from '../../src/state/browser/notices';
-import { methodsOf, MAX_SCHEDULES, NEW_STEP, readStep, withBodies, type Step } from '../../src/grading/steps';
+import {
+  methodsOf,
+  MAX_SCHEDULES,
+  NEW_STEP,
+  readStep,
+  withBodies,
+  type CodingStep,
+} from '../../src/grading/steps';
 import { addStep } from '../../src/teach/assignment/steps';
 
 const STORAGE_KEY = 'raft-playground.step-draft';
@@ -32,7 +39,7 @@ const STORAGE_KEY = 'raft-playground.step-draft';
 /** `program` is complete. `methods` are removed only from the students' copy. */
 interface Draft {
   program: Program;
-  step: Step;
+  step: CodingStep;
   methods: string[];
 }
 
@@ -141,7 +148,7 @@ function withSolution(program: Program): Partial<Draft> {
 
 export function StepForm() {
   const { program, step, methods } = form.value;
-  const set = (parts: Partial<Step>): void => edit({ step: { ...step, ...parts } });
+  const set = (parts: Partial<CodingStep>): void => edit({ step: { ...step, ...parts } });
   const own = draft.value &&
     protocolOf(draft.value).isEditable && { main: draft.value.main, files: draft.value.files };
   const programs = new Map([

@@ -1,7 +1,7 @@
 /** Opens the workbench: as it was left, or with files or a link. No new program runs until a person presses Run. */
 import { computed, effect, untracked } from '@preact/signals';
 import type { BadInput } from '../../src/engine/protocol/protocol';
-import { readStep, type Step } from '../../src/grading/steps';
+import { readStep, type CodingStep } from '../../src/grading/steps';
 import { gatherFolder, describeLeftOut, type Gathered } from '../runtimes/gather';
 import { languageOf, type Language, type Program } from '../../src/files/program';
 import { programIn, withFiles } from '../../src/share/program-files';
@@ -108,7 +108,7 @@ export async function openOwn(): Promise<void> {
   openProgram();
 }
 
-export async function openBundledStep(step: Step, language: Language): Promise<void> {
+export async function openBundledStep(step: CodingStep, language: Language): Promise<void> {
   const { openStep } = await import('./steps/stepping');
   await whenStored(() => openStep(step, language));
   openProgram();
@@ -242,7 +242,7 @@ function continueStep(own: Work, starter: SharedProgram): void {
 
 /** The code that the student edited last for a step, in any language. A bundled step goes by its id. */
 export async function codeOfStep(
-  step: string | Pick<Step, 'id' | 'title'>,
+  step: string | Pick<CodingStep, 'id' | 'title'>,
   owner: Owner,
 ): Promise<(Program & { changedAt: number }) | null> {
   await loaded;

@@ -7,7 +7,7 @@ import { announce, announcesSteps } from '../panels/announcer';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
 import { textOf, withPeriod } from '../stage/steps/sentence';
-import { isSummary, type Step } from '../stage/steps/step';
+import { isSummary, type NarrationStep } from '../stage/steps/step';
 import { inquire } from '../state/inquiries/find';
 import { hasJustArrived, linkFailure } from '../state/run/linked-run';
 import { lastMove, playing, shownName, wallClock, type Move } from '../state/run/run';
@@ -33,7 +33,7 @@ export function speakSteps(): () => void {
 /** The summary returns after every story, and is worth saying only when it has changed. */
 const lastSaid = { step: '', summary: '' };
 
-function speakLine(step: Step | undefined): void {
+function speakLine(step: NarrationStep | undefined): void {
   if (!step || !playing.peek() || !isGuiding.peek()) return;
   // The introduction and a tour's captions have live regions of their own.
   if (ownSummary.peek() || step.id.startsWith(CAPTION)) return;

@@ -1,6 +1,6 @@
 import { MessageContentReader } from './run/message-content';
 import { mechanismsOf } from './run/counted-entry';
-import { BEGINNING, Branches, type Moment } from './run/branches';
+import { BEGINNING, Branches, type RunMoment } from './run/branches';
 import { isBadInput, type Core, type Instance } from './core/core';
 import type { InquiryAnswer } from './protocol/find-protocol';
 import { highestOf, isMemberChange, membershipOf, rowsOf } from './protocol/packed';
@@ -234,7 +234,7 @@ export class Simulator {
   }
 
   /** Starts a run at a moment of a branch, or where the run ends if that is earlier. */
-  #start(text: string, seed: number | undefined, branches: Branches<Checkpoints>, moment: Moment): Run {
+  #start(text: string, seed: number | undefined, branches: Branches<Checkpoints>, moment: RunMoment): Run {
     const core = this.#instance.open(text, seed);
     try {
       const queue = new Queue(core, this.#instance.memory);
@@ -406,7 +406,7 @@ export class Simulator {
   }
 
   /** Restores the run at a moment in a new instance. If that fails, too, restarts it from the beginning. */
-  #recover(moment: Moment, failure: unknown): Reply {
+  #recover(moment: RunMoment, failure: unknown): Reply {
     // Two simulators would take the module from each other forever. Each worker has only one.
     if (!this.#instance.isNewest()) {
       throw new Error('another Simulator has taken over the core: a module runs one Simulator at a time');
@@ -431,7 +431,7 @@ export class Simulator {
     }
   }
 
-  #restore({ text, settings }: Run, previous: Timeline | null, moment: Moment, reason: string): Reply {
+  #restore({ text, settings }: Run, previous: Timeline | null, moment: RunMoment, reason: string): Reply {
     const branches = previous?.branches ?? new Branches([], startingAt(BEGINNING));
     const run = this.#start(text, settings.seed, branches, moment);
     const frame = this.#wholeFrame(run);

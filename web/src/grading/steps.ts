@@ -6,7 +6,7 @@ import { objectAt, ValidationError, readJson, textAt, integerAt } from '../share
 import { CHECKS, FAULTS, type StepCheck, type StepFault } from './step-checks';
 import texts from './step-texts.md?raw';
 
-export interface Step {
+export interface CodingStep {
   id: string;
   title: string;
   /** Markdown. */
@@ -53,7 +53,7 @@ function schedulesOf(name: string): number {
   return name === 'append' ? 43 : 42;
 }
 
-export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
+export const STEPS: CodingStep[] = Object.entries(PARTS).map(([name, [title]]) => ({
   id: `write-${name}`,
   title,
   text: texts
@@ -69,25 +69,25 @@ export const STEPS: Step[] = Object.entries(PARTS).map(([name, [title]]) => ({
 }));
 
 /** How a teacher's new step starts. Without the last two checks, code passes that never looks at a heartbeat's log. */
-export const NEW_STEP: Step = {
+export const NEW_STEP: CodingStep = {
   ...STEPS[0]!,
   id: 'my-step',
   checks: [...STEPS[0]!.checks, 'edge-cases', 'commit-hints'],
 };
 
 /** The methods that a bundled step leaves out, by their names in both languages. */
-export const methodsToWrite = (step: Step): string[] =>
+export const methodsToWrite = (step: CodingStep): string[] =>
   Object.values(PARTS)[STEPS.indexOf(step)]?.[1].split(' ') ?? [];
 
 /** The `version` in a submission: a digest of the graded parts of a teacher's step. Bundled steps have none. */
-export function stepVersionOf(step: Step | BadInput): { version?: string } {
+export function stepVersionOf(step: CodingStep | BadInput): { version?: string } {
   if ('place' in step || STEPS.includes(step)) return {};
 
   const graded = [step.checks.toSorted(), step.faults.toSorted(), step.schedules, step.courseTests];
   return { version: fingerprintOf({ step: JSON.stringify(graded) }) };
 }
 
-export const fileOfStep = ({ id }: Pick<Step, 'id'>, language: Language): string =>
+export const fileOfStep = ({ id }: Pick<CodingStep, 'id'>, language: Language): string =>
   `${id}.${language === 'python' ? 'py' : 'js'}`;
 
 /** A method with its head on one line: the head, its indentation and name, and the lines that are indented further. */
@@ -137,13 +137,13 @@ export function withBodies(
 }
 
 /** Reads the `step` of a program: the id of a bundled step, or a teacher's own. */
-export function readStep(value: unknown): Step | BadInput {
+export function readStep(value: unknown): CodingStep | BadInput {
   return (
     STEPS.find(({ id }) => id === value) ?? readJson(JSON.stringify(value ?? null), 'step', 50_000, read)
   );
 }
 
-function read(value: unknown): Step {
+function read(value: unknown): CodingStep {
   const all = objectAt(value, 'step');
   const some = <Word extends string>(key: string, known: readonly Word[]): Word[] => {
     const given = all[key];
@@ -167,7 +167,7 @@ function read(value: unknown): Step {
 }
 
 /** The step in a teacher's file, which is a program's file. */
-export function readStepFile(text: string): Step | BadInput {
+export function readStepFile(text: string): CodingStep | BadInput {
   const program = readProgramFile(text);
   return 'files' in program ? readStep(program.step) : program;
 }

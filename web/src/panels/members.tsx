@@ -8,7 +8,7 @@ import {
   wantedPartOf,
   type Edit,
   type MemberRequest,
-  type Part,
+  type MemberRole,
 } from '../state/controls/members';
 import { majority } from '../state/controls/roles';
 import { rulesOff } from '../state/controls/rules-off';
@@ -20,7 +20,7 @@ import { EachReplica } from './each-replica';
 import { Select } from '../ui/select';
 import { changedFrame, replicas } from '../state/run/paced-frame';
 
-const OPTIONS: [Part, string][] = [
+const OPTIONS: [MemberRole, string][] = [
   ['voter', 'Voter'],
   ['learner', 'Learner'],
   ['none', 'Outside'],
@@ -53,7 +53,7 @@ export function Members() {
   const now = changedFrame.value;
   if (now === null) return null;
 
-  const shownPart = (row: number): Part => chosen.value[replicaName(row)] ?? wantedPartOf(now, row);
+  const shownPart = (row: number): MemberRole => chosen.value[replicaName(row)] ?? wantedPartOf(now, row);
   const voters = names.filter((_, row) => shownPart(row) === 'voter');
   const changed = names.filter((_, row) => shownPart(row) !== wantedPartOf(now, row)).length;
   const pending = names.filter((_, row) => wantedPartOf(now, row) !== currentPartOf(now, row));

@@ -3,7 +3,7 @@ import type { ComponentType } from 'preact';
 import type { Playback } from '../engine/playback/events';
 import type { Row } from '../grading/class/class-table/class-table';
 import type { Result } from '../grading/results';
-import type { Step } from '../grading/steps';
+import type { CodingStep } from '../grading/steps';
 import type { Language, Program } from '../files/program';
 import type { AssignmentStep } from '../share/assignment';
 import { importOrNotify } from '../state/browser/parts';
@@ -19,9 +19,9 @@ interface Programs {
   openProgram(): void;
   openOwn(): Promise<void>;
   openSteps(): void;
-  openBundledStep(step: Step, language: Language): Promise<void>;
+  openBundledStep(step: CodingStep, language: Language): Promise<void>;
   codeOfStep(
-    step: string | Pick<Step, 'id' | 'title'>,
+    step: string | Pick<CodingStep, 'id' | 'title'>,
     owner: Owner,
   ): Promise<(Program & { changedAt?: number }) | null>;
   storeCodeOfStep(step: AssignmentStep, code: Program, owner: Owner): Promise<void>;

@@ -1,5 +1,5 @@
 /** A run with all its branches, kept so that the reader can return to it exactly as it was. */
-import type { Moment, SavedBranches } from '../engine/protocol/requests';
+import type { RunMoment, SavedBranches } from '../engine/protocol/requests';
 import { isBundledText, noteBundledText } from '../state/run/bundled-texts';
 import { linkedRun, type LinkedRun } from '../state/run/linked-run';
 import { goTo } from '../state/run/moment';
@@ -21,18 +21,18 @@ export interface SavedRun {
   isBundled?: boolean;
   title: string;
   seed: number;
-  moment: Moment;
+  moment: RunMoment;
   branches: SavedBranches;
   link: LinkedRun | null;
 }
 
 /** Where the recording on the stage will be once it has been replayed, and how far it will reach. */
-let destination: { recording: number; moment: Moment; end: Moment } | null = null;
+let destination: { recording: number; moment: RunMoment; end: RunMoment } | null = null;
 
 /** While `replay` runs, a saved copy has its destination, and not the moment that it happens to pass. */
 export async function replayTo<Result>(
-  moment: Moment,
-  end: Moment,
+  moment: RunMoment,
+  end: RunMoment,
   replay: () => Promise<Result>,
 ): Promise<Result> {
   const mine = (destination = { recording: changes.peek(), moment, end });
@@ -77,9 +77,9 @@ export async function restoreRun(run: SavedRun, at: At = {}, onOpened?: () => vo
   return true;
 }
 
-async function replay(moment: Moment, end: Moment): Promise<void> {
+async function replay(moment: RunMoment, end: RunMoment): Promise<void> {
   const recording = changes.peek();
-  const isAt = ({ now }: Moment): boolean => changes.peek() === recording && frame.peek()!.now >= now;
+  const isAt = ({ now }: RunMoment): boolean => changes.peek() === recording && frame.peek()!.now >= now;
 
   // The timeline shows only as much as the run has reached.
   await goTo(end.now);

@@ -4,7 +4,7 @@ import { replicaName } from '../engine/protocol/packed';
 import type { ReplicaCase, ReplicaConsequence } from '../engine/pkg/raft_playground';
 import { filled } from '../ui/filled';
 import { StepCaption } from '../what-if/figure/captions';
-import { longestLog, type Moment } from '../what-if/figure/moment';
+import { longestLog, type WhatIfMoment } from '../what-if/figure/moment';
 import { Picture } from '../what-if/figure/picture';
 import { usePlayback } from '../what-if/figure/player';
 import { useWords } from '../what-if/figure/words';
@@ -85,7 +85,11 @@ export function HarmfulRun({ harm: { run, withRaft, setup }, judged, showsRaft }
 }
 
 /** The entries that her answer makes her apply. Before chapter 6, she did not see the leaderCommit that allows it. */
-function appliedText({ before, state }: Moment, given: ReplicaCase, { consequence, comma }: Words): string {
+function appliedText(
+  { before, state }: WhatIfMoment,
+  given: ReplicaCase,
+  { consequence, comma }: Words,
+): string {
   const { log, applied } = state.replicas[given.me]!;
   const entries = log.slice(before.replicas[given.me]!.applied, applied);
   if (entries.length === 0) return '';

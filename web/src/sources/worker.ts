@@ -9,9 +9,9 @@ import type { Report } from './logs/answer/why';
 import { openSources, type Opened } from './sources';
 
 export type Job = { files: readonly File[] } | { report: Report };
-export type Outcome = { opened: Opened } | { rebuilt: Rebuilt } | { refused: string };
+export type SourceOutcome = { opened: Opened } | { rebuilt: Rebuilt } | { refused: string };
 
-async function outcomeOf(job: Job): Promise<Outcome> {
+async function outcomeOf(job: Job): Promise<SourceOutcome> {
   if ('report' in job) return { rebuilt: rebuild(job.report, (await loadWasm())()) };
   const total = job.files.reduce((sum, { size }) => sum + size, 0);
   let [read, reported] = [0, 0];
@@ -28,7 +28,7 @@ async function outcomeOf(job: Job): Promise<Outcome> {
 }
 
 const calls = {
-  work: (job: Job): Promise<Outcome> =>
+  work: (job: Job): Promise<SourceOutcome> =>
     outcomeOf(job).catch((thrown: unknown) => {
       if (isBadInput(thrown)) return { refused: `${thrown.place}: ${thrown.message}` };
       return {

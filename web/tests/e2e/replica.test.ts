@@ -10,7 +10,7 @@ import {
   replicaCard,
   rightSteps,
   solvesPuzzle,
-  type Step,
+  type ControlUse,
 } from '../parts/replica';
 import { violations } from './axe';
 import { test } from './browser';
@@ -56,7 +56,7 @@ async function tabsTo(card: Locator, control: Locator): Promise<void> {
   await pressesUntil(card, isAhead ? 'Tab' : 'Shift+Tab', () => hasFocus(control));
 }
 
-async function typesStep(card: Locator, step: Step): Promise<void> {
+async function typesStep(card: Locator, step: ControlUse): Promise<void> {
   const control = controlOf(card, step);
   if ('role' in step || step.press.includes('input')) {
     await tabsTo(card, control.locator('../..').locator(':checked'));

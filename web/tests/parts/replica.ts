@@ -48,28 +48,28 @@ function readCase(card: Element) {
 type Seen = ReturnType<typeof readCase>;
 
 /** One use of a control: a button or a dot to press, or a role to choose. */
-export type Step = { press: string } | { role: string };
+export type ControlUse = { press: string } | { role: string };
 
 export const YES = { press: '.replica-yes' };
 export const NO = { press: '.replica-no' };
 const DONE = { press: '.replica-bar .primary' };
 
-export const dot = (name: string, value: number): Step => ({
+export const dot = (name: string, value: number): ControlUse => ({
   press: `.replica-index[data-name="${name}"] input[aria-label="${value}"]`,
 });
 
-function voteSteps({ term, messageTerm, votedFor, from, log, previous: last }: Seen): Step[] {
+function voteSteps({ term, messageTerm, votedFor, from, log, previous: last }: Seen): ControlUse[] {
   const isFree = messageTerm > term || !votedFor || votedFor === from;
   const lastTerm = log.at(-1) ?? 0;
   const isUpToDate = last.term > lastTerm || (last.term === lastTerm && last.index >= log.length);
   return [messageTerm >= term && isFree && isUpToDate ? YES : NO];
 }
 
-function appendSteps(seen: Seen): Step[] {
+function appendSteps(seen: Seen): ControlUse[] {
   const { log, previous, carried, leaderCommit = 0 } = seen;
   if (seen.messageTerm < seen.term) return [NO];
 
-  const steps: Step[] = seen.role === 'follower' ? [] : [{ role: 'follower' }];
+  const steps: ControlUse[] = seen.role === 'follower' ? [] : [{ role: 'follower' }];
   if (previous.index > 0 && log[previous.index - 1] !== previous.term) return [...steps, NO];
 
   const firstNew = carried.findIndex((term, nth) => log[previous.index + nth] !== term);
@@ -86,7 +86,7 @@ function appendSteps(seen: Seen): Step[] {
   return [...steps, YES];
 }
 
-function leaderSteps({ isYes, indexes, previous, carried, log, term, size }: Seen): Step[] {
+function leaderSteps({ isYes, indexes, previous, carried, log, term, size }: Seen): ControlUse[] {
   const [before = 0, nextIndex = 1, ...others] = indexes;
   const commitIndex = others.pop()!;
   const matchIndex = isYes ? Math.max(before, previous.index + carried.length) : before;
@@ -98,11 +98,11 @@ function leaderSteps({ isYes, indexes, previous, carried, log, term, size }: See
 }
 
 /** The steps of the right answer to the case on screen. The last one submits it. */
-export async function rightSteps(card: Locator): Promise<Step[]> {
+export async function rightSteps(card: Locator): Promise<ControlUse[]> {
   await card.locator('.replica-bar').waitFor();
   const seen = await card.evaluate(readCase);
   const isNewer = seen.messageTerm > seen.term;
-  const steps: Step[] = isNewer ? [{ press: '.replica-term' }, { role: 'follower' }] : [];
+  const steps: ControlUse[] = isNewer ? [{ press: '.replica-term' }, { role: 'follower' }] : [];
 
   if (seen.kind === 'request-vote') return [...steps, ...voteSteps(seen)];
   if (seen.kind === 'append-entries') return [...steps, ...appendSteps(seen)];
@@ -113,15 +113,18 @@ export async function rightSteps(card: Locator): Promise<Step[]> {
   return hasWon ? [{ role: 'leader' }, DONE] : [DONE];
 }
 
-export const controlOf = (card: Locator, step: Step): Locator =>
+export const controlOf = (card: Locator, step: ControlUse): Locator =>
   card.locator('role' in step ? `.replica-roles input[value="${step.role}"]` : step.press);
 
-export async function takes(card: Locator, steps: Step[]): Promise<void> {
+export async function takes(card: Locator, steps: ControlUse[]): Promise<void> {
   for (const step of steps) await controlOf(card, step).click();
 }
 
 /** Returns the verdict. */
-export async function answers(card: Locator, steps: Step[]): Promise<{ isRight: boolean; text: string }> {
+export async function answers(
+  card: Locator,
+  steps: ControlUse[],
+): Promise<{ isRight: boolean; text: string }> {
   await takes(card, steps);
   const verdict = card.locator('.replica-verdict');
   await verdict.waitFor();
@@ -136,8 +139,8 @@ export async function goesOn(card: Locator): Promise<void> {
 /** Answers cases rightly until one is wanted, and returns the steps of its right answer. */
 export async function findsCase(
   card: Locator,
-  isWanted: (seen: Seen, steps: Step[]) => boolean,
-): Promise<Step[]> {
+  isWanted: (seen: Seen, steps: ControlUse[]) => boolean,
+): Promise<ControlUse[]> {
   for (;;) {
     const steps = await rightSteps(card);
     if (isWanted(await card.evaluate(readCase), steps)) return steps;

@@ -2,7 +2,7 @@
 import { afterEach, vi } from 'vitest';
 import type { Frame } from '../../src/engine/protocol/protocol';
 import { Simulator } from '../../src/engine/simulator';
-import type { Step } from '../../src/stage/steps/step';
+import type { NarrationStep } from '../../src/stage/steps/step';
 import { loadInquiries } from './load-inquiries';
 import { realCore } from './real-core';
 
@@ -17,7 +17,7 @@ export const TICK = 50;
 export interface Picture {
   time: number;
   frame: Frame;
-  step: Step | undefined;
+  step: NarrationStep | undefined;
   text: string;
   seats: string[] | undefined;
 }

@@ -23,7 +23,7 @@ import { asCsvFile, Table, tableSummary } from './table';
 import { groupsText, rowsText, summaryText } from './text';
 
 /** A line of results, and the file that had it. */
-export interface Part {
+export interface ShardLine {
   file: string;
   result: FolderResult;
 }
@@ -33,7 +33,7 @@ export interface Merged {
   /** A sentence for each result that came twice. */
   repeated: string[];
   /** The shards of one folder that could not build its tests, and were not run again. */
-  unbuilt: Part[];
+  unbuilt: ShardLine[];
   /** A sentence that names the shards whose results are not all there. */
   missing?: string;
 }
@@ -44,10 +44,10 @@ const MAX_NAMED = 10;
 const splitsSeeds = ({ shard }: FolderResult): boolean => shard?.folders === 1;
 
 /** Throws a `Failure` if the parts do not belong together. */
-export function mergeParts(parts: readonly Part[]): Merged {
-  const [first] = parts as [Part];
+export function mergeParts(parts: readonly ShardLine[]): Merged {
+  const [first] = parts as [ShardLine];
   const built = parts.find(({ result }) => result.code !== undefined);
-  const unique = new Map<string, Part>();
+  const unique = new Map<string, ShardLine>();
   const repeated: string[] = [];
   for (const part of parts) {
     const { result, file } = part;
@@ -76,11 +76,11 @@ export function mergeParts(parts: readonly Part[]): Merged {
   return { results, repeated, unbuilt, ...(missing !== undefined && { missing }) };
 }
 
-const mismatch = (one: Part, other: Part, reason: string): Failure =>
+const mismatch = (one: ShardLine, other: ShardLine, reason: string): Failure =>
   new Failure(`${one.file} and ${other.file} do not belong together: ${plain(reason)}`);
 
-function checkMatches(one: Part, other: Part): void {
-  const settingsOf = ({ result: { plan, shard } }: Part): Record<string, unknown> => ({
+function checkMatches(one: ShardLine, other: ShardLine): void {
+  const settingsOf = ({ result: { plan, shard } }: ShardLine): Record<string, unknown> => ({
     'the version of raft-playground': plan.version,
     'the scheduler version': schedulerOf(plan),
     '--run': plan.run,
@@ -165,7 +165,7 @@ interface Wanted {
 
 /** Prints and writes the results as `test` does, and returns its exit status. */
 export async function outputTested(
-  parts: readonly Part[],
+  parts: readonly ShardLine[],
   wanted: Wanted,
   hasLostLine: boolean,
 ): Promise<number> {

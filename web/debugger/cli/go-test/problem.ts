@@ -2,7 +2,7 @@
 import { accessesIn, goroutineHeading, stackAfter, type Stack } from '../../runtimes/go/traceback';
 import type { Code } from './code';
 import { runsTest } from './engine/stuck';
-import type { Exit, Frame, Goroutine, Limits, Outcome, TestRun } from './engine/types';
+import type { Exit, Frame, Goroutine, Limits, GoTestOutcome, TestRun } from './engine/types';
 import type { Problem } from './results';
 
 const LONGEST_MESSAGE = 300;
@@ -85,7 +85,12 @@ const INCONCLUSIVE_HANG =
   'the test hangs only with our pause. It uses the clock, so we cannot tell whether your code is stuck, ' +
   'or the test has missed a deadline and then waits forever';
 
-function hangOf(hang: Extract<Outcome, { kind: 'hang' }>, run: TestRun, code: Code, limits: Limits): Problem {
+function hangOf(
+  hang: Extract<GoTestOutcome, { kind: 'hang' }>,
+  run: TestRun,
+  code: Code,
+  limits: Limits,
+): Problem {
   const details = [...unreleasedLines(hang.goroutines), ...hangLines(hang)];
   // A test that has failed may then hang in its cleanup, and its message says more than the hang does.
   const earlier = reportedIn(run, code);
@@ -117,7 +122,7 @@ function hangOf(hang: Extract<Outcome, { kind: 'hang' }>, run: TestRun, code: Co
 }
 
 /** Starts with the test's own line, unless a loop spins. */
-function hangLines({ cause, goroutines }: Extract<Outcome, { kind: 'hang' }>): string[] {
+function hangLines({ cause, goroutines }: Extract<GoTestOutcome, { kind: 'hang' }>): string[] {
   const test = goroutines.find(runsTest);
   const own = test?.frames.findLast(({ file }) => file.endsWith('_test.go'));
   if (!test || !own || cause === 'busy loop') return blockedLines(goroutines);

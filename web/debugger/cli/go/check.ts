@@ -1,6 +1,6 @@
 /** What `check` does for every Raft in Go: the search, and the words at the end. */
 import type { CheckStage } from '../../core/pkg/raft_debugger.js';
-import type { CheckState, Part, PartResult } from '../../grading/check/check';
+import type { CheckState, CheckPart, PartResult } from '../../grading/check/check';
 import type { CheckRecord } from '../../grading/check/record';
 import { searchPart } from '../../grading/check/search';
 import { headingOf } from '../../../src/grading/report';
@@ -39,7 +39,7 @@ export interface GoSearch {
 }
 
 /** Builds the program only when it is needed, since a failing test usually ends the check before. */
-export function goSearchPart(search: GoSearch): Part {
+export function goSearchPart(search: GoSearch): CheckPart {
   const { kind, path, call, budget, record, lastPart, hasCompiled, variables = {}, annotate } = search;
   const why = `one run took more than ${kind.secondsPerRun} seconds. Look for an infinite loop`;
   const limit = { ms: kind.secondsPerRun * 1000, why };
@@ -47,9 +47,9 @@ export function goSearchPart(search: GoSearch): Part {
 
   let built: Promise<Program | Failure> | undefined;
   const build = () => (built ??= kind.read(path, variables).catch(failureOrThrow));
-  let stillFailing: Part | undefined;
+  let stillFailing: CheckPart | undefined;
 
-  function partFor(program: Program): Part {
+  function partFor(program: Program): CheckPart {
     const part = lastPart?.();
     const plan = kind.plan(part === undefined ? {} : { part }, seeds, undefined, variables);
     return searchPart<Thread>(
@@ -101,7 +101,7 @@ export function goSearchPart(search: GoSearch): Part {
 }
 
 /** If the part breaks down, its rows say why. The results of the other parts still stand. */
-export const goingOnAfterErrors = (signal: AbortSignal, part: Part): Part => ({
+export const goingOnAfterErrors = (signal: AbortSignal, part: CheckPart): CheckPart => ({
   ...part,
 
   run: (reportActivity) =>
@@ -144,9 +144,9 @@ export const cannotRun = (stage: Pick<CheckStage, 'id' | 'title'>, reason: strin
 });
 
 /** Adds a last part, which keeps a check in which no stage could run from counting as a pass. */
-export function needingOneVerdict(parts: Part[]): Part[] {
+export function needingOneVerdict(parts: CheckPart[]): CheckPart[] {
   let hasVerdict = false;
-  const watched = parts.map((part): Part => ({
+  const watched = parts.map((part): CheckPart => ({
     ...part,
     async run(reportActivity) {
       const result = await part.run(reportActivity);
@@ -156,7 +156,7 @@ export function needingOneVerdict(parts: Part[]): Part[] {
   }));
 
   const problem = { at: 0, text: 'no stage could check this code.', details: [] };
-  const last: Part = {
+  const last: CheckPart = {
     stages: [],
     isSlow: false,
     run: () => Promise.resolve(hasVerdict ? { stages: [] } : { stages: [], problem, obstacle: 'not tried' }),
@@ -165,7 +165,7 @@ export function needingOneVerdict(parts: Part[]): Part[] {
   return [...watched, last];
 }
 
-export const noRetry: Part['retry'] = () => Promise.resolve(undefined);
+export const noRetry: CheckPart['retry'] = () => Promise.resolve(undefined);
 
 /** For a problem that is not a test's. */
 export function goProblemText({ result, problem }: CheckState, printing: Printing): string {

@@ -4,7 +4,7 @@ import type { TestJudgement } from '../../core/pkg/raft_debugger.js';
 import { cs3700Tests } from '../../../cli/cs3700-tests';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { MAX_THREADS, startThreads } from '../../../cli/threads';
-import { hashOf, type Outcome, type ProjectGrader } from './grader';
+import { hashOf, type ProjectOutcome, type ProjectGrader } from './grader';
 import { submittedProgram, type Submitted } from './program';
 
 export function cs3700Grader(mainNames: readonly string[]): ProjectGrader {
@@ -19,7 +19,7 @@ export function cs3700Grader(mainNames: readonly string[]): ProjectGrader {
       const submitted = await submittedProgram(files, mainNames);
       const { program, ran, doubt } = submitted;
 
-      async function run(names: readonly string[]): Promise<Outcome[]> {
+      async function run(names: readonly string[]): Promise<ProjectOutcome[]> {
         const tests = names.map((name) => cs3700Tests.find((test) => test.name === name)!);
         const judgements = await pool.run((thread) => thread.call('judgeTests', [program, tests]));
         return judgements.map((judgement, nth) => outcomeOf(judgement, names[nth]!, submitted));
@@ -33,7 +33,7 @@ function outcomeOf(
   { verdict, reason, seed }: TestJudgement,
   test: string,
   { program, neededFolder }: Submitted,
-): Outcome {
+): ProjectOutcome {
   if (verdict === 'solved') return { verdict, reason };
 
   const command = `${PROGRAM_NAME} grade ${test} --first ${seed}`;

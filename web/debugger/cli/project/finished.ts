@@ -2,7 +2,7 @@
 import { fitsRule, listOf, objectOf, oneOf, optional, TEXT } from '../../../src/engine/playback/rules';
 import { warn } from '../../../cli/output';
 import { inCache, readCached, writeCached } from '../user-cache';
-import type { Outcome } from './grader';
+import type { ProjectOutcome } from './grader';
 
 /** A test without a verdict is tried again, because the cause may have been this computer. */
 const FINISHED = objectOf({
@@ -14,9 +14,9 @@ const FINISHED = objectOf({
 
 const fileOf = (key: string): string => inCache('projects', `${key}.json`);
 
-export function finishedTests(key: string): Map<string, Outcome> {
+export function finishedTests(key: string): Map<string, ProjectOutcome> {
   try {
-    const stored = JSON.parse(readCached(fileOf(key))) as Record<string, Outcome>;
+    const stored = JSON.parse(readCached(fileOf(key))) as Record<string, ProjectOutcome>;
     return new Map(Object.entries(stored).filter(([, outcome]) => fitsRule(outcome, FINISHED)));
   } catch {
     return new Map();
@@ -25,7 +25,7 @@ export function finishedTests(key: string): Map<string, Outcome> {
 
 let hasWarned = false;
 
-export function storeFinished(key: string, outcomes: ReadonlyMap<string, Outcome>): void {
+export function storeFinished(key: string, outcomes: ReadonlyMap<string, ProjectOutcome>): void {
   if (writeCached(fileOf(key), JSON.stringify(Object.fromEntries(outcomes))) || hasWarned) return;
 
   warn(`Cannot write to ${inCache()}, so grading cannot resume if it stops.`);

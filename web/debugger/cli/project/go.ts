@@ -13,7 +13,7 @@ import { firstError } from '../go-test/table';
 import { PROGRAM_NAME, quoted } from '../../../cli/shell';
 import { isOfTool } from '../../../src/share/program-files';
 import { aboutUntested, isGoCode, withTeachersTests, type Files, type TeachersCopy } from './go-files';
-import { hashOf, type Outcome, type ProjectGrader } from './grader';
+import { hashOf, type ProjectOutcome, type ProjectGrader } from './grader';
 import { childrenOf, filesBelow, newBudget, treeAt, type TreeFile } from './tree';
 
 const MAX_DETAILS = 20;
@@ -91,7 +91,7 @@ async function run(
   tests: readonly string[],
   options: TestValues,
   workspace: Workspace,
-): Promise<Outcome[]> {
+): Promise<ProjectOutcome[]> {
   const root = join(await realpath(workspace.folder), 'submission', 'src');
   for (const [path, content] of files) {
     await mkdir(dirname(join(root, path)), { recursive: true });
@@ -128,7 +128,7 @@ async function run(
   );
 }
 
-function outcomeOf(result: TestResult | undefined, withoutRoot: (text: string) => string): Outcome {
+function outcomeOf(result: TestResult | undefined, withoutRoot: (text: string) => string): ProjectOutcome {
   if (result === undefined) return { verdict: 'unjudged', reason: 'the build leaves this test out' };
 
   const verdict = verdictOfTest(result);

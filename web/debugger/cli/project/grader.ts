@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import type { Result } from '../../../src/grading/results';
 import type { TreeFile } from './tree';
 
-export type Outcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details' | 'ran' | 'untested'>;
+export type ProjectOutcome = Pick<Result, 'verdict' | 'reason' | 'replay' | 'details' | 'ran' | 'untested'>;
 
 export interface Prepared {
   /** The same for two submissions with the same code. */
@@ -15,7 +15,7 @@ export interface Prepared {
   /** Other versions and archives that leave no such doubt. */
   untested?: string[];
   /** An outcome for each test. */
-  run(tests: readonly string[]): Promise<Outcome[]>;
+  run(tests: readonly string[]): Promise<ProjectOutcome[]>;
 }
 
 export interface ProjectGrader {

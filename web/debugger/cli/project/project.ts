@@ -18,7 +18,7 @@ import type { VerifyValues, WholeProjects } from '../../../cli/teach/verify';
 import { cs3700Grader } from './cs3700';
 import { finishedTests, storeFinished } from './finished';
 import { goGrader } from './go';
-import { hashOf, type Outcome, type ProjectGrader } from './grader';
+import { hashOf, type ProjectOutcome, type ProjectGrader } from './grader';
 import { MAX_POINTS_BYTES, readPoints } from './points';
 import { endsWithName } from './program';
 import { filesOf, submissionsIn, type Submission } from './submissions';
@@ -160,12 +160,12 @@ async function gradeAll(submissions: readonly Submission[], grading: Grading): P
 async function outcomesOf(
   submission: Submission,
   { grader, points, resumes }: Grading,
-): Promise<{ outcomes: Outcome[]; isResumed: boolean }> {
+): Promise<{ outcomes: ProjectOutcome[]; isResumed: boolean }> {
   const tests = Object.keys(points);
   try {
     const prepared = await grader.prepare(await filesOf(submission));
     const key = hashOf([version, RULES_REVISION, grader.hash, prepared.hash]);
-    const known = resumes ? finishedTests(key) : new Map<string, Outcome>();
+    const known = resumes ? finishedTests(key) : new Map<string, ProjectOutcome>();
 
     const left = tests.filter((test) => !known.has(test));
     if (left.length > 0) {
@@ -187,7 +187,7 @@ async function outcomesOf(
 }
 
 /** A zero needs evidence that the student is at fault. */
-function withDoubt(outcome: Outcome, doubt: string | undefined): Outcome {
+function withDoubt(outcome: ProjectOutcome, doubt: string | undefined): ProjectOutcome {
   const { verdict, reason, details = [] } = outcome;
   if (verdict === 'solved' || doubt === undefined) return outcome;
   if (verdict === 'unjudged') return { ...outcome, reason: `${reason} Also, ${doubt}` };
@@ -199,7 +199,7 @@ function withDoubt(outcome: Outcome, doubt: string | undefined): Outcome {
   };
 }
 
-function summaryOf(outcomes: readonly Outcome[]): string {
+function summaryOf(outcomes: readonly ProjectOutcome[]): string {
   const unjudged = outcomes.find(({ verdict }) => verdict === 'unjudged');
   if (unjudged) return `not graded: ${unjudged.reason}`;
   return `${outcomes.filter(({ verdict }) => verdict === 'solved').length} of ${outcomes.length} tests passed`;
@@ -207,7 +207,7 @@ function summaryOf(outcomes: readonly Outcome[]): string {
 
 function resultsOf(
   { path, tag, gradescope }: Submission,
-  outcomes: readonly Outcome[],
+  outcomes: readonly ProjectOutcome[],
   points: Points,
 ): Result[] {
   return Object.entries(points).map(([test, worth], nth) => ({

@@ -55,7 +55,7 @@ export interface Retried extends Retry {
 /** A failure that was seen, is not known to be fixed, and is not the one that this check explains. */
 export type OtherFailure = Pick<KnownFailure, 'title' | 'message'>;
 
-export interface Part {
+export interface CheckPart {
   /** Its rows, all unchecked. */
   stages: CheckStage[];
   /** A slow part is skipped while a later one is known to fail. */
@@ -79,7 +79,7 @@ export interface CheckState extends Omit<PartResult, 'obstacle' | 'failure'> {
 
 /** Updates the failures in `record`, unless it throws. */
 export async function runCheck(
-  parts: Part[],
+  parts: CheckPart[],
   record: CheckRecord,
   onChange: (state: CheckState) => void,
 ): Promise<CheckState> {
@@ -98,7 +98,7 @@ export async function runCheck(
   const [last, ...older] = record.failures;
   const open = new Set(record.failures);
 
-  async function retry(part: Part, earlier: KnownFailure): Promise<Retry | undefined> {
+  async function retry(part: CheckPart, earlier: KnownFailure): Promise<Retry | undefined> {
     if (!part.stages.some(({ id }) => id === earlier.stage)) return undefined;
 
     update({ activity: `trying ${earlier === last ? 'the last' : 'an earlier'} failure again` });
@@ -107,7 +107,7 @@ export async function runCheck(
     return retried && withProgress(retried, earlier, record.code);
   }
 
-  let stillFailing: Part | undefined;
+  let stillFailing: CheckPart | undefined;
   for (const part of parts) {
     const previous = last && (await retry(part, last));
     if (previous) update({ previous });

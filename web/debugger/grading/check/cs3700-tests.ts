@@ -3,7 +3,7 @@ import type { GradeReport } from '../../../src/engine/jobs/cs3700-tests';
 import type { CheckStage, ProblemReport } from '../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../src/files/test-file';
 import type { Closable, Pool } from '../../../src/workers/pool';
-import type { Part, PartResult } from './check';
+import type { CheckPart, PartResult } from './check';
 import { titleOfTest, type CheckRecord } from './record';
 
 /** A test that may have failed by bad luck has to pass with this many other seeds. */
@@ -35,7 +35,7 @@ interface Tester<Worker extends Closable> {
 const losesCredit = ({ figures }: GradeReport): boolean =>
   figures.some(({ tier }) => tier === 'partial' || tier === 'none');
 
-export function testsPart<Worker extends Closable>(tester: Tester<Worker>): Part {
+export function testsPart<Worker extends Closable>(tester: Tester<Worker>): CheckPart {
   const { tests, record, pool } = tester;
   const stage = { id: 'tests', title: `passes the course’s ${tests.length} tests` };
 

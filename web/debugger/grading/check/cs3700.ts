@@ -14,7 +14,7 @@ import type { Closable, Pool } from '../../../src/workers/pool';
 import { FAULTS } from '../../../src/grading/step-checks';
 import type { TestResult } from '../run-test';
 import { brokenRulesIn, withBrokenRule, type Symptom } from './broken-rule';
-import type { Part, PartResult } from './check';
+import type { CheckPart, PartResult } from './check';
 import { withCounts } from './counted-bug';
 import { testsPart, type PlayedTest, type Test } from './cs3700-tests';
 import { milestoneParts, milestoneRuns, type MilestoneRun, type PlayedMilestones } from './milestones';
@@ -50,7 +50,7 @@ export interface Cs3700Check<Worker extends Closable> {
   annotate(worker: Worker, ...args: Parameters<Runner['annotate']>): ReturnType<Runner['annotate']>;
 }
 
-export function cs3700Parts<Worker extends Closable>(check: Cs3700Check<Worker>): Part[] {
+export function cs3700Parts<Worker extends Closable>(check: Cs3700Check<Worker>): CheckPart[] {
   const { program, variables, pool } = check;
   const planOf = (seeds: number) => CS3700.plan({ faults: FAULTS, probes: true, seeds, variables });
 
@@ -136,7 +136,7 @@ function explainable<Worker extends Closable>(
 function rulesPart<Worker extends Closable>(
   check: Cs3700Check<Worker>,
   play: (run: MilestoneRun) => Promise<MilestoneResult>,
-): Part {
+): CheckPart {
   async function judgeAll(): Promise<PartResult> {
     for (const run of milestoneRuns()) {
       const result = await play(run);

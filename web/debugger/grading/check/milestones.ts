@@ -1,6 +1,6 @@
 /** The milestones of a CS 3700 program, in virtual time or in real time. The core must be loaded. */
 import { milestone_test, type CheckStage, type MilestoneTest } from '../../core/pkg/raft_debugger.js';
-import type { Part, PartResult } from './check';
+import type { CheckPart, PartResult } from './check';
 
 export interface MilestoneRun extends MilestoneTest {
   nth: number;
@@ -20,7 +20,7 @@ export function milestoneRuns(): MilestoneRun[] {
   return runs;
 }
 
-export function milestoneParts(play: Play): Part[] {
+export function milestoneParts(play: Play): CheckPart[] {
   const runs = milestoneRuns();
   const firstId = (run: MilestoneRun) => run.stages[0]!.id;
 
@@ -33,7 +33,7 @@ export function milestoneParts(play: Play): Part[] {
 }
 
 /** All `runs` have the same milestones. The first one judges them, and a later one can only make them fail. */
-function milestonePart(play: Play, runs: MilestoneRun[]): Part {
+function milestonePart(play: Play, runs: MilestoneRun[]): CheckPart {
   const test = runs[0]!;
 
   async function playAll(): Promise<PlayedMilestones> {

@@ -7,7 +7,7 @@ import { foundIn, replayOf, type FoundSchedule } from '../found-schedule';
 import { fullReportOf } from '../full-report';
 import type { OnProgress } from '../../../src/grading/report';
 import { actionLinesOf, planFor, searchProgram, type SearchPlan } from '../search-program';
-import type { Part, PartResult } from './check';
+import type { CheckPart, PartResult } from './check';
 import { withCounts, type CountedBug } from './counted-bug';
 import type { CheckProblem } from './problem';
 import { titleOfBug, type CheckRecord } from './record';
@@ -29,7 +29,7 @@ export function searchPart<Worker extends Closable>(
   { program, variables, record, pool, trial, annotate, isOutOfTime }: Searcher<Worker>,
   plan: SearchPlan,
   stage: Pick<CheckStage, 'id' | 'title'>,
-): Part {
+): CheckPart {
   let knownBug: FoundSchedule | null = null;
 
   async function failure(found: FoundSchedule): Promise<PartResult> {

@@ -3,7 +3,7 @@
  * `python/_playground/observer.py` does the same for Python.
  */
 import type { SourceLocation, VariableChange } from '../../../src/engine/playback/events';
-import type { Launch, Output, Step } from '../guest';
+import type { Launch, Output, GuestStep } from '../guest';
 import type { Site } from './instrument';
 import { allLines, oneLine, type Listener } from './lines';
 import type { Probe } from '../probe';
@@ -178,7 +178,7 @@ export class Observer {
   }
 
   /** What the step's probe has found, if it has one. */
-  probed(): Pick<Step, 'probed'> {
+  probed(): Pick<GuestStep, 'probed'> {
     const listener = this.#listener;
     this.#listener = undefined;
     return listener ? { probed: listener.end() } : {};

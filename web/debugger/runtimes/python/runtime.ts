@@ -3,7 +3,7 @@
  * suspended while it waits. `_playground` is the Python side.
  */
 import type { loadPyodide, PyodideAPI } from 'pyodide';
-import type { CompilerWarning, Process, Launch, Output, Step } from '../guest';
+import type { CompilerWarning, Process, Launch, Output, GuestStep } from '../guest';
 import type { Program } from '../../../src/files/program';
 import type { Probed } from '../probe';
 import type { RecordedSites, WatchableGuest } from '../replay/watchable';
@@ -126,7 +126,7 @@ export class Python {
     const { FS } = this.#pyodide;
     let paused = 1;
     let readsBack = false;
-    let step: { resolve(step: Step): void; reject(failure: unknown): void };
+    let step: { resolve(step: GuestStep): void; reject(failure: unknown): void };
 
     const wait = (thread: number) => new Promise<number | string>((go) => waiting.set(thread, go));
     const resume = (thread: number, value: number | string): void => {

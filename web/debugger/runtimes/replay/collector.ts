@@ -1,7 +1,7 @@
 /** Collects the facts about variables and messages from a replay's steps. */
 import type { ReplayWatch, Site, ValueSighting, VariableWrite, When } from '../../core/pkg/raft_debugger.js';
 import type { SourceLocation, VariableChange } from '../../../src/engine/playback/events';
-import type { Step } from '../guest';
+import type { GuestStep } from '../guest';
 import { messageText, patternFor, readMessage, shortened } from './texts';
 import { itemName, Variables, type Difference } from './variables';
 
@@ -49,7 +49,7 @@ export class Collector {
     this.#pattern = watch.value === undefined ? undefined : patternFor(watch.value);
   }
 
-  add(taken: TakenStep, { output, probed }: Step): void {
+  add(taken: TakenStep, { output, probed }: GuestStep): void {
     if (probed) {
       for (const change of probed.before) this.#lifeOf(taken).variables.apply(change);
       for (const { changes, place } of probed.lines)

@@ -1,6 +1,6 @@
 /** Hashes what a program does in a run, to prove that a replay is the same run. */
 import type { ProcessCall } from '../../core/pkg/raft_debugger.js';
-import type { Step } from '../guest';
+import type { GuestStep } from '../guest';
 
 export type StepCall = Extract<ProcessCall, { do: 'step' }>;
 
@@ -28,7 +28,7 @@ function hashed(start: number, text: string): number {
 /** A Raft in Go sends its messages inside its reports. */
 export const wireIn = (report: string): string => /"wire":"[^"]*/.exec(report)?.[0] ?? '';
 
-export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, output }: Step): void {
+export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, output }: GuestStep): void {
   const second = Math.ceil(now / SECOND);
   while (trace.hashes.length <= second) trace.hashes.push(0x811c9dc5);
 
@@ -51,7 +51,7 @@ export class CuttableTrace {
   /** Each step's time, and its second's hash after it. */
   readonly #steps: { now: number; hash: number }[] = [];
 
-  add(call: StepCall, step: Step): void {
+  add(call: StepCall, step: GuestStep): void {
     addToTrace(this.#whole, call, step);
     this.#steps.push({ now: call.now, hash: this.#whole.hashes.at(-1)! });
   }

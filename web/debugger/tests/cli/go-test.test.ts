@@ -6,7 +6,7 @@ import { Window } from 'happy-dom';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { call } from '../../../tests/command-line';
 import * as engine from '../../cli/go-test/engine/build';
-import type { Outcome, RunRequest, Sources, TestRun } from '../../cli/go-test/engine/types';
+import type { GoTestOutcome, RunRequest, Sources, TestRun } from '../../cli/go-test/engine/types';
 import * as explain from '../../cli/go-test/explain/explain';
 import type { FolderResult } from '../../cli/go-test/results';
 import { randomBelow } from '../../../tests/unit/random';
@@ -14,7 +14,7 @@ import { inEmptyFolders, write } from '../../../tests/cli/scratch';
 
 inEmptyFolders();
 
-const ended = (outcome: Outcome, output = ''): TestRun => ({
+const ended = (outcome: GoTestOutcome, output = ''): TestRun => ({
   outcome,
   output,
   virtualMs: 1000,
@@ -155,7 +155,7 @@ test('a failure that a second run does not repeat is not called replayable', asy
 test.each([
   [{ kind: 'limit reached', limit: 'memory', goroutines: [] }, 'no verdict', 'NO VERDICT'],
   [{ kind: 'not tried', reason: 'it uses cgo' }, 'not tried', 'NOT TRIED'],
-] satisfies [Outcome, string, string][])(
+] satisfies [GoTestOutcome, string, string][])(
   '%o is neither a pass nor a failure',
   async (outcome, result, label) => {
     behavior = ({ seed }) => (seed === 2 ? ended(outcome) : PASSED);

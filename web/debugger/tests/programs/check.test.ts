@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { milestone_test, type ProblemReport } from '../../core/pkg/raft_debugger.js';
-import { runCheck, type CheckState, type Part } from '../../grading/check/check';
+import { runCheck, type CheckState, type CheckPart } from '../../grading/check/check';
 import { cs3700Parts, type Cs3700Check } from '../../grading/check/cs3700';
 import { recordFor, type CheckRecord } from '../../grading/check/record';
 import { savedReportIn } from '../../grading/check/saved-failure';
@@ -60,7 +60,7 @@ function checkOf(program: Program, record = recordFor('')): Cs3700Check<Closable
   };
 }
 
-async function checked(parts: Part[], record = recordFor('')) {
+async function checked(parts: CheckPart[], record = recordFor('')) {
   const state = await runCheck(parts, record, () => undefined);
   if (state.replay) expectConsistentBug(state.replay, foundIn(state.replay));
   return state;

@@ -3,7 +3,7 @@ import { firstFailure, marksOf } from '../../teach/first-failure';
 import { judgeCode } from '../../grading/judge-code';
 import type { FailedRun } from '../../grading/failed-run';
 import { searchProgram } from '../../grading/search-program';
-import { STEPS, type Step } from '../../../src/grading/steps';
+import { STEPS, type CodingStep } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
 import type { Program } from '../../../src/files/program';
 import { codeSubmissionFile, programFile } from '../../../src/share/shared-program';
@@ -12,7 +12,7 @@ import { Pool } from '../../../src/workers/pool';
 import { service } from './run';
 import { edited } from './wrong-solutions';
 
-async function shownToTeacher(program: Program, step: Step) {
+async function shownToTeacher(program: Program, step: CodingStep) {
   const settings = { test: null, seed: 1, amongOurs: true, meanings: {}, actions: [], now: 0 };
   let run: FailedRun | undefined;
   const { reason } = await judgeCode(codeSubmissionFile({ step: step.id, tag: 'ada', ...program }), {

@@ -15,7 +15,7 @@ import {
   DEFAULT_LIMITS,
   type BuildOptions,
   type Limits,
-  type Outcome,
+  type GoTestOutcome,
   type TestBinary,
 } from '../../cli/go-test/engine/types';
 import { problemOf } from '../../cli/go-test/problem';
@@ -49,11 +49,11 @@ beforeAll(async () => {
 }, 600_000);
 afterAll(() => closeWorkspace());
 
-const outcomeOf = async (name: string, limits: Partial<Limits> = {}): Promise<Outcome> =>
+const outcomeOf = async (name: string, limits: Partial<Limits> = {}): Promise<GoTestOutcome> =>
   (await binary.run({ test: name, seed: 1, limits })).outcome;
 
 /** The first goroutine of an outcome, as its state and the text of its line. */
-function firstGoroutine(outcome: Outcome): string {
+function firstGoroutine(outcome: GoTestOutcome): string {
   const goroutine = 'goroutines' in outcome ? outcome.goroutines[0] : undefined;
   if (goroutine === undefined) return 'none';
   const { file, line } = goroutine.frames[0]!;

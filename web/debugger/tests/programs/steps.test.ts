@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { drawn_schedule } from '../../core/pkg/raft_debugger.js';
 import { FIRST_CHECKS } from '../../../src/grading/step-checks';
-import { methodsOf, NEW_STEP, STEPS, withBodies, type Step } from '../../../src/grading/steps';
+import { methodsOf, NEW_STEP, STEPS, withBodies, type CodingStep } from '../../../src/grading/steps';
 import { methodsOfStep, planOf } from '../../grading/step-code';
 import type { Program } from '../../../src/files/program';
 import { starter } from '../../runtimes/starters';
@@ -14,12 +14,12 @@ import { edited } from './wrong-solutions';
 const SCRIPTED = [37, 38, 39, 40, 41, 42];
 const EDGE_CASES = [43, 44, 45, 46, 47, 48];
 
-function bugIn(program: Program, step: Step, schedule: number) {
+function bugIn(program: Program, step: CodingStep, schedule: number) {
   expect(schedule).toBeLessThanOrEqual(step.schedules);
   return tried(program, drawn_schedule(planOf(step), schedule - 1));
 }
 
-const stepNamed = (name: string): Step => STEPS.find(({ id }) => id === `write-${name}`)!;
+const stepNamed = (name: string): CodingStep => STEPS.find(({ id }) => id === `write-${name}`)!;
 
 for (const language of ['javascript', 'python'] as const) {
   test.each(STEPS)(

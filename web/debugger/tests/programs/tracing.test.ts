@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { loadPyodide } from 'pyodide';
 import { describe, expect, test } from 'vitest';
 import { apply, type Variables } from '../../../src/engine/playback/variables';
-import type { Launch, Output, Step } from '../../runtimes/guest';
+import type { Launch, Output, GuestStep } from '../../runtimes/guest';
 import { languageOf, type Program } from '../../../src/files/program';
 import { javascriptGuest } from '../../runtimes/javascript/runtime';
 import { Python } from '../../runtimes/python/runtime';
@@ -16,7 +16,7 @@ const python = await Python.load(loadPyodide, { indexURL });
 const IDS = ['0000', '0001', '0002'];
 
 type Options = Partial<Pick<Launch, 'records' | 'watch' | 'traces'>>;
-type Taken = Step & { id: string; now: number };
+type Taken = GuestStep & { id: string; now: number };
 
 /** Runs for some seconds. From the second second on, a client sends a put to everyone every 100 ms. */
 async function run(program: Program, options: Options, seconds = 3): Promise<Taken[]> {
@@ -53,7 +53,8 @@ async function run(program: Program, options: Options, seconds = 3): Promise<Tak
   return steps;
 }
 
-const sendsIn = ({ output }: Step): string[] => output.flatMap((one) => (one[0] === 'send' ? one[1] : []));
+const sendsIn = ({ output }: GuestStep): string[] =>
+  output.flatMap((one) => (one[0] === 'send' ? one[1] : []));
 const behaviour = (steps: Taken[]) => steps.map((step) => [step.id, step.now, step.wake, sendsIn(step)]);
 const workOf = (steps: Taken[]): number => steps.reduce((sum, { work = 0 }) => sum + work, 0);
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { briefed, problemOfTest } from '../../cli/check/brief';
-import { runCheck, type Part } from '../../grading/check/check';
+import { runCheck, type CheckPart } from '../../grading/check/check';
 import type { CheckProblem } from '../../grading/check/problem';
 import type { Excerpt, TestExplanation } from '../../core/pkg/raft_debugger.js';
 
@@ -30,7 +30,7 @@ test('any other finding begins at the line that calls its helper', () => {
   expect([place?.line, otherPlace]).toEqual([154, undefined]);
 });
 
-function failingPart(title: string, problem?: CheckProblem): Part {
+function failingPart(title: string, problem?: CheckProblem): CheckPart {
   return {
     stages: [{ id: title, title, status: 'not-checked' }],
     isSlow: false,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { Code } from '../../cli/go-test/code';
 import { readGoFlags } from '../../cli/go-test/engine/go-flags';
-import { DEFAULT_LIMITS, type Goroutine, type Outcome } from '../../cli/go-test/engine/types';
+import { DEFAULT_LIMITS, type Goroutine, type GoTestOutcome } from '../../cli/go-test/engine/types';
 import { settingsOf, withOurSpellings } from '../../cli/go-test/options';
 import { patternFor, selectorOf } from '../../cli/go-test/pattern';
 import { problemOf } from '../../cli/go-test/problem';
@@ -67,7 +67,7 @@ const CODE = new Code('/my lab/raft', {
 });
 
 /** Lines 1 and 3 of config.go report errors, and the others only log. */
-function problem(output: string, outcome: Outcome = { kind: 'failed' }) {
+function problem(output: string, outcome: GoTestOutcome = { kind: 'failed' }) {
   const linesBeforeError = output.split('\n').findIndex((line) => /config\.go:[13]:/.test(line));
   const run = { outcome, output, virtualMs: 0, processorMs: 0, traceHash: '' };
   return problemOf(linesBeforeError < 0 ? run : { ...run, linesBeforeError }, CODE, DEFAULT_LIMITS)!;

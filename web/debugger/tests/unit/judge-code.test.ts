@@ -1,7 +1,7 @@
 /** What the judge of code does when its sandbox fails, or the teacher has changed the step. */
 import { beforeAll, expect, test } from 'vitest';
 import { judgeCode, TooMuchOutput, type JudgeSandbox } from '../../grading/judge-code';
-import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { STEPS, stepVersionOf, type CodingStep } from '../../../src/grading/steps';
 import { Service } from '../../runtimes/service';
 import { starter } from '../../runtimes/starters';
 import { codeSubmissionFile, programFile, UNPLAYED } from '../../../src/share/shared-program';
@@ -14,7 +14,7 @@ const TIMEOUT = new Error('one run took more than 120 s');
 beforeAll(async () => void (await realCore())());
 
 /** Each sandbox fails with the next of `failures`, until there are none left. */
-async function verdictAfter(failures: Error[], changes: Partial<Step> = {}): Promise<string> {
+async function verdictAfter(failures: Error[], changes: Partial<CodingStep> = {}): Promise<string> {
   const service = new Service(() => Promise.reject(new Error('no Python')));
   function startSandbox(): JudgeSandbox {
     const failure = failures.shift();

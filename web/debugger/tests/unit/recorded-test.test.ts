@@ -1,6 +1,6 @@
 /** A recorded `go test` as a file, and the lines of a failure. */
 import { expect, test } from 'vitest';
-import type { Outcome } from '../../cli/go-test/engine/types';
+import type { GoTestOutcome } from '../../cli/go-test/engine/types';
 import { failureOf } from '../../cli/go-test/explain/failure';
 import type { Problem } from '../../cli/go-test/results';
 import type { Playback } from '../../../src/engine/playback/events';
@@ -61,7 +61,7 @@ function failure(
   kind: Problem['kind'],
   message: string,
   output: string,
-  outcome: Outcome = { kind: 'failed' },
+  outcome: GoTestOutcome = { kind: 'failed' },
 ) {
   const nameOf = (path: string) => (path === '/my lab/raft/raft.go' ? 'raft/raft.go' : undefined);
   return failureOf(
@@ -113,7 +113,7 @@ test('a message that was shortened is taken from the output, also before a hang'
     kind: 'message',
     message: whole,
   });
-  const hang: Outcome = { kind: 'hang', cause: 'timeout', goroutines: [] };
+  const hang: GoTestOutcome = { kind: 'hang', cause: 'timeout', goroutines: [] };
   expect(failure('failure', 'no leader', 'x_test.go:3: no leader\n', hang)?.kind).toBe('message');
   expect(failure('hang', 'the test did not end', '', hang)?.kind).toBe('hang');
 });

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../../src/add-styles';
-import { readStep, STEPS, type Step } from '../../../src/grading/steps';
+import { readStep, STEPS, type CodingStep } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { room, workbench } from '../../../src/panels/view';
 import shared from '../../../src/panels/workbench.css?inline';
@@ -177,7 +177,7 @@ function OverviewHead() {
 
 interface Props {
   program: SharedProgram;
-  step: Step | null;
+  step: CodingStep | null;
 }
 
 function Head({ program, step }: Props) {

@@ -1,6 +1,6 @@
 /** Opens and checks the steps of "Write Raft", and remembers which are solved. */
 import { computed, signal } from '@preact/signals';
-import { fileOfStep, readStep, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { fileOfStep, readStep, stepVersionOf, type CodingStep } from '../../../src/grading/steps';
 import { planOf, starterOf } from '../../grading/step-code';
 import type { Language } from '../../../src/files/program';
 import { storePassedCode, migrateCode } from '../../../src/lessons/answers/code';
@@ -22,7 +22,7 @@ export const solved = computed(() => solvedCodeSteps());
 /** A program names a bundled step by its ID, and carries a teacher's step whole. */
 function taskOf(step: unknown, owner: Owner): CodeTask {
   if (typeof step === 'string') return { kind: 'code', owner, id: step };
-  const { id, title } = step as Step;
+  const { id, title } = step as CodingStep;
   return { kind: 'code', owner, id, title, ...stepVersionOf(readStep(step)) };
 }
 
@@ -42,8 +42,8 @@ export const showsTask = signal(false);
 // A phone has room for the task or the code.
 openWork.subscribe(() => (showsTask.value = room.peek() !== 'phone'));
 
-export function openStep(step: Step, language: Language, anew = false): void {
-  const written = ({ id }: Step) => earlierWorkOnStep(id, fileOfStep({ id }, language));
+export function openStep(step: CodingStep, language: Language, anew = false): void {
+  const written = ({ id }: CodingStep) => earlierWorkOnStep(id, fileOfStep({ id }, language));
   const own = anew ? undefined : workOnStep(step.id, fileOfStep(step, language));
   const settings = { step: step.id, amongOurs: true, test: null, actions: [] };
   forgetRun();
@@ -58,7 +58,7 @@ export function openStep(step: Step, language: Language, anew = false): void {
   shown.value = { file: main, line: files[main]!.split('\n').findIndex((line) => line.includes('TODO')) + 1 };
 }
 
-export async function check(step: Step): Promise<void> {
+export async function check(step: CodingStep): Promise<void> {
   const { main, files, step: named = step.id } = draft.peek()!;
   const { owner } = openWork.peek()!;
   passed.value = null;

@@ -1,6 +1,6 @@
 /** The parts of the workbench that only a step has: its task, and the form that submits it. */
 import { useLayoutEffect, useMemo } from 'preact/hooks';
-import { STEPS, stepVersionOf, type Step } from '../../../src/grading/steps';
+import { STEPS, stepVersionOf, type CodingStep } from '../../../src/grading/steps';
 import { methodsOfStep } from '../../grading/step-code';
 import { languageOf } from '../../../src/files/program';
 import { digestOfCode } from '../../../src/lessons/answers/code';
@@ -35,11 +35,11 @@ import { student } from '../../../src/state/learner/student';
 /** The next step opens in the same language. */
 const storeDraftsLanguage = (): void => storeCodingLanguage(languageOf(draft.peek()!));
 
-export const assignmentOf = ({ id }: Step): Assignment | null =>
+export const assignmentOf = ({ id }: CodingStep): Assignment | null =>
   currentAssignment.value?.steps?.some((one) => idOfStep(one) === id) ? currentAssignment.value : null;
 
 interface TaskProps {
-  step: Step;
+  step: CodingStep;
   /** Whether Next is the workbench's main button. */
   isDone: boolean;
 }
@@ -105,7 +105,7 @@ function Methods({ title, names }: { title: string; names: string[] }) {
   );
 }
 
-async function saveAssignment(assignment: Assignment, step: Step): Promise<void> {
+async function saveAssignment(assignment: Assignment, step: CodingStep): Promise<void> {
   const inEditor = { step: step.id, code: draft.peek()! };
   const author = student.peek();
   const loaded = await importOrNotify(() => import('../../../src/lessons/assignment/submission'));
@@ -128,7 +128,7 @@ watchSavedFile('step', {
   },
 });
 
-function saveStep(step: Step, name: string): void {
+function saveStep(step: CodingStep, name: string): void {
   const { main, files } = draft.peek()!;
   const file = `${step.id}-${fileName(name, 'hand-in')}.json`;
   const ofFile = { profile: profileIdOf() };
@@ -142,7 +142,7 @@ function saveStep(step: Step, name: string): void {
   notify(savedMessage(file), 'good');
 }
 
-export function Submission({ step, close }: { step: Step; close(): void }) {
+export function Submission({ step, close }: { step: CodingStep; close(): void }) {
   useLayoutEffect(() => focusField('step-name'), []);
   const assignment = assignmentOf(step);
   const author = student.value;

@@ -4,7 +4,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { isSameJson } from '../../../src/lessons/answers/same-json';
 import { answerOf } from '../../../src/lessons/answers/store';
 import { readCodeSubmission, readProgramFile } from '../../../src/share/shared-program';
-import { readStep, type Step } from '../../../src/grading/steps';
+import { readStep, type CodingStep } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { storeCodingLanguage } from '../../../src/state/learner/coding-language';
 import { plural } from '../../../src/ui/format';
@@ -79,7 +79,7 @@ const Rows = ({ of }: { of: Work[] }) =>
   );
 
 /** Whether this is the very code that has passed. A file may have brought a second version. */
-function hasPassed({ owner, program }: Work, { id, title }: Step): boolean {
+function hasPassed({ owner, program }: Work, { id, title }: CodingStep): boolean {
   const isBundled = typeof program.value!.step === 'string';
   const answer = answerOf({ kind: 'code', owner, id, ...(!isBundled && { title }) });
 

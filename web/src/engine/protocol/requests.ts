@@ -18,7 +18,7 @@ import type {
 } from './protocol';
 
 /** A moment of a run: a time, and the number of events so far, since several may share a time. */
-export interface Moment {
+export interface RunMoment {
   now: number;
   processed: number;
 }
@@ -28,7 +28,7 @@ export interface Branch {
   number: number;
   /** The branch that it left, and where; null for the first branch. */
   parent: number | null;
-  from: Moment;
+  from: RunMoment;
   /** All actions from the start of the run, in order of time. */
   actions: Stamped[];
   name?: string;
@@ -38,9 +38,9 @@ export interface Branch {
 
 /** How far a branch has been run, and what happened on it. */
 export interface Extent {
-  end: Moment;
+  end: RunMoment;
   /** Its notable events, and up to which moment they are known. */
-  marks: { upTo: Moment; packed: Float64Array; leaderships: Float64Array } | null;
+  marks: { upTo: RunMoment; packed: Float64Array; leaderships: Float64Array } | null;
 }
 
 /** All branches of a run, as plain data. */
@@ -143,7 +143,7 @@ export type Reply =
   | { type: 'export'; text: string }
   | { type: 'past'; past: Past }
   | { type: 'timeline'; timeline: TimelineView }
-  | { type: 'saved'; seed: number; moment: Moment; branches: SavedBranches }
+  | { type: 'saved'; seed: number; moment: RunMoment; branches: SavedBranches }
   | { type: 'glance'; glance: Glance }
   | { type: 'ask'; answer: InquiryAnswer }
   | { type: 'seed'; seed: number }

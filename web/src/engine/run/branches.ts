@@ -1,10 +1,10 @@
 /** The tree of a run's branches, with undo and redo. `Simulator` and `Player` share it, and each replays in its own way. */
 import type { BranchView, Stamped } from '../protocol/protocol';
-import type { Branch, Moment, Reply } from '../protocol/requests';
+import type { Branch, RunMoment, Reply } from '../protocol/requests';
 
-export type { Branch, Moment };
+export type { Branch, RunMoment };
 
-export const BEGINNING: Moment = { now: 0, processed: 0 };
+export const BEGINNING: RunMoment = { now: 0, processed: 0 };
 
 const LONGEST_NAME = 60;
 
@@ -31,14 +31,14 @@ export class Branches<Data> {
   }
 
   /** The branch on which a moment of the current one lies: an ancestor, if the moment is before the branch began. */
-  at(moment: Moment): Branch & Data {
+  at(moment: RunMoment): Branch & Data {
     let branch = this.current;
     while (branch.parent !== null && !isUpTo(branch.from, moment)) branch = this.all.get(branch.parent)!;
     return branch;
   }
 
   /** Starts a branch that keeps the first `actionCount` actions, and makes it the current one. */
-  fork(from: Moment, actionCount: number, data: Data): void {
+  fork(from: RunMoment, actionCount: number, data: Data): void {
     const [parent, actions] = [this.at(from).number, this.current.actions.slice(0, actionCount)];
     this.current = { ...data, number: this.#made++, parent, from, actions };
     this.all.set(this.current.number, this.current);
@@ -58,7 +58,7 @@ export class Branches<Data> {
   }
 
   /** Starts a branch without the last action that has run. Repeated undos share one branch. */
-  undo(from: Moment, done: number, data: Data): void {
+  undo(from: RunMoment, done: number, data: Data): void {
     const left = this.current;
     const earlier = left.actions.length === done && !this.#hasChildren(left) ? left.undone : undefined;
     this.fork(from, done - 1, data);
@@ -118,6 +118,6 @@ export class Branches<Data> {
   }
 }
 
-export function isUpTo(one: Moment, other: Moment): boolean {
+export function isUpTo(one: RunMoment, other: RunMoment): boolean {
   return one.now <= other.now && one.processed <= other.processed;
 }

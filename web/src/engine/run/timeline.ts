@@ -1,4 +1,4 @@
-import { BEGINNING, isUpTo, type Branch, type Branches, type Moment } from './branches';
+import { BEGINNING, isUpTo, type Branch, type Branches, type RunMoment } from './branches';
 import type { Core } from '../core/core';
 import type { Stamped } from '../protocol/protocol';
 import type { Extent } from '../protocol/requests';
@@ -94,7 +94,7 @@ export class Timeline {
   }
 
   /** Goes to a moment of a branch. */
-  seek(moment: Moment, to = this.branch): void {
+  seek(moment: RunMoment, to = this.branch): void {
     this.mark();
     const here = this.#queue;
     const nearest = this.#nearest(moment, to);
@@ -155,7 +155,7 @@ export class Timeline {
   }
 
   /** The last checkpoint up to a moment, on the branch or its ancestors. */
-  #nearest(moment: Moment, { number, parent, from, checkpoints }: Branch & Checkpoints): Checkpoint {
+  #nearest(moment: RunMoment, { number, parent, from, checkpoints }: Branch & Checkpoints): Checkpoint {
     const visited = this.#visited.filter(({ branch }) => branch === number);
     const latest = [...checkpoints, ...visited]
       .filter(({ held }) => isUpTo(held, moment))
@@ -168,7 +168,7 @@ export class Timeline {
   }
 
   /** Runs on to a moment, or until nothing is left to happen. A violation does not stop it. */
-  #runTo({ now, processed }: Moment): void {
+  #runTo({ now, processed }: RunMoment): void {
     const queue = this.#queue;
     let near: Checkpoint | null = null;
     let next = queue.processed + NEAR;
@@ -210,7 +210,7 @@ export class Timeline {
   }
 
   /** Calls `fork`, which starts a branch here, and replays it: the script still has the other branch's next actions. */
-  #leave(fork: (here: Moment) => void): void {
+  #leave(fork: (here: RunMoment) => void): void {
     const here = { now: this.#queue.now, processed: this.#queue.processed };
     fork(here);
     this.#restore(this.#nearest(here, this.branch));
@@ -230,4 +230,9 @@ export class Timeline {
 }
 
 /** The data of a new branch. */
-export const startingAt = (end: Moment): Checkpoints => ({ end, marks: null, checkpoints: [], apart: APART });
+export const startingAt = (end: RunMoment): Checkpoints => ({
+  end,
+  marks: null,
+  checkpoints: [],
+  apart: APART,
+});

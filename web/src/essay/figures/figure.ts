@@ -45,7 +45,7 @@ export interface Script {
 /** What happens in many runs: a kind of message, a copy that gets lost, or a leader's decision on a commit. */
 export type Routine = MessageKind | 'lost' | 'commits' | 'holdsBack';
 
-export interface Step extends Script {
+export interface FigureStep extends Script {
   /** Names its button and captions in the text. */
   id: string;
   /** The step is left out of the other run. */
@@ -113,7 +113,7 @@ export interface Figure {
   sessionOf?: string;
   /** What happens before the reader sees the figure. */
   setup?: Script;
-  steps: Step[];
+  steps: FigureStep[];
   pause?: Pause;
   /** The follower whose nextIndex is drawn. */
   nextIndexOf?: string;
@@ -131,7 +131,7 @@ export const isRaft = (source: Figure['source']): source is RaftSource => 'repli
 
 export const variantsOf = ({ harm }: Figure): Variant[] => (harm ? ['off', 'on'] : ['on']);
 
-export const stepsOf = ({ steps }: Figure, variant: Variant): Step[] =>
+export const stepsOf = ({ steps }: Figure, variant: Variant): FigureStep[] =>
   steps.filter(({ only = variant }) => only === variant);
 
 /** Where several replicas do the same, the picture and its sentence follow the one that the prediction is about. */

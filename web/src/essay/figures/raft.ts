@@ -1,7 +1,7 @@
 /** The figures that run the playground's engine. */
 import type { Variant } from '../runs/film';
 import { act, crash, get, heal, isolate, joined, partition, put, restart, timeOut } from './figure';
-import type { Figure, Step } from './figure';
+import type { Figure, FigureStep } from './figure';
 
 const S1_LEADS = { actions: [timeOut(1, 'S1')], ms: 100 };
 const WITH_A = { actions: [timeOut(1, 'S1'), put(90, 'C1', 'S1', 'A')], ms: 200 };
@@ -14,7 +14,7 @@ const bothWays = (a: string, b: string): [string, string][] => [
 const ALL_THREE = ['S1', 'S2', 'S3'];
 
 /** Parts (a) to (c) of the paper's Figure 8, which has two endings. */
-const FIGURE_8_UP_TO_C: Step[] = [
+const FIGURE_8_UP_TO_C: FigureStep[] = [
   {
     id: 'first',
     tells: ['lost'],
@@ -41,7 +41,7 @@ const FIGURE_8_UP_TO_C: Step[] = [
 ];
 
 /** Part (d). The `slow` messages are S5's requests to S2 and S3, so that S4 votes first and the next vote decides. */
-function figure8d(only: Variant, slow: number[]): Step {
+function figure8d(only: Variant, slow: number[]): FigureStep {
   const delays = slow.map((message) => act(51, { do: 'delay', message, by_ms: 44 }));
   return {
     id: 'fourth',

@@ -13,7 +13,7 @@ import {
 import { HARMS } from '../runs/harm';
 import { runModel } from '../runs/models';
 import { recordRaft } from '../runs/record-raft';
-import { isRaft, joined, stepsOf, type Figure, type RaftSource, type Step } from './figure';
+import { isRaft, joined, stepsOf, type Figure, type RaftSource, type FigureStep } from './figure';
 
 /** One run of a figure. */
 export interface Take {
@@ -23,7 +23,7 @@ export interface Take {
   messages: Message[];
   /** Those that the reader sees. */
   changes: Change[];
-  steps: Step[];
+  steps: FigureStep[];
   /** The times at which the figure waits for the reader: the start, and the end of each step. */
   stops: number[];
   /** The time of the figure's prediction, if this run has it. */

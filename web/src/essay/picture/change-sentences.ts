@@ -2,7 +2,7 @@
 import type { Figure, Routine } from '../figures/figure';
 import type { Take } from '../figures/take';
 import type { Change } from '../runs/changes';
-import { isCut, type Moment } from '../runs/film';
+import { isCut, type FilmMoment } from '../runs/film';
 import { filled, WORDS } from '../words';
 import { commandOf, listed } from './labels';
 
@@ -81,7 +81,7 @@ function textOf(change: Change, names: string[], { layers }: Figure): string {
   });
 }
 
-function networkText(moment: Moment, reconnects: boolean): string {
+function networkText(moment: FilmMoment, reconnects: boolean): string {
   const { cuts, replicas } = moment;
   if (cuts.length === 0) return WORDS.change.healed;
 

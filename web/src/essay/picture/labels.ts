@@ -1,6 +1,6 @@
 /** The words for a film's replicas, entries and requests: in the picture, and for screen readers. */
 import type { Figure } from '../figures/figure';
-import type { Entry, Message, Moment, Replica, Request } from '../runs/film';
+import type { Entry, Message, FilmMoment, Replica, Request } from '../runs/film';
 import { filled, WORDS } from '../words';
 
 export function entryLabel({ command: { kind, value = '' } }: Entry): string {
@@ -58,7 +58,7 @@ function describeReplica(replica: Replica, { layers, firstIndex = 1 }: Figure): 
   return facts.filter(Boolean).join(', ');
 }
 
-export function describe(figure: Figure, { replicas, cuts }: Moment, requests: Request[]): string {
+export function describe(figure: Figure, { replicas, cuts }: FilmMoment, requests: Request[]): string {
   return [
     ...replicas.map((replica) => describeReplica(replica, figure)),
     ...requests.map((request) => `${request.client}, ${requestLabel(request, false).replace('\n', ', ')}`),

@@ -1,7 +1,7 @@
 /** Reads the two majorities that a figure draws from its run. */
 import type { Group, Majorities } from '../../stage/figure/majorities';
 import type { Figure } from '../figures/figure';
-import { momentAt, reachedBy, type Film, type Moment, type Replica } from '../runs/film';
+import { momentAt, reachedBy, type Film, type FilmMoment, type Replica } from '../runs/film';
 import { filled, WORDS } from '../words';
 import { entryLabel } from './labels';
 
@@ -40,7 +40,7 @@ function withoutVerdict(group: Group | undefined): Group | undefined {
 
 /** A majority is more than half of `total`. */
 function groupOf(
-  moment: Moment,
+  moment: FilmMoment,
   title: string,
   members: Replica[],
   counts: (one: Replica) => boolean,
@@ -53,7 +53,7 @@ function groupOf(
   return { title, tally, isMajority: has >= needs, members: members.map(rowOf), counted };
 }
 
-const leaderOf = ({ replicas }: Moment): Replica => replicas.find(({ role }) => role === 'leader')!;
+const leaderOf = ({ replicas }: FilmMoment): Replica => replicas.find(({ role }) => role === 'leader')!;
 
 /** Who has the leader's latest configuration entry, in each list that has a say. */
 export function listsAt(film: Film, time: number): Majorities['groups'] {
@@ -75,7 +75,7 @@ export function listsAt(film: Film, time: number): Majorities['groups'] {
   return [retired, listOf(newList, voters)];
 }
 
-function copiesOf(moment: Moment): Group | undefined {
+function copiesOf(moment: FilmMoment): Group | undefined {
   const leader = leaderOf(moment);
   const [entry] = leader.log;
   if (!entry) return undefined;
@@ -86,7 +86,7 @@ function copiesOf(moment: Moment): Group | undefined {
 }
 
 /** The latest election, unless that is still the first. */
-function votesOf(moment: Moment): Group | undefined {
+function votesOf(moment: FilmMoment): Group | undefined {
   const latest = Math.max(...moment.replicas.map(({ term }) => term));
   const candidate = moment.replicas.find(({ name, term, votedFor }) => term === latest && votedFor === name);
   if (!candidate || latest === 1) return undefined;

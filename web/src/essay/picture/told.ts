@@ -1,9 +1,9 @@
 /** Chooses the sentences for which a playing figure slows down. The others show only while it is paused. */
-import type { Routine, Step } from '../figures/figure';
+import type { Routine, FigureStep } from '../figures/figure';
 import type { Take } from '../figures/take';
 import type { Sentence } from './sentences';
 
-const stepAt = ({ steps, stops }: Take, time: number): Step | undefined =>
+const stepAt = ({ steps, stops }: Take, time: number): FigureStep | undefined =>
   steps[stops.findLastIndex((stop) => stop <= time)];
 
 const middleOf = ({ start, end }: Pick<Sentence, 'start' | 'end'>): number => (start + end) / 2;

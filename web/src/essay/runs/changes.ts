@@ -1,5 +1,5 @@
 /** What happens to a film's replicas and links, as opposed to what its messages carry. */
-import { isCut, type Entry, type Film, type Moment, type Replica } from './film';
+import { isCut, type Entry, type Film, type FilmMoment, type Replica } from './film';
 
 type ReplicaChange =
   | { kind: 'crashes' | 'restarts' | 'wins' | 'takesOver' | 'stepsDown' | 'compacts' | 'applies' }
@@ -7,7 +7,7 @@ type ReplicaChange =
   | { kind: 'backsUp'; follower: string; nextIndex: number };
 
 /** `moment` and `replica` are the state after the change. */
-export type Change = { moment: Moment } & (
+export type Change = { moment: FilmMoment } & (
   | { kind: 'network'; reconnects: boolean }
   | (ReplicaChange & { replica: Replica })
 );

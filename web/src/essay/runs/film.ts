@@ -59,7 +59,7 @@ export interface Request {
 }
 
 /** The state from `at` until the next moment. */
-export interface Moment {
+export interface FilmMoment {
   at: number;
   replicas: Replica[];
   /** All requests so far, oldest first. */
@@ -114,7 +114,7 @@ export interface Message {
 }
 
 export interface Film {
-  moments: Moment[];
+  moments: FilmMoment[];
   messages: Message[];
   clients: string[];
 }
@@ -128,20 +128,20 @@ export const MICROS = 1000;
 export const isInFlight = ({ sent, arrives }: Message, time: number): boolean =>
   sent <= time && time < arrives;
 
-export const momentAt = (film: Film, time: number): Moment =>
+export const momentAt = (film: Film, time: number): FilmMoment =>
   film.moments.findLast(({ at }) => at <= time) ?? film.moments[0]!;
 
-export const lastRequestOf = (moment: Moment, client: string): Request | undefined =>
+export const lastRequestOf = (moment: FilmMoment, client: string): Request | undefined =>
   moment.requests.findLast((request) => request.client === client);
 
-export const isCut = ({ cuts }: Pick<Moment, 'cuts'>, a: string, b: string): boolean =>
+export const isCut = ({ cuts }: Pick<FilmMoment, 'cuts'>, a: string, b: string): boolean =>
   cuts.some((pair) => pair.includes(a) && pair.includes(b));
 
-export const replicaIn = ({ replicas }: Moment, name: string): Replica =>
+export const replicaIn = ({ replicas }: FilmMoment, name: string): Replica =>
   replicas.find((replica) => replica.name === name)!;
 
 /** The running replicas that one can reach, including itself. */
-export const reachedBy = (moment: Moment, name: string): Replica[] =>
+export const reachedBy = (moment: FilmMoment, name: string): Replica[] =>
   moment.replicas.filter((other) => other.up && (other.name === name || !isCut(moment, name, other.name)));
 
 export const names = (letter: 'S' | 'C', count: number): string[] =>

@@ -1,9 +1,9 @@
 /** The ways in which a run can let its clients down. Each function looks at a film and returns who shows the harm. */
-import { lastRequestOf, type Film, type Moment } from './film';
+import { lastRequestOf, type Film, type FilmMoment } from './film';
 
 export type Harm = keyof typeof HARMS;
 
-const endOf = (film: Film): Moment => film.moments.at(-1)!;
+const endOf = (film: Film): FilmMoment => film.moments.at(-1)!;
 
 export const HARMS = {
   /** Clients whose last request did not succeed. */

@@ -13,7 +13,7 @@ import { MEMBERSHIP, REPLICA, type AnswerView } from '../../engine/protocol/prot
 import { Queue } from '../../engine/run/queue';
 import type { SharedMoment } from '../../share/shared-run';
 import { MICROS, names, pairsOf } from './film';
-import type { Film, Moment, Replica, Request } from './film';
+import type { Film, FilmMoment, Replica, Request } from './film';
 import { MessageRecorder } from './record-messages';
 
 /** More than any figure makes. */
@@ -59,7 +59,7 @@ export function positionAt(
   }
 }
 
-function momentOf(core: Core, at: number, before?: Moment): Moment {
+function momentOf(core: Core, at: number, before?: FilmMoment): FilmMoment {
   const packed = { replicas: core.replicas() };
   const all = replicaNames(replicaCount(packed));
   const cuts = core.cuts();

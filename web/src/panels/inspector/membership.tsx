@@ -1,7 +1,7 @@
 /** Changes to a replica's membership go to the newest leader, unless the user picks one of several. */
 import { useSignal } from '@preact/signals';
 import { isLeader, replicaNames, rowOf } from '../../engine/protocol/packed';
-import { currentPartOf, wantedPartOf, type Part } from '../../state/controls/members';
+import { currentPartOf, wantedPartOf, type MemberRole } from '../../state/controls/members';
 import type { Member } from '../../state/controls/roles';
 import { openDialog } from '../../ui/dialogs';
 import { Select } from '../../ui/select';
@@ -17,7 +17,7 @@ const WORDS: Record<Member, string> = {
   both: 'voter, old and new',
 };
 
-const PENDING: Record<Part, string> = {
+const PENDING: Record<MemberRole, string> = {
   voter: 'about to become a voter',
   learner: 'about to become a learner',
   none: 'about to be removed',

@@ -6,7 +6,7 @@ import { DESTINATIONS } from '../../site/destinations';
 import type { Rebuilt } from '../../sources/logs/rebuild';
 import type { Loss, Report } from '../../sources/logs/answer/why';
 import type { Opened } from '../../sources/sources';
-import type { Job, Outcome, SourceCalls } from '../../sources/worker';
+import type { Job, SourceOutcome, SourceCalls } from '../../sources/worker';
 import { linkedRun } from '../../state/run/linked-run';
 import { goTo } from '../../state/run/moment';
 import { notify } from '../../state/browser/notices';
@@ -37,7 +37,7 @@ export const working = signal<{ share?: number; cancel(): void } | null>(null);
 let player: Player | undefined;
 
 /** Resolves to null if it is cancelled, or replaced by another job. */
-async function work(job: Job): Promise<Outcome | null> {
+async function work(job: Job): Promise<SourceOutcome | null> {
   working.peek()?.cancel();
   const worker = new Remote<SourceCalls, number>(
     inWorker(new Worker(new URL('../../sources/worker.ts', import.meta.url), { type: 'module' })),

@@ -14,7 +14,7 @@ import { ReadingClock } from './reading-clock';
 import { textOf, type Sentence } from '../steps/sentence';
 import { chooseOnArrival, choosePaused, choosePlaying, mustHold, mustWait, stillTrue } from './step-choice';
 import type { Choices, Reader } from './step-choice';
-import { isSummary, LONG_AGO, SUMMARY, type Step } from '../steps/step';
+import { isSummary, LONG_AGO, SUMMARY, type NarrationStep } from '../steps/step';
 import { ToldStories } from './told-stories';
 
 /** How long a message takes to cross the stage beside a short sentence, in ms of real time. */
@@ -31,7 +31,7 @@ const RETRY_APPROACH = 600_000;
 
 /** What there is to say, and the state of the page. */
 export interface Narrator {
-  steps(frame: Frame, before: Frame | undefined): Step[];
+  steps(frame: Frame, before: Frame | undefined): NarrationStep[];
   summary(frame: Frame): Sentence | undefined;
   mode(): 'paused' | 'guided' | 'fixed';
   /** Whether a link has just opened on this frame, and whether its sentence is to say why a request waits. */
@@ -69,7 +69,7 @@ const newHistory = () => ({
 
 export class Guide {
   /** The step or the summary on screen. */
-  current: Step | undefined;
+  current: NarrationStep | undefined;
   seats: FullSeats | undefined;
   /** Tells every story in full, however often the reader has seen it. */
   isReplaying = false;
@@ -92,7 +92,7 @@ export class Guide {
   }
 
   /** The step on screen as the frame on screen has it. Several candidates share one step. */
-  get shown(): Step[] {
+  get shown(): NarrationStep[] {
     return this.#onScreen?.steps.filter(({ id }) => id === this.current?.id) ?? [];
   }
 
@@ -195,9 +195,11 @@ export class Guide {
     return this.#keepsWaiting(this.#waiting);
   }
 
-  #narrate(frame: Frame, before: Frame | undefined, earlier: Step[] = []): Narrated {
-    const wentOn = (step: Step): boolean => earlier.some(({ id, goesOn }) => id === step.id && goesOn);
-    const rank = ({ at, isDecisive }: Step): number => Number(isDecisive === true && at === frame.now);
+  #narrate(frame: Frame, before: Frame | undefined, earlier: NarrationStep[] = []): Narrated {
+    const wentOn = (step: NarrationStep): boolean =>
+      earlier.some(({ id, goesOn }) => id === step.id && goesOn);
+    const rank = ({ at, isDecisive }: NarrationStep): number =>
+      Number(isDecisive === true && at === frame.now);
     const steps = this.#narrator
       .steps(frame, before)
       .map((step) => (step.later && !wentOn(step) ? { ...step, ...step.later } : step))
@@ -249,7 +251,7 @@ export class Guide {
   }
 
   /** A step's messages travel for as long as its sentence is read, so that the picture does not stop. */
-  #crossingOf({ crossing, isOneWay, isDecisive }: Step): number {
+  #crossingOf({ crossing, isOneWay, isDecisive }: NarrationStep): number {
     if (crossing) return crossing;
     // Its sentence was read while time held.
     if (isDecisive) return CROSSING / 2;
@@ -303,7 +305,7 @@ export class Guide {
     }
   }
 
-  #begin(step: Step, now: number): void {
+  #begin(step: NarrationStep, now: number): void {
     const hasSameWords = this.current !== undefined && textOf(this.current) === textOf(step);
     if (!hasSameWords) this.#clock.begin(step);
     this.stories.tell(step, now);

@@ -3,7 +3,7 @@
 import type { FullSeats } from '../labels/facts';
 import type { ReadingClock } from './reading-clock';
 import type { Choices } from './step-choice';
-import { isSummary, type Step } from '../steps/step';
+import { isSummary, type NarrationStep } from '../steps/step';
 
 /** In ms of real time. */
 const LINGER = 1500;
@@ -16,7 +16,11 @@ export class LingeringSeats {
   }
 
   /** The seats to show beside the current sentence. */
-  update(current: Step | undefined, { frame, steps }: Choices, clock: ReadingClock): FullSeats | undefined {
+  update(
+    current: NarrationStep | undefined,
+    { frame, steps }: Choices,
+    clock: ReadingClock,
+  ): FullSeats | undefined {
     const filled = steps.filter(({ seats, at }) => seats && at === frame.now);
     const { id, seats } = filled.find((step) => step.id === current?.id) ?? filled[0] ?? {};
     if (id && seats && id !== this.#last?.id)

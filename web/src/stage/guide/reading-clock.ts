@@ -2,7 +2,7 @@
 
 import { textOf } from '../steps/sentence';
 import type { Progress } from './step-choice';
-import type { Step } from '../steps/step';
+import type { NarrationStep } from '../steps/step';
 
 /** 240 words a minute. Most readers have English as a second language. */
 const PER_WORD = 250;
@@ -37,7 +37,7 @@ export class ReadingClock {
     return this.now >= this.#beganAt + LEAST.sentence;
   }
 
-  begin(step: Step): void {
+  begin(step: NarrationStep): void {
     const words = textOf(step).split(' ').length;
     this.readingTime = Math.max(PER_WORD * words + MARGIN, step.isDecisive ? LEAST.hold : LEAST.sentence);
     this.#beganAt = this.now;

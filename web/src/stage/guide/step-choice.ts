@@ -2,13 +2,13 @@
 
 import type { Frame } from '../../engine/protocol/protocol';
 import { textOf } from '../steps/sentence';
-import { isSummary, LONG_AGO, OPENING, type Step } from '../steps/step';
+import { isSummary, LONG_AGO, OPENING, type NarrationStep } from '../steps/step';
 
 /** All that can be said of a frame. The most urgent step comes first. */
 export interface Choices {
   frame: Pick<Frame, 'now'>;
-  steps: Step[];
-  summary: Step | undefined;
+  steps: NarrationStep[];
+  summary: NarrationStep | undefined;
 }
 
 /** A sentence that has been `read` may give way to a step, and a `settled` one also to the summary. */
@@ -16,7 +16,7 @@ export type Progress = 'unread' | 'read' | 'settled';
 
 /** What the reader has seen so far. */
 export interface Reader {
-  current: Step | undefined;
+  current: NarrationStep | undefined;
   progress: Progress;
   /** The IDs of the steps that were told. */
   told: ReadonlySet<string>;
@@ -25,7 +25,10 @@ export interface Reader {
 }
 
 /** A step as this frame has it, if its sentence is true of the frame. */
-export function stillTrue(step: Step | undefined, { steps, summary }: Choices): Step | undefined {
+export function stillTrue(
+  step: NarrationStep | undefined,
+  { steps, summary }: Choices,
+): NarrationStep | undefined {
   if (!step) return undefined;
 
   const same = isSummary(step) ? summary : steps.find(({ id }) => id === step.id);
@@ -33,7 +36,7 @@ export function stillTrue(step: Step | undefined, { steps, summary }: Choices): 
   return same && (same.seats || textOf(same) === textOf(step)) ? same : undefined;
 }
 
-function nextUntold({ told, oldest }: Reader, { frame, steps }: Choices): Step | undefined {
+function nextUntold({ told, oldest }: Reader, { frame, steps }: Choices): NarrationStep | undefined {
   return steps.find(({ id, at, isQuiet, isOvertaken, isDecisive, goesOn }) => {
     if (isQuiet || isOvertaken || at === LONG_AGO || told.has(id)) return false;
     return isDecisive ? at === frame.now : goesOn || at >= oldest;
@@ -49,7 +52,7 @@ function nextUntold({ told, oldest }: Reader, { frame, steps }: Choices): Step |
  * 4. the current step until it has settled, since the next one often follows at once;
  * 5. the summary.
  */
-export function choosePlaying(reader: Reader, choices: Choices): Step | undefined {
+export function choosePlaying(reader: Reader, choices: Choices): NarrationStep | undefined {
   const { current, progress } = reader;
   const same = stillTrue(current, choices);
 
@@ -64,7 +67,11 @@ export function choosePlaying(reader: Reader, choices: Choices): Step | undefine
 }
 
 /** While the run is paused: the newest step since `oldest`, even a quiet one, or else the summary. */
-export function choosePaused(current: Step | undefined, oldest: number, choices: Choices): Step | undefined {
+export function choosePaused(
+  current: NarrationStep | undefined,
+  oldest: number,
+  choices: Choices,
+): NarrationStep | undefined {
   const newest = choices.steps.find(({ at }) => at >= oldest);
 
   // Stepping on from a commit or a win keeps its sentence and seats, until something newer happens.
@@ -86,7 +93,7 @@ export function chooseOnArrival(
   isWaitExplained: boolean,
   latestEvent: number,
   choices: Choices,
-): Step | undefined {
+): NarrationStep | undefined {
   if (isWaitExplained && choices.summary) return choices.summary;
 
   const oldest = Math.max(latestEvent, choices.frame.now - RECENT);
@@ -112,7 +119,7 @@ export function mustHold(reader: Reader, choices: Choices): boolean {
   return reader.current?.isDecisive === true;
 }
 
-function wouldPassUntold(next: Step, current: Step): boolean {
+function wouldPassUntold(next: NarrationStep, current: NarrationStep): boolean {
   // The first leader appears at once, and time holds on that frame.
   if (current.id === OPENING) return false;
 

@@ -1,6 +1,6 @@
 /** Remembers the stories that the reader has seen: to shorten repeats, and to play the last one again. */
 
-import { SUMMARY, type Step, type Story } from '../steps/step';
+import { SUMMARY, type NarrationStep, type Story } from '../steps/step';
 
 /** A kind of story is told in full this many times in a visit. */
 const FULL_TELLINGS = 2;
@@ -33,7 +33,7 @@ export class ToldStories {
   }
 
   /** A step or the summary comes on screen. */
-  tell({ id, generalReason, story }: Step, now: number): void {
+  tell({ id, generalReason, story }: NarrationStep, now: number): void {
     // Unlike a step, the summary keeps returning under the same ID.
     for (const [reason, givenBy] of this.#reasons) {
       if (givenBy === SUMMARY && reason !== generalReason) this.#reasons.set(reason, null);
@@ -61,14 +61,14 @@ export class ToldStories {
     this.#open = undefined;
   }
 
-  withoutKnownReason(step: Step): Step {
+  withoutKnownReason(step: NarrationStep): NarrationStep {
     const givenBy = step.generalReason && this.#reasons.get(step.generalReason);
     return givenBy !== undefined && givenBy !== step.id ? { ...step, generalReason: undefined } : step;
   }
 
   /** Makes the steps of each repeated story quiet, and adds the story's brief sentence in their place. */
-  shorten(steps: Step[]): Step[] {
-    const briefs = new Map<string, Step>();
+  shorten(steps: NarrationStep[]): NarrationStep[] {
+    const briefs = new Map<string, NarrationStep>();
     const full = steps.map((step) => {
       const { story, at, hop = 0, goesOn = false, isOvertaken = false, entry, repaired } = step;
       if (!story || !this.#isRepeat(story)) return step;

@@ -18,12 +18,12 @@ import { hasLayer } from '../labels/layers';
 import { canSucceed, hasRow, lacksMajority, tooFew } from './reach';
 import { eventSentence, type Sentence } from './sentence';
 import { filledBy, LONG_AGO, MAJORITY_ELECTS, travelOf } from './step';
-import type { Message, Moment, Step, Story } from './step';
+import type { Message, NarrationInput, NarrationStep, Story } from './step';
 
 const isRequest = ({ kind }: Message): boolean => kind === KIND.REQUEST_VOTE || kind === KIND.PRE_VOTE;
 const isVote = ({ kind }: Message): boolean => kind === KIND.VOTE || kind === KIND.PRE_VOTE_ANSWER;
 
-function electionStory({ frame }: Moment, row: number): Story {
+function electionStory({ frame }: NarrationInput, row: number): Story {
   const term = termOf(frame, row);
   // A replica that cannot win may ask for pre-votes forever.
   if (roleOf(frame, row) === ROLE.PRE_CANDIDATE)
@@ -42,14 +42,14 @@ function isHopeful(frame: Frame, row: number): boolean {
   return canSucceed(frame, row) && frame.situation?.canElect !== false && !isBeaten;
 }
 
-export function candidateSteps(moment: Moment): Step[] {
+export function candidateSteps(moment: NarrationInput): NarrationStep[] {
   const { frame, before, messages, options } = moment;
   const { tallies, denials } = factsOf(frame, options);
   const all = tallies.map(({ candidate }) => candidate);
   const hopeful = all.filter((row) => isHopeful(frame, row));
   const newestTerm = Math.max(...hopeful.map((row) => termOf(frame, row)));
 
-  return all.flatMap((row): Step[] => {
+  return all.flatMap((row): NarrationStep[] => {
     const [name, term] = [namerOf(options)(row), termOf(frame, row)];
     const isPreVote = roleOf(frame, row) === ROLE.PRE_CANDIDATE;
     const own = messages.filter(
@@ -99,7 +99,7 @@ export function candidateSteps(moment: Moment): Step[] {
   });
 }
 
-export function splitSteps({ frame, before, options }: Moment): Step[] {
+export function splitSteps({ frame, before, options }: NarrationInput): NarrationStep[] {
   const term = frame.situation?.splitTerm;
   if (term === undefined || !hasLayer(options.choice ?? {}, 'votes')) return [];
 
@@ -117,11 +117,11 @@ export function splitSteps({ frame, before, options }: Moment): Step[] {
   ];
 }
 
-export function refusalSteps({ frame, messages, options }: Moment): Step[] {
+export function refusalSteps({ frame, messages, options }: NarrationInput): NarrationStep[] {
   const name = namerOf(options);
   const { caption } = frame;
 
-  const steps = factsOf(frame, options).denials.map((denial): Step => {
+  const steps = factsOf(frame, options).denials.map((denial): NarrationStep => {
     const { voter, candidate, reason } = denial;
     const reply = messages.find(
       (one) => isVote(one) && one.from === voter && one.to === candidate && !one.note,
@@ -154,7 +154,7 @@ export function refusalSteps({ frame, messages, options }: Moment): Step[] {
   return steps.sort((a, b) => Number(b.event !== undefined) - Number(a.event !== undefined));
 }
 
-export function winSteps(moment: Moment): Step[] {
+export function winSteps(moment: NarrationInput): NarrationStep[] {
   const { frame, before, messages, options } = moment;
   const leader = leaderRow(frame);
   if (leader < 0 || isDeposed(frame, leader) || !hasLayer(options.choice ?? {}, 'votes')) return [];
@@ -195,7 +195,7 @@ export function winSteps(moment: Moment): Step[] {
 }
 
 /** A leader that is still up, but no longer leads. */
-export function stepDownSteps({ frame, before, options }: Moment): Step[] {
+export function stepDownSteps({ frame, before, options }: NarrationInput): NarrationStep[] {
   if (!before) return [];
 
   const { caption } = frame;

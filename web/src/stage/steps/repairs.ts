@@ -6,12 +6,12 @@ import { KIND } from '../../engine/protocol/protocol';
 import { entriesText, factsOf, namerOf } from '../labels/facts';
 import { hasLayer } from '../labels/layers';
 import { reaches, workingLeader } from './reach';
-import { LONG_AGO, travelOf, type Message, type Moment, type Step } from './step';
+import { LONG_AGO, travelOf, type Message, type NarrationInput, type NarrationStep } from './step';
 
-export const repairSteps = (moment: Moment): Step[] =>
+export const repairSteps = (moment: NarrationInput): NarrationStep[] =>
   factsOf(moment.frame, moment.options).repairs.flatMap((repair) => stepsOfRepair(repair, moment));
 
-function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): Step[] {
+function stepsOfRepair(repair: Repair, { frame, messages, options }: NarrationInput): NarrationStep[] {
   const { step, index, leaderTerm, followerTerm, removed, appended, began, at = LONG_AGO } = repair;
   const [leader, follower] = [repair.leader, repair.follower].map(namerOf(options));
   const term = termOf(frame, repair.leader);
@@ -28,7 +28,7 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
   const travel = travelOf(reaches(frame, repair.leader, repair.follower) ? exchange : []);
 
   /** A step is about one message, although heartbeats may travel on the same link. */
-  const newest = (isWanted: (message: Message) => boolean): Pick<Step, 'messages'> => ({
+  const newest = (isWanted: (message: Message) => boolean): Pick<NarrationStep, 'messages'> => ({
     messages: exchange
       .filter(isWanted)
       .map((one) => one.id)
@@ -91,7 +91,7 @@ function stepsOfRepair(repair: Repair, { frame, messages, options }: Moment): St
 }
 
 /** Entries that were committed without a follower, on their way to it. If its log has to be repaired, that is told. */
-export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
+export function catchUpSteps({ frame, messages, options }: NarrationInput): NarrationStep[] {
   if (!hasLayer(options.choice ?? {}, 'repair')) return [];
 
   const name = namerOf(options);
@@ -120,7 +120,7 @@ export function catchUpSteps({ frame, messages, options }: Moment): Step[] {
   });
 }
 
-export function snapshotSteps({ frame, messages, options }: Moment): Step[] {
+export function snapshotSteps({ frame, messages, options }: NarrationInput): NarrationStep[] {
   const name = namerOf(options);
   return messages
     .filter(({ kind, from, to }) => kind === KIND.INSTALL_SNAPSHOT && reaches(frame, from, to))

@@ -18,7 +18,7 @@ import { canSucceed, isLasting, lacksMajority, reaches } from './reach';
 import { fitted, periodAfter, type Sentence } from './sentence';
 import { isOneOfSeveral, ONLY_ONCE, requestStory } from './requests';
 import { filledBy, LONG_AGO, messagesOf, neededText, travelOf } from './step';
-import type { Moment, Step, Story } from './step';
+import type { NarrationInput, NarrationStep, Story } from './step';
 
 /** The kind of story that a new leader's first entry has. */
 export const NO_OP = 'no-op';
@@ -50,7 +50,7 @@ function entryWords(
 }
 
 /** The story that a leader's entry belongs to: that of the waiting request, or else its own. */
-function entryStory(moment: Moment, kind: EntryKind | undefined, id: string): Story | undefined {
+function entryStory(moment: NarrationInput, kind: EntryKind | undefined, id: string): Story | undefined {
   // Each configuration is another stage of a membership change, and never a repeat.
   if (kind === 'configuration') return { kind: id, id };
 
@@ -71,7 +71,7 @@ function olderRequestText({ answers, situation }: Frame, tile: Sentence['tile'])
 }
 
 /** The newest leader's last entry, on its way to the followers. */
-export function copySteps(moment: Moment): Step[] {
+export function copySteps(moment: NarrationInput): NarrationStep[] {
   const { frame, before, messages, options } = moment;
   const leader = leaderRow(frame);
   if (leader < 0 || options.choice?.logs === false) return [];
@@ -163,7 +163,7 @@ export function copySteps(moment: Moment): Step[] {
  * With a constant latency all replies arrive at once, and it would seem that the leader waits for all. It handles
  * them in the order of their IDs, so this leaves out those that came after the majority.
  */
-function withoutLate(confirmed: number[], leader: number, moment: Moment): number[] {
+function withoutLate(confirmed: number[], leader: number, moment: NarrationInput): number[] {
   const { frame, before } = moment;
   if (!before) return confirmed;
 
@@ -183,7 +183,7 @@ function withoutLate(confirmed: number[], leader: number, moment: Moment): numbe
 }
 
 /** The entry that the newest leader has committed last. */
-export function commitSteps(moment: Moment): Step[] {
+export function commitSteps(moment: NarrationInput): NarrationStep[] {
   const { frame, before, messages, options } = moment;
   const leader = leaderRow(frame);
   if (leader < 0 || !hasLayer(options.choice ?? {}, 'commit')) return [];
@@ -225,7 +225,7 @@ export function commitSteps(moment: Moment): Step[] {
 
   const name = namerOf(options)(leader);
   const words = entryWords(entryKind, tile, index, retry !== undefined);
-  const commit: Step = {
+  const commit: NarrationStep = {
     ...travelOf(answers),
     id: `commit ${term} ${index}`,
     // After a jump through time, only the answer to a put tells when its entry was committed.

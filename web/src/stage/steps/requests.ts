@@ -8,7 +8,7 @@ import { commandOf } from '../replicas/entries';
 import { hasLayer } from '../labels/layers';
 import { lacksMajority, tooFew, workingLeader } from './reach';
 import { eventSentence, fitted, requestName, requestText, withPeriod, type Sentence } from './sentence';
-import { travelOf, type Moment, type Step, type Story } from './step';
+import { travelOf, type NarrationInput, type NarrationStep, type Story } from './step';
 
 export const ONLY_ONCE = 'It takes effect only once, even if a log holds it twice.';
 
@@ -22,7 +22,7 @@ export function isOneOfSeveral({ answers }: Frame): boolean {
 }
 
 /** Whether a replica has the newest request, is about to get it, or has just answered it. */
-function isAt({ frame, messages }: Moment, row: number): boolean {
+function isAt({ frame, messages }: NarrationInput, row: number): boolean {
   const progress = frame.situation?.request;
   if (progress?.to !== row || progress.isRedirected) return false;
 
@@ -30,7 +30,7 @@ function isAt({ frame, messages }: Moment, row: number): boolean {
   return progress.isHeld || progress.answer !== undefined || isOnItsWay;
 }
 
-export function requestStory(moment: Moment, request: AnswerView): Story | undefined {
+export function requestStory(moment: NarrationInput, request: AnswerView): Story | undefined {
   const { frame, options } = moment;
   const leader = workingLeader(frame);
   if (leader < 0) return undefined;
@@ -49,10 +49,10 @@ export function requestStory(moment: Moment, request: AnswerView): Story | undef
 const MAX_FAILURE_LETTERS = 56;
 
 /** A failure is news every time, so it is part of no story. Time holds on it, or a newer request would hide it. */
-export function failureSteps({ frame, options }: Moment): Step[] {
+export function failureSteps({ frame, options }: NarrationInput): NarrationStep[] {
   if (!hasLayer(options.choice ?? {}, 'answers')) return [];
 
-  return frame.answers.flatMap((request): Step[] => {
+  return frame.answers.flatMap((request): NarrationStep[] => {
     const { client, number, outcome, result, answered } = request;
     if (outcome !== 'fail' || answered === null) return [];
 
@@ -63,7 +63,7 @@ export function failureSteps({ frame, options }: Moment): Step[] {
 }
 
 /** Only the newest request is followed. */
-export function requestSteps(moment: Moment): Step[] {
+export function requestSteps(moment: NarrationInput): NarrationStep[] {
   const { frame, messages, options } = moment;
   const request = frame.answers.at(-1);
   const progress = frame.situation?.request;
@@ -162,7 +162,7 @@ export function requestSteps(moment: Moment): Step[] {
 
 /** What awaits a request at this replica. */
 function receiverWords(
-  { frame, options }: Moment,
+  { frame, options }: NarrationInput,
   row: number,
 ): Pick<Sentence, 'why' | 'claim' | 'generalReason'> {
   const name = namerOf(options)(row);

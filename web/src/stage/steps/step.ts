@@ -8,7 +8,7 @@ import { voterSets } from '../labels/side-labels';
 import { share, type Sentence } from './sentence';
 import type { Told } from '../view/shown-facts';
 
-export interface Step extends Sentence, Partial<Told> {
+export interface NarrationStep extends Sentence, Partial<Told> {
   /** The same in all frames of the step. A step is told once. */
   id: string;
   /** When it happened, or when its latest message left, in µs. `LONG_AGO` if the frame does not tell. */
@@ -20,7 +20,7 @@ export interface Step extends Sentence, Partial<Told> {
   /** What follows from it has happened already. It may stay on screen, but it is too late to begin telling it. */
   isOvertaken?: boolean;
   /** The frame does not show it begin. So this takes its place, unless it has gone on without a break since then. */
-  later?: (Pick<Step, 'id'> & Partial<Omit<Step, 'later'>>) | undefined;
+  later?: (Pick<NarrationStep, 'id'> & Partial<Omit<NarrationStep, 'later'>>) | undefined;
   /** It is shown with its time, and so stays true. */
   isDated?: boolean;
   /** It is not over yet, so its sentence stays even after it has been read. */
@@ -40,7 +40,7 @@ export const SUMMARY = 'summary';
 /** The one step for the election that a run opens with. */
 export const OPENING = 'opening';
 
-export const isSummary = (step: Step | undefined): boolean => step?.id === SUMMARY;
+export const isSummary = (step: NarrationStep | undefined): boolean => step?.id === SUMMARY;
 
 /** The steps of one put, one election or one repair. */
 export interface Story {
@@ -64,7 +64,7 @@ export interface Message {
 }
 
 /** What steps are read from. */
-export interface Moment {
+export interface NarrationInput {
   frame: Frame;
   /** The frame before it, if nothing was skipped in between. */
   before: Frame | undefined;
@@ -89,7 +89,7 @@ export function messagesOf({ flights }: Frame): Message[] {
 }
 
 /** The timing of a step that lasts while these messages travel. */
-export function travelOf(messages: Message[]): Pick<Step, 'at' | 'hop' | 'goesOn' | 'messages'> {
+export function travelOf(messages: Message[]): Pick<NarrationStep, 'at' | 'hop' | 'goesOn' | 'messages'> {
   // The median, so that one slow link does not hurry all other messages.
   const hops = messages.map(({ sent, arrives }) => arrives - sent).sort((a, b) => a - b);
   return {
@@ -113,7 +113,7 @@ export const MAJORITY_ELECTS = 'A majority elects the leader.';
 export function filledBy(
   rows: number[],
   leader: number,
-  { frame, before, options }: Moment,
+  { frame, before, options }: NarrationInput,
   by: 'copies' | 'votes' = 'copies',
 ) {
   // Committing a joint configuration replaces it, so the voters that decided are those of the frame before.

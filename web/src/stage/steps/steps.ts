@@ -9,7 +9,7 @@ import { candidateSteps, refusalSteps, splitSteps, stepDownSteps, winSteps } fro
 import { catchUpSteps, repairSteps, snapshotSteps } from './repairs';
 import { commitSteps, copySteps } from './replication';
 import { failureSteps, requestSteps } from './requests';
-import { messagesOf, type Step } from './step';
+import { messagesOf, type NarrationStep } from './step';
 
 /** Of two steps at the same time, the one from the earlier source is told first. */
 const SOURCES = [
@@ -20,7 +20,7 @@ const SOURCES = [
 /** With more messages in flight, nobody can follow one story. */
 const MAX_MESSAGES = 200;
 
-export function stepsAt(frame: Frame, options: FactOptions, before?: Frame): Step[] {
+export function stepsAt(frame: Frame, options: FactOptions, before?: Frame): NarrationStep[] {
   if (frame.flights.length > MAX_MESSAGES * FLIGHT.STRIDE) return eventSteps(frame, options);
 
   const moment = { frame, before, options, messages: messagesOf(frame) };
@@ -46,7 +46,7 @@ const ACTIONS: readonly EventKind[] = ['fault', 'network', 'setting'];
 export const isAction = ({ caption }: Frame): boolean => ACTIONS.some((kind) => kind === caption?.kind);
 
 /** The latest event that the core finds worth a sentence. */
-export function eventSteps(frame: Frame, options: FactOptions): Step[] {
+export function eventSteps(frame: Frame, options: FactOptions): NarrationStep[] {
   const { caption } = frame;
   if (!caption) return [];
 
@@ -63,7 +63,11 @@ export function eventSteps(frame: Frame, options: FactOptions): Step[] {
 }
 
 /** Explains why a restarted replica's store is empty. Time holds on it, or catching up would pass untold. */
-function asRestart(event: Step, { situation }: Frame, options: FactOptions): Step | undefined {
+function asRestart(
+  event: NarrationStep,
+  { situation }: Frame,
+  options: FactOptions,
+): NarrationStep | undefined {
   const restart = situation?.restart;
   if (!restart || options.choice?.layers) return undefined;
 
@@ -78,13 +82,17 @@ function asRestart(event: Step, { situation }: Frame, options: FactOptions): Ste
 const SAME_MOMENT = 100;
 
 /** An action moves time on by a moment. A failure that was still waiting for its turn must not pass untold. */
-export function keptThroughActions(step: Step, { now }: Frame): Step {
+export function keptThroughActions(step: NarrationStep, { now }: Frame): NarrationStep {
   const isFailure = step.isDecisive && step.question?.about === 'request';
   return isFailure && step.at > now - SAME_MOMENT ? { ...step, at: now } : step;
 }
 
 /** A frame has only its latest event, so this names the replicas that restarted with that one. */
-export function withAllRestarts(step: Step, frame: Frame, actions: readonly Stamped[]): Step {
+export function withAllRestarts(
+  step: NarrationStep,
+  frame: Frame,
+  actions: readonly Stamped[],
+): NarrationStep {
   if (!frame.situation?.restart || !step.event || !step.isDecisive) return step;
 
   const restarted = actions.flatMap(({ at, action }) =>

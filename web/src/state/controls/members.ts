@@ -31,13 +31,13 @@ import {
 import { memberOf, type Member } from './roles';
 import { rulesOff } from './rules-off';
 
-export type Part = 'voter' | 'learner' | 'none';
+export type MemberRole = 'voter' | 'learner' | 'none';
 
 /** The new parts of some replicas, by name. */
-export type Edit = Record<string, Part>;
+export type Edit = Record<string, MemberRole>;
 
 /** A replica's part once a joint configuration has ended. */
-const PARTS: Record<Member, Part> = {
+const PARTS: Record<Member, MemberRole> = {
   voter: 'voter',
   both: 'voter',
   learner: 'learner',
@@ -45,10 +45,10 @@ const PARTS: Record<Member, Part> = {
   outside: 'none',
 };
 
-export const currentPartOf = (now: Frame, row: number): Part => PARTS[memberOf(membershipOf(now, row))];
+export const currentPartOf = (now: Frame, row: number): MemberRole => PARTS[memberOf(membershipOf(now, row))];
 
 /** A replica's part once the pending change has finished. */
-export function wantedPartOf(now: Frame, row: number): Part {
+export function wantedPartOf(now: Frame, row: number): MemberRole {
   if (!now.memberGoal) return currentPartOf(now, row);
 
   const { voters, learners } = now.memberGoal;
@@ -57,7 +57,7 @@ export function wantedPartOf(now: Frame, row: number): Part {
 }
 
 /** The replicas that have this part after the edit. */
-function namesWith(part: Part, now: Frame, edit: Edit = {}): string[] {
+function namesWith(part: MemberRole, now: Frame, edit: Edit = {}): string[] {
   const rows = rowsOf(now).filter((row) => (edit[replicaName(row)] ?? wantedPartOf(now, row)) === part);
   return rows.map(replicaName);
 }

@@ -1,6 +1,6 @@
 /** What a link or a file has brought to the stage, for as long as its run stays there. */
 import { computed, signal } from '@preact/signals';
-import type { Moment } from '../../engine/run/branches';
+import type { RunMoment } from '../../engine/run/branches';
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import type { MachineRecord } from '../../engine/protocol/machine';
 import type { Stamped } from '../../engine/protocol/protocol';
@@ -9,7 +9,7 @@ import { actions, changes, frame, isFromMachine, isReopening, runsSeen } from '.
 export interface LinkedRun {
   actions: Stamped[];
   /** Where it opened. If `processed` is Infinity, that is after all events of its time. */
-  moment: Moment;
+  moment: RunMoment;
   /** The scenario in which the actions were taken. A playback has none. */
   scenario?: string;
 }
@@ -96,7 +96,7 @@ runsSeen.subscribe(() => {
 });
 
 /** The moment at which a link has arrived. The reader has seen nothing of what led there. */
-const arrival = signal<(Moment & { recording: number }) | null>(null);
+const arrival = signal<(RunMoment & { recording: number }) | null>(null);
 
 export function noteArrival(): void {
   const shown = frame.peek();

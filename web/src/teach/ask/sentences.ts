@@ -23,7 +23,7 @@ import {
   MAX,
   withLines,
   type Goal,
-  type Moment,
+  type TaskMoment,
   type Sentence,
 } from '../own-task/task';
 import { fileOf } from '../own-task/task-file';
@@ -208,7 +208,7 @@ async function onlyTrue(sentences: Sentence[]): Promise<Sentence[]> {
 }
 
 /** The stage knows only the present, so the grader replays the run, and watches these sentences from `fromMs` on. */
-async function trueInReplay(sentences: Sentence[], at: Moment, fromMs?: number): Promise<Sentence[]> {
+async function trueInReplay(sentences: Sentence[], at: TaskMoment, fromMs?: number): Promise<Sentence[]> {
   const current = task.peek();
   const goal = goalOf(current);
   if (!goal || !current.start || sentences.length === 0) return [];

@@ -10,7 +10,15 @@ import { Segments } from '../../ui/fields';
 import { editItem } from '../own-task/drafts';
 import { tick, trueSentences, type Subject } from './sentences';
 import { isOnStage, momentOf } from '../own-task/stage';
-import { isAt, MAX, withLines, type Goal, type Moment, type Sentence, type Start } from '../own-task/task';
+import {
+  isAt,
+  MAX,
+  withLines,
+  type Goal,
+  type TaskMoment,
+  type Sentence,
+  type Start,
+} from '../own-task/task';
 
 const CLUSTER = 'Cluster';
 
@@ -63,7 +71,7 @@ export function TrueNow({ goal, start }: { goal: Goal; start: Start }) {
   return <Sentences goal={goal} replicas={start.replicas} at={pausedAt} />;
 }
 
-function Sentences({ goal, replicas, at }: { goal: Goal; replicas: number; at: Moment }) {
+function Sentences({ goal, replicas, at }: { goal: Goal; replicas: number; at: TaskMoment }) {
   const isAny = useSignal(false);
   const pending = useSignal<string | null>(null);
   const sentences = useTrueSentences(() => ({ replica: selectedReplica(), isAny: isAny.value }));

@@ -13,14 +13,14 @@ import { FREE_PLAY } from '../../state/run/scenarios';
 import { chosenView, wantedView } from '../../state/controls/view-choice';
 import { objectIn, type JsonObject } from './json';
 import { task } from './drafts';
-import { endOf, goalOf, startOf, type Moment, type Start } from './task';
+import { endOf, goalOf, startOf, type TaskMoment, type Start } from './task';
 
 /** The exercise has its own texts, and its limits set the end. */
 const DROPPED_FIELDS = ['$schema', 'title', 'about', 'section', 'shows', 'captions', 'end_ms'];
 
 export const microseconds = (ms: number): number => Math.round(ms * 1000);
 
-export const momentOf = ({ now, counters }: Frame): Moment => ({
+export const momentOf = ({ now, counters }: Frame): TaskMoment => ({
   ms: now / 1000,
   events: counters.processed,
 });

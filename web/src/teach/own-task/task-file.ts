@@ -13,7 +13,7 @@ import {
   type Choice,
   type Goal,
   type Item,
-  type Moment,
+  type TaskMoment,
   type Question,
   type Start,
   type Task,
@@ -35,7 +35,7 @@ export interface Ask {
 interface EditorNotes {
   hash: string;
   replicas: number;
-  ticks: { means: string; at: Moment }[];
+  ticks: { means: string; at: TaskMoment }[];
   limits: Goal['limits'];
 }
 

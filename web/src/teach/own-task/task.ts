@@ -71,21 +71,21 @@ export interface Sentence {
 }
 
 /** The time alone is not enough, because an action on a paused run may leave the clock where it is. */
-export interface Moment {
+export interface TaskMoment {
   ms: number;
   events: number;
 }
 
-export const compareMoments = (one: Moment, other: Moment): number =>
+export const compareMoments = (one: TaskMoment, other: TaskMoment): number =>
   one.ms - other.ms || one.events - other.events;
 
-export const isAt = (line: GoalLine, moment: Moment): boolean => compareMoments(line.at, moment) === 0;
+export const isAt = (line: GoalLine, moment: TaskMoment): boolean => compareMoments(line.at, moment) === 0;
 
 export interface GoalLine extends Sentence {
   /** What students read. The teacher may reword it. */
   says: string;
   /** When it was ticked. The lines of one moment form a step. */
-  at: Moment;
+  at: TaskMoment;
 }
 
 export interface Limits {
@@ -226,7 +226,7 @@ export function withStart(task: Task, start: Start): Task {
   return { ...task, start, noRun: false, items };
 }
 
-export const lineOf = (sentence: Sentence, at: Moment): GoalLine => ({
+export const lineOf = (sentence: Sentence, at: TaskMoment): GoalLine => ({
   ...sentence,
   says: `${sentence.means}.`,
   at,

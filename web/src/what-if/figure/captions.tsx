@@ -8,13 +8,13 @@ import type {
 } from '../../engine/pkg/raft_playground';
 import type { WhatIfObstacle, WhatIfRun, WhatIfState, WhatIfStep } from '../../engine/pkg/raft_playground';
 import { filled } from '../../ui/filled';
-import type { Moment } from './moment';
+import type { WhatIfMoment } from './moment';
 import { useWords, type Words } from './words';
 
 type Captions = NonNullable<Words['captions']>;
 
 /** What happened in the step that led to a moment, and what Raft would have done instead. */
-export function StepCaption({ moment: { step, before }, label }: { moment: Moment; label: string }) {
+export function StepCaption({ moment: { step, before }, label }: { moment: WhatIfMoment; label: string }) {
   const { captions, clients, player } = useWords();
   if (!step) return null;
   const differences = new Set(step.differences.map((one) => differenceText(one, captions)));

@@ -5,7 +5,7 @@ import { stubOf } from '../../stage/figure/refusal';
 import { WAITS_AT, type FigureFlight } from '../../stage/figure/waiting';
 import type { MessageContent, Flight, Stub, Tile } from '../../stage/scene/scene';
 import { filled } from '../../ui/filled';
-import type { Moment } from './moment';
+import type { WhatIfMoment } from './moment';
 import type { Words } from './words';
 
 type Held = WhatIfState['held'][number];
@@ -19,18 +19,18 @@ const DROPPED_LOSS = 0.3;
 export const isReply = ({ accepted }: WhatIfMessage): boolean => accepted !== undefined;
 
 /** Whether anything travels in the step that led to this moment. */
-export const hasMotion = ({ step }: Moment): boolean =>
+export const hasMotion = ({ step }: WhatIfMoment): boolean =>
   step?.message !== undefined && !step.skipped && 'fate' in step.move;
 
 /** The held message that this step delivers or drops. */
-function releasedBy({ step, before }: Moment): Held | undefined {
+function releasedBy({ step, before }: WhatIfMoment): Held | undefined {
   const move = step?.move;
   if (move?.type !== 'deliver' && move?.type !== 'drop') return undefined;
   return before.held.find(({ slot }) => slot === move.slot);
 }
 
 /** When the request's part of a step ends. A step may have only a request, or only a reply. */
-export function turnOf(moment: Moment): number {
+export function turnOf(moment: WhatIfMoment): number {
   const released = releasedBy(moment);
   if (released && isReply(released.message)) return 0;
   return moment.step?.message && isReply(moment.step.message) ? TURN : 1;
@@ -49,7 +49,12 @@ export function namedEntry(
   return stubOf(named, log[logIndex - 1]?.term === logTerm ? commitIndex : 0);
 }
 
-export function flightsOf(moment: Moment, clock: number, hasLogs: boolean, words: Words): FigureFlight[] {
+export function flightsOf(
+  moment: WhatIfMoment,
+  clock: number,
+  hasLogs: boolean,
+  words: Words,
+): FigureFlight[] {
   const { step, before, state } = moment;
   const isMoving = clock < 1 && hasMotion(moment);
   const released = releasedBy(moment);
@@ -122,7 +127,7 @@ function shortened(flight: Flight): Flight {
 }
 
 /** The message that the network holds from this step on. */
-function caughtBy(moment: Moment): Held | undefined {
+function caughtBy(moment: WhatIfMoment): Held | undefined {
   const stillHeld = moment.before.held.filter((held) => held !== releasedBy(moment));
   return moment.state.held.find(({ slot }) => !stillHeld.some((held) => held.slot === slot));
 }

@@ -1,7 +1,7 @@
 /** What a figure shows after some of a run's steps. */
 import type { WhatIfLoss, WhatIfRun, WhatIfState, WhatIfStep } from '../../engine/pkg/raft_playground';
 
-export interface Moment {
+export interface WhatIfMoment {
   /** How many steps have been taken. */
   position: number;
   /** The step that led here, and the state before it. */
@@ -16,7 +16,7 @@ export interface Moment {
 }
 
 /** The first `setup` steps only prepare the position, so none of them is shown as a step. */
-export function momentAt(run: WhatIfRun, position: number, setup: number): Moment {
+export function momentAt(run: WhatIfRun, position: number, setup: number): WhatIfMoment {
   const taken = run.steps.slice(0, position);
   const state = taken.at(-1)?.state ?? run.start;
   const step = position > setup ? taken.at(-1) : undefined;

@@ -5,7 +5,7 @@ import type { WhatIfState } from '../../engine/pkg/raft_playground';
 import { reasonText } from '../../stage/labels/facts';
 import type { Ink } from '../../stage/draw/shapes';
 import { filled } from '../../ui/filled';
-import type { Moment } from './moment';
+import type { WhatIfMoment } from './moment';
 import type { Words } from './words';
 
 export interface Note {
@@ -16,7 +16,7 @@ export interface Note {
 
 /** What a replica applied at the index of a loss. Its log may have been overwritten since. */
 export function lossNote(
-  { loss, state }: Pick<Moment, 'loss' | 'state'>,
+  { loss, state }: Pick<WhatIfMoment, 'loss' | 'state'>,
   replica: number,
   words: Pick<Words, 'notes'>,
 ): Note | undefined {

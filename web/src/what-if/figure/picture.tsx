@@ -7,7 +7,7 @@ import { prefersStill } from '../../state/browser/motion';
 import { filled } from '../../ui/filled';
 import { DragArrow, useDrag, type DragHandlers } from './drag';
 import { hasMotion } from './flights';
-import { longestLog, momentAt, type Moment } from './moment';
+import { longestLog, momentAt, type WhatIfMoment } from './moment';
 import { describeLogs } from './notes';
 import { Requests } from './requests';
 import { roleOf, sceneOfStep } from './step-scene';
@@ -107,7 +107,7 @@ function Badge({ replica, text, layout }: { replica: number; text: string; layou
 }
 
 /** Runs from 0 to 1 whenever another step is shown. In a game, Undo does not play the earlier move again. */
-function useStepClock(moment: Moment, isGame: boolean): number {
+function useStepClock(moment: WhatIfMoment, isGame: boolean): number {
   const lastPosition = useRef(moment.position);
   const motion = useMemo(() => {
     const isUndone = isGame && moment.position <= lastPosition.current;
@@ -136,7 +136,7 @@ function useStepClock(moment: Moment, isGame: boolean): number {
 interface ReplicaProps {
   at: number;
   layout: FigureLayout;
-  moment: Moment;
+  moment: WhatIfMoment;
   selection: Selection | undefined;
   isDropTarget: boolean;
   dragHandlers: DragHandlers | undefined;
@@ -174,7 +174,7 @@ function Replica({ at, layout, moment, selection, isDropTarget, dragHandlers }: 
   );
 }
 
-function toneOf({ loss, step }: Moment, replica: number): 'bad' | 'warn' | undefined {
+function toneOf({ loss, step }: WhatIfMoment, replica: number): 'bad' | 'warn' | undefined {
   if (loss?.first.replica === replica || loss?.second.replica === replica) return 'bad';
   return step?.differences.some((difference) => difference.replica === replica) ? 'warn' : undefined;
 }

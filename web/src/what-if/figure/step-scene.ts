@@ -5,14 +5,14 @@ import type { FigureScene } from '../../stage/figure/waiting';
 import type { Comparison, SceneLog, SceneReplica, Stub, Tile } from '../../stage/scene/scene';
 import { filled } from '../../ui/filled';
 import { flightsOf, hasMotion, namedEntry, turnOf } from './flights';
-import type { Moment } from './moment';
+import type { WhatIfMoment } from './moment';
 import { lossNote, noteOf } from './notes';
 import type { Words } from './words';
 
 export interface StepView {
   /** The moments before and after the step. */
-  previous: Moment;
-  moment: Moment;
+  previous: WhatIfMoment;
+  moment: WhatIfMoment;
   /** How much of the step has passed, from 0 to 1. */
   clock: number;
   hasLogs: boolean;
@@ -53,7 +53,7 @@ export function sceneOfStep({ previous, moment, clock, hasLogs }: StepView, word
 }
 
 function replicaOf(
-  { state, stores, latestLeaderTerm, loss }: Moment,
+  { state, stores, latestLeaderTerm, loss }: WhatIfMoment,
   at: number,
   words: Words,
 ): SceneReplica {
@@ -77,7 +77,11 @@ function replicaOf(
 }
 
 /** The entries that a request has made its receiver delete fall out while the reply travels. */
-function removedIn(previous: Moment, moment: Moment, clock: number): NonNullable<FigureScene['removed']> {
+function removedIn(
+  previous: WhatIfMoment,
+  moment: WhatIfMoment,
+  clock: number,
+): NonNullable<FigureScene['removed']> {
   const replica = moment.step?.message?.to;
   if (replica === undefined) return [];
 
@@ -108,12 +112,12 @@ function comparedEntries(message: WhatIfMessage, before: WhatIfState): Refusal {
 }
 
 /** A changed rule may refuse for any reason, so entries are compared only where Raft's own rule refuses too. */
-function refusalsOf({ step, before }: Moment): Refusal[] {
+function refusalsOf({ step, before }: WhatIfMoment): Refusal[] {
   return step?.message && step.refusal === 'log' ? [comparedEntries(step.message, before)] : [];
 }
 
 /** This is the vote that surprises, because the candidate may lack the voter's entries. */
-function winningLastTerm({ step, before }: Moment, words: Words): Comparison | undefined {
+function winningLastTerm({ step, before }: WhatIfMoment, words: Words): Comparison | undefined {
   const ground = step?.grounds.find((one) => one.kind === 'later-last-term');
   if (!ground || !step?.message) return undefined;
 

@@ -1,11 +1,16 @@
 /** The guide's order of preference. */
 import { expect, test } from 'vitest';
 import { choosePlaying, mustWait, type Progress } from '../../../src/stage/guide/step-choice';
-import type { Step } from '../../../src/stage/steps/step';
+import type { NarrationStep } from '../../../src/stage/steps/step';
 
 const NOW = 100;
 
-const step = (id: string, at: number, more: Partial<Step> = {}): Step => ({ id, at, what: id, ...more });
+const step = (id: string, at: number, more: Partial<NarrationStep> = {}): NarrationStep => ({
+  id,
+  at,
+  what: id,
+  ...more,
+});
 
 const summary = step('summary', -Infinity);
 const over = step('current', 50);
@@ -14,7 +19,7 @@ const newer = step('newer', 60);
 const older = step('older', 40, { goesOn: true });
 const decisive = step('decisive', NOW, { isDecisive: true });
 
-test.for<[string, Step, Progress, Step[], chosen: string, waits: boolean]>([
+test.for<[string, NarrationStep, Progress, NarrationStep[], chosen: string, waits: boolean]>([
   ['an unread step stays', over, 'unread', [newer, over], 'current', false],
   ['a decisive step waits for an unread one', over, 'unread', [decisive, over], 'current', true],
   ['a step that is no longer true never stays', over, 'unread', [newer], 'summary', true],

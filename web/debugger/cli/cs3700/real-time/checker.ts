@@ -4,7 +4,7 @@ import { setTimeout as pause } from 'node:timers/promises';
 import { refusable, type Refusable } from '../../../../src/engine/core/core';
 import { judge_live_test, type LiveMilestones } from '../../../core/pkg/raft_debugger.js';
 import { ownSeed } from '../../../../src/files/test-file';
-import type { CheckState, Part } from '../../../grading/check/check';
+import type { CheckState, CheckPart } from '../../../grading/check/check';
 import { testsPart, type PlayedTest, type Test } from '../../../grading/check/cs3700-tests';
 import { milestoneParts, type MilestoneRun, type PlayedMilestones } from '../../../grading/check/milestones';
 import { Pool } from '../../../../src/workers/pool';
@@ -69,7 +69,7 @@ function introOf({ call, build }: Launcher, unbuilt: string | undefined): string
   return intro;
 }
 
-const withDoubtAboutFixes = (part: Part): Part => ({
+const withDoubtAboutFixes = (part: CheckPart): CheckPart => ({
   ...part,
 
   async retry(earlier) {

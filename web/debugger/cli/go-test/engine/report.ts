@@ -1,5 +1,5 @@
 /** Reads what a test process has printed, including the report of `runtimes/go/sim/runtime/sim_report.go`. No I/O. */
-import { PLACE_KINDS, type Goroutine, type HangCause, type Outcome, type TestRun } from './types';
+import { PLACE_KINDS, type Goroutine, type HangCause, type GoTestOutcome, type TestRun } from './types';
 
 /** A line of the report may follow a line that the program has not finished. */
 const MARK = '\u001eraft-playground\t';
@@ -10,7 +10,7 @@ export interface Report {
   /** What the program itself has printed. */
   output: string;
   /** Set if the simulation ended the run. */
-  outcome: Outcome | null;
+  outcome: GoTestOutcome | null;
   notes: Pick<
     TestRun,
     | 'linesBeforeError'
@@ -99,7 +99,7 @@ function shown(goroutines: Goroutine[]): Goroutine[] {
     .sort((one, other) => rank(one) - rank(other) || one.id - other.id);
 }
 
-function outcomeOfEnd([kind, detail]: string[], goroutines: Goroutine[]): Outcome | null {
+function outcomeOfEnd([kind, detail]: string[], goroutines: Goroutine[]): GoTestOutcome | null {
   const cause = HANG_CAUSES.find((known) => known === detail);
   if (kind === 'hang' && cause !== undefined) return { kind, cause, goroutines };
   if (kind === 'limit' && (detail === 'memory' || detail === 'processor time'))
@@ -122,7 +122,7 @@ function whyNoResult(output: string, test: string): string {
 }
 
 /** The outcome of a process that has exited by itself. */
-export function outcomeOfExit(report: Report, status: number, test: string): Outcome {
+export function outcomeOfExit(report: Report, status: number, test: string): GoTestOutcome {
   if (report.outcome) return report.outcome;
   const { output, summary } = report;
   if (status === 0) {

@@ -13,7 +13,7 @@ import {
   SCRATCH,
   type Executable,
   type Limits,
-  type Outcome,
+  type GoTestOutcome,
   type RunRequest,
   type TestRun,
 } from './types';
@@ -203,7 +203,7 @@ async function readStart(path: string, mostBytes: number): Promise<string> {
   }
 }
 
-function outcomeOf(end: ProcessEnd, report: Report, test: string, mayBeOutOfTime: boolean): Outcome {
+function outcomeOf(end: ProcessEnd, report: Report, test: string, mayBeOutOfTime: boolean): GoTestOutcome {
   if (end.kind === 'exited') return outcomeOfExit(report, end.status, test);
   if (end.kind === 'too much output') return { kind: 'limit reached', limit: 'output', goroutines: [] };
   // The kernel enforces the limit with one of these signals.

@@ -183,7 +183,7 @@ export interface Exit {
  */
 export type HangCause = 'deadlock' | 'timeout' | 'busy loop' | 'stuck call';
 
-export type Outcome =
+export type GoTestOutcome =
   | { kind: 'passed' }
   /** The test failed, panicked or exited, or the race detector reported a race. The output says which. */
   | { kind: 'failed' }
@@ -205,7 +205,7 @@ export interface WrittenFiles {
 export const SCRATCH = 'SCRATCH';
 
 export interface TestRun {
-  outcome: Outcome;
+  outcome: GoTestOutcome;
   /** Standard output and standard error of `go test -v`, in order. It may contain control characters. */
   output: string;
   /** How many lines of the output come before the first `t.Error` or `t.Fatal`, if there was one. */

@@ -2,14 +2,14 @@
 import type { BlockedGoroutine, LockHolder } from '../../../core/pkg/raft_debugger.js';
 import { locationOf, type NameOf } from '../../../runtimes/go/traceback';
 import { runsTest } from '../engine/stuck';
-import type { Goroutine, Outcome } from '../engine/types';
+import type { Goroutine, GoTestOutcome } from '../engine/types';
 
 /** The lab's network ends any call within 7 s, so a shorter wait may still end by itself. */
 const LONG_WAIT_MS = 10_000;
 
 /** The test's own goroutine, or else the one that has waited longest for a lock. Only the student's lines count. */
 export function blockedIn(
-  { cause, goroutines }: Extract<Outcome, { kind: 'hang' }>,
+  { cause, goroutines }: Extract<GoTestOutcome, { kind: 'hang' }>,
   nameOf: NameOf,
 ): BlockedGoroutine | undefined {
   if (cause !== 'deadlock' && cause !== 'timeout') return undefined;

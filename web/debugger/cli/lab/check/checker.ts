@@ -1,7 +1,7 @@
 /** `check` in one of MIT's labs. It joins `test` and `search`, and has no diagnosis of its own. */
 import { stat } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
-import type { CheckState, Part } from '../../../grading/check/check';
+import type { CheckState, CheckPart } from '../../../grading/check/check';
 import { foundIn } from '../../../grading/found-schedule';
 import { Budget } from '../../go/budget';
 import {
@@ -119,7 +119,7 @@ async function prepare(
     { selected: 'error' in work ? [] : work.tests, all: 'error' in work ? [] : work.binary.tests },
   );
 
-  const parts: Part[] = [];
+  const parts: CheckPart[] = [];
   let session: Session | undefined;
   let conclude = (state: CheckState): CheckState => state;
 
@@ -184,7 +184,7 @@ async function targetOf(path: string, select: Selector): Promise<Target> {
   return { folder: folders[0]! };
 }
 
-function untestedPart({ result, error }: Untested, folder: string, findings: Findings): Part {
+function untestedPart({ result, error }: Untested, folder: string, findings: Findings): CheckPart {
   const stage = { id: 'tests', title: 'passes its tests' };
   return {
     stages: [{ ...stage, status: 'not-checked' }],
@@ -213,7 +213,7 @@ async function labSearchPart(
   search: Omit<GoSearch, 'kind'>,
   findings: Findings,
   tests: { selected: readonly SelectedTest[]; all: readonly string[] },
-): Promise<Part> {
+): Promise<CheckPart> {
   const isService = await holdsService(search.path);
   const outOfReach = isService && (await whyServiceIsOutOfReach(search.path, tests.selected, tests.all));
   const isRaftItself = await ownCodeIn(search.path).then(isRaft, () => false);

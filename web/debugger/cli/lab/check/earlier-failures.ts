@@ -1,5 +1,5 @@
 /** The stage for the tests that have failed before, and what a check says about them at its end. */
-import type { CheckState, Part, PartResult, Retry } from '../../../grading/check/check';
+import type { CheckState, CheckPart, PartResult, Retry } from '../../../grading/check/check';
 import { goingOnAfterErrors, noRetry } from '../../go/check';
 import type { SelectedTest } from '../../go-test/pattern';
 import { counted } from '../../go-test/text';
@@ -43,7 +43,7 @@ export function earlierFailures({ work, record }: Session): EarlierFailure[] {
   });
 }
 
-export function earlierFailureParts(session: Session, earlier: readonly EarlierFailure[]): Part[] {
+export function earlierFailureParts(session: Session, earlier: readonly EarlierFailure[]): CheckPart[] {
   const { work, budget, findings, record } = session;
   if (earlier.length === 0) return [];
 
@@ -54,7 +54,7 @@ export function earlierFailureParts(session: Session, earlier: readonly EarlierF
       : `passes the ${names.length} tests that failed earlier`;
   const stage = { id: 'last-failure', title };
 
-  const run: Part['run'] = async (reportActivity) => {
+  const run: CheckPart['run'] = async (reportActivity) => {
     const due = earlier.filter(({ test }) => findings.passed.some((passed) => passed.test === test));
     if (due.length === 0) return { stages: [] };
 
@@ -92,7 +92,12 @@ export function earlierFailureParts(session: Session, earlier: readonly EarlierF
     return { stages: [{ ...stage, status: open.length > 0 ? 'unknown' : 'passed', note: notes.join('; ') }] };
   };
 
-  const part: Part = { stages: [{ ...stage, status: 'not-checked' }], isSlow: true, retry: noRetry, run };
+  const part: CheckPart = {
+    stages: [{ ...stage, status: 'not-checked' }],
+    isSlow: true,
+    retry: noRetry,
+    run,
+  };
   return [goingOnAfterErrors(work.interrupt, part)];
 }
 

@@ -2,7 +2,7 @@
 import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { CheckStage, TestExplanation, TestReport } from '../../../core/pkg/raft_debugger.js';
-import type { Part, PartResult } from '../../../grading/check/check';
+import type { CheckPart, PartResult } from '../../../grading/check/check';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { Terminal } from '../../../../cli/terminal';
 import { problemOfTest } from '../../check/brief';
@@ -30,7 +30,7 @@ const RUNS_PER_MINUTE = 10;
 /** Both stages of a check use one build. */
 const builds = new WeakMap<Session, Promise<BuiltForRecording>>();
 
-export function passingRunsPart(session: Session): Part {
+export function passingRunsPart(session: Session): CheckPart {
   const { work, findings, budget } = session;
   const stage = { id: 'rules', title: 'keeps the rules in passing runs' };
 

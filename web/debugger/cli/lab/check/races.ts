@@ -5,7 +5,7 @@ import {
   type CheckStage,
   type TestExplanation,
 } from '../../../core/pkg/raft_debugger.js';
-import type { Part, PartResult } from '../../../grading/check/check';
+import type { CheckPart, PartResult } from '../../../grading/check/check';
 import { reasonOf } from '../../../../src/workers/serve';
 import { cannotRun, goingOnAfterErrors, noRetry } from '../../go/check';
 import { excerptText } from '../../search/bug-text';
@@ -188,7 +188,7 @@ async function explainRace(
   return { explanation: (await analyze(asked)).explanation, paths };
 }
 
-export function racesPart(session: Session): Part {
+export function racesPart(session: Session): CheckPart {
   const { work, budget, findings } = session;
   const stage = { id: 'races', title: 'shows no data race' };
 

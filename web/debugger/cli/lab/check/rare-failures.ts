@@ -1,6 +1,6 @@
 /** The stages that run the passing tests again and again: with more seeds, and with one slow place per seed. */
 import type { CheckStage } from '../../../core/pkg/raft_debugger.js';
-import type { Part, PartResult } from '../../../grading/check/check';
+import type { CheckPart, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { Terminal } from '../../../../cli/terminal';
 import { resultWithoutReplay, type Work } from '../../go-test/runs';
@@ -27,7 +27,7 @@ const MAX_ROUNDS = 4;
 type Stage = Pick<CheckStage, 'id' | 'title'>;
 
 /** A stage that has nothing to do while no test passes. */
-function partOf(session: Session, stage: Stage, run: Part['run']): Part {
+function partOf(session: Session, stage: Stage, run: CheckPart['run']): CheckPart {
   return {
     stages: [{ ...stage, status: 'not-checked' }],
     isSlow: true,
@@ -110,7 +110,7 @@ function inconclusiveStage(
   return cannotRun(stage, `${counts}, such as ${test.name} with seed ${seed}`);
 }
 
-export function moreSeedsPart(session: Session): Part {
+export function moreSeedsPart(session: Session): CheckPart {
   const { work, budget } = session;
   const stage = { id: 'seeds', title: 'passes with more seeds' };
 
@@ -120,7 +120,7 @@ export function moreSeedsPart(session: Session): Part {
   });
 }
 
-export function slowPlacesPart(session: Session): Part {
+export function slowPlacesPart(session: Session): CheckPart {
   const { budget, findings } = session;
   const work = withSlowPlaces(session.work);
   const stage = { id: 'slow-places', title: 'passes with one slow place per seed' };

@@ -1,6 +1,6 @@
 /** What the stages of one check of a lab share. */
 import type { TestReport } from '../../../core/pkg/raft_debugger.js';
-import type { Part } from '../../../grading/check/check';
+import type { CheckPart } from '../../../grading/check/check';
 import type { BriefedProblem } from '../../check/brief';
 import type { Budget } from '../../go/budget';
 import type { Workspace } from '../../go/workspace';
@@ -78,7 +78,7 @@ export interface Findings {
   /** For the terminal: the first run that hung only with our pause, and has no verdict. */
   inconclusive?: string;
   /** Reports the failure of an optional challenge, once the other stages have passed. */
-  failedChallenge?: Part['run'];
+  failedChallenge?: CheckPart['run'];
   /** Tests that have failed only on a count of RPCs or bytes. The check goes on without them. */
   overLimit: ExplainedFailure[];
   badRun?: BadRun;

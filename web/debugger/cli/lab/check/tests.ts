@@ -1,6 +1,6 @@
 /** The first stages of a lab's check: each test once, part by part. */
 import type { CheckStage } from '../../../core/pkg/raft_debugger.js';
-import type { Part, PartResult } from '../../../grading/check/check';
+import type { CheckPart, PartResult } from '../../../grading/check/check';
 import { cannotRun, noRetry } from '../../go/check';
 import { replayOf } from '../../go-test/runs';
 import { SURVEY_SEED, turnsOf } from '../../go-test/slow-places';
@@ -18,13 +18,13 @@ import {
 import { labPartsOf, whyNotBegun, type LabPart } from './lab-parts';
 import type { ExplainedFailure, NextStep, Session } from './session';
 
-export function testParts(session: Session): Part[] {
+export function testParts(session: Session): CheckPart[] {
   const parts = labPartsOf(session.work.tests);
   return parts.map((part) => testPart(session, part, parts));
 }
 
 /** Ends the check with the first failure that was held back. Its row is already printed. */
-export const overLimitPart = ({ findings }: Session): Part => ({
+export const overLimitPart = ({ findings }: Session): CheckPart => ({
   stages: [],
   isSlow: false,
   retry: noRetry,
@@ -40,7 +40,7 @@ export const overLimitPart = ({ findings }: Session): Part => ({
 });
 
 /** The code cannot tell whether a challenge was attempted. So its failure comes last, where it hides no other bug. */
-export const failedChallengePart = ({ findings }: Session): Part => ({
+export const failedChallengePart = ({ findings }: Session): CheckPart => ({
   stages: [],
   isSlow: false,
   retry: noRetry,
@@ -99,7 +99,7 @@ async function asNextStep(
   return { stages: [{ ...stage, status: 'not-checked', note: 'not begun' }] };
 }
 
-function testPart(session: Session, part: LabPart, all: readonly LabPart[]): Part {
+function testPart(session: Session, part: LabPart, all: readonly LabPart[]): CheckPart {
   const { work, findings } = session;
   const stage = { id: idOf(part), title: titleOf(part, all) };
 

@@ -1,7 +1,7 @@
 /** One process of a replay, in two builds. The search's own build takes each step, and the one with sites follows it. */
 import { Decisions, WALL_CLOCK } from '../../../runtimes/go/decisions';
 import type { goGuest } from '../../../runtimes/go/process';
-import type { Launch, Process, Step } from '../../../runtimes/guest';
+import type { Launch, Process, GuestStep } from '../../../runtimes/guest';
 import { wireIn } from '../../../runtimes/replay/trace';
 import type { GoFacts } from '../../go-test/show/facts';
 import { Failure } from '../../../../cli/status';
@@ -65,11 +65,11 @@ export class FollowedProcess {
     });
   }
 
-  step(now: number, datagram: string | null): Step {
+  step(now: number, datagram: string | null): GuestStep {
     this.#decisions = new Decisions();
-    const step = this.#plain.step(now, datagram) as Step;
+    const step = this.#plain.step(now, datagram) as GuestStep;
 
-    const followed = this.#probed.step(now, datagram) as Step;
+    const followed = this.#probed.step(now, datagram) as GuestStep;
     if (behaviorIn(followed) !== behaviorIn(step)) throw new Failure(DIFFERENT_RUN);
 
     const last = step.output.at(-1);
@@ -84,9 +84,9 @@ export class FollowedProcess {
   }
 
   /** Takes a step that no question is about. */
-  stepAlone(now: number, datagram: string | null): Step {
+  stepAlone(now: number, datagram: string | null): GuestStep {
     this.#decisions = new Decisions();
-    return this.#plain.step(now, datagram) as Step;
+    return this.#plain.step(now, datagram) as GuestStep;
   }
 
   finish(now: number, isCrash: boolean): void {
@@ -98,7 +98,7 @@ export class FollowedProcess {
 }
 
 /** The step's messages, and the kinds of its other output. Sites change the stacks, so places are left out. */
-function behaviorIn({ output }: Step): string {
+function behaviorIn({ output }: GuestStep): string {
   const parts = output.map(([type, text]) =>
     type === 'report' ? `${/\w+/.exec(text)?.[0]}${wireIn(text)}` : type,
   );

@@ -1,5 +1,5 @@
 /** Runs all nodes of a Raft with a RawNode in one instance of Go. `playground/host.go` is the other side. */
-import type { Guest, Process, Step } from '../../guest';
+import type { Guest, Process, GuestStep } from '../../guest';
 import { goGuest, type GoProgram } from '../process';
 
 export function rawNodeGuest(program: GoProgram): Guest {
@@ -17,7 +17,7 @@ export function rawNodeGuest(program: GoProgram): Guest {
       return {
         step(now, datagram) {
           const input = start ?? datagram ?? 'tick';
-          const { wake, output } = instance.step(now, `${id} ${input}`) as Step;
+          const { wake, output } = instance.step(now, `${id} ${input}`) as GuestStep;
           // A node that has had no Raft so far has had no ticks either.
           if (input === 'tick' || nextTick < now) nextTick = now + tick;
           start = null;

@@ -7,7 +7,7 @@ import type { Cluster, Fact, Lack } from '../facts/facts';
 import { quoted, type Quote } from '../facts/line-index';
 import type { Loss } from '../losses/losses';
 import { isWholeList } from '../cluster/member-lists';
-import { commandsFor, type Step } from '../advice/next-steps';
+import { commandsFor, type AdviceStep } from '../advice/next-steps';
 import { problemOf, type Problem } from './problems';
 import { lastSigns, type Sign } from '../facts/signs';
 import { statedLosses } from './stated-losses';
@@ -37,7 +37,7 @@ export interface Excerpt {
   /** How many earlier annotations are left out. */
   leftOut: number;
   /** These only read and check. */
-  steps: Step[];
+  steps: AdviceStep[];
 }
 
 const MAX_ANNOTATIONS = 20;
@@ -72,7 +72,7 @@ function summaryOf({ facts, lacks }: Cluster): string {
   return `There is no verdict on the cluster, because we did not find ${listed(missing.map((lack) => words[lack]))}.`;
 }
 
-const FOR_A_VERDICT: Step = {
+const FOR_A_VERDICT: AdviceStep = {
   text: 'For a verdict, open the complete logs of all members together: one file each, at info level, with times and real addresses.',
 };
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { leaderRow, replicaName, rowsOf } from '../../../../src/engine/protocol/packed';
 import type { Action } from '../../../../src/engine/protocol/protocol';
 import { newRun } from '../../../../src/engine/run/new-run';
-import type { Part } from '../../../../src/state/controls/members';
+import type { MemberRole } from '../../../../src/state/controls/members';
 import { randomBelow, sampleSize, seeds } from '../../random';
 import { realPage } from '../../real-page';
 
@@ -15,7 +15,7 @@ const { changeMembers, currentPartOf, hasReadyLeader, wantedPartOf } =
 const { take } = await import('../../../../src/state/controls/offers');
 
 const frame = () => run.frame.value!;
-const parts = (of = currentPartOf): Part[] => rowsOf(frame()).map((row) => of(frame(), row));
+const parts = (of = currentPartOf): MemberRole[] => rowsOf(frame()).map((row) => of(frame(), row));
 const leader = () => replicaName(leaderRow(frame()));
 
 async function wait(ms: number): Promise<void> {
@@ -74,13 +74,13 @@ test.each([...FAILED, ...seeds(sampleSize(100, 20))])('no click drops a change (
     failures = 0;
   }
 
-  async function click(edit: [number, Part][], send: () => Promise<string | null>): Promise<void> {
+  async function click(edit: [number, MemberRole][], send: () => Promise<string | null>): Promise<void> {
     const refusal = await send();
     const isRefused = refusal !== null && !refusal.includes('did not change as you asked');
     if (!isRefused) for (const [at, value] of edit) wanted[at] = value;
   }
 
-  const inDetails = (at: number, value: Part) => {
+  const inDetails = (at: number, value: MemberRole) => {
     const replica = replicaName(at);
     const as = value === 'learner' ? ({ as: 'learner' } as const) : {};
     const action: Action = value === 'none' ? { do: 'remove', replica } : { do: 'add', replica, ...as };
@@ -101,7 +101,7 @@ test.each([...FAILED, ...seeds(sampleSize(100, 20))])('no click drops a change (
   }
 
   function inDialog(adds: boolean): Promise<void> {
-    const chosen = Array.from({ length: below(3) }, (): [number, Part] => [row(), part()]);
+    const chosen = Array.from({ length: below(3) }, (): [number, MemberRole] => [row(), part()]);
     const edit = Object.fromEntries(chosen.map(([at, value]) => [replicaName(at), value]));
     const request = { ...(chosen.length > 0 && { edit }), ask: whom() };
 
