@@ -30,10 +30,10 @@ export function moment(name: string, text: string | undefined): number | undefin
 export const microseconds = (ms: number): number => Math.round(ms * 1000);
 
 /** Parses an option that holds a whole number within limits. */
-export function whole(name: string, text: string, least: number, most: number): number {
+export function whole(name: string, text: string, min: number, max: number): number {
   const value = numeral(text);
-  if (Number.isInteger(value) && value >= least && value <= most) return value;
-  throw new Failure(`--${name} is "${text}": expected a whole number from ${least} to ${most}`);
+  if (Number.isInteger(value) && value >= min && value <= max) return value;
+  throw new Failure(`--${name} is "${text}": expected a whole number from ${min} to ${max}`);
 }
 
 export function seedOf(text: string | undefined): number | undefined {

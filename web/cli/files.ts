@@ -35,33 +35,33 @@ export async function reading<T>(name: string, work: () => Promise<T>): Promise<
   }
 }
 
-/** The text of a file, or of standard input for "-". Refuses more than `most` bytes. */
+/** The text of a file, or of standard input for "-". Refuses more than `max` bytes. */
 export const readText = (
   name: string,
-  most = MAX_FILE_BYTES,
+  max = MAX_FILE_BYTES,
   decode: (bytes: Uint8Array<ArrayBuffer>) => string = decoded,
-): Promise<string> => reading(name, async () => decode(await bytesOf(name, most)));
+): Promise<string> => reading(name, async () => decode(await bytesOf(name, max)));
 
 /** Like `readText`, for a caller that decodes the bytes itself within `reading`. */
-export async function bytesOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {
-  const refused = new NoText(`it ${tooLarge(most)}`);
-  if (name !== '-' && (await stat(name)).size > most) throw refused;
+export async function bytesOf(name: string, max: number): Promise<Uint8Array<ArrayBuffer>> {
+  const refused = new NoText(`it ${tooLarge(max)}`);
+  if (name !== '-' && (await stat(name)).size > max) throw refused;
   // A pipe has no size in advance.
-  const bytes = await beginningOf(name, most + 1);
-  if (bytes.length > most) throw refused;
+  const bytes = await beginningOf(name, max + 1);
+  if (bytes.length > max) throw refused;
   return bytes;
 }
 
-/** The first `most` bytes of a file or of standard input. */
-export async function beginningOf(name: string, most: number): Promise<Uint8Array<ArrayBuffer>> {
+/** The first `max` bytes of a file or of standard input. */
+export async function beginningOf(name: string, max: number): Promise<Uint8Array<ArrayBuffer>> {
   const chunks: Buffer[] = [];
   let length = 0;
   for await (const chunk of name === '-' ? process.stdin : createReadStream(name)) {
     chunks.push(chunk as Buffer);
     length += (chunk as Buffer).length;
-    if (length >= most) break;
+    if (length >= max) break;
   }
-  return new Uint8Array(Buffer.concat(chunks, Math.min(length, most)));
+  return new Uint8Array(Buffer.concat(chunks, Math.min(length, max)));
 }
 
 /** Checks that an output file is writable before the work starts, without creating it. */

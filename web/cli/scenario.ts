@@ -79,9 +79,9 @@ export function endOf(core: Core, { saved }: Scenario, ms: number | undefined): 
 export const notesOnEnd = (core: Core, { saved }: Scenario, end: End): string[] =>
   end === saved?.moment ? [] : notesOnLateActions(core, end.now);
 
-/** Runs at most `most` events, and returns whether the end is reached. A violation only interrupts the run. */
-export function runTowards(queue: Queue, { now, processed }: End, most: number): boolean {
-  return queue.runUntil(now, Math.min(most, processed - queue.processed)) || queue.processed >= processed;
+/** Runs at most `max` events, and returns whether the end is reached. A violation only interrupts the run. */
+export function runTowards(queue: Queue, { now, processed }: End, max: number): boolean {
+  return queue.runUntil(now, Math.min(max, processed - queue.processed)) || queue.processed >= processed;
 }
 
 function runIn(file: string, text: string): SharedRun {

@@ -32,8 +32,8 @@ const inThread: Connect = (hear) => {
   return { send: (call) => worker.postMessage(call), end: () => void worker.terminate() };
 };
 
-export const startThreads = (most: number): Pool<Thread> =>
-  new Pool<Thread>(() => new Remote(inThread), most, availableParallelism());
+export const startThreads = (max: number): Pool<Thread> =>
+  new Pool<Thread>(() => new Remote(inThread), max, availableParallelism());
 
 /** Ends the command with the reason why a call failed. */
 export function asFailure(why: unknown): never {

@@ -77,9 +77,9 @@ export async function startProcesses(folder, { port, sessions_kept, ...others } 
   return processes;
 }
 
-function checkNumber(what, value, least, most) {
-  if (value === undefined || (Number.isInteger(value) && value >= least && value <= most)) return;
-  throw new UserError(`${what} must be a whole number from ${least} to ${most}.`);
+function checkNumber(what, value, min, max) {
+  if (value === undefined || (Number.isInteger(value) && value >= min && value <= max)) return;
+  throw new UserError(`${what} must be a whole number from ${min} to ${max}.`);
 }
 
 /** A replica's ID, from its ID or its name, such as S1. */

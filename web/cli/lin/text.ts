@@ -76,16 +76,16 @@ function explained(
 ): string[] {
   const ordered = keys.filter(({ points }) => points.length > 0);
   const shown = all ? ordered : ordered.slice(0, MAX_KEYS);
-  const most = all ? Infinity : Math.ceil(MAX_ORDERED / shown.length);
+  const max = all ? Infinity : Math.ceil(MAX_ORDERED / shown.length);
   const lines = shown.flatMap((key) => [
     `${named(key)}: in this order`,
     ...key.points
-      .slice(0, most)
+      .slice(0, max)
       .map(({ operation: at }) => `    ${describeOperation(at, operations[at]!, all)}`),
-    ...(key.points.length > most ? [`    and ${plural(key.points.length - most, 'other')}`] : []),
+    ...(key.points.length > max ? [`    and ${plural(key.points.length - max, 'other')}`] : []),
   ]);
   const left = ordered.length - shown.length;
-  const isWhole = left === 0 && ordered.every(({ points }) => points.length <= most);
+  const isWhole = left === 0 && ordered.every(({ points }) => points.length <= max);
   return [
     ...lines,
     ...(left > 0 ? [`  and ${plural(left, 'other key')}`] : []),

@@ -81,10 +81,10 @@ type Given = Partial<Record<(typeof NUMBERS)[number] | (typeof SWITCHES)[number]
 
 /** The preset of the first rule that is off, changed by the options. */
 function boundsOf(given: Given, [first]: string[]): Bounds {
-  const { usual, least, most, presets } = explore_choices();
+  const { usual, least: min, most: max, presets } = explore_choices();
   const bounds = { ...(presets.find(({ rule }) => rule === first)?.bounds ?? usual) };
   for (const name of NUMBERS)
-    bounds[name] = whole(name, given[name] ?? `${bounds[name]}`, least[name], most[name]);
+    bounds[name] = whole(name, given[name] ?? `${bounds[name]}`, min[name], max[name]);
   for (const [option, name] of SWITCHES) {
     const text = given[option];
     if (text === 'yes' || text === 'no') bounds[name] = text === 'yes';

@@ -107,8 +107,8 @@ interface Gradebook {
 function columnIn(classList: ClassList, name?: string, assignment?: AssignmentSummary): GradeColumn | null {
   if (name !== undefined) return columnNamed(classList, name);
 
-  const most = rounded(Object.values(assignment?.points ?? {}).reduce((sum, points) => sum + points, 0));
-  return columnFor(classList, assignment?.title ?? '', most);
+  const maxPoints = rounded(Object.values(assignment?.points ?? {}).reduce((sum, points) => sum + points, 0));
+  return columnFor(classList, assignment?.title ?? '', maxPoints);
 }
 
 function columnList(rows: ClassList['rows'], header: number): string {
@@ -441,19 +441,19 @@ function notesOnColumns(classList: ClassList, { students }: ClassTable): string[
 /** Returns what to ask the teacher, if the options and the list leave the column's maximum open. */
 function maximumFor(
   { classList, column }: Gradebook,
-  most: number,
+  max: number,
   { outOf, scales }: GradeOutput,
 ): number | string {
   if (outOf !== undefined) return outOf;
-  if (scales === false || column.index === null) return most;
+  if (scales === false || column.index === null) return max;
 
   const asTheyAre = '--scale no to enter them as they are';
   if (Number.isNaN(maximumOf(classList, column)))
-    return `The list states no maximum for "${column.heading}", and the totals are out of ${most}. Add --out-of with the column's maximum to scale them, or ${asTheyAre}.`;
+    return `The list states no maximum for "${column.heading}", and the totals are out of ${max}. Add --out-of with the column's maximum to scale them, or ${asTheyAre}.`;
 
-  const stated = proposedMaximum(classList, column, most);
-  if (scales || stated === most) return stated;
-  return `"${column.heading}" is out of ${stated}, but the totals are out of ${most}. Add --scale yes to scale them, or ${asTheyAre}.`;
+  const stated = proposedMaximum(classList, column, max);
+  if (scales || stated === max) return stated;
+  return `"${column.heading}" is out of ${stated}, but the totals are out of ${max}. Add --scale yes to scale them, or ${asTheyAre}.`;
 }
 
 const ASKS_DECIMAL_MARK =
@@ -464,7 +464,7 @@ async function writeClassTable(classTable: ClassTable, wanted: GradeOutput): Pro
   if (!gradebook) return writeText(file, (file === '-' ? '' : BYTE_ORDER_MARK) + tableAsCsv(classTable));
 
   const refusal = (question: string) => new Failure(`${plain(question)}\nNo gradebook was written.`);
-  const outOf = maximumFor(gradebook, classTable.most, wanted);
+  const outOf = maximumFor(gradebook, classTable.maxPoints, wanted);
   if (typeof outOf === 'string') throw refusal(outOf);
 
   const { classList, column } = gradebook;

@@ -60,10 +60,10 @@ const startOf = async (content: Blob | Error): Promise<string> =>
           .catch(() => '')
       ).replace(/[\0\ufffd]/g, '');
 
-export async function load({ path, content }: Candidate, most = MAX_CHARACTERS): Promise<Loaded> {
+export async function load({ path, content }: Candidate, max = MAX_CHARACTERS): Promise<Loaded> {
   try {
     if (content instanceof Error) throw content;
-    if (content.size > most) throw new NoText(`it ${tooLarge(most)}`);
+    if (content.size > max) throw new NoText(`it ${tooLarge(max)}`);
     const bytes = await content.arrayBuffer().catch(() => {
       throw new NoText('it cannot be read');
     });

@@ -3,14 +3,14 @@
 interface WholeProps {
   label: string;
   value: number;
-  least: number;
-  most: number;
+  min: number;
+  max: number;
   set(value: number): void;
 }
 
-export function Whole({ label, value, least, most, set }: WholeProps) {
+export function Whole({ label, value, min, max, set }: WholeProps) {
   const take = (input: HTMLInputElement): void => {
-    input.valueAsNumber = Math.min(most, Math.max(least, Math.round(input.valueAsNumber) || 0));
+    input.valueAsNumber = Math.min(max, Math.max(min, Math.round(input.valueAsNumber) || 0));
     set(input.valueAsNumber);
   };
   return (
@@ -19,8 +19,8 @@ export function Whole({ label, value, least, most, set }: WholeProps) {
       <input
         key={value}
         type="number"
-        min={least}
-        max={most}
+        min={min}
+        max={max}
         defaultValue={value}
         onChange={(e) => take(e.currentTarget)}
       />

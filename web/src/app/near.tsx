@@ -229,6 +229,6 @@ function place(bar: HTMLElement, at: Point, reach: number, layout: Layout): void
     const away = Math.max(0, top - y - gap, y - gap - top - height) * COST_OF_DISTANCE;
     return { left, top, cost: obstacles.reduce((sum, { box, weight }) => sum + covered(box) * weight, away) };
   });
-  const best = places.reduce((least, other) => (other.cost < least.cost ? other : least));
+  const best = places.reduce((min, other) => (other.cost < min.cost ? other : min));
   bar.style.translate = `${Math.round(best.left - room.left)}px ${Math.round(best.top - room.top)}px`;
 }

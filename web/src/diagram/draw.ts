@@ -211,10 +211,10 @@ function drawCells(pen: Pen, drawing: Drawing): void {
   const { cells } = stretch;
   const count = cellCount(drawing);
   const [first, step] = [cells[CELLS.FROM]!, cells[CELLS.WIDTH]!];
-  let [most, mostLost] = [1, 1];
+  let [max, maxLost] = [1, 1];
   for (let at = CELLS.COUNTS; at < cells.length; at += SHADE.STRIDE) {
-    most = Math.max(most, total(cells, at));
-    mostLost = Math.max(mostLost, cells[at + SHADE.LOST]!);
+    max = Math.max(max, total(cells, at));
+    maxLost = Math.max(maxLost, cells[at + SHADE.LOST]!);
   }
   const [up, down] = [rows.pitch * 0.56 - 6, rows.pitch * 0.36 - 5];
   for (let cell = 0; cell < count; cell++) {
@@ -225,7 +225,7 @@ function drawCells(pen: Pen, drawing: Drawing): void {
       const at = countsAt(drawing, cell, row);
       const sum = total(cells, at);
       // A square-root scale keeps small counts visible beside large ones.
-      const height = Math.sqrt(sum / most) * up;
+      const height = Math.sqrt(sum / max) * up;
       let base = y - 6;
       for (const { colour, kinds } of FAMILIES) {
         const part = kinds.reduce<number>((own, kind) => own + cells[at + kind]!, 0);
@@ -236,7 +236,7 @@ function drawCells(pen: Pen, drawing: Drawing): void {
       }
       const lost = cells[at + SHADE.LOST]!;
       if (lost > 0) {
-        const deep = Math.max(Math.sqrt(lost / mostLost) * down, 1.5);
+        const deep = Math.max(Math.sqrt(lost / maxLost) * down, 1.5);
         pen.rect(x, y + 6, end - x, deep, { fill: palette.bad });
       }
     }

@@ -69,12 +69,12 @@ const NEAR = 6;
 
 /** The offset of the arrow nearest to a point; −1 if none is close. */
 export function arrowAt(viewport: Viewport, x: number, y: number, near = NEAR): number {
-  let [best, least] = [-1, near];
+  let [best, min] = [-1, near];
   for (const at of arrowsSeen(viewport)) {
     const line = lineOf(viewport, at);
     if (Math.max(line.x1, line.x) < x - near || Math.min(line.x1, line.x) > x + near) continue;
     const away = distance(line, x, y);
-    if (away < least) [best, least] = [at, away];
+    if (away < min) [best, min] = [at, away];
   }
   return best;
 }

@@ -129,7 +129,7 @@ export const wanted = computed<Wanted | null>(() => {
   return {
     from: Math.max(Math.floor(first), 0),
     to: Math.max(Math.ceil(last), 1),
-    mostArrows: Math.round(width * ARROWS),
+    maxArrows: Math.round(width * ARROWS),
     parts: Math.max(Math.round(((1 + 2 * BESIDE) * width) / PART), 1),
   };
 });

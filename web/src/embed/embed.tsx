@@ -6,7 +6,7 @@ import { Toolbar } from '../app/toolbar';
 import { ViewSwitch } from '../stage/view/view-switch';
 import { openDialog } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
-import { LEAST_RING_HEIGHT, leastTableHeight } from './least-height';
+import { MIN_RING_HEIGHT, minTableHeight } from './min-height';
 import { Announcer } from '../panels/announcer';
 import { SeekProgress } from '../panels/seek-progress';
 import { Notices } from '../ui/notices';
@@ -80,7 +80,7 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
   const has = (panel: Panel) => panels.includes(panel) || (panel === 'inspector' && answers);
   // A stage shows the logs itself, as a table.
   const hasStage = has('stage') || has('logs');
-  const leastHeight = has('logs') ? leastTableHeight.value : LEAST_RING_HEIGHT;
+  const minHeight = has('logs') ? minTableHeight.value : MIN_RING_HEIGHT;
   const below = BELOW.filter(has);
   const side = SIDE.filter(has);
   return (
@@ -92,7 +92,7 @@ function Embed({ panels, wrong }: Pick<Parameters, 'panels' | 'wrong'>) {
       ))}
       {hasStage ? null : <ViolationBanner />}
       <div class="embed-body" data-side={side.length > 0}>
-        <div class="embed-main" style={{ '--least-embedded-stage': `${leastHeight}px` }}>
+        <div class="embed-main" style={{ '--least-embedded-stage': `${minHeight}px` }}>
           {hasStage ? <EmbeddedStage panels={panels} /> : null}
           {below.map(panelNamed)}
         </div>

@@ -21,7 +21,7 @@ const FILES = {
 export async function saveJournal(
   format: JournalFormat,
   pace: Pace,
-  most = MAX_CHARACTERS,
+  max = MAX_CHARACTERS,
 ): Promise<string | ExportError> {
   pause();
   const parts: string[] = [];
@@ -37,9 +37,9 @@ export async function saveJournal(
     parts.push(answer.text);
     length += answer.text.length;
     pace.at(answer.share);
-    if (length > most) {
+    if (length > max) {
       return new ExportError(
-        `The trace exceeds the page’s limit of ${most.toLocaleString('en')} characters. Save the run, and use: raft-playground trace RUN --format ${format}`,
+        `The trace exceeds the page’s limit of ${max.toLocaleString('en')} characters. Save the run, and use: raft-playground trace RUN --format ${format}`,
       );
     }
     if (answer.done) break;

@@ -49,9 +49,9 @@ export const isUnmarkedUtf16 = (text: string): boolean => /[^\0]([\0\x04\x06\x0e
 /** For a file that begins with these bytes, and may have wrong ones. They become U+FFFD. */
 export const tolerantDecoder = (start: Uint8Array) => new TextDecoder(getBOMEncoding(start) ?? 'UTF-8');
 
-/** Reads a file that a person chose or dropped, if it has at most `most` bytes. */
-export async function textOf(file: Blob, most: number): Promise<string> {
-  if (file.size > most) throw new NoText(tooLarge(most));
+/** Reads a file that a person chose or dropped, if it has at most `max` bytes. */
+export async function textOf(file: Blob, max: number): Promise<string> {
+  if (file.size > max) throw new NoText(tooLarge(max));
   const bytes = await file.arrayBuffer().catch(() => {
     throw new NoText('it cannot be read');
   });
@@ -62,7 +62,7 @@ export async function textOf(file: Blob, most: number): Promise<string> {
 export const isZipName = (name: string): boolean => /\.zip$/i.test(name);
 
 /** The message for a file that is larger. */
-export function tooLarge(most: number): string {
-  const size = most < 1_000_000 ? `${most / 1000} kB` : `${most / 1_000_000} MB`;
+export function tooLarge(max: number): string {
+  const size = max < 1_000_000 ? `${max / 1000} kB` : `${max / 1_000_000} MB`;
   return `is larger than the ${size} limit`;
 }

@@ -14,19 +14,19 @@ class TooLarge extends BadZip {}
 
 /** Counts what is unpacked. A zip in a zip has a budget of its own, and also uses up that of the outer one. */
 export class Budget {
-  readonly #most: number;
+  readonly #max: number;
   readonly #outer: Budget | undefined;
   #spent = 0;
 
-  constructor(most = MAX_UNPACKED, outer?: Budget) {
-    this.#most = most;
+  constructor(max = MAX_UNPACKED, outer?: Budget) {
+    this.#max = max;
     this.#outer = outer;
   }
 
   /** Throws, and spends nothing, if these bytes are too many. */
   spend(bytes: number): void {
-    if (this.#spent + bytes > this.#most)
-      throw new TooLarge(`it unpacks to more than the ${this.#most / 1e6} MB limit. Unpack it yourself`);
+    if (this.#spent + bytes > this.#max)
+      throw new TooLarge(`it unpacks to more than the ${this.#max / 1e6} MB limit. Unpack it yourself`);
     this.#outer?.spend(bytes);
     this.#spent += bytes;
   }
@@ -139,29 +139,29 @@ export interface Unpacked<Content = Blob> {
 }
 
 /**
- * Unpacks the first `most` bytes of each entry. Throws before it unpacks any if they exceed the budget. One damaged
+ * Unpacks the first `max` bytes of each entry. Throws before it unpacks any if they exceed the budget. One damaged
  * file does not stop the others.
  */
-export const unpack = (entries: readonly Entry[], budget: Budget, most = Infinity): Promise<Unpacked[]> =>
-  unpackWith(blobOf, entries, budget, most);
+export const unpack = (entries: readonly Entry[], budget: Budget, max = Infinity): Promise<Unpacked[]> =>
+  unpackWith(blobOf, entries, budget, max);
 
 /** The same for thousands of files. The small ones stay in memory. */
 export const unpackMany = (
   entries: readonly Entry[],
   budget: Budget,
-  most = Infinity,
-): Promise<Unpacked<Bytes>[]> => unpackWith(bytesOf, entries, budget, most);
+  max = Infinity,
+): Promise<Unpacked<Bytes>[]> => unpackWith(bytesOf, entries, budget, max);
 
 async function unpackWith<Content>(
-  contentOf: (entry: Entry, most: number) => Promise<Content>,
+  contentOf: (entry: Entry, max: number) => Promise<Content>,
   entries: readonly Entry[],
   budget: Budget,
-  most: number,
+  max: number,
 ): Promise<Unpacked<Content>[]> {
-  budget.spend(entries.reduce((sum, { size }) => sum + Math.min(size, most), 0));
+  budget.spend(entries.reduce((sum, { size }) => sum + Math.min(size, max), 0));
   const files: Unpacked<Content>[] = [];
   for (const entry of entries) {
-    const content = await contentOf(entry, most).catch((failure: unknown) => {
+    const content = await contentOf(entry, max).catch((failure: unknown) => {
       if (failure instanceof BadZip && !(failure instanceof TooLarge)) return failure;
       throw failure;
     });
@@ -172,8 +172,8 @@ async function unpackWith<Content>(
 
 const SMALL_FILE_BYTES = 16_000;
 
-async function bytesOf(entry: Entry, most: number): Promise<Bytes> {
-  if (entry.size > Math.min(SMALL_FILE_BYTES, most)) return blobOf(entry, most);
+async function bytesOf(entry: Entry, max: number): Promise<Bytes> {
+  if (entry.size > Math.min(SMALL_FILE_BYTES, max)) return blobOf(entry, max);
   const bytes = new Uint8Array(entry.size);
   let length = 0;
   for await (const piece of entry.pieces()) {
@@ -183,14 +183,14 @@ async function bytesOf(entry: Entry, most: number): Promise<Bytes> {
   return bytes;
 }
 
-async function blobOf(entry: Entry, most: number): Promise<Blob> {
+async function blobOf(entry: Entry, max: number): Promise<Blob> {
   // A browser keeps blobs outside the tab's heap.
   const parts: Blob[] = [];
-  let left = most;
+  let left = max;
   for await (const piece of entry.pieces()) {
     parts.push(new Blob([piece.subarray(0, left)]));
     left -= piece.length;
-    if (left <= 0 && entry.size > most) break;
+    if (left <= 0 && entry.size > max) break;
   }
   return new Blob(parts);
 }

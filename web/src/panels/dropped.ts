@@ -40,27 +40,27 @@ export interface Found {
 }
 
 /** A `Found` whose files are still loading. */
-type Scan = Omit<Found, 'files'> & FolderFilter & { files: Promise<Dropped>[]; most: number };
+type Scan = Omit<Found, 'files'> & FolderFilter & { files: Promise<Dropped>[]; max: number };
 
 /** Filters for the contents of a folder. */
 interface FolderFilter {
   wants(name: string): boolean;
   /** The scan takes one file more, which shows that the limit was exceeded. */
-  most?: number;
+  max?: number;
   /** Whether to enter a subfolder, given its path and the names in it. */
   enters?(path: string, names: string[]): boolean;
 }
 
 /** The files of a class's submissions. */
 export function filesOfDrop(transfer: DataTransfer): Promise<Found> {
-  return filesOfItems(itemsOf(transfer), { wants: isOfExport, most: MAX_SUBMISSIONS });
+  return filesOfItems(itemsOf(transfer), { wants: isOfExport, max: MAX_SUBMISSIONS });
 }
 
 export async function filesOfItems(items: readonly DropItem[], choice: FolderFilter): Promise<Found> {
-  const found: Scan = { files: [], skipped: [], unread: [], most: MAX_FILES, ...choice };
+  const found: Scan = { files: [], skipped: [], unread: [], max: MAX_FILES, ...choice };
   for (const { entry, file } of items) {
     if (entry?.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, MAX_DEPTH, found);
-    else if (file && found.files.length <= found.most)
+    else if (file && found.files.length <= found.max)
       found.files.push(Promise.resolve({ name: file.name, file }));
   }
   return { skipped: found.skipped, unread: found.unread, files: await Promise.all(found.files) };
@@ -87,7 +87,7 @@ async function takeFolder(folder: FileSystemDirectoryEntry, levelsLeft: number, 
   if (levelsLeft < MAX_DEPTH && found.enters?.(nameOf(folder), names) === false) return;
   if (!isWhole) found.unread.push(nameOf(folder));
   for (const entry of inOrder(entries)) {
-    if (found.files.length > found.most) return;
+    if (found.files.length > found.max) return;
     if (entry.isDirectory) await takeFolder(entry as FileSystemDirectoryEntry, levelsLeft - 1, found);
     else if (found.wants(entry.name)) found.files.push(fileOf(entry as FileSystemFileEntry));
     else if (!isSystemFile(entry.name)) found.skipped.push(nameOf(entry));

@@ -5,7 +5,7 @@ import { isBlocked, ringOrder } from '../stage/layout/partition';
 import { layoutOf, spotAt } from '../stage/layout/layout';
 import { restingShapes } from '../stage/scene/resting';
 import { WORDS, type Scene } from '../stage/scene/scene';
-import { centered, LEAST_FONT, termText } from '../stage/scene/tile';
+import { centered, MIN_FONT, termText } from '../stage/scene/tile';
 import { rowSizes, stubSizes, trayReach, type Trays } from '../stage/layout/trays';
 import { linkShape, wallsAndLinks, wallShape } from '../stage/scene/walls';
 
@@ -61,8 +61,8 @@ function termRange({ replicas }: Scene): Shape[] {
   const terms = replicas.flatMap(({ role, term }) => (role === 'down' || term === undefined ? [] : [term]));
   if (terms.length === 0) return [];
 
-  const [least, most] = [Math.min(...terms), Math.max(...terms)];
-  const text = least === most ? `term ${most}` : `terms ${least}–${most}`;
+  const [min, max] = [Math.min(...terms), Math.max(...terms)];
+  const text = min === max ? `term ${max}` : `terms ${min}–${max}`;
   const ground: Shape = { kind: 'rect', x: -36, y: -9, width: 72, height: 18, radius: 9, fill: 'bg' };
   const middle = { x: RING_SIZE.width / 2, y: RING_SIZE.height / 2 };
   return [grouped([ground, centered(text, 0, 0, 12, 'ink-2', true)], middle)];
@@ -89,7 +89,7 @@ export function tableThumbnail(scene: Scene, cuts: Cuts): Drawing {
     tile,
     gap: 2,
     padding: (pitch - tile.height) / 4,
-    font: LEAST_FONT,
+    font: MIN_FONT,
     view: 'table',
     columns,
   };
@@ -103,9 +103,9 @@ export function tableThumbnail(scene: Scene, cuts: Cuts): Drawing {
   const labels = scene.replicas.flatMap(({ role, term }, row): Shape[] => {
     if (!hasLabels || term === undefined) return [];
 
-    const text = role === 'down' ? WORDS.down : termText(term, LEAST_FONT, labelWidth, WORDS);
+    const text = role === 'down' ? WORDS.down : termText(term, MIN_FONT, labelWidth, WORDS);
     return [
-      { kind: 'text', x: x + trayReach(trays) + 5, y: spots[row]!.y, text, size: LEAST_FONT, fill: 'ink-2' },
+      { kind: 'text', x: x + trayReach(trays) + 5, y: spots[row]!.y, text, size: MIN_FONT, fill: 'ink-2' },
     ];
   });
   const words = tile.width < 36 ? { ...WORDS, index: '' } : WORDS;

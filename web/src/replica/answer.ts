@@ -114,8 +114,8 @@ export function answerText(given: ReplicaCase, answer: ReplicaAnswer, words: Wor
 /** No log of a case is longer. */
 const LAST_INDEX = 16;
 
-const isUpTo = (value: unknown, most: number): value is number =>
-  Number.isInteger(value) && (value as number) >= 0 && (value as number) <= most;
+const isUpTo = (value: unknown, max: number): value is number =>
+  Number.isInteger(value) && (value as number) >= 0 && (value as number) <= max;
 
 /** A stored answer, without the fields that the controls could not have entered. */
 export function answerIn(stored: unknown, given: ReplicaCase): ReplicaAnswer {

@@ -29,7 +29,7 @@ export interface Layout {
   isStacked: boolean;
 }
 
-const LEAST_COLUMNS = 3;
+const MIN_COLUMNS = 3;
 
 /** By the most columns that each suits. The smallest tile that she can tap is still a target of 44 px, and longer logs scroll. */
 const WIDE_TILES = [
@@ -52,12 +52,12 @@ export function layoutOf({ given, answer, isSmall }: CaseView, isNarrow: boolean
   const covered = message.kind === 'append-entries' ? message.prevLogIndex + message.entries.length : 0;
 
   // The tiles keep their size while she edits the log.
-  const planned = Math.max(LEAST_COLUMNS, log.length, covered);
+  const planned = Math.max(MIN_COLUMNS, log.length, covered);
   const narrowTiles = isSmall ? SMALL_TILES : NARROW_TILES;
   const tiles = isNarrow ? narrowTiles : WIDE_TILES;
 
   // The names of a leader's indexes take the room of more columns.
-  const crowded = isNarrow && followers ? Math.max(planned, LEAST_COLUMNS + 2) : planned;
+  const crowded = isNarrow && followers ? Math.max(planned, MIN_COLUMNS + 2) : planned;
   const { width, height, gap } = tiles.find(({ columns }) => crowded <= columns)!;
 
   return {
@@ -66,7 +66,7 @@ export function layoutOf({ given, answer, isSmall }: CaseView, isNarrow: boolean
     carriedTile: isNarrow ? NARROW_CARRIED_TILE : { width, height },
     pitch: width + gap,
     isNarrow,
-    isStacked: isNarrow && planned > LEAST_COLUMNS,
+    isStacked: isNarrow && planned > MIN_COLUMNS,
   };
 }
 

@@ -173,7 +173,7 @@ function RuleOff({ choices, off }: { choices: ExploreChoices; off: string[] }) {
 }
 
 function BoundsFields({
-  choices: { least, most },
+  choices: { least: min, most: max },
   plan: { bounds, rulesOff },
 }: {
   choices: ExploreChoices;
@@ -187,8 +187,8 @@ function BoundsFields({
           key={name}
           label={label}
           value={String(bounds[name])}
-          options={Array.from({ length: most[name] - least[name] + 1 }, (_, nth): [string, string] => {
-            const number = least[name] + nth;
+          options={Array.from({ length: max[name] - min[name] + 1 }, (_, nth): [string, string] => {
+            const number = min[name] + nth;
             return [String(number), name === 'replicas' || number === 0 ? String(number) : `up to ${number}`];
           })}
           set={(number) => set({ [name]: Number(number) })}

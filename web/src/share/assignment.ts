@@ -140,11 +140,11 @@ function pointsAt(value: unknown, place: string): Points {
 function listAt<T>(
   value: unknown,
   place: string,
-  most: number,
+  max: number,
   read: (one: unknown, place: string) => T,
 ): T[] {
   if (!Array.isArray(value)) throw new ValidationError(place, 'is missing or not a list');
-  if (value.length > most) throw new ValidationError(place, `has more than ${most} items`);
+  if (value.length > max) throw new ValidationError(place, `has more than ${max} items`);
   return value.map((one: unknown, nth) => read(one, `${place}[${nth}]`));
 }
 

@@ -35,7 +35,7 @@ function comparisonAt(value: unknown, place: string): SharedComparison {
   const { scenario, options, measure } = objectAt(value, place);
   const given = objectAt(options, `${place}.options`);
 
-  const option = <T>(key: string, read: (value: unknown, place: string, most: number) => T) =>
+  const option = <T>(key: string, read: (value: unknown, place: string, max: number) => T) =>
     given[key] === undefined ? undefined : read(given[key], `${place}.options.${key}`, 1e9);
 
   return {

@@ -10,21 +10,21 @@ export async function packed(text: string): Promise<string> {
   return base64Of(bytes).replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
 }
 
-/** Returns undefined for damaged input, and null as soon as the output exceeds `most` bytes. */
-export async function unpacked(letters: string, most: number): Promise<string | null | undefined> {
-  const text = await inflated(letters, most);
+/** Returns undefined for damaged input, and null as soon as the output exceeds `max` bytes. */
+export async function unpacked(letters: string, max: number): Promise<string | null | undefined> {
+  const text = await inflated(letters, max);
   if (text !== undefined) return text;
 
   // Mail wraps, quotes and escapes a link, and appends to it. The checksum tells whether undoing that worked.
   const repair = await import('./link-repair').catch(() => null);
   for (const repaired of repair?.repairsOf(letters) ?? []) {
-    const found = await inflated(repaired, most);
+    const found = await inflated(repaired, max);
     if (found !== undefined) return found;
   }
   return undefined;
 }
 
-async function inflated(letters: string, most: number): Promise<string | null | undefined> {
+async function inflated(letters: string, max: number): Promise<string | null | undefined> {
   const bytes = bytesOf(letters);
   if (!bytes) return undefined;
 
@@ -36,7 +36,7 @@ async function inflated(letters: string, most: number): Promise<string | null | 
       const { done, value } = await reader.read();
       if (done) return text + decoder.decode();
       length += value.length;
-      if (length > most) {
+      if (length > max) {
         await reader.cancel();
         return null;
       }

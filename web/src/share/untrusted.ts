@@ -15,14 +15,14 @@ export class ValidationError extends Error {
   }
 }
 
-/** Parses JSON of up to `most` bytes. Refuses missing, invalid or oversized values, and names their place. */
+/** Parses JSON of up to `max` bytes. Refuses missing, invalid or oversized values, and names their place. */
 export function readJson<T>(
   json: string,
   place: string,
-  most: number,
+  max: number,
   read: (value: unknown, place: string) => T,
 ): T | BadInput {
-  if (json.length > most) return { place, message: `exceeds the limit of ${most} bytes` };
+  if (json.length > max) return { place, message: `exceeds the limit of ${max} bytes` };
   let value: unknown;
   try {
     value = JSON.parse(json);
@@ -75,13 +75,13 @@ export function isDeeper(value: unknown, than: number): boolean {
   return than === 0 || Object.values(value).some((inner) => isDeeper(inner, than - 1));
 }
 
-export function integerAt(value: unknown, place: string, most: number): number {
-  if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= most) return value;
-  throw new ValidationError(place, `is not a whole number from 0 to ${most}`);
+export function integerAt(value: unknown, place: string, max: number): number {
+  if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max) return value;
+  throw new ValidationError(place, `is not a whole number from 0 to ${max}`);
 }
 
-export function textAt(value: unknown, place: string, most: number): string {
+export function textAt(value: unknown, place: string, max: number): string {
   if (typeof value !== 'string') throw new ValidationError(place, 'is not a string');
-  if (value.length > most) throw new ValidationError(place, `has more than ${most} characters`);
+  if (value.length > max) throw new ValidationError(place, `has more than ${max} characters`);
   return value;
 }

@@ -42,10 +42,10 @@ export function SetUp() {
             <TextField
               label="Title"
               of={title}
-              most={ASSIGNMENT_LIMITS.title}
+              max={ASSIGNMENT_LIMITS.title}
               hint="Distributed systems, week 5"
             />
-            <TextField label="Due" of={due} most={ASSIGNMENT_LIMITS.due} hint="Friday, December 4, 6 p.m." />
+            <TextField label="Due" of={due} max={ASSIGNMENT_LIMITS.due} hint="Friday, December 4, 6 p.m." />
             <Publish />
             <GradingOptions>
               <AutograderButton />
@@ -60,11 +60,11 @@ export function SetUp() {
 interface TextFieldProps {
   label: string;
   of: typeof title;
-  most: number;
+  max: number;
   hint: string;
 }
 
-function TextField({ label, of, most, hint }: TextFieldProps) {
+function TextField({ label, of, max, hint }: TextFieldProps) {
   const id = useId();
   return (
     <div class="field">
@@ -73,7 +73,7 @@ function TextField({ label, of, most, hint }: TextFieldProps) {
         id={id}
         type="text"
         autoComplete="off"
-        maxLength={most}
+        maxLength={max}
         placeholder={hint}
         value={of.value}
         onInput={(e) => (of.value = e.currentTarget.value)}

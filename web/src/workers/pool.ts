@@ -20,10 +20,10 @@ export class Pool<Worker extends Closable> {
   readonly #waiting: ((index: number) => void)[] = [];
   #isClosed = false;
 
-  /** Starts a worker for each core of the machine, but at most `most`. */
-  constructor(spawn: () => Worker, most: number, cores = navigator.hardwareConcurrency) {
+  /** Starts a worker for each core of the machine, but at most `max`. */
+  constructor(spawn: () => Worker, max: number, cores = navigator.hardwareConcurrency) {
     this.#spawn = spawn;
-    this.workers = Array.from({ length: Math.max(Math.min(cores, most), 1) }, () => spawn());
+    this.workers = Array.from({ length: Math.max(Math.min(cores, max), 1) }, () => spawn());
     this.#free = [...this.workers.keys()];
   }
 

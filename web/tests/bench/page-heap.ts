@@ -18,7 +18,7 @@ interface Usage {
 /** Heap samples per measurement. The page keeps running, so any one sample includes fresh allocations. */
 const LOOKS = 12;
 
-async function least(look: () => Promise<number>): Promise<number> {
+async function min(look: () => Promise<number>): Promise<number> {
   let found = Infinity;
   for (let nth = 0; nth < LOOKS; nth++) found = Math.min(found, await look());
   return found;
@@ -34,8 +34,8 @@ export async function heap(bench: Bench): Promise<Record<string, number>> {
   while ((await clock(page)) < WARM_UP) await page.waitForTimeout(100);
   await setSpeed(page, '1');
   const look = async (): Promise<Usage> => ({
-    page: await least(() => threads.inPage()),
-    workers: await least(() => threads.inWorkers()),
+    page: await min(() => threads.inPage()),
+    workers: await min(() => threads.inWorkers()),
     events: await counter(page, 'Events'),
   });
   const before = await look();

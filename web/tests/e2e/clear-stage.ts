@@ -6,7 +6,7 @@ export const REGIONS = {
 };
 
 /** Runs in the page. */
-export function problemsOnStage(leastCircle: number): string[] {
+export function problemsOnStage(minCircle: number): string[] {
   const boxesOf = (selector: string) =>
     [...document.querySelectorAll(selector)]
       .map((element) => ({ element, box: element.getBoundingClientRect() }))
@@ -29,7 +29,7 @@ export function problemsOnStage(leastCircle: number): string[] {
   for (const { element, box } of bodies) {
     const isSeen = document.elementFromPoint(box.x + box.width / 2, box.y + box.height / 2) === element;
     if (!isSeen) problems.push(`${element.parentElement!.textContent} is hidden`);
-    if (element.matches('circle') && box.width < leastCircle) problems.push(`a circle of ${box.width} px`);
+    if (element.matches('circle') && box.width < minCircle) problems.push(`a circle of ${box.width} px`);
   }
 
   for (const { element, box: outer } of labels) {

@@ -148,19 +148,19 @@ const SIZES = [
 
 /** Scrolls as a reader can, and returns the panels of which less than their least height or the whole room shows. */
 function hiddenPanels(wanted: (readonly [Panel, [string, number]])[]): Panel[] {
-  const isShown = (selector: string, least: number): boolean => {
+  const isShown = (selector: string, min: number): boolean => {
     const content = document.querySelector(selector);
-    if (!content || content.getBoundingClientRect().height < least) return false;
+    if (!content || content.getBoundingClientRect().height < min) return false;
 
     let seen = content.getBoundingClientRect().height;
     for (let outer = content.parentElement; outer; outer = outer.parentElement) {
       const [box, room] = [content.getBoundingClientRect(), outer.getBoundingClientRect()];
       const { overflowY } = getComputedStyle(outer);
-      if (overflowY === 'auto') return seen >= least && room.height >= 100 && room.bottom <= innerHeight + 1;
+      if (overflowY === 'auto') return seen >= min && room.height >= 100 && room.bottom <= innerHeight + 1;
       if (overflowY !== 'visible')
         seen = Math.min(seen, Math.min(box.bottom, room.bottom) - Math.max(box.top, room.top));
     }
-    return seen >= least && content.getBoundingClientRect().bottom <= innerHeight + 1;
+    return seen >= min && content.getBoundingClientRect().bottom <= innerHeight + 1;
   };
   return wanted.filter(([, content]) => !isShown(...content)).map(([panel]) => panel);
 }

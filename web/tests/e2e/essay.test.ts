@@ -161,7 +161,7 @@ test.for([{ width: 1366, height: 768 }, PHONE])(
   },
 );
 
-const leastFontIn = (figure: Locator): Promise<number> =>
+const minFontIn = (figure: Locator): Promise<number> =>
   figure
     .locator('.scene text')
     .evaluateAll((texts: SVGTextElement[]) =>
@@ -169,19 +169,19 @@ const leastFontIn = (figure: Locator): Promise<number> =>
     );
 
 test.for([
-  { width: 1366, height: 768, least: 20 },
-  { width: 844, height: 390, least: 11 },
-  { ...PHONE, least: 11 },
+  { width: 1366, height: 768, min: 20 },
+  { width: 844, height: 390, min: 11 },
+  { ...PHONE, min: 11 },
 ])(
   'at $width px, the lecture has the site’s header, and no figure has text under $least px',
-  async ({ least, ...viewport }, { open }) => {
+  async ({ min, ...viewport }, { open }) => {
     const page = await open({ at: 'lecture.html', viewport, reducedMotion: 'reduce' });
     await page.getByRole('navigation', { name: 'Site' }).waitFor();
 
     for (const slide of await page.locator('.with-figure').all()) {
       await slide.evaluate(({ dataset }) => void (location.hash = dataset['number']!));
       await slide.getByRole('img').waitFor();
-      await expect.poll(() => leastFontIn(slide), { message: page.url() }).toBeGreaterThanOrEqual(least);
+      await expect.poll(() => minFontIn(slide), { message: page.url() }).toBeGreaterThanOrEqual(min);
     }
   },
 );
@@ -207,7 +207,7 @@ test.for([{ width: 1366, height: 768 }, PHONE, { width: 320, height: 568 }])(
     await figure.getByText('S3 rejects S5’s message. Its entry 1 is from another term.').waitFor();
     await figure.getByText('The consistency check fails').waitFor();
 
-    await expect.poll(() => leastFontIn(figure)).toBeGreaterThanOrEqual(11);
+    await expect.poll(() => minFontIn(figure)).toBeGreaterThanOrEqual(11);
   },
 );
 

@@ -55,15 +55,15 @@ for (const { viewport, circle } of SCREENS) {
       const she = await visit({ panels: '', viewport });
       const actions = randomFaults(run.seed, run.replicas);
       await she.standsAt(1000, { ...run, title: 'Random faults', workload: { rate: 30 }, actions });
-      const least = run.replicas === 5 ? circle : 0;
-      await seesClearStage(she, least, 'no panel');
+      const min = run.replicas === 5 ? circle : 0;
+      await seesClearStage(she, min, 'no panel');
 
       for (const [key, panel] of Object.entries(PANELS)) {
         await she.stage.press(key);
         if (key === 'p' && viewport !== PHONE)
           await she.page.getByRole('button', { name: 'Show all answers' }).click();
         await she.page.locator(panel).waitFor();
-        await seesClearStage(she, least, panel);
+        await seesClearStage(she, min, panel);
         await she.stage.press('Escape');
       }
     },

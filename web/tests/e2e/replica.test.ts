@@ -17,7 +17,7 @@ import { test } from './browser';
 import { PHONE } from './tabs';
 
 const TARGET = 44;
-const MOST_TABS = 40;
+const MAX_TABS = 40;
 const LAPTOP = { width: 1366, height: 768 };
 
 /** The page draws the same cases each time, from Park and Miller's generator. */
@@ -42,7 +42,7 @@ const hasFocus = (control: Locator) => control.evaluate((element) => element ===
 
 async function pressesUntil(card: Locator, key: string, isThere: () => Promise<boolean>): Promise<void> {
   for (let presses = 0; !(await isThere()); presses++) {
-    expect(presses, key).toBeLessThan(MOST_TABS);
+    expect(presses, key).toBeLessThan(MAX_TABS);
     await card.page().keyboard.press(key);
   }
 }
@@ -70,11 +70,11 @@ async function typesStep(card: Locator, step: ControlUse): Promise<void> {
 async function expectsToFit(card: Locator): Promise<void> {
   const page = card.page();
   const small = await card.locator('button, a, input').evaluateAll(
-    (controls, least) =>
+    (controls, min) =>
       controls
         .filter((control) => {
           const { width, height } = control.getBoundingClientRect();
-          return Math.round(Math.min(width, height)) < least;
+          return Math.round(Math.min(width, height)) < min;
         })
         .map(({ outerHTML }) => outerHTML),
     TARGET,

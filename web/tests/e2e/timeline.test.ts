@@ -71,13 +71,13 @@ test('the playhead stays on the time line when a fast run outlasts its scenario'
   await she.setSpeed('100');
   await she.play();
   const beyond = await track(she).evaluate(async (line) => {
-    let most = -Infinity;
+    let max = -Infinity;
     for (let pictures = 0; pictures < 30; pictures++) {
       await new Promise(requestAnimationFrame);
       const head = line.querySelector('.head')!.getBoundingClientRect();
-      most = Math.max(most, head.left - line.getBoundingClientRect().right);
+      max = Math.max(max, head.left - line.getBoundingClientRect().right);
     }
-    return most;
+    return max;
   });
   expect(beyond).toBeLessThanOrEqual(0);
 });

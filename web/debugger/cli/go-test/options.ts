@@ -110,11 +110,8 @@ function secondsOf(text: string): number {
 }
 
 export function settingsOf(values: TestValues): Settings {
-  const number = (
-    name: 'seed' | 'count' | 'jobs' | 'cpu-limit' | 'memory-limit',
-    least: number,
-    most: number,
-  ) => (values[name] === undefined ? undefined : whole(name, values[name], least, most));
+  const number = (name: 'seed' | 'count' | 'jobs' | 'cpu-limit' | 'memory-limit', min: number, max: number) =>
+    values[name] === undefined ? undefined : whole(name, values[name], min, max);
   const limits: Limits = {
     ...DEFAULT_LIMITS,
     virtualSeconds: values.timeout === undefined ? DEFAULT_LIMITS.virtualSeconds : secondsOf(values.timeout),

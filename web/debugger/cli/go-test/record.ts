@@ -124,8 +124,8 @@ async function addRecorder(sources: Sources, chosen: Record<string, string>): Pr
     chosen,
     ownFiles: Object.keys(files),
     asksBeforeInstall: asksBeforeInstall(all, sources.folder),
-    mostBytes: MAX_RECORDED_MEGABYTES * 2 ** 20,
-    mostBytesWithService: MAX_MEGABYTES_WITH_SERVICE * 2 ** 20,
+    maxBytes: MAX_RECORDED_MEGABYTES * 2 ** 20,
+    maxBytesWithService: MAX_MEGABYTES_WITH_SERVICE * 2 ** 20,
   });
   for (const [path, text] of Object.entries(overlay)) sources.write(join(folder, path), text);
   return { files, hasMake: all.some(({ recorded }) => recorded.isRaft) };

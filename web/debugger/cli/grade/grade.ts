@@ -234,8 +234,8 @@ async function profileOf(name: string): Promise<string> {
 
 /** For our own replicas. A run of programs has this among its remarks. */
 function earlyEnd({ counts }: GradeReport, test: string): string[] {
-  const most = maxPackets(test);
-  return counts.totalMsgs < most
+  const max = maxPackets(test);
+  return counts.totalMsgs < max
     ? []
-    : [`The run ended early: the replicas reached the test’s limit of ${most} messages (max_packets).`];
+    : [`The run ended early: the replicas reached the test’s limit of ${max} messages (max_packets).`];
 }

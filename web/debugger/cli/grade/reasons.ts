@@ -52,9 +52,9 @@ const often = ({ tiers }: FigureTally, seeds: number): string =>
 /** A get by lease takes two hops, and a put two more, to a follower and back. */
 function whyLatency(bonus: number, { mix = MIX }: Work): string {
   const hops = mix > 0.5 ? 2 : 4;
-  const least = Number((hops * HOP).toPrecision(6));
+  const min = Number((hops * HOP).toPrecision(6));
   const what = mix > 0.5 ? 'a get' : 'a put, as most requests are,';
-  return least >= bonus ? `${what} takes ${hops} hops of ${HOP} s` : `${least} s on a network without drops`;
+  return min >= bonus ? `${what} takes ${hops} hops of ${HOP} s` : `${min} s on a network without drops`;
 }
 
 /**
@@ -67,7 +67,7 @@ function whyMessages(bonus: number, { replicas, requests, mix = MIX, drops = 0 }
   const followers = Math.floor(replicas / 2);
   const arrives = 1 - drops;
   const each = 1 / (arrives * arrives) + 1 / arrives;
-  const least = Math.round(puts * followers * each);
-  const sum = `one by one, ${puts} puts × ${followers} followers × ${Number(each.toFixed(2))} messages = ${least}`;
-  return least >= bonus ? sum : `${sum}, plus heartbeats and elections`;
+  const min = Math.round(puts * followers * each);
+  const sum = `one by one, ${puts} puts × ${followers} followers × ${Number(each.toFixed(2))} messages = ${min}`;
+  return min >= bonus ? sum : `${sum}, plus heartbeats and elections`;
 }

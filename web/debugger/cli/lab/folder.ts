@@ -30,14 +30,14 @@ export function realOrSame(path: string): string {
 }
 
 /** Reads `path` and the folders below it, down to the first level that has a Raft. A Go file stands for its folder. */
-async function survey(path: string, mostFolders = Infinity): Promise<Folder[]> {
+async function survey(path: string, maxFolders = Infinity): Promise<Folder[]> {
   const what = await stat(path).catch(() => null);
   if (!what?.isDirectory()) return what && path.endsWith('.go') ? [await readFolder(dirname(path))] : [];
   const all: Folder[] = [];
   const seen = new Set<string>();
   for (let [level, depth] = [[path], 0]; depth <= DEPTH && !all.some(hasRaft); depth++) {
     const below: string[] = [];
-    for (const next of level.slice(0, mostFolders - all.length)) {
+    for (const next of level.slice(0, maxFolders - all.length)) {
       // Links may lead to the same folder twice, or in a circle.
       if (seen.has(realOrSame(next))) continue;
       seen.add(realOrSame(next));

@@ -44,7 +44,7 @@ export async function outputSearched(
   const rows = all.map((one) => table.add(one)).join('');
   if (csv !== undefined && csv !== '-') await writeText(csv, table.file);
   await print(json === true ? all.map((one) => `${JSON.stringify(one)}\n`).join('') : table.head + rows);
-  const expected = all.reduce((most, { inAllShards }) => Math.max(most, Number(inAllShards) || 0), 0);
+  const expected = all.reduce((max, { inAllShards }) => Math.max(max, Number(inAllShards) || 0), 0);
   // Shards say how many results there are in all. Without that number, a lost line may be the only sign.
   if (expected === 0 && hasLostLine) return WRONG;
   if (all.length >= expected) return all.reduce((worst, { result }) => Math.max(worst, STATUS[result]), 0);

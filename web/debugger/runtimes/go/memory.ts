@@ -31,10 +31,10 @@ export function withMemoryLimit(wasm: Uint8Array): Uint8Array<ArrayBuffer> {
   }
   const start = at;
   const end = number() + at;
-  const [count, flags, least] = [number(), number(), number()];
+  const [count, flags, min] = [number(), number(), number()];
   if (count !== 1 || (flags !== NO_MAXIMUM && flags !== HAS_MAXIMUM) || end < at || end > wasm.length)
     throw new RangeError('the module has another kind of memory');
-  const body = [count, HAS_MAXIMUM, ...encoded(least), ...encoded(MAX_MEMORY_MB * PAGES_PER_MB)];
+  const body = [count, HAS_MAXIMUM, ...encoded(min), ...encoded(MAX_MEMORY_MB * PAGES_PER_MB)];
   const limited = new Uint8Array(start + 1 + body.length + wasm.length - end);
   limited.set(wasm.subarray(0, start));
   limited.set([body.length, ...body], start);

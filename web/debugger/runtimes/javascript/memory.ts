@@ -29,15 +29,15 @@ const isBinary = (value: unknown): value is ArrayBuffer | ArrayBufferView =>
   value instanceof ArrayBuffer || ArrayBuffer.isView(value);
 
 /** Calls `visit` with each value in an object, and returns the size of its fields. No getter of the program runs. */
-function forEachIn(object: object, most: number, visit: (value: unknown) => void): number {
+function forEachIn(object: object, max: number, visit: (value: unknown) => void): number {
   if (isBinary(object)) return 0;
   if (Array.isArray(object) || object instanceof Set || object instanceof Map) {
     const count = Array.isArray(object) ? object.length : object.size;
-    if (count <= most) for (const value of object.values()) visit(value);
+    if (count <= max) for (const value of object.values()) visit(value);
     return 0;
   }
   const keys = Object.keys(object);
-  if (keys.length <= most) for (const key of keys) visit(Object.getOwnPropertyDescriptor(object, key)!.value);
+  if (keys.length <= max) for (const key of keys) visit(Object.getOwnPropertyDescriptor(object, key)!.value);
   return SLOT * keys.length;
 }
 

@@ -18,7 +18,7 @@ import type { Runner } from '../service';
 const TIME_LIMITS = { start: 120_000, other: 30_000 };
 
 /** The sandbox is asked this often whether it lives, in real ms, and may miss so many answers. */
-const PULSE = { every: 1000, mostMissed: 10 };
+const PULSE = { every: 1000, maxMissed: 10 };
 
 /** A sandbox that is closed while it starts gets this long to finish loading, in real ms. */
 const LONGEST_START = 30_000;
@@ -97,7 +97,7 @@ export class Sandbox implements Runner {
     port1.onmessage = () => (missed = 0);
     const pulse = setInterval(() => {
       if (!this.isOpen) clearInterval(pulse);
-      else if (++missed <= PULSE.mostMissed) port1.postMessage(null);
+      else if (++missed <= PULSE.maxMissed) port1.postMessage(null);
       else {
         this.#hasCrashed = true;
         this.close('The program’s sandbox crashed. It may have run out of memory.');

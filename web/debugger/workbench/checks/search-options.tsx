@@ -29,8 +29,8 @@ export function SearchOptions() {
       <Whole
         label="Schedules"
         value={seeds.value}
-        least={1}
-        most={100_000}
+        min={1}
+        max={100_000}
         set={(many) => (seeds.value = many)}
       />
       {likeTests.length > 0 ? (

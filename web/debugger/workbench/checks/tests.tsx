@@ -39,8 +39,8 @@ export function Tests() {
         <Whole
           label="Seeds"
           value={seeds.value}
-          least={1}
-          most={MAX_SEEDS}
+          min={1}
+          max={MAX_SEEDS}
           set={(many) => (seeds.value = many)}
         />
         {going ? <progress aria-label="Runs completed" value={going.done} max={going.all} /> : null}

@@ -296,8 +296,8 @@ function Tools({ program, step }: Props) {
         <Whole
           label="Seed"
           value={seed}
-          least={0}
-          most={Number.MAX_SAFE_INTEGER}
+          min={0}
+          max={Number.MAX_SAFE_INTEGER}
           set={(seed) => choose({ seed })}
         />
         <button

@@ -51,7 +51,7 @@ export class Inquiries {
           runs.stretch = new SecondRun(instance, on);
           runs.stretch.core.begin_diagram();
         }
-        const [run, { from, to, mostArrows, parts }] = [runs.stretch, inquiry];
+        const [run, { from, to, maxArrows, parts }] = [runs.stretch, inquiry];
         run.follow();
         run.runUpTo(on.timeline.branch.end.processed, more);
         const upTo = run.isBehind ? run.queue.now : on.timeline.branch.end.now;
@@ -61,7 +61,7 @@ export class Inquiries {
           to,
           upTo,
           done: !run.isBehind,
-          ...run.core.diagram(from, to, mostArrows, parts),
+          ...run.core.diagram(from, to, maxArrows, parts),
         };
       }
       case 'journal': {

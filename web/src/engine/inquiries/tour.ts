@@ -15,7 +15,7 @@ export class Tour extends SecondRun {
   readonly #come: CaptionMoment[] = [];
   /** The time, and the number of events, at which the search for captions ends. */
   readonly #until: number;
-  readonly #most: number;
+  readonly #max: number;
 
   constructor(instance: Instance, run: Subject) {
     super(instance, run);
@@ -26,7 +26,7 @@ export class Tour extends SecondRun {
     const scripted = Math.max(end.now, ...actions, ...captions.map(({ at = 0 }) => at));
     this.#until = (run.settings.end_ms ?? Infinity) * 1000;
     if (this.#until === Infinity) this.#until = scripted + FAR;
-    this.#most = end.processed + MAX_EXTRA_EVENTS;
+    this.#max = end.processed + MAX_EXTRA_EVENTS;
     // Captions may come at the start, before the first event.
     this.core.becomes_true();
     this.#note();
@@ -48,7 +48,7 @@ export class Tour extends SecondRun {
   #isDone(): boolean {
     const { queue } = this;
     const all = this.#come.length === this.#captions.length;
-    return all || queue.nextTime() > this.#until || queue.processed >= this.#most;
+    return all || queue.nextTime() > this.#until || queue.processed >= this.#max;
   }
 
   /** Adds the next captions that have a time: they come even if no event is left to bring them. */

@@ -86,11 +86,11 @@ function parsed(line: string): unknown {
   }
 }
 
-const names = (most: number): Rule => [
-  `a list of up to ${most} different names`,
+const names = (max: number): Rule => [
+  `a list of up to ${max} different names`,
   (value) =>
     Array.isArray(value) &&
-    value.length <= most &&
+    value.length <= max &&
     value.every(TEXT[1]) &&
     new Set(value).size === value.length,
 ];
@@ -118,9 +118,9 @@ export const mistakeInHeader = (header: unknown): string | null =>
 
 /** Members go by their place in the header. The stage draws a mark for each one that a count includes. */
 function quorumFields(members: number): Fields {
-  const upTo = (most: number): Rule => [
-    `a whole number up to ${most}`,
-    (value) => WHOLE[1](value) && (value as number) <= most,
+  const upTo = (max: number): Rule => [
+    `a whole number up to ${max}`,
+    (value) => WHOLE[1](value) && (value as number) <= max,
   ];
   const [row, amount] = [upTo(members - 1), upTo(members)];
   const counts = listOf(objectOf({ has: amount, needs: amount, of: amount }));

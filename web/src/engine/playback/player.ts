@@ -150,16 +150,16 @@ export class Player {
   }
 
   /** The source's name for "S1" or "C1". A long one keeps the end at which the members' names differ. */
-  nameOf(key: string, most: number): string | undefined {
+  nameOf(key: string, max: number): string | undefined {
     const nth = rowOf(key);
     const name = (key.startsWith('S') ? this.header.members : this.header.clients)?.[nth];
-    if (name === undefined || name.length <= most) return name;
+    if (name === undefined || name.length <= max) return name;
     if (this.presentation.shortName && key.startsWith('S')) return this.presentation.shortName(nth);
     const { members } = this.header;
     const cuts = [
-      (one: string) => `${one.slice(0, most - 1)}…`,
-      (one: string) => `…${one.replace(/\.[a-z].*|:\d+$/, '').slice(1 - most)}`,
-      (one: string) => `…${one.slice(1 - most)}`,
+      (one: string) => `${one.slice(0, max - 1)}…`,
+      (one: string) => `…${one.replace(/\.[a-z].*|:\d+$/, '').slice(1 - max)}`,
+      (one: string) => `…${one.slice(1 - max)}`,
     ];
     return (cuts.find((cut) => new Set(members.map(cut)).size === members.length) ?? cuts[2]!)(name);
   }

@@ -155,7 +155,7 @@ export class Interpreter {
     const whole = changes.some((change) => change.whole);
     const skipped = Number(isPlaceholder(texts[0] ?? ''));
     const changed = items.reduce(
-      (least, [key]) => Math.min(least, typeof key === 'number' ? key : 0),
+      (min, [key]) => Math.min(min, typeof key === 'number' ? key : 0),
       texts.length,
     );
     const first = Math.max(whole ? 0 : changed, skipped);

@@ -347,9 +347,9 @@ export function leadershipsOf({ elections }: Pick<PlaybackIndex, 'elections'>): 
 }
 
 export function stretchOf(playbackIndex: PlaybackIndex, upTo: number, inquiry: StretchInquiry): Stretch {
-  const { from, to, mostArrows } = inquiry;
+  const { from, to, maxArrows } = inquiry;
   const messages = playbackIndex.messagesIn(from - 1, to);
-  const arrows = messages.length > mostArrows ? [] : messages;
+  const arrows = messages.length > maxArrows ? [] : messages;
   const bands = playbackIndex.links.flatMap(({ at, cuts }, nth) => {
     const until = playbackIndex.links[nth + 1]?.at ?? upTo;
     return cuts.some(Boolean) && at <= to && until >= from ? [at, until, ...cuts] : [];

@@ -3,10 +3,10 @@ import { casFailureText, casText, labelOf, NOT_SET, type Shorten } from '../word
 import type { EventOf } from './events';
 
 /** The CS 3700 keys and values have 32 characters, of which a few tell them apart. Appends differ at their end. */
-export function brief(text: string, most = 24): string {
-  if (text.length <= most) return text;
+export function brief(text: string, max = 24): string {
+  if (text.length <= max) return text;
   const lastAppends = /(?<=;)[^;]*;[^;]*;$/.exec(text.slice(-16))?.[0];
-  return lastAppends === undefined ? `${text.slice(0, Math.min(8, most - 4))}…` : `…${lastAppends}`;
+  return lastAppends === undefined ? `${text.slice(0, Math.min(8, max - 4))}…` : `…${lastAppends}`;
 }
 
 /** The stage has little room, so it also leaves out the semicolon that ends each value of a service's clerks. */

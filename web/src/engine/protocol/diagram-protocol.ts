@@ -9,7 +9,7 @@ export interface StretchInquiry {
   ask: 'stretch';
   from: number;
   to: number;
-  mostArrows: number;
+  maxArrows: number;
   parts: number;
 }
 

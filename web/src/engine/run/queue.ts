@@ -99,7 +99,7 @@ export class Queue {
     if (this.over) return Infinity;
     const next = Math.min(
       this.#read(HEADER.NEXT_ACTION),
-      this.#tickets.least,
+      this.#tickets.min,
       this.#read(HEADER.NEXT_DEADLINE),
     );
     return next > this.last ? Infinity : next;
@@ -140,13 +140,13 @@ export class Queue {
   }
 
   /**
-   * Runs everything up to and including `until`, in order. Returns false if it stopped early: after `most` events, or
+   * Runs everything up to and including `until`, in order. Returns false if it stopped early: after `max` events, or
    * because an event was the first to break an invariant.
    */
-  runUntil(until: number, most = Infinity): boolean {
+  runUntil(until: number, max = Infinity): boolean {
     const violatedBefore = this.violated;
     const end = Math.min(until, this.last);
-    for (let left = most; ;) {
+    for (let left = max; ;) {
       left -= this.#deliverInTurn(end, left);
       if (this.violated !== violatedBefore) return false;
       const at = this.nextTime();
@@ -157,7 +157,7 @@ export class Queue {
       this.#lastEvent = at;
       this.processed++;
       if (this.#read(HEADER.NEXT_ACTION) === at) this.#act();
-      else if (this.#tickets.least === at) this.#deliver(this.#tickets.pop());
+      else if (this.#tickets.min === at) this.#deliver(this.#tickets.pop());
       else this.#wake();
       if (this.violated !== violatedBefore) return false;
     }
@@ -169,7 +169,7 @@ export class Queue {
    * The fast path. Delivers messages for as long as a delivery comes next and the core reports nothing but new
    * messages, which is most of the time. Returns how many it delivered.
    */
-  #deliverInTurn(until: number, most: number): number {
+  #deliverInTurn(until: number, max: number): number {
     const core = this.#core;
     const tickets = this.#tickets;
     let ahead = this.over ? -1 : Math.min(this.#read(HEADER.NEXT_ACTION), this.#read(HEADER.NEXT_DEADLINE));
@@ -178,8 +178,8 @@ export class Queue {
     const sends = this.#header + HEADER.SENDS;
     const outbox = (this.#read(HEADER.OUTBOX) / WORD) | 0;
     let count = 0;
-    while (tickets.least < ahead && tickets.least <= until && count < most) {
-      const now = tickets.least;
+    while (tickets.min < ahead && tickets.min <= until && count < max) {
+      const now = tickets.min;
       const slot = tickets.pop();
       this.now = now;
       count++;

@@ -11,7 +11,7 @@ const NEAR = 16;
  */
 export class Tickets {
   /** When the first message is due; Infinity if there is none. */
-  least = Infinity;
+  min = Infinity;
 
   /** When each message is due, and its id, by slot. */
   #due = new Float64Array();
@@ -33,7 +33,7 @@ export class Tickets {
     this.#due[slot] = due;
     this.#id[slot] = id;
     if (this.#end === this.#room) this.#makeRoom();
-    if (due < this.least) this.least = due;
+    if (due < this.min) this.min = due;
     const row = this.#row;
     if (due > this.#lastDue || (due === this.#lastDue && id > this.#lastId) || this.#end === this.#first) {
       row[this.#end++] = slot;
@@ -58,7 +58,7 @@ export class Tickets {
     const row = this.#row;
     const next = this.#first + 1;
     this.#first = next;
-    this.least = next < this.#end ? this.#due[row[next]!]! : Infinity;
+    this.min = next < this.#end ? this.#due[row[next]!]! : Infinity;
     return row[next - 1]!;
   }
 
@@ -70,7 +70,7 @@ export class Tickets {
     if (isInRow) this.#first++;
     else this.#siftDown(this.#heap.pop()!);
     const next = this.#first < this.#end ? this.#due[this.#row[this.#first]!]! : Infinity;
-    this.least = this.#heap.length > 0 ? Math.min(next, this.#due[this.#heap[0]!]!) : next;
+    this.min = this.#heap.length > 0 ? Math.min(next, this.#due[this.#heap[0]!]!) : next;
     return isInRow ? front : top;
   }
 
@@ -79,7 +79,7 @@ export class Tickets {
     this.#heap = [];
     this.#first = this.#end = 0;
     this.#lastDue = this.#lastId = -Infinity;
-    this.least = Infinity;
+    this.min = Infinity;
     for (const other of others) this.push(other, this.#due[other]!, this.#id[other]!);
   }
 

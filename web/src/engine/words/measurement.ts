@@ -31,8 +31,8 @@ function latencyText(latency: Latency | null, { failed }: MeasuredRequests): str
 
 export const outageLength = (outage: MeasuredOutage): number => outage.until_ms - outage.from_ms;
 
-export function longestOutages({ outages }: Measurement, most: number): MeasuredOutage[] {
-  return outages.toSorted((one, other) => outageLength(other) - outageLength(one)).slice(0, most);
+export function longestOutages({ outages }: Measurement, max: number): MeasuredOutage[] {
+  return outages.toSorted((one, other) => outageLength(other) - outageLength(one)).slice(0, max);
 }
 
 export function outageText(outage: MeasuredOutage): string {

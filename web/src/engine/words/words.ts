@@ -5,7 +5,7 @@ export const listed = (items: readonly string[]): string => new Intl.ListFormat(
 
 export const msText = (ms: number): string => `${ms.toLocaleString('en')} ms`;
 
-export const rangeText = ([least, most]: readonly [number, number]): string =>
-  least === most ? msText(most) : `${least.toLocaleString('en')}–${msText(most)}`;
+export const rangeText = ([min, max]: readonly [number, number]): string =>
+  min === max ? msText(max) : `${min.toLocaleString('en')}–${msText(max)}`;
 
 export const percentText = (share: number): string => `${Number((100 * share).toPrecision(3))}%`;

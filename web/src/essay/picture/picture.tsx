@@ -1,5 +1,5 @@
 /** One moment of a figure as an SVG. */
-import { LEAST_NARROW_SCALE, LEAST_SLIDE_FONT } from '../../stage/figure/layout';
+import { MIN_NARROW_SCALE, MIN_SLIDE_FONT } from '../../stage/figure/layout';
 import { SceneShapes } from '../../stage/figure/view';
 import type { FigureScene } from '../../stage/figure/waiting';
 import type { Figure } from '../figures/figure';
@@ -22,12 +22,12 @@ interface Props {
 
 export function Picture({ figure, take, time, isNarrow, isOnSlide, hasCard, isMoving }: Props) {
   const layout = layoutOf(figure, take, isNarrow);
-  if (isOnSlide && !isNarrow) layout.leastFont = LEAST_SLIDE_FONT;
+  if (isOnSlide && !isNarrow) layout.minFont = MIN_SLIDE_FONT;
 
   const frame = {
     class: isNarrow ? 'scene narrow' : 'scene',
     viewBox: `0 0 ${layout.width} ${layout.height}`,
-    style: { '--least-height': `${LEAST_NARROW_SCALE * layout.height}px` },
+    style: { '--min-height': `${MIN_NARROW_SCALE * layout.height}px` },
   };
   // An empty picture of the same size keeps the text from jumping later.
   if (!take) return <svg {...frame} aria-hidden="true" />;

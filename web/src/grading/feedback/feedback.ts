@@ -35,7 +35,7 @@ export const getsFeedback = (student: Student): boolean => student.files.length 
 export const feedbackNameOf = ({ name, id, label }: Student): string => (id ? `${name} ${id}` : label);
 
 /** Without sources, as in `merge`, the feedback has only what the results hold. */
-export async function feedbackWriter({ columns, most }: ClassTable, title: string, sources?: Sources) {
+export async function feedbackWriter({ columns, maxPoints }: ClassTable, title: string, sources?: Sources) {
   const prepared = new Map<Column, Prepared | undefined>();
   for (const column of columns) {
     if (column.counts && sources) prepared.set(column, await prepare(column.id, sources));
@@ -53,7 +53,7 @@ export async function feedbackWriter({ columns, most }: ClassTable, title: strin
       else if (cell && !isMissing(cell.result)) tasks.push(uncountedSection(column, cell));
     }
 
-    const outcome = total === null ? 'no total yet. Ask your teacher.' : `${total} of ${most} points`;
+    const outcome = total === null ? 'no total yet. Ask your teacher.' : `${total} of ${maxPoints} points`;
     const notes = notesFor(student).flatMap((note) => paragraph(note));
     return { heading: label, outcome, blocks: [...paragraph(title, 'quiet'), ...notes], tasks };
   };

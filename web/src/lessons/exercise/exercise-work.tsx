@@ -43,10 +43,10 @@ export function Work({ exercise }: { exercise: CurrentExercise }) {
 }
 
 function Allowed({ exercise: { allowed = [] } }: { exercise: CurrentExercise }) {
-  const words = allowed.map(({ do: word, most, replicas }) => {
+  const words = allowed.map(({ do: word, most: max, replicas }) => {
     const name = word.replaceAll('_', ' ');
     const who = replicas ? ` (${replicas.join(', ')})` : '';
-    return most === undefined ? name + who : `${name}${who} at most ${most}×`;
+    return max === undefined ? name + who : `${name}${who} at most ${max}×`;
   });
   return <p class="budget">Allowed: {words.join(', ')}.</p>;
 }
@@ -91,7 +91,7 @@ export const SWITCHES: Record<TuneSwitch, string> = {
 
 function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
   if (!tune) return null;
-  const [[least, most], [slow, fast]] = [tune.electionTimeoutMs, tune.heartbeatMs];
+  const [[min, max], [slow, fast]] = [tune.electionTimeoutMs, tune.heartbeatMs];
   const {
     election_timeout_ms: [low, high],
     heartbeat_ms,
@@ -104,16 +104,16 @@ function Settings({ exercise: { tune } }: { exercise: CurrentExercise }) {
       <NumberField
         label="Min election timeout"
         unit="ms"
-        min={least}
-        max={most}
+        min={min}
+        max={max}
         value={low}
         set={(value) => set({ election_timeout_ms: [value, Math.max(value, high)] })}
       />
       <NumberField
         label="Max election timeout"
         unit="ms"
-        min={least}
-        max={most}
+        min={min}
+        max={max}
         value={high}
         set={(value) => set({ election_timeout_ms: [Math.min(value, low), value] })}
       />

@@ -48,12 +48,12 @@ export function curvesOf(
   const box = { left: 44, right: width - 28, top: 22, bottom: height - 26 };
   const length = box.right - box.left - (hasNever ? NEVER_WIDTH : 0);
 
-  const least = numbers[0] ?? 0;
-  const most = unit === '%' ? 100 : numbers.at(-1) || 1;
-  const isLogarithmic = unit === 'ms' && least > 0 && most > WIDE_SPREAD * least;
+  const min = numbers[0] ?? 0;
+  const max = unit === '%' ? 100 : numbers.at(-1) || 1;
+  const isLogarithmic = unit === 'ms' && min > 0 && max > WIDE_SPREAD * min;
   const ticks = isLogarithmic
-    ? powersOfTen(least, most)
-    : evenTicks(unit === '%' ? Math.min(least, 99) : 0, most, length / TICK_WIDTH, unit === '' ? 1 : 0);
+    ? powersOfTen(min, max)
+    : evenTicks(unit === '%' ? Math.min(min, 99) : 0, max, length / TICK_WIDTH, unit === '' ? 1 : 0);
 
   const scaled = isLogarithmic ? Math.log : (value: number) => value;
   const from = scaled(ticks[0]!);
@@ -79,15 +79,15 @@ export function curvesOf(
 const wholeNumbers = (from: number, to: number): number[] =>
   Array.from({ length: Math.ceil(to) - Math.floor(from) + 1 }, (_, nth) => Math.floor(from) + nth);
 
-function powersOfTen(least: number, most: number): number[] {
-  return wholeNumbers(Math.log10(least), Math.log10(most)).map((power) => 10 ** power);
+function powersOfTen(min: number, max: number): number[] {
+  return wholeNumbers(Math.log10(min), Math.log10(max)).map((power) => 10 ** power);
 }
 
-function evenTicks(least: number, most: number, count: number, minStep: number): number[] {
-  const rough = Math.max((most - least) / Math.max(count, 2), minStep);
+function evenTicks(min: number, max: number, count: number, minStep: number): number[] {
+  const rough = Math.max((max - min) / Math.max(count, 2), minStep);
   const power = 10 ** Math.floor(Math.log10(rough));
   const step = power * ([1, 2, 5].find((factor) => factor * power >= rough) ?? 10);
-  return wholeNumbers(least / step, most / step).map((nth) => nth * step);
+  return wholeNumbers(min / step, max / step).map((nth) => nth * step);
 }
 
 /** A staircase through the points. Steps of less than a pixel are merged. */

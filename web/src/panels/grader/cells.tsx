@@ -108,8 +108,8 @@ export function Word({ of: { text, tone } }: { of: CellText }) {
 
 export function WithoutRedirects({ tally: { withoutRedirects } }: { tally: Tally }) {
   if (withoutRedirects === null) return <span class="quiet-text">–</span>;
-  const { least, most } = withoutRedirects;
-  return <span>{least === most ? latency(least) : `${latency(least)}–${latency(most)}`}</span>;
+  const { min, max } = withoutRedirects;
+  return <span>{min === max ? latency(min) : `${latency(min)}–${latency(max)}`}</span>;
 }
 
 /** Labels a latency as simulated ms, where no heading does. */

@@ -22,8 +22,8 @@ const number = (name: FigureName, value: number): string =>
 /** "1184", or "1184–1320" over several seeds, without separators as in CS 3700. "–" if not measured. */
 export function range(name: FigureName, measured: Range | null): string {
   if (measured === null) return '–';
-  const { least, most } = measured;
-  return least === most ? number(name, least) : `${number(name, least)}–${number(name, most)}`;
+  const { min, max } = measured;
+  return min === max ? number(name, min) : `${number(name, min)}–${number(name, max)}`;
 }
 
 /** "bonus", or "bonus 98, full 2" over several seeds. */

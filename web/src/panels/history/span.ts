@@ -70,7 +70,7 @@ export function ticks(span: Span, width: number, apart = 90): Tick[] {
 }
 
 /** Rounds up to 1, 2, 5, 10, 20 … µs. */
-function roundStep(least: number): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(least, 1)));
-  return power * ([1, 2, 5].find((n) => n * power >= least) ?? 10);
+function roundStep(min: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(min, 1)));
+  return power * ([1, 2, 5].find((n) => n * power >= min) ?? 10);
 }

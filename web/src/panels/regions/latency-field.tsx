@@ -17,7 +17,7 @@ export function LatencyField({ value, set }: LatencyFieldProps) {
   );
 }
 
-export function roundTrip([least, most]: Range): string {
-  const times = least === most ? `${2 * least}` : `${2 * least}–${2 * most}`;
+export function roundTrip([min, max]: Range): string {
+  const times = min === max ? `${2 * min}` : `${2 * min}–${2 * max}`;
   return `${times} ms round trip`;
 }

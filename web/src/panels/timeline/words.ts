@@ -35,8 +35,8 @@ export function firstDifference(
   one: BranchView,
   other: BranchView,
 ): { at: number; one: string | null; other: string | null } | null {
-  const most = Math.max(one.actions.length, other.actions.length);
-  for (let nth = 0; nth < most; nth++) {
+  const max = Math.max(one.actions.length, other.actions.length);
+  for (let nth = 0; nth < max; nth++) {
     const [a, b] = [one.actions[nth], other.actions[nth]];
     if (JSON.stringify(a) === JSON.stringify(b)) continue;
     const at = Math.min(a?.at ?? Infinity, b?.at ?? Infinity);

@@ -7,7 +7,7 @@ import type { Theme } from './theme';
 const turnOf = (shape: Shape): number => (shape.kind === 'text' ? shape.size + (shape.bold ? 100 : 0) : 0);
 
 /** A fainter shape changes no pixel. */
-const LEAST_VISIBLE = 1 / 512;
+const MIN_VISIBLE = 1 / 512;
 
 export function paint(
   context: CanvasRenderingContext2D | OffscreenCanvasRenderingContext2D,
@@ -20,7 +20,7 @@ export function paint(
   context.lineJoin = 'round';
   for (const shape of shapes.toSorted((a, b) => turnOf(a) - turnOf(b))) {
     const alpha = opacity * (shape.opacity ?? 1);
-    if (alpha < LEAST_VISIBLE) continue;
+    if (alpha < MIN_VISIBLE) continue;
 
     if (shape.kind === 'group') {
       context.save();

@@ -39,17 +39,17 @@ export function textWidth(text: string, { size, bold, mono }: Type): number {
   return width;
 }
 
-/** Cuts a text to `most` characters, including the ellipsis. */
-export function shortened(text: string, most: number): string {
-  const letters = Array.from(text.slice(0, 2 * most + 2));
-  return letters.length > most ? `${letters.slice(0, most - 1).join('')}…` : text;
+/** Cuts a text to `max` characters, including the ellipsis. */
+export function shortened(text: string, max: number): string {
+  const letters = Array.from(text.slice(0, 2 * max + 2));
+  return letters.length > max ? `${letters.slice(0, max - 1).join('')}…` : text;
 }
 
 /** Cuts a text to a width. */
 export function fitted(text: string, type: Type, width: number): string {
-  let most = text.length;
-  while (most > 2 && textWidth(shortened(text, most), type) > width) most--;
-  return shortened(text, most);
+  let max = text.length;
+  while (max > 2 && textWidth(shortened(text, max), type) > width) max--;
+  return shortened(text, max);
 }
 
 /** Breaks a text between words into lines of at most `width`. */

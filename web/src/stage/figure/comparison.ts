@@ -17,7 +17,7 @@ export function placeComparison(
   if (layout.strip) return { ...layout.strip, ...drawStrip(comparison, layout.strip, words) };
 
   // Its texts are one size below the labels.
-  const font = Math.max(sizesOf(layout).font, (layout.leastFont ?? 0) + 1);
+  const font = Math.max(sizesOf(layout).font, (layout.minFont ?? 0) + 1);
   const drawing = drawComparison(comparison, { ...sizesOf(layout), font }, words);
   const wanted = layout.replicas[comparison.replica]!.y - drawing.height / 2;
   const lowest = layout.isNarrow ? 2 : layout.height - drawing.height;

@@ -30,20 +30,20 @@ export interface FigureLayout extends Layout {
   /** Kept free for a comparison, where there is no room beside or above the rows. */
   strip?: Box;
   /** Smaller texts grow to this size. */
-  leastFont?: number;
+  minFont?: number;
 }
 
 export const FIGURE_WIDTH = { wide: 820, narrow: 340 };
 
 /** In less room, in px, the smallest text of a wide figure would be under 11 px. */
-export const LEAST_WIDE_ROOM = 694;
+export const MIN_WIDE_ROOM = 694;
 
 /** No text of a narrow figure is smaller, so at this scale it still has 11 px. That fits a phone of 320 px. */
-const LEAST_NARROW_FONT = 12;
-export const LEAST_NARROW_SCALE = 0.92;
+const MIN_NARROW_FONT = 12;
+export const MIN_NARROW_SCALE = 0.92;
 
 /** On a slide of 1366×768, this makes 20 px, as in Present. */
-export const LEAST_SLIDE_FONT = 16.5;
+export const MIN_SLIDE_FONT = 16.5;
 
 const STRIP_HEIGHT = 46;
 
@@ -51,7 +51,7 @@ export function layOutFigure(cast: FigureCast, isNarrow: boolean): FigureLayout 
   if (!isNarrow) return cast.columns === 0 ? ringOf(cast, false) : wideTable(cast);
 
   const layout = cast.columns === 0 ? ringOf(cast, true) : narrowTable(cast);
-  return { ...layout, leastFont: LEAST_NARROW_FONT };
+  return { ...layout, minFont: MIN_NARROW_FONT };
 }
 
 function clientsAt(centers: Point[], places: number[] | undefined, isNarrow: boolean): ClientSpot[] {

@@ -40,8 +40,8 @@ export function drawScene(scene: FigureScene, layout: FigureLayout, words: Words
     ...movingShapes({ ...scene, flights }, layout, words, notes),
   ];
 
-  const { width, height, leastFont } = layout;
-  return { width, height, shapes: leastFont ? withLegibleText(shapes, leastFont) : shapes };
+  const { width, height, minFont } = layout;
+  return { width, height, shapes: minFont ? withLegibleText(shapes, minFont) : shapes };
 }
 
 /** The messages, and the deleted entries. */

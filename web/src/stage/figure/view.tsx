@@ -7,7 +7,7 @@ import { Shapes } from '../draw/svg';
 import { forgetWidths } from '../draw/text';
 import { PAGE_THEME, type Theme } from '../draw/theme';
 import type { Scene, Words } from '../scene/scene';
-import { LEAST_WIDE_ROOM, type FigureLayout } from './layout';
+import { MIN_WIDE_ROOM, type FigureLayout } from './layout';
 import { drawScene } from './shapes';
 
 /** The essay's own fonts follow, since they include Chinese. */
@@ -30,13 +30,13 @@ export function SceneShapes({ scene, layout, words }: { scene: Scene; layout: Fi
 
 /** Whether an element is too narrow for a wide figure. */
 export function useIsNarrow(element: RefObject<HTMLElement | null>): boolean {
-  const [isNarrow, setNarrow] = useState(innerWidth < LEAST_WIDE_ROOM);
+  const [isNarrow, setNarrow] = useState(innerWidth < MIN_WIDE_ROOM);
 
   useLayoutEffect(() => {
     const observer = new ResizeObserver(() => {
       // A hidden slide has no width.
       const width = element.current?.clientWidth;
-      if (width) setNarrow(width < LEAST_WIDE_ROOM);
+      if (width) setNarrow(width < MIN_WIDE_ROOM);
     });
     observer.observe(element.current!);
     return () => observer.disconnect();

@@ -86,17 +86,17 @@ function nearestFree(
 ): Box | undefined {
   const right = trays ? replicas[0]!.x : width;
   let nearest: Box | undefined;
-  let least = Infinity;
+  let min = Infinity;
 
   for (let y = 0; y + wanted.height <= height; y += GRID) {
     for (let x = 0; x + wanted.width <= right; x += GRID) {
       const distance = (x - wanted.x) ** 2 + (y - wanted.y) ** 2;
-      if (distance >= least) continue;
+      if (distance >= min) continue;
 
       const box = { ...wanted, x, y };
       if (taken.some((other) => touches(box, other))) continue;
       nearest = box;
-      least = distance;
+      min = distance;
     }
   }
   return nearest;

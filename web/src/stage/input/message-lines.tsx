@@ -26,13 +26,13 @@ interface Line {
 }
 
 /** The offsets of a frame's messages, in the order in which they are due. */
-export function inDueOrder(now: Frame, most = MAX_LISTED): number[] {
+export function inDueOrder(now: Frame, max = MAX_LISTED): number[] {
   const { flights } = now;
   const offsets: number[] = [];
   for (let at = 0; at < flights.length; at += FLIGHT.STRIDE) offsets.push(at);
   const key = (at: number, of: number) => flights[at + of]!;
   offsets.sort((a, b) => key(a, FLIGHT.DUE) - key(b, FLIGHT.DUE) || key(a, FLIGHT.ID) - key(b, FLIGHT.ID));
-  return offsets.slice(0, most);
+  return offsets.slice(0, max);
 }
 
 /** The id before or after `active`. If `active` is not in the list, the last or the first id. */

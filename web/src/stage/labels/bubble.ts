@@ -149,8 +149,8 @@ export function* drawBubbles({ recent, current }: BubbleLook, mayBeTall: boolean
 
   // A short row looks the same in several of these, and its places need only one try.
   let last: Drawing | undefined;
-  for (const most of STACKS) {
-    const next = stacked([current], most);
+  for (const max of STACKS) {
+    const next = stacked([current], max);
     if (next.width !== last?.width || next.height !== last.height) yield next;
     last = next;
   }
@@ -185,14 +185,14 @@ function sideBySide(rows: BubbleRow[], widest: (typeof COLUMNS)[number]): Drawin
   return framed(indent + SIGN + widthOf(results, RESULT), rows.length, toneOf(rows), shapes);
 }
 
-function stacked(rows: BubbleRow[], most: (typeof STACKS)[number]): Drawing {
+function stacked(rows: BubbleRow[], max: (typeof STACKS)[number]): Drawing {
   const shapes: Shape[] = [];
   let width = 0;
   let lines = 0;
 
   for (const row of rows) {
-    const request = requestLines(row, most.width, most.request);
-    const result = linesOf(row.result, RESULT, most.width - SIGN, most.result);
+    const request = requestLines(row, max.width, max.request);
+    const result = linesOf(row.result, RESULT, max.width - SIGN, max.result);
 
     for (const [nth, text] of request.entries()) shapes.push(textAt(0, lines + nth, text, REQUEST, 'ink'));
     shapes.push(...resultShapes(row, result, 0, lines + request.length));

@@ -28,7 +28,7 @@ import {
   sizesOf,
   trayBox,
 } from '../layout/trays';
-import { LEAST_FONT, smallFont } from '../scene/tile';
+import { MIN_FONT, smallFont } from '../scene/tile';
 import { crosses } from '../layout/stroke';
 import { drawBubbles, type BubbleLook } from './bubble';
 import { cardContents, type CardContent, type Room } from './card-contents';
@@ -222,7 +222,7 @@ function comparisonLabel(comparison: Comparison, layout: Layout): StageLabel {
 
   const isTable = layout.trays?.view === 'table';
   const isNarrowRing = layout.width < 560 && !isTable;
-  drawings.push(enlarged(drawBriefComparison(comparison), smallFont(own.tile) / LEAST_FONT));
+  drawings.push(enlarged(drawBriefComparison(comparison), smallFont(own.tile) / MIN_FONT));
 
   const reach = grown(outline, isNarrowRing ? layout.height : COMPARISON_REACH);
 
@@ -552,7 +552,7 @@ function seatsCard(count: Seats, { entry, lastEntry }: Pick<NoteLook, 'entry' | 
   let seats = drawSeatRow(count, count.needs > 5 ? 11 : 14, 2);
   if (entry !== undefined) {
     const text = lastEntry === undefined ? `#${entry}` : `#${entry}–${lastEntry}`;
-    seats = inLine([drawWords({ text }, { ...COMPACT, font: LEAST_FONT }), seats], 3);
+    seats = inLine([drawWords({ text }, { ...COMPACT, font: MIN_FONT }), seats], 3);
   }
 
   const size = { width: seats.width + 10, height: seats.height + 8 };
@@ -627,7 +627,7 @@ function sidePlaces(members: number[], size: Drawing, layout: Layout): Box[] {
   const distance = (place: Box, to: Box[]): number => {
     const { x, y } = centerOf(place);
     return to.reduce(
-      (least, other) => Math.min(least, Math.sqrt((other.x - x) ** 2 + (other.y - y) ** 2)),
+      (min, other) => Math.min(min, Math.sqrt((other.x - x) ** 2 + (other.y - y) ** 2)),
       Infinity,
     );
   };

@@ -182,7 +182,7 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
   // A lone replica's links must pass its log, and could swing into the row of clients.
   const obstacles = layout.replicas.length === 1 ? layout.clients : layout.replicas;
   let best: Point | undefined;
-  let least = Infinity;
+  let min = Infinity;
   for (let step = 0; step <= 12; step++) {
     const bend = Math.ceil(step / 2) * (step % 2 === 0 ? 1 : -1) * Math.min(length * 0.11, 60);
     const control = {
@@ -190,7 +190,7 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
       y: (a.y + b.y) / 2 + ((b.x - a.x) / length) * bend,
     };
     let cost = Math.abs(bend) / 1000;
-    if (cost >= least) break;
+    if (cost >= min) break;
     if (bend !== 0 && leavesStage(layout, laneFrom(layout, from, to, control))) continue;
 
     for (let share = 0.06; share < 1; share += 0.08) {
@@ -205,8 +205,8 @@ function bendBetween(layout: Layout, from: number, to: number): Point | undefine
         cost += Math.max(0, clear - Math.sqrt((spot.x - x) ** 2 + (spot.y - y) ** 2));
       }
     }
-    if (cost < least) {
-      least = cost;
+    if (cost < min) {
+      min = cost;
       best = bend === 0 ? undefined : control;
     }
   }

@@ -43,7 +43,7 @@ export function layOutLabels<Place extends Box>(
   for (const label of waiting) {
     const { importance, owners } = label;
     let best: Place | undefined;
-    let leastLoss = Infinity;
+    let minLoss = Infinity;
 
     for (const place of label.places()) {
       let loss = 0;
@@ -51,14 +51,14 @@ export function layOutLabels<Place extends Box>(
         if (!touches(place, other.place)) continue;
         loss += other.label.importance < importance ? 2 ** other.label.importance : Infinity;
       }
-      if (loss >= leastLoss || !isOnStage(place, layout)) continue;
+      if (loss >= minLoss || !isOnStage(place, layout)) continue;
       if (outlines.some((outline) => gapTo(place, outline) < 1)) continue;
       const isReserved = 'isReserved' in place && place.isReserved === true;
       if (owners && !isReserved && !belongsTo(place, owners, [outlines, trays], layout)) continue;
       if (fixed.some((box) => touches(place, box)) || label.accepts?.(place) === false) continue;
 
       best = place;
-      leastLoss = loss;
+      minLoss = loss;
       if (loss === 0) break;
     }
     if (!best) continue;

@@ -16,7 +16,7 @@ export interface LayoutOptions {
 const MAX_COLUMNS = 16;
 
 /** Smaller circles are hard to press. */
-const LEAST_RADIUS = 19;
+const MIN_RADIUS = 19;
 
 export function layOutStage(
   stage: StageSize,
@@ -39,7 +39,7 @@ export function layOutStage(
   const table = layOutScene(stage, { ...cast, view: 'table' });
   const isBetter =
     (table.trays?.columns ?? 0) > columns &&
-    table.radius >= (stage.width > 400 ? wantedRadius(stage) : LEAST_RADIUS);
+    table.radius >= (stage.width > 400 ? wantedRadius(stage) : MIN_RADIUS);
   return isBetter ? table : layout;
 }
 

@@ -69,8 +69,8 @@ const ROW_GAP = 5;
 /** The rows of a table share one line of indexes. */
 export function rowSizes(rowHeight: number): Sizes {
   const room = rowHeight - ROW_GAP;
-  const least = room >= TWO_LINES ? TWO_LINES : Math.min(room, ONE_LINE.height);
-  const height = Math.round(Math.min(52, Math.max(0.64 * rowHeight, least)));
+  const min = room >= TWO_LINES ? TWO_LINES : Math.min(room, ONE_LINE.height);
+  const height = Math.round(Math.min(52, Math.max(0.64 * rowHeight, min)));
   const radius = Math.min(40, 0.46 * rowHeight);
   const width = height < TWO_LINES ? ONE_LINE.width : Math.max(46, Math.round(1.27 * height));
   const font = Math.max(11.5, Math.min(17, Math.round(height / 3)));

@@ -7,7 +7,7 @@ import { grouped, type Ink, type Paint, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import type { Point, ReplicaSpot } from '../layout/geometry';
 import type { Marker } from './scene';
-import { centered, LEAST_FONT, smallFont } from './tile';
+import { centered, MIN_FONT, smallFont } from './tile';
 import { tileBox, type Trays } from '../layout/trays';
 
 /** In each pair, the earlier index is hollow, and its name leads to the left. `across` is a share of the tile's width. */
@@ -39,7 +39,7 @@ function pointerShape(name: Marker['name'], at: Point, scale: number): Shape {
 
 /** The named markers in one line, centered on a point. */
 export function markerKey(markers: Marker[], center: Point): Shape {
-  const type = { size: LEAST_FONT };
+  const type = { size: MIN_FONT };
   const shapes: Shape[] = [];
   let x = 0;
 

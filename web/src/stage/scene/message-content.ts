@@ -15,7 +15,7 @@ import {
 import { textWidth } from '../draw/text';
 import { inkOf } from './message-kinds';
 import { filled, type MessageContent, type Flight, type Stub, type Tile, type Words } from './scene';
-import { centered, cornerOf, LEAST_STUB, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
+import { centered, cornerOf, MIN_STUB, shadowOf, smallFont, stubShapes, tileShapes } from './tile';
 import { TWO_LINES, type Sizes } from '../layout/trays';
 
 /** The origin is the middle of the message, or of its first tile. */
@@ -42,7 +42,7 @@ const around = (width: number, height: number): Box => ({ x: -width / 2, y: -hei
 
 /** A stub outside a log need not be as small as the log's tiles. */
 const stubBox = ({ tile }: Sizes): Box =>
-  around(Math.max(LEAST_STUB.width, tile.width), Math.max(LEAST_STUB.height, tile.height));
+  around(Math.max(MIN_STUB.width, tile.width), Math.max(MIN_STUB.height, tile.height));
 
 export function bodyOf(flight: Flight, sender: string, sizes: Sizes, words: Words): Body {
   const body = contentBody(flight, sender, sizes, words);
@@ -116,7 +116,7 @@ function entriesBody(
   const isStack = count > Math.min(MAX_TILES, Math.max(1, tiles.length));
   const shown = isStack || tiles.length === 0 ? [tiles[0]] : tiles;
 
-  const stubWidth = Math.max(LEAST_STUB.width, first.width);
+  const stubWidth = Math.max(MIN_STUB.width, first.width);
   const before = previous && first.height >= TWO_LINES ? stubWidth + sizes.gap : 0;
   const box = { ...first, x: first.x - before, width: before + shown.length * pitch - sizes.gap };
   const shapes = shadowOf(box, radius, 5);

@@ -3,7 +3,7 @@
 import { checkMark, grouped, type Drawing, type Ink, type Shape } from '../draw/shapes';
 import { textWidth } from '../draw/text';
 import { WORDS, type Comparison, type Note, type Seats, type Words } from './scene';
-import { centered, LEAST_FONT, shadowOf, stubShapes } from './tile';
+import { centered, MIN_FONT, shadowOf, stubShapes } from './tile';
 import { labelHeight, type Sizes } from '../layout/trays';
 
 export function drawWords({ text, ink = 'ink-2' }: Note, sizes: Sizes, bold = true): Drawing {
@@ -120,14 +120,14 @@ export function drawComparison(
 /** For a narrow stage: the two stubs and their sign, without the verdict. */
 export function drawBriefComparison({ left, right, sign, ink }: Comparison): Drawing {
   const stub = { y: 21, width: 52, height: 34 };
-  const titleWidths = [left, right].map(({ title }) => textWidth(title, { size: LEAST_FONT, bold: true }));
+  const titleWidths = [left, right].map(({ title }) => textWidth(title, { size: MIN_FONT, bold: true }));
   const column = Math.ceil(Math.max(stub.width, ...titleWidths));
   const [width, height] = [Math.max(136, 2 * column + 20), 62];
 
   const sides = [left, right].flatMap((side, nth) => {
     const x = nth === 0 ? 6 + column / 2 : width - 6 - column / 2;
     return [
-      centered(side.title, x, 11.5, LEAST_FONT, 'ink-2', true),
+      centered(side.title, x, 11.5, MIN_FONT, 'ink-2', true),
       ...stubShapes(side.stub, { ...stub, x: x - stub.width / 2 }),
     ];
   });

@@ -7,7 +7,7 @@ import { filled, type SceneLog, type SceneReplica, type Words } from './scene';
 import {
   centered,
   cornerOf,
-  LEAST_FONT,
+  MIN_FONT,
   shadowOf,
   smallFont,
   stubShapes,
@@ -50,14 +50,14 @@ export function circleShapes(
     );
   }
 
-  const small = Math.max(LEAST_FONT, Math.min(17, Math.round(0.345 * outer)));
+  const small = Math.max(MIN_FONT, Math.min(17, Math.round(0.345 * outer)));
   const hasSecondLine = outer >= NAME_ONLY && (role === 'down' || term !== undefined);
   if (hasSecondLine && role === 'down') shapes.push(centered(words.down, 0, 0.42 * inner, small, ink));
   else if (hasSecondLine) shapes.push(...termBand(term!, inner, small, words));
 
   const width = Math.max(28, 1.8 * inner);
   const nameBox = { x: -width / 2, y: hasSecondLine ? -0.3 * inner : 0, width, height: 0 };
-  shapes.push(textIn(nameBox, name, [LEAST_FONT, Math.round(0.59 * outer)], ink, true));
+  shapes.push(textIn(nameBox, name, [MIN_FONT, Math.round(0.59 * outer)], ink, true));
 
   if (isCrowned) {
     const crown = { ...grouped(crownShapes(role === 'deposed'), { x: 0, y: 2 - outer }), scale: outer / 60 };

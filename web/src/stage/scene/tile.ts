@@ -5,11 +5,11 @@ import { fitted, textWidth } from '../draw/text';
 import { filled, WORDS, type Stub, type Tile, type Words } from './scene';
 import { TWO_LINES } from '../layout/trays';
 
-export const LEAST_FONT = 11;
+export const MIN_FONT = 11;
 
 export const cornerOf = ({ height }: Box): number => Math.round(height / 6);
 export const smallFont = ({ height }: Pick<Box, 'height'>): number =>
-  Math.max(LEAST_FONT, Math.min(14, Math.round(height / 3.6)));
+  Math.max(MIN_FONT, Math.min(14, Math.round(height / 3.6)));
 const bandHeight = ({ height }: Box): number => Math.max(13, Math.round(0.35 * height));
 
 export const centered = (
@@ -32,17 +32,11 @@ export const centered = (
 
 const roomIn = ({ width }: Box): number => width - (width > 70 ? 12 : 5);
 
-/** A text in the middle of a box. It shrinks to the `least` size before it is cut. */
-export function textIn(
-  box: Box,
-  text: string,
-  [least, most]: [number, number],
-  fill: Ink,
-  bold = false,
-): Shape {
+/** A text in the middle of a box. It shrinks to the `min` size before it is cut. */
+export function textIn(box: Box, text: string, [min, max]: [number, number], fill: Ink, bold = false): Shape {
   const room = roomIn(box);
-  const fitting = Math.floor((most * room) / Math.max(1, textWidth(text, { size: most, bold })));
-  const size = Math.max(least, Math.min(most, fitting));
+  const fitting = Math.floor((max * room) / Math.max(1, textWidth(text, { size: max, bold })));
+  const size = Math.max(min, Math.min(max, fitting));
   return centered(
     fitted(text, { size, bold }, room),
     box.x + box.width / 2,
@@ -107,7 +101,7 @@ export function tileShapes(tile: Tile, box: Box, words: Words = WORDS): Shape[] 
       textIn(
         box,
         words.snapshot,
-        [box.width < SNAPSHOT_WIDTH ? LEAST_FONT : smallFont(box), smallFont(box)],
+        [box.width < SNAPSHOT_WIDTH ? MIN_FONT : smallFont(box), smallFont(box)],
         'ink-2',
       ),
     ];
@@ -164,14 +158,14 @@ function faceOf({ term, command, state, isRetry }: Tile, box: Box, words: Words)
 }
 
 /** A long command takes two lines if there is room. It breaks after the first "=" or space, or a cas before its "if". */
-function commandShapes(command: string, box: Box, [least, most]: [number, number], ink: Ink): Shape[] {
+function commandShapes(command: string, box: Box, [min, max]: [number, number], ink: Ink): Shape[] {
   const casHead = /^.+=.+? (?=if (?:not set|it is ))/.exec(command)?.[0];
   const split = casHead?.length ?? command.search(/[= ]./) + 1;
-  const fits = textWidth(command, { size: least, bold: true }) <= roomIn(box);
-  if (fits || split === 0 || box.height < 2 * least) return [textIn(box, command, [least, most], ink, true)];
+  const fits = textWidth(command, { size: min, bold: true }) <= roomIn(box);
+  if (fits || split === 0 || box.height < 2 * min) return [textIn(box, command, [min, max], ink, true)];
 
   // Each line of a cas has several words.
-  const smallest = casHead ? LEAST_FONT : least;
+  const smallest = casHead ? MIN_FONT : min;
   let lines = [command.slice(0, split).trim(), command.slice(split)];
 
   // In a race, only the value tells two entries apart. So the condition goes first, and the word "cas" stands for it.
@@ -181,15 +175,15 @@ function commandShapes(command: string, box: Box, [least, most]: [number, number
   }
 
   return lines.map((line, nth) =>
-    textIn({ ...box, y: box.y + (nth - 0.55) * least }, line, [smallest, least], ink, true),
+    textIn({ ...box, y: box.y + (nth - 0.55) * min }, line, [smallest, min], ink, true),
   );
 }
 
 /** A stub of this size has room for "index 10" above its term. */
-export const LEAST_STUB = { width: 52, height: TWO_LINES + 2 };
+export const MIN_STUB = { width: 52, height: TWO_LINES + 2 };
 
 /** The room around and between a stub's word and its number. */
-const STUB_SPARE = { wanted: 11, least: 7 };
+const STUB_SPARE = { wanted: 11, min: 7 };
 
 export function stubShapes(stub: Stub, box: Box, words: Words = WORDS): Shape[] {
   if (box.height < TWO_LINES) return chipShapes(stub, box, words);
@@ -203,7 +197,7 @@ export function stubShapes(stub: Stub, box: Box, words: Words = WORDS): Shape[] 
   const large = Math.max(small.size, Math.round((index > 99 ? 0.3 : 0.37) * box.height));
   const number = { size: spareAt(large) >= STUB_SPARE.wanted ? large : small.size, bold: true };
   const numberWidth = textWidth(String(index), number);
-  const word = spareAt(number.size) >= STUB_SPARE.least ? words.index : '#';
+  const word = spareAt(number.size) >= STUB_SPARE.min ? words.index : '#';
   const wordWidth = textWidth(word, small) + 3;
   const x = box.x + (box.width - wordWidth - numberWidth) / 2;
   const y = box.y + (box.height - bandHeight(box)) / 2 + 0.5;
@@ -225,6 +219,6 @@ export function chipShapes({ index, term, isPending }: Stub, box: Box, words: Wo
   return [
     { kind: 'rect', ...box, radius: cornerOf(box), fill: isFilled ? termFill(term) : 'raised' },
     edgeOf(box, term > 0 ? termLine(term) : 'ink-3', isPending ? DASHED : undefined),
-    centered(text, box.x + box.width / 2, box.y + box.height / 2, LEAST_FONT, isFilled ? 'term-ink' : 'ink'),
+    centered(text, box.x + box.width / 2, box.y + box.height / 2, MIN_FONT, isFilled ? 'term-ink' : 'ink'),
   ];
 }

@@ -5,7 +5,7 @@ import { scrolledTo } from '../../state/controls/view-choice';
 import { scrollbarBox, scrolledStart, lastStart } from '../layout/log-window';
 import { stageLayout } from './stage-view';
 
-const LEAST_THUMB = 44;
+const MIN_THUMB = 44;
 
 export function LogScrollbar() {
   const layout = stageLayout.value;
@@ -20,7 +20,7 @@ export function LogScrollbar() {
   const last = lastStart(shown, columns);
   const first = scrolledTo.value ?? shown.first;
   const { x, y, width, height } = box;
-  const thumb = Math.max(LEAST_THUMB, Math.round((width * columns) / (last + columns - 1)));
+  const thumb = Math.max(MIN_THUMB, Math.round((width * columns) / (last + columns - 1)));
 
   return (
     <input

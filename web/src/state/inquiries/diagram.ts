@@ -28,7 +28,7 @@ export function syncStretch(wanted: ReadonlySignal<Wanted | null>): () => void {
       if (query === null || now === null) return null;
       // For a stretch in the past, it does not matter how far the run has come.
       const reach = Math.min(now.end, query.to);
-      const what = `${run} ${reach} ${query.from} ${query.to} ${query.mostArrows} ${query.parts}`;
+      const what = `${run} ${reach} ${query.from} ${query.to} ${query.maxArrows} ${query.parts}`;
       return what === of ? null : { query, what, run };
     },
     ask: async ({ query, what, run }, ended) => {

@@ -94,8 +94,8 @@ export const hasOwnMachine = computed(
 export const can = (ability: Action['do'] | 'act' | 'explain' | 'share' | 'export'): boolean =>
   playback.value?.can(ability) ?? !(ability === 'request' && hasOwnMachine.value);
 
-/** The display name of "S1" or "C1", cut to `most` characters: the members of a playback have names of their own. */
-export const shownName = (key: string, most = Infinity): string => playback.value?.nameOf(key, most) ?? key;
+/** The display name of "S1" or "C1", cut to `max` characters: the members of a playback have names of their own. */
+export const shownName = (key: string, max = Infinity): string => playback.value?.nameOf(key, max) ?? key;
 
 /** The time of day at a moment, if the run has wall-clock times. */
 export const wallClock = (at: number): string | undefined => playback.value?.wallClock(at);

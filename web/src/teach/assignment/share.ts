@@ -53,9 +53,9 @@ export async function copyAssignment(made: Promise<Assignment | null>): Promise<
   const text = await fragment;
   if (text === null) return null;
   if (text.length > MAX_LINK_LENGTH) {
-    const [length, most] = [text.length, MAX_LINK_LENGTH].map((n) => n.toLocaleString('en'));
+    const [length, max] = [text.length, MAX_LINK_LENGTH].map((n) => n.toLocaleString('en'));
     return {
-      text: `The link has ${length} characters, and many sites truncate links at ${most}. Save the assignment as a file instead.`,
+      text: `The link has ${length} characters, and many sites truncate links at ${max}. Save the assignment as a file instead.`,
       good: false,
     };
   }

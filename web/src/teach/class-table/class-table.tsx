@@ -31,7 +31,7 @@ const onlyMissing = signal(false);
 const rowLimit = signal(PAGE_SIZE);
 
 export function ClassTableView() {
-  const { columns, students, most, strays } = classTable.value;
+  const { columns, students, maxPoints, strays } = classTable.value;
   const isWeighted = columns.some((column) => column.points !== DEFAULT_POINTS);
   const lacking = students.filter(({ missing }) => missing.length > 0);
   const all = onlyMissing.value ? lacking : students;
@@ -55,7 +55,7 @@ export function ClassTableView() {
                     <th scope="col">Student</th>
                     {/* The sums come first: a long assignment does not fit across. */}
                     <th scope="col" class="number">
-                      Total <small>of {points(most)}</small>
+                      Total <small>of {points(maxPoints)}</small>
                     </th>
                     <th scope="col" class="number">
                       Missing

@@ -23,7 +23,7 @@ export function GradebookQuestions({ of }: { of: ClassList }) {
 
   return (
     <>
-      {gradeColumn.value && classTable.value.most > 0 ? <Maximum of={gradeColumn.value} /> : null}
+      {gradeColumn.value && classTable.value.maxPoints > 0 ? <Maximum of={gradeColumn.value} /> : null}
       {gradebook.value?.needsDecimalMark ? <DecimalMarkChoice /> : null}
     </>
   );
@@ -31,8 +31,8 @@ export function GradebookQuestions({ of }: { of: ClassList }) {
 
 function Maximum({ of: { heading } }: { of: GradeColumn }) {
   const id = useId();
-  const { students, most } = classTable.value;
-  const example = students.find(({ entry, total }) => entry && total)?.total ?? most;
+  const { students, maxPoints } = classTable.value;
+  const example = students.find(({ entry, total }) => entry && total)?.total ?? maxPoints;
 
   return (
     <div class="gradebook-question">
@@ -50,7 +50,7 @@ function Maximum({ of: { heading } }: { of: GradeColumn }) {
       <span id={`${id}-example`} class={outOf.value === null ? 'wrong' : undefined} aria-live="polite">
         {outOf.value === null
           ? 'Enter a number above 0.'
-          : `${example} of ${most} becomes ${gradeFor(example, most, outOf.value)}.`}
+          : `${example} of ${maxPoints} becomes ${gradeFor(example, maxPoints, outOf.value)}.`}
       </span>
     </div>
   );

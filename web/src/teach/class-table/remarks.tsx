@@ -104,7 +104,7 @@ function VersionChoice({ kind, students: all }: { kind: Remark['kind']; students
 
 function AcceptButton({ student: { label: name, files, earned } }: { student: Student }) {
   const wasAccepted = isAccepted(files);
-  const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${classTable.value.most}`;
+  const label = wasAccepted ? 'Undo' : `Accept ${earned} of ${classTable.value.maxPoints}`;
   return (
     <button class="go" aria-label={`${label} for ${name}`} onClick={() => setAccepted(files, !wasAccepted)}>
       {label}

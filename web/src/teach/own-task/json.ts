@@ -82,10 +82,10 @@ export interface ClusterSize {
 const DEFAULT_SIZE: ClusterSize = { replicas: 5, clients: 1 };
 
 /** Clamps the counts to the simulator's limits, since a draft can hold any number. */
-export const clusterSizeOf = ({ replicas, clients }: JsonObject, most: ClusterSize): ClusterSize => ({
-  replicas: within(replicas, DEFAULT_SIZE.replicas, most.replicas),
-  clients: within(clients, DEFAULT_SIZE.clients, most.clients),
+export const clusterSizeOf = ({ replicas, clients }: JsonObject, max: ClusterSize): ClusterSize => ({
+  replicas: within(replicas, DEFAULT_SIZE.replicas, max.replicas),
+  clients: within(clients, DEFAULT_SIZE.clients, max.clients),
 });
 
-const within = (given: Json | undefined, usual: number, most: number): number =>
-  typeof given === 'number' ? Math.min(given, most) : usual;
+const within = (given: Json | undefined, usual: number, max: number): number =>
+  typeof given === 'number' ? Math.min(given, max) : usual;

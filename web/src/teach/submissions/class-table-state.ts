@@ -183,7 +183,8 @@ export const gradeColumn = computed(() => {
   if (choices.value.column) return choices.value.column;
 
   // The loaded gradebook predates the import of another assignment's grades, so their column still looks unused.
-  const likely = classList.value && columnFor(classList.value, assignmentTitle.value, classTable.value.most);
+  const likely =
+    classList.value && columnFor(classList.value, assignmentTitle.value, classTable.value.maxPoints);
   return likely && isColumnTaken(likely) ? null : likely;
 });
 
@@ -193,13 +194,13 @@ export const outOfText = computed(() => {
 
   const typed = choices.value.outOf;
   if (typed?.heading === gradeColumn.value.heading) return typed.text;
-  return String(proposedMaximum(classList.value, gradeColumn.value, classTable.value.most));
+  return String(proposedMaximum(classList.value, gradeColumn.value, classTable.value.maxPoints));
 });
 
 /** Null while the field holds no maximum. */
 export const outOf = computed(() => {
   const number = numberIn(outOfText.value);
-  return number !== null && (number > 0 || number === classTable.value.most) ? number : null;
+  return number !== null && (number > 0 || number === classTable.value.maxPoints) ? number : null;
 });
 
 /** The class list with the grades, once everything is graded and its column is known. */

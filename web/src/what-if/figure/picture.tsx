@@ -32,10 +32,10 @@ interface Props {
 /** How long a request and its reply take, in ms. */
 const STEP_TIME = 1800;
 
-const LEAST_COLUMNS = 3;
+const MIN_COLUMNS = 3;
 
 /** Longer logs may have to scroll. Before that, a wide picture shrinks to this scale. */
-const LEAST_SCALE = 0.85;
+const MIN_SCALE = 0.85;
 const GREATEST_SCALE = 1.05;
 
 const usualWidthOf = (isNarrow: boolean): number => (isNarrow ? FIGURE_WIDTH.narrow : FIGURE_WIDTH.wide);
@@ -44,8 +44,8 @@ const usualWidthOf = (isNarrow: boolean): number => (isNarrow ? FIGURE_WIDTH.nar
 function sizeOf({ width, height, isNarrow }: FigureLayout, mayScroll: boolean) {
   const usualWidth = usualWidthOf(isNarrow);
   const scaled = (length: number) => `min(${(100 * length) / usualWidth}cqw, ${GREATEST_SCALE * length}px)`;
-  const leastWidth = isNarrow ? scaled(width) : `${LEAST_SCALE * width}px`;
-  return { height: scaled(height), minWidth: mayScroll ? leastWidth : '0' };
+  const minWidth = isNarrow ? scaled(width) : `${MIN_SCALE * width}px`;
+  return { height: scaled(height), minWidth: mayScroll ? minWidth : '0' };
 }
 
 export function Picture({ run, position, setup, hasLogs = true, selection, badge }: Props) {
@@ -55,7 +55,7 @@ export function Picture({ run, position, setup, hasLogs = true, selection, badge
   const moment = momentAt(run, position, setup);
   const clock = useStepClock(moment, selection !== undefined);
 
-  const columns = hasLogs ? Math.max(LEAST_COLUMNS, longestLog(run)) : 0;
+  const columns = hasLogs ? Math.max(MIN_COLUMNS, longestLog(run)) : 0;
   const layout = layOutFigure({ replicas: moment.state.replicas.length, columns }, isNarrow);
   const view = { previous: momentAt(run, Math.max(0, position - 1), setup), moment, clock, hasLogs };
   const { width, height } = layout;

@@ -6,7 +6,7 @@ import { useWords } from './words';
 /** The style sheet reserves this many rows, so that a new request does not move the buttons. */
 const ROWS = 3;
 
-const LEAST_COLUMNS = 5;
+const MIN_COLUMNS = 5;
 
 const TONES = {
   'waiting-write': 'warn',
@@ -65,7 +65,7 @@ export function Requests({ run, position }: { run: WhatIfRun; position: number }
       class="whatif-requests"
       role="group"
       aria-label={clients.title}
-      style={{ '--columns': Math.max(LEAST_COLUMNS, steps.length) }}
+      style={{ '--columns': Math.max(MIN_COLUMNS, steps.length) }}
     >
       <strong>{clients.title}</strong>
       {overlapping.length > 0 ? (

@@ -7,9 +7,9 @@ import { directoryAt, stating, zipOf } from '../../zips';
 import { randomBelow, seeds } from '../random';
 
 /** The text of each file, or why it has none. */
-async function texts(zip: Buffer<ArrayBuffer>, budget = new Budget(), most?: number) {
+async function texts(zip: Buffer<ArrayBuffer>, budget = new Budget(), max?: number) {
   const found: Record<string, string> = {};
-  for (const { path, content } of await unpack(await entriesOf(new Blob([zip])), budget, most))
+  for (const { path, content } of await unpack(await entriesOf(new Blob([zip])), budget, max))
     found[path] = content instanceof BadZip ? content.message : await content.text();
   return found;
 }

@@ -17,7 +17,7 @@ import { readLink } from '../../../src/share/link';
 import type { SharedRun } from '../../../src/share/shared-run';
 import type { Shape } from '../../../src/stage/draw/shapes';
 import { textWidth } from '../../../src/stage/draw/text';
-import { LEAST_SLIDE_FONT } from '../../../src/stage/figure/layout';
+import { MIN_SLIDE_FONT } from '../../../src/stage/figure/layout';
 import { drawScene } from '../../../src/stage/figure/shapes';
 import { realCore } from '../real-core';
 
@@ -174,7 +174,7 @@ test('matchIndex, commitIndex and leaderCommit are drawn with the values that th
 test('on a slide, a tag is wider than its enlarged word', () => {
   const figure = FIGURES['retry']!;
   const take = takeOf(figure, 'on', () => instance);
-  const layout = { ...layoutOf(figure, take, false), leastFont: LEAST_SLIDE_FONT };
+  const layout = { ...layoutOf(figure, take, false), minFont: MIN_SLIDE_FONT };
   const { shapes } = drawScene(sceneAt(figure, take, take.stops.at(-1)!), layout, WORDS.scene);
 
   function tagsIn(shape: Shape): { fits: boolean; size: number }[] {
@@ -188,7 +188,7 @@ test('on a slide, a tag is wider than its enlarged word', () => {
 
   const tags = shapes.flatMap(tagsIn);
   expect(tags.map(({ fits }) => fits)).toEqual([true, true, true, true]);
-  for (const { size } of tags) expect(size).toBeCloseTo(LEAST_SLIDE_FONT);
+  for (const { size } of tags) expect(size).toBeCloseTo(MIN_SLIDE_FONT);
 });
 
 test('the majorities of a commit and of a winner are drawn with the replica that they share', () => {
@@ -233,7 +233,7 @@ test('a retry is drawn with its number and its session, but only with the rule o
 const FRAME = 1 / 10;
 
 /** In both runs of one figure together. */
-const MOST_SENTENCES = 20;
+const MAX_SENTENCES = 20;
 
 interface Telling {
   variant: string;
@@ -271,7 +271,7 @@ test.each(Object.keys(FIGURES))(
     expect(still.map(({ text }) => text)).toEqual(moving.map(({ text }) => text));
     expect([...moving, ...still].filter(({ seconds }) => seconds < READING_TIME - FRAME)).toEqual([]);
 
-    expect(moving.length).toBeLessThanOrEqual(MOST_SENTENCES);
+    expect(moving.length).toBeLessThanOrEqual(MAX_SENTENCES);
 
     // Both runs tell what becomes of an entry.
     const said = moving.map(

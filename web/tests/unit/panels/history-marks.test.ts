@@ -45,8 +45,8 @@ describe('the time range', () => {
 
   test('zooming stops at the whole run, and at a few microseconds', () => {
     expect(zoomed(limits, 300, 100, limits)).toEqual(limits);
-    const least = zoomed(limits, 300, 1e-9, limits);
-    expect(least.to - least.from).toBe(20);
+    const min = zoomed(limits, 300, 1e-9, limits);
+    expect(min.to - min.from).toBe(20);
   });
 
   test('panning stops at the ends', () => {

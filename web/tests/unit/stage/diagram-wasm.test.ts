@@ -21,10 +21,10 @@ async function session(to: number, clock = () => 0) {
   const run = new Simulator(load, clock);
   run.answer({ type: 'open', text: JSON.stringify(faults) });
   run.answer({ type: 'advance', to });
-  const ask = (from: number, until: number, mostArrows = 100_000, parts = 300): Stretch => {
+  const ask = (from: number, until: number, maxArrows = 100_000, parts = 300): Stretch => {
     const reply = run.answer({
       type: 'ask',
-      inquiry: { ask: 'stretch', from, to: until, mostArrows, parts },
+      inquiry: { ask: 'stretch', from, to: until, maxArrows, parts },
     });
     if (reply.type !== 'ask' || reply.answer.ask !== 'stretch') throw new Error(JSON.stringify(reply));
     return reply.answer;

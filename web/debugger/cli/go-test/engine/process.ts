@@ -9,10 +9,10 @@ export interface ProcessRequest {
   env: NodeJS.ProcessEnv;
   /** The file for standard output and standard error. A full pipe would make the program wait in real time. */
   output: string;
-  /** The files that may not grow beyond `mostBytes`. */
+  /** The files that may not grow beyond `maxBytes`. */
   limitedFiles: string[];
-  mostBytes: number;
-  mostRealMs: number;
+  maxBytes: number;
+  maxRealMs: number;
   signal: AbortSignal | undefined;
 }
 
@@ -32,7 +32,7 @@ const sizeOf = (path: string): number => statSync(path, { throwIfNoEntry: false 
 
 /** Rejects if the program cannot be started, and after an abort. The process is gone by then. */
 export async function runProcess(request: ProcessRequest): Promise<ProcessEnd> {
-  const { program, args, cwd, env, limitedFiles, mostBytes, mostRealMs, signal } = request;
+  const { program, args, cwd, env, limitedFiles, maxBytes, maxRealMs, signal } = request;
   signal?.throwIfAborted();
   const output = openSync(request.output, 'a');
   // The terminal's Ctrl+C must not reach the test, where it would look like a failure.
@@ -46,9 +46,9 @@ export async function runProcess(request: ProcessRequest): Promise<ProcessEnd> {
   closeSync(output);
 
   const kill = (): void => void child.kill('SIGKILL');
-  const hasTooMuchOutput = (): boolean => limitedFiles.some((path) => sizeOf(path) > mostBytes);
+  const hasTooMuchOutput = (): boolean => limitedFiles.some((path) => sizeOf(path) > maxBytes);
   // Counting checks leaves out the time for which the machine was asleep.
-  let checksLeft = mostRealMs / CHECK_INTERVAL_MS;
+  let checksLeft = maxRealMs / CHECK_INTERVAL_MS;
   const watch = setInterval(() => {
     checksLeft--;
     if (checksLeft < 0 || hasTooMuchOutput()) kill();

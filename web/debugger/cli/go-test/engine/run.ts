@@ -136,7 +136,7 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
   // Node's fast calls crash its WASI in some versions.
   const hostArgs = ['--no-warnings', '--no-turbo-fast-api-calls', '-e', WASI_HOST, path, scratch, root];
   const recordingInside = isWasm ? '/scratch/recording' : recording;
-  const mostBytes = Math.floor(limits.outputMegabytes * MEGABYTE);
+  const maxBytes = Math.floor(limits.outputMegabytes * MEGABYTE);
   const started = performance.now();
   const end = await runProcess({
     program: isWasm ? process.execPath : path,
@@ -155,9 +155,9 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
     },
     output,
     limitedFiles: [output, recording],
-    mostBytes,
+    maxBytes,
     // The process checks its own processor time. This is for one that is stuck in a system call, and for Windows.
-    mostRealMs: (10 * limits.processorSeconds + 60) * 1000,
+    maxRealMs: (10 * limits.processorSeconds + 60) * 1000,
     signal: request.signal,
   }).catch((failure: unknown) => {
     if (request.signal?.aborted) throw failure;
@@ -167,7 +167,7 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
 
   if (request.recording !== undefined && existsSync(recording)) copyFileSync(recording, request.recording);
   // The scratch folder has another name in each run, which would make equal runs print different things.
-  const printed = (await readStart(output, mostBytes))
+  const printed = (await readStart(output, maxBytes))
     .replaceAll(mirror + sep, () => root)
     .replaceAll(scratch, SCRATCH);
   const report = readReport(printed);
@@ -190,12 +190,12 @@ async function runIn(scratch: string, executable: Executable, request: RunReques
   };
 }
 
-async function readStart(path: string, mostBytes: number): Promise<string> {
+async function readStart(path: string, maxBytes: number): Promise<string> {
   // A longer string would not fit into V8.
   const LONGEST_STRING = 500 * MEGABYTE;
   const file = await open(path);
   try {
-    const buffer = Buffer.alloc(Math.min((await file.stat()).size, mostBytes, LONGEST_STRING));
+    const buffer = Buffer.alloc(Math.min((await file.stat()).size, maxBytes, LONGEST_STRING));
     const { bytesRead } = await file.read(buffer, 0, buffer.length, 0);
     return buffer.toString('utf8', 0, bytesRead);
   } finally {

@@ -270,10 +270,10 @@ function mistypedText(names: readonly string[], terminal: Terminal): string {
 }
 
 function leastRunText(session: Session | undefined, terminal: Terminal): string {
-  const least = session && leastRun(session);
-  if (!least) return '';
+  const min = session && leastRun(session);
+  if (!min) return '';
   return terminal.paragraph(
-    `The test that ran least is ${least.test}: this code has passed it ${counted(least.runs, 'time')}.`,
+    `The test that ran least is ${min.test}: this code has passed it ${counted(min.runs, 'time')}.`,
   );
 }
 

@@ -42,11 +42,11 @@ export function passingRunsPart(session: Session): CheckPart {
     async run(reportActivity) {
       if (findings.passed.length === 0) return { stages: [] };
 
-      const mostRuns = budget.minutes * Math.ceil(RUNS_PER_MINUTE / findings.passed.length);
+      const maxRuns = budget.minutes * Math.ceil(RUNS_PER_MINUTE / findings.passed.length);
       return checkRules(
         session,
         stage,
-        leastTried(session, 'rules', () => mostRuns, SHARE),
+        leastTried(session, 'rules', () => maxRuns, SHARE),
         reportActivity,
       );
     },

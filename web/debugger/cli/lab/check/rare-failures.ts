@@ -130,8 +130,8 @@ export function slowPlacesPart(session: Session): CheckPart {
     const reached = new Set([...placesOf.values()].flat().map(keyOfPlace));
     if (reached.size === 0) return cannotRun(stage, 'the tests reach no lock, send or go statement of yours');
 
-    const mostRuns = ({ places }: PassedTest): number => MAX_ROUNDS * budget.minutes * places.length;
-    const jobs = leastTried(session, 'slow', mostRuns, SHARES.slowPlaces);
+    const maxRuns = ({ places }: PassedTest): number => MAX_ROUNDS * budget.minutes * places.length;
+    const jobs = leastTried(session, 'slow', maxRuns, SHARES.slowPlaces);
 
     return runStage(session, work, stage, jobs, reportActivity, (runs) => {
       const covered = new Set(

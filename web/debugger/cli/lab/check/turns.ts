@@ -46,7 +46,7 @@ export function seedsLike(
 export function* leastTried(
   session: Session,
   mode: Mode,
-  mostRuns: (passed: PassedTest) => number,
+  maxRuns: (passed: PassedTest) => number,
   share: number,
 ): Generator<Job> {
   const { work, budget, findings, record } = session;
@@ -57,7 +57,7 @@ export function* leastTried(
   const turns = findings.passed.map((passed) => ({
     test: passed.test,
     runs: record.of(passed.test, mode).passed,
-    left: mostRuns(passed),
+    left: maxRuns(passed),
     // With equal counts, one slow test would use all the time. With equal times, it would hardly run.
     weight: Math.sqrt(passed.processorMs + COST_OF_START) / priorityOf(passed),
   }));

@@ -65,16 +65,16 @@ func appendList(text []byte, items reflect.Value, depth int) []byte {
 	if items.Type().Elem().Kind() == reflect.Uint8 {
 		return host.AppendText(text, strconv.Itoa(items.Len())+" bytes")
 	}
-	most := 2*itemsAtEachEnd + 1
+	limit := 2*itemsAtEachEnd + 1
 	if observe.IsScalar(reflect.Zero(items.Type().Elem())) {
-		most = maxNumbers
+		limit = maxNumbers
 	}
 	text = append(text, '[')
 	for nth := 0; nth < items.Len(); nth++ {
 		if nth > 0 {
 			text = append(text, ',')
 		}
-		if nth == itemsAtEachEnd && items.Len() > most {
+		if nth == itemsAtEachEnd && items.Len() > limit {
 			skipped := items.Len() - 2*itemsAtEachEnd
 			text = append(host.AppendText(text, "… "+strconv.Itoa(skipped)+" more"), ',')
 			nth += skipped

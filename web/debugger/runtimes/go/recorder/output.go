@@ -108,16 +108,16 @@ func (r *recording) write(lines []byte) {
 	if !r.isOn {
 		return
 	}
-	limit := r.MostBytes
+	limit := r.MaxBytes
 	if r.keepsOnlyService {
-		lines, limit = withoutRaft(lines), r.MostBytesWithService
+		lines, limit = withoutRaft(lines), r.MaxBytesWithService
 	}
 	if r.written += len(lines); r.written <= limit {
 		write(lines)
 		return
 	}
 	why := "the recording reached its limit of " + strconv.Itoa(limit>>20) + " MB"
-	if r.keepsOnlyService || len(r.tasks) == 0 || r.MostBytesWithService <= limit {
+	if r.keepsOnlyService || len(r.tasks) == 0 || r.MaxBytesWithService <= limit {
 		r.cut(why)
 		return
 	}

@@ -20,8 +20,8 @@ export interface Settings {
   chosen: Record<string, string>;
   ownFiles: string[];
   asksBeforeInstall: boolean;
-  mostBytes: number;
-  mostBytesWithService: number;
+  maxBytes: number;
+  maxBytesWithService: number;
 }
 
 /** The files of the recorder's folder, by their paths in it. `importPath` is how that folder would import itself. */
@@ -51,8 +51,8 @@ function settingsFile({
   chosen,
   ownFiles,
   asksBeforeInstall,
-  mostBytes,
-  mostBytesWithService,
+  maxBytes,
+  maxBytesWithService,
 }: Settings): string {
   const ofFits = Object.entries(fits).map(([key, fit]) => `${JSON.stringify(key)}: ${fit}`);
   const ofChosen = Object.entries(chosen).map((pair) => pair.map((text) => JSON.stringify(text)).join(': '));
@@ -64,8 +64,8 @@ func init() {
 		Chosen: map[string]string{${ofChosen.join(', ')}},
 		OwnFiles: map[string]bool{${ofFiles.join(', ')}},
 		AsksBeforeInstall: ${asksBeforeInstall},
-		MostBytes: ${mostBytes},
-		MostBytesWithService: ${mostBytesWithService},
+		MaxBytes: ${maxBytes},
+		MaxBytesWithService: ${maxBytesWithService},
 	})
 }
 `;

@@ -31,9 +31,9 @@ type Settings struct {
 	OwnFiles map[string]bool
 	// AsksBeforeInstall says that the service calls CondInstallSnapshot, as in 2021.
 	AsksBeforeInstall bool
-	MostBytes         int
+	MaxBytes          int
 	// Up to this size, the recording goes on with only what a service does.
-	MostBytesWithService int
+	MaxBytesWithService int
 }
 
 // Calls has the methods that the instrumented sources call.

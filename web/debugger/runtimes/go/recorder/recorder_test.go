@@ -46,9 +46,9 @@ var calls Calls
 func begin(maxBytes int) {
 	engine.now, engine.goroutine, engine.tags, engine.written = 0, 1, [16]uint64{}, nil
 	Start(Settings{
-		Fits:      map[string]int{"term term": observe.Usual, "log log": observe.Usual},
-		OwnFiles:  map[string]bool{"recorder/recorder_test.go": true},
-		MostBytes: maxBytes,
+		Fits:     map[string]int{"term term": observe.Usual, "log log": observe.Usual},
+		OwnFiles: map[string]bool{"recorder/recorder_test.go": true},
+		MaxBytes: maxBytes,
 	})
 }
 

@@ -93,7 +93,7 @@ export interface ClassTable {
   columns: Column[];
   students: Student[];
   /** The highest possible total. */
-  most: number;
+  maxPoints: number;
   /** Files without an uploader that name no student or no task. */
   strays: Row[];
   /** Every file with its student's marks, in the order in which they were given. */
@@ -217,10 +217,10 @@ export function classTableOf(rows: readonly Row[], gradingOptions: GradingOption
   const { compare } = new Intl.Collator('en', { numeric: true });
   students.sort((one, other) => compare(one.name, other.name));
 
-  const most = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
+  const maxPoints = rounded(columns.reduce((sum, { counts, points }) => (counts ? sum + points : sum), 0));
   const files = all.map((row) => marked.get(row)!);
   return withoutOtherAssignments(
-    { columns, students, most, strays, files, unclearMarks: unclear },
+    { columns, students, maxPoints, strays, files, unclearMarks: unclear },
     assignments,
   );
 }

@@ -6,7 +6,7 @@ import { filesRunNotes } from './reasons';
 import type { Cell, ClassTable } from './class-table';
 
 /** A cell has the points earned, or says why it has none. Files that fit no cell get a row at the end. */
-export function tableAsCsv({ columns, students, most, strays }: ClassTable): string {
+export function tableAsCsv({ columns, students, maxPoints, strays }: ClassTable): string {
   const titles = columns.map(({ title, counts }) => (counts ? title : `${title} (not counted)`));
   const rows = students.map(({ name, label, id, cells, total, missing, remarks }) => {
     const earned = cells.map((cell, nth) => {
@@ -21,7 +21,7 @@ export function tableAsCsv({ columns, students, most, strays }: ClassTable): str
     notes.unshift(...remarks.map(({ text }) => text));
     notes.push(...filesRunNotes(cells.flatMap((cell) => cell?.result ?? [])));
     // The last column has the ID.
-    return [id ? name : label, ...earned, total, most, missing.join('; '), notes.join('; '), id];
+    return [id ? name : label, ...earned, total, maxPoints, missing.join('; '), notes.join('; '), id];
   });
   const blank = Array<null>(columns.length + 3).fill(null);
   const left = strays.map(({ file, verdict }) => [

@@ -53,9 +53,9 @@ export function maximumOf(classList: ClassList, { index }: GradeColumn): number 
 }
 
 /** What to propose for `outOf`. A column for extra credit is out of 0, and takes points as they are. */
-export function proposedMaximum(classList: ClassList, column: GradeColumn, most: number): number {
+export function proposedMaximum(classList: ClassList, column: GradeColumn, max: number): number {
   const maximum = maximumOf(classList, column);
-  return maximum > 0 ? maximum : most;
+  return maximum > 0 ? maximum : max;
 }
 
 export const canAddColumn = ({ platform }: ClassList): boolean => formatOf(platform).newColumn !== null;
@@ -76,7 +76,7 @@ export function columnNamed(classList: ClassList, name: string): GradeColumn | n
 }
 
 /** The column for an assignment with this title and these points. Null if the teacher has to choose. */
-export function columnFor(classList: ClassList, title: string, most: number): GradeColumn | null {
+export function columnFor(classList: ClassList, title: string, max: number): GradeColumn | null {
   const columns = gradeColumns(classList);
   if (!canAddColumn(classList)) return columns.length === 1 ? columns[0]! : null;
   const named = columnNamed(classList, title || DEFAULT_TITLE);
@@ -97,7 +97,7 @@ export function columnFor(classList: ClassList, title: string, most: number): Gr
   }
   if (columns.length === 0) return named;
   // Among several assignments, equal points are too often a coincidence.
-  if (columns.length === 1 && maximumOf(classList, columns[0]!) === most) likely = columns;
+  if (columns.length === 1 && maximumOf(classList, columns[0]!) === max) likely = columns;
   return likely.length === 1 && isUnused(likely[0]!) ? likely[0]! : null;
 }
 
@@ -191,15 +191,15 @@ function pasteAdvice(
 const lettersOfColumn = (index: number): string =>
   index < 0 ? '' : lettersOfColumn(Math.floor(index / 26) - 1) + String.fromCharCode(65 + (index % 26));
 
-export const gradeFor = (total: number, most: number, outOf: number): number =>
-  outOf === most || most === 0 ? total : rounded((total * outOf) / most);
+export const gradeFor = (total: number, max: number, outOf: number): number =>
+  outOf === max || max === 0 ? total : rounded((total * outOf) / max);
 
 export const refusalOf = (classList: ClassList): string | undefined =>
   formatOf(classList.platform).refusal?.(tableOf(classList));
 
 export function fillGradebook(
   classList: ClassList,
-  { students, most }: ClassTable,
+  { students, maxPoints }: ClassTable,
   column: GradeColumn,
   { outOf, decimalMark }: Answers,
 ): Gradebook {
@@ -233,7 +233,7 @@ export function fillGradebook(
       continue;
     }
 
-    const grade = gradeFor(total, most, outOf);
+    const grade = gradeFor(total, maxPoints, outOf);
     if (!isBlank(before) && numberInCell(before) !== grade)
       warnings.push(`${name}: ${grade} replaces “${before}”.`);
     row[index] = written(grade);
@@ -258,13 +258,13 @@ export function fillGradebook(
   };
 }
 
-function importWarnings(classList: ClassList, column: GradeColumn, most: number): string[] {
+function importWarnings(classList: ClassList, column: GradeColumn, max: number): string[] {
   const { platform, entries } = classList;
   const format = formatOf(platform);
   const warnings: string[] = [];
 
   const advice =
-    column.index === null ? format.newColumn?.advice?.(most) : format.warningFor?.(column.heading);
+    column.index === null ? format.newColumn?.advice?.(max) : format.warningFor?.(column.heading);
   if (advice) warnings.push(advice);
 
   const lacksNames = classList.doubts.length === 0 && entries.every(({ name }) => name === '');

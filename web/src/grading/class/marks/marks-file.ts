@@ -55,7 +55,7 @@ export const isShare = (value: unknown): value is number =>
 /** Throws a `ValidationError`. */
 export function markAt(value: unknown, place: string): Mark {
   const fields = objectAt(value, place);
-  const text = (key: string, most = MAX_ID_LENGTH): string => textAt(fields[key], `${place}.${key}`, most);
+  const text = (key: string, max = MAX_ID_LENGTH): string => textAt(fields[key], `${place}.${key}`, max);
   const optionalText = (key: string) => (fields[key] === undefined ? undefined : text(key));
   function texts(key: string): string[] {
     const list = fields[key];

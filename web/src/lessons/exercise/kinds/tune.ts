@@ -12,7 +12,7 @@ function settingsOf(of: OpenExercise): Tuned {
   if (!of.tune || !raft) return tuning.peek();
   const { electionTimeoutMs, heartbeatMs, switches } = of.tune;
   const [low, high] = raft.election_timeout_ms;
-  const within = ([least, most]: [number, number], n: number): number => Math.min(Math.max(n, least), most);
+  const within = ([min, max]: [number, number], n: number): number => Math.min(Math.max(n, min), max);
   return {
     election_timeout_ms: [within(electionTimeoutMs, low), within(electionTimeoutMs, high)],
     heartbeat_ms: within(heartbeatMs, raft.heartbeat_ms),

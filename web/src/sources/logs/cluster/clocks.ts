@@ -72,18 +72,18 @@ function byTerms(own: readonly Fact[], theirs: readonly Fact[]): Offset[] {
     const [asked, won] = ['candidate', 'leader'].map((kind) => sent.find((fact) => fact.kind === kind));
     const [granted, followed] = ['grants', 'follows'].map((kind) => got.find((fact) => fact.kind === kind));
     const counted = sent.find(({ kind, peer }) => kind === 'counts' && peer === other);
-    const most = Math.min(
+    const max = Math.min(
       asked && granted ? granted.at - asked.at : Infinity,
       won && followed ? followed.at - won.at : Infinity,
     );
-    if (Math.abs(most) > FARTHEST) continue;
+    if (Math.abs(max) > FARTHEST) continue;
     const slack = slackOf(sent[0]!, got[0]!);
-    const zone = zoneIn(most);
+    const zone = zoneIn(max);
     if (granted && counted) {
-      const fits = granted.at - counted.at - slack <= zone && zone <= most + slack;
-      offsets.push({ ms: fits ? zone : most, weight: 3 });
-    } else if (most < slack || (granted && !hasStalled(theirs, granted.at))) {
-      offsets.push({ ms: settled(most, slack), weight: 2 });
+      const fits = granted.at - counted.at - slack <= zone && zone <= max + slack;
+      offsets.push({ ms: fits ? zone : max, weight: 3 });
+    } else if (max < slack || (granted && !hasStalled(theirs, granted.at))) {
+      offsets.push({ ms: settled(max, slack), weight: 2 });
     }
   }
   return offsets;
@@ -166,7 +166,7 @@ function offsetBetween(one: readonly Fact[], other: readonly Fact[]): Offset | u
     ...by(one, other),
     ...by(other, one).map(({ ms, weight }) => ({ ms: -ms, weight })),
   ]);
-  const weight = all.reduce((most, offset) => Math.max(most, offset.weight), 0);
+  const weight = all.reduce((max, offset) => Math.max(max, offset.weight), 0);
   const best = all.filter((offset) => offset.weight === weight).sort((a, b) => a.ms - b.ms);
   return best[best.length >> 1];
 }

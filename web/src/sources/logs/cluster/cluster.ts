@@ -148,7 +148,7 @@ function lendTimes(streams: readonly Stream[], timed: readonly Fact[]): void {
 /** HashiCorp's raft complains as soon as a follower is silent for half a timeout. Its users scale that in whole steps. */
 function timeoutByLease(facts: readonly Fact[]): number | undefined {
   const lease = facts.reduce(
-    (least, { kind, ms }) => (kind === 'no-contact' ? Math.min(least, ms!) : least),
+    (min, { kind, ms }) => (kind === 'no-contact' ? Math.min(min, ms!) : min),
     Infinity,
   );
   return lease >= 500 && lease < 5500 && lease % 500 < 20 ? Math.floor(lease / 500) * 1000 : undefined;

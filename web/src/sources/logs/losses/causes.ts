@@ -58,8 +58,8 @@ const NEXT_LINE = 1;
 
 const longest = (facts: Fact[]) => facts.toSorted((one, other) => (other.ms ?? 0) - (one.ms ?? 0))[0];
 
-/** A delay is logged when it is over. It counts if it lasted for `least`, and began at least half of that before the loss. */
-function delay(change: Change, kind: Kind, member: string, least: number): Fact | undefined {
+/** A delay is logged when it is over. It counts if it lasted for `min`, and began at least half of that before the loss. */
+function delay(change: Change, kind: Kind, member: string, min: number): Fact | undefined {
   const { noticed, ended, cluster } = change;
   const slack = noticed.isCoarse ? COARSE : 0;
   const lines = change.lines(
@@ -69,7 +69,7 @@ function delay(change: Change, kind: Kind, member: string, least: number): Fact 
   );
   return longest(
     lines.filter(
-      ({ self, at, ms = 0 }) => self === member && ms >= least && at - ms < noticed.at + slack - least / 2,
+      ({ self, at, ms = 0 }) => self === member && ms >= min && at - ms < noticed.at + slack - min / 2,
     ),
   );
 }

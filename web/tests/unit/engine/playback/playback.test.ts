@@ -157,8 +157,7 @@ test.each(seeds(3))('a damaged file is refused with a place, or plays (seed %i)'
       const playbackIndex = new PlaybackIndex(read.header, read.events);
       expect(frameAt(playbackIndex, below(70), 0, WATCH).replicas.every(Number.isFinite)).toBe(true);
       expect(
-        stretchOf(playbackIndex, 70, { ask: 'stretch', from: 0, to: 70, mostArrows: below(2), parts: 4 })
-          .done,
+        stretchOf(playbackIndex, 70, { ask: 'stretch', from: 0, to: 70, maxArrows: below(2), parts: 4 }).done,
       ).toBe(true);
     }
   }

@@ -5,7 +5,7 @@ import { seeds, randomBelow } from '../../random';
 
 function popAll(tickets: Tickets): number[] {
   const slots: number[] = [];
-  while (tickets.least < Infinity) slots.push(tickets.pop());
+  while (tickets.min < Infinity) slots.push(tickets.pop());
   return slots;
 }
 
@@ -16,16 +16,16 @@ describe('the order of messages in flight', () => {
     tickets.push(1, 10, 4);
     tickets.push(2, 10, 2);
     tickets.push(3, 20, 3);
-    expect(tickets.least).toBe(10);
+    expect(tickets.min).toBe(10);
     expect(popAll(tickets)).toEqual([2, 1, 3, 0]);
   });
 
   test('has nothing due when it is empty', () => {
     const tickets = new Tickets();
-    expect(tickets.least).toBe(Infinity);
+    expect(tickets.min).toBe(Infinity);
     tickets.push(5, 1, 1);
     tickets.pop();
-    expect([tickets.least, tickets.slotOf(1)]).toEqual([Infinity, -1]);
+    expect([tickets.min, tickets.slotOf(1)]).toEqual([Infinity, -1]);
   });
 
   test('orders messages that overtake hundreds of others', () => {
@@ -55,7 +55,7 @@ describe('the order of messages in flight', () => {
     expect(left(50)).toEqual(Array.from({ length: 50 }, (_, nth) => nth + 1));
     come(101, 3100);
     expect(left(3050)).toEqual(Array.from({ length: 3050 }, (_, nth) => nth + 51));
-    expect(tickets.least).toBe(Infinity);
+    expect(tickets.min).toBe(Infinity);
   });
 
   test.each(seeds(40))('agrees with a sorted list under random operations (seed %i)', (seed) => {
@@ -84,7 +84,7 @@ describe('the order of messages in flight', () => {
       }
       list.sort((a, b) => a.due - b.due || a.id - b.id);
       // These run 24,000 times, and Node's assertions are much faster than `expect`.
-      equal(tickets.least, list[0]?.due ?? Infinity);
+      equal(tickets.min, list[0]?.due ?? Infinity);
       deepEqual(
         [...tickets.slots()],
         list.map(({ slot }) => slot).sort((a, b) => a - b),

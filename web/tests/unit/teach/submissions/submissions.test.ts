@@ -115,14 +115,14 @@ type SpawnJudge = Parameters<typeof judgeAll>[2];
 
 /** Fake workers that do what the submission says: "die", "hang", or a verdict. */
 function fakeJudges() {
-  const counts = { spawned: 0, ended: 0, most: 0, now: 0 };
+  const counts = { spawned: 0, ended: 0, max: 0, now: 0 };
   const spawn = (() => {
     counts.spawned += 1;
     const judge = {
       isOpen: true,
       ask: async ({ hand_in }: { hand_in: string }): Promise<ExerciseReply<'judge'>> => {
         if (!judge.isOpen) throw new Error('it is closed');
-        counts.most = Math.max(counts.most, ++counts.now);
+        counts.max = Math.max(counts.max, ++counts.now);
         await Promise.resolve();
         if (hand_in === 'hang') return new Promise(() => undefined);
         counts.now -= 1;
@@ -170,7 +170,7 @@ describe('submissions are judged in parallel', () => {
     expect(await judged(submissions('a', 'b', 'c', 'd', 'e'), spawn, 3)).toEqual(
       ['a', 'b', 'c', 'd', 'e'].map((tag) => `solved ${tag}`),
     );
-    expect(counts).toMatchObject({ spawned: 3, ended: 3, most: 3 });
+    expect(counts).toMatchObject({ spawned: 3, ended: 3, max: 3 });
     const few = fakeJudges();
     await judged(submissions('a'), few.spawn, 4);
     expect(few.counts.spawned).toBe(1);

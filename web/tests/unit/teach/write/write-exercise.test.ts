@@ -59,9 +59,9 @@ test('appending a term keeps the meaning of the existing expression', () => {
 });
 
 test('a cluster has its stated size, capped so that its replicas can be listed', () => {
-  const { most } = USUAL_SETTINGS;
-  expect(clusterSizeOf({ replicas: 3 }, most)).toEqual({ replicas: 3, clients: 1 });
-  expect(clusterSizeOf({ replicas: 3e9, clients: Infinity }, most)).toEqual(most);
+  const { most: max } = USUAL_SETTINGS;
+  expect(clusterSizeOf({ replicas: 3 }, max)).toEqual({ replicas: 3, clients: 1 });
+  expect(clusterSizeOf({ replicas: 3e9, clients: Infinity }, max)).toEqual(max);
 });
 
 test('every action that an exercise may allow can be ticked', () => {

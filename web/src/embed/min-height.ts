@@ -5,7 +5,7 @@ import { layOutStage, type LayoutOptions } from '../stage/layout/stage-layout';
 import { layoutOptions, stageLayout } from '../stage/view/stage-view';
 
 /** The smallest frame has this much room above its play controls. */
-export const LEAST_RING_HEIGHT = 160;
+export const MIN_RING_HEIGHT = 160;
 
 const STEP = 8;
 
@@ -20,17 +20,17 @@ export function heightOfTable(
   counts: { replicas: number; clients: number },
   options: LayoutOptions,
 ): number {
-  for (let height = LEAST_RING_HEIGHT; height < TALLEST; height += STEP) {
+  for (let height = MIN_RING_HEIGHT; height < TALLEST; height += STEP) {
     const { trays } = layOutStage({ ...stage, height }, counts, { ...options, view: 'table' });
     if (trays?.view === 'table') return height + MORE_PER_ROW * counts.replicas;
   }
-  return LEAST_RING_HEIGHT;
+  return MIN_RING_HEIGHT;
 }
 
 /** The height at which the logs fit as a table. This reads nothing from the layout that the height could change. */
-export const leastTableHeight = computed(() => {
+export const minTableHeight = computed(() => {
   const layout = stageLayout.value;
-  if (!layout) return LEAST_RING_HEIGHT;
+  if (!layout) return MIN_RING_HEIGHT;
 
   const { width, hasToolbar, replicas, clients } = layout;
   const counts = { replicas: replicas.length, clients: clients.length };
