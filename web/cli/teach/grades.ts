@@ -322,13 +322,13 @@ function tasksOf(results: readonly Result[], titles: ReadonlyMap<string, string>
   if (points) return { set: Object.keys(points), titles, points, assignments: names, latestIn: latest };
   const known = results.filter(({ exercise, verdict }) => exercise !== '' && verdict !== 'unknown-exercise');
   const ids = known.map(({ exercise }) => exercise).sort();
-  const worths = known.flatMap(({ exercise, max_points }) =>
+  const pointsOfTasks = known.flatMap(({ exercise, max_points }) =>
     max_points === undefined ? [] : [[exercise, max_points] as const],
   );
   return {
     set: null,
     titles: new Map(ids.map((id) => [id, titles.get(id) ?? id])),
-    points: Object.fromEntries(worths),
+    points: Object.fromEntries(pointsOfTasks),
   };
 }
 

@@ -188,32 +188,32 @@ export function asGradescope(
 
     const choice = counted(files);
     const { max_points, assignment } = choice.result;
-    const worth = counts(id) ? (max_points ?? pointsOf(pointsByTask, id, points)) : 0;
-    const isRemoved = worth === 0 && assignment !== undefined && !Object.hasOwn(assignment.points, id);
+    const maxPoints = counts(id) ? (max_points ?? pointsOf(pointsByTask, id, points)) : 0;
+    const isRemoved = maxPoints === 0 && assignment !== undefined && !Object.hasOwn(assignment.points, id);
 
     const lines = itemLines(items, { showsMarks: share === 1 });
     if (override?.comment) lines.push(plain(`Comment: ${override.comment}`));
     if (share < 1)
-      lines.push(`Your teacher adds up to ${rounded(worth * (1 - share))} for the written answers.`);
+      lines.push(`Your teacher adds up to ${rounded(maxPoints * (1 - share))} for the written answers.`);
     return {
       ...choice,
       files,
       id,
       title: titles.get(id) ?? id,
       lines,
-      points: scaled(worth, share),
+      points: scaled(maxPoints, share),
       isAssigned: counts(id) && !isRemoved,
     };
   });
 
   const tests = [
     ...answered.map((task) => {
-      const { id, title, result, points: worth } = task;
+      const { id, title, result, points: maxPoints } = task;
       const details = [inDetail(result), ...task.lines, ...conflictReasons([task]).map(plain)].join('\n');
       return {
         name: title,
-        score: pointsEarned(result, worth),
-        max_score: worth,
+        score: pointsEarned(result, maxPoints),
+        max_score: maxPoints,
         status: solved(result) ? 'passed' : 'failed',
         output: `${counts(id) ? '' : 'not assigned, and worth no points\n'}${details}`,
       };

@@ -237,8 +237,8 @@ export function asCsv(results: readonly Result[]): string {
   const rows = placed(results).map((result) => {
     const score = countUnmarked(result) > 0 ? null : result.score;
     const row = COLUMNS.map(([, key]) => (key === 'score' ? score : result[key]));
-    const worth = result.max_points ?? 0;
-    if (hasPoints) row.push(score === null ? null : score * worth, worth);
+    const maxPoints = result.max_points ?? 0;
+    if (hasPoints) row.push(score === null ? null : score * maxPoints, maxPoints);
     return row;
   });
   return csvOf([head, ...rows]);

@@ -78,7 +78,7 @@ export function ExamSheet({ title, assumptions, plan, number, variant }: SheetPr
       {variant.map((generated, at) => (
         <div key={at} class="exam-question">
           <p>
-            <b>{at + 1}.</b> <Worth {...plan.questions[at]!} />
+            <b>{at + 1}.</b> <QuestionPoints {...plan.questions[at]!} />
             {generated.prompt}
           </p>
           <div class="exam-body">
@@ -95,7 +95,7 @@ export function ExamSheet({ title, assumptions, plan, number, variant }: SheetPr
   );
 }
 
-function Worth({ points }: ExamQuestion) {
+function QuestionPoints({ points }: ExamQuestion) {
   return points ? <i>({plural(points, 'point')}) </i> : null;
 }
 

@@ -129,8 +129,8 @@ export function assignmentAt(value: unknown, place: string): Assignment {
 
 function pointsAt(value: unknown, place: string): Points {
   const points = objectAt(value, place);
-  for (const [id, worth] of Object.entries(points)) {
-    if (!isValidPoints(worth)) {
+  for (const [id, maxPoints] of Object.entries(points)) {
+    if (!isValidPoints(maxPoints)) {
       throw new ValidationError(`${place}.${id.slice(0, 60)}`, `is not a number from 0 to ${MAX_POINTS}`);
     }
   }

@@ -65,12 +65,12 @@ export function readPoints(text: string, tests: readonly string[]): { points: Po
     if (points.has(test)) return { place, message: `${test} is listed twice` };
 
     const cell = pointsCell(row, rows[header], test);
-    const worth = clearNumberIn(cell);
-    if (!isValidPoints(worth)) {
+    const maxPoints = clearNumberIn(cell);
+    if (!isValidPoints(maxPoints)) {
       const expected = `one number from 0 to ${MAX_POINTS}, such as 5 or 2.25`;
       return { place, message: `the points for ${test} are "${cell.slice(0, 60)}": expected ${expected}` };
     }
-    points.set(test, worth);
+    points.set(test, maxPoints);
   }
 
   return points.size > 0

@@ -210,14 +210,14 @@ function resultsOf(
   outcomes: readonly ProjectOutcome[],
   points: Points,
 ): Result[] {
-  return Object.entries(points).map(([test, worth], nth) => ({
+  return Object.entries(points).map(([test, maxPoints], nth) => ({
     file: `${path}/${test}`,
     ...BLANK,
     ...outcomes[nth]!,
     exercise: test,
     tag,
     score: Number(outcomes[nth]!.verdict === 'solved'),
-    max_points: worth,
+    max_points: maxPoints,
     ...(gradescope && { gradescope }),
   }));
 }

@@ -9,7 +9,7 @@ const GOAL = 'The goal';
 
 export function resultBlocks(
   result: Result | undefined,
-  worth: number,
+  maxPoints: number,
   explanations?: Explanations,
 ): Block[] {
   if (!result) return [];
@@ -30,7 +30,7 @@ export function resultBlocks(
     const part = questionPart(nth, item.kind === 'goal' ? GOAL : item.says, below);
     return { ...part, outcome: outcomeOf(item), tone: item.share === 1 ? 'met' : undefined };
   });
-  return [...questions, ...paragraph(scalingNote(items, worth), 'quiet')];
+  return [...questions, ...paragraph(scalingNote(items, maxPoints), 'quiet')];
 }
 
 function givenBlocks({ kind, answer }: Item, result: Result): Block[] {

@@ -22,6 +22,6 @@ export const isAssigned = (id: string): boolean =>
 export function withPoints(about: string, id: string): string {
   const points = currentAssignment.value?.points;
   if (points === undefined) return about;
-  const worth = pointsOf(points, id);
-  return `${about} · ${worth} ${worth === 1 ? 'point' : 'points'}`;
+  const maxPoints = pointsOf(points, id);
+  return `${about} · ${maxPoints} ${maxPoints === 1 ? 'point' : 'points'}`;
 }

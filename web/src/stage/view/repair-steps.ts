@@ -57,12 +57,12 @@ function stepOf(follower: number): string {
 /** The selected follower, or else the one whose log differs most: conflicting entries count before missing ones. */
 function bestFollower(): number | undefined {
   const pick = selected.peek();
-  const worth = ({ follower, removed, step, followerTerm, leaderTerm }: Repair): number => {
+  const importance = ({ follower, removed, step, followerTerm, leaderTerm }: Repair): number => {
     if (pick?.kind === 'replica' && pick.name === replicaName(follower)) return Number.MAX_SAFE_INTEGER;
     if (removed) return 2 + removed[1] - removed[0];
     return Number(step !== 'accepted' && followerTerm !== 0 && followerTerm !== leaderTerm);
   };
-  return recentRepairs(frame.peek()).toSorted((a, b) => worth(b) - worth(a))[0]?.follower;
+  return recentRepairs(frame.peek()).toSorted((a, b) => importance(b) - importance(a))[0]?.follower;
 }
 
 /** Goes to the first step of a follower's repair: back to its beginning, or ahead if it has not begun yet. */

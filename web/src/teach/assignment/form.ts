@@ -249,7 +249,7 @@ export function ownOf(text: string): OwnExercise[] {
 
 /** A generated set's settings are part of its id, so changing them replaces the task. It keeps its points. */
 export function replaceExercise(id: string, changed: string): void {
-  const worth = points.value.get(id);
-  if (worth !== undefined) points.value = new Map(points.value).set(changed, worth);
+  const maxPoints = points.value.get(id);
+  if (maxPoints !== undefined) points.value = new Map(points.value).set(changed, maxPoints);
   exercises.value = [...new Set(exercises.value.map((other) => (other === id ? changed : other)))];
 }

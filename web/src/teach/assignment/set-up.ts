@@ -225,9 +225,9 @@ export function tasksSetUp(
     ...(steps.value.length === 0 ? {} : { steps: stepsInOrder() }),
     ...(versions.length === 0 ? {} : { earlier: versions }),
   };
-  const worths = idsOfTasks(tasks).map((id) => [id, points.value.get(id) ?? DEFAULT_POINTS] as const);
-  if (worths.every(([, worth]) => worth === DEFAULT_POINTS)) return tasks;
-  return { ...tasks, points: Object.fromEntries(worths) };
+  const pointsOfTasks = idsOfTasks(tasks).map((id) => [id, points.value.get(id) ?? DEFAULT_POINTS] as const);
+  if (pointsOfTasks.every(([, maxPoints]) => maxPoints === DEFAULT_POINTS)) return tasks;
+  return { ...tasks, points: Object.fromEntries(pointsOfTasks) };
 }
 
 export function inAssignment(

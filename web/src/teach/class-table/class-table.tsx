@@ -60,10 +60,10 @@ export function ClassTableView() {
                     <th scope="col" class="number">
                       Missing
                     </th>
-                    {columns.map(({ id, title, counts, points: worth }) => (
+                    {columns.map(({ id, title, counts, points: maxPoints }) => (
                       <th scope="col" key={id}>
                         {title} {counts ? null : <small>not counted</small>}
-                        {counts && isWeighted ? <small>{plural(worth, 'point')}</small> : null}
+                        {counts && isWeighted ? <small>{plural(maxPoints, 'point')}</small> : null}
                       </th>
                     ))}
                   </tr>

@@ -106,7 +106,7 @@ function ItemActions({ cell, item, nth }: { cell: Cell; item: Item; nth: number 
       ) : null}
       <Override
         name={`question ${nth + 1}`}
-        worth={item.points}
+        maxPoints={item.points}
         share={item.share}
         comment={item.comment ?? ''}
         isOverridden={decision === 'override'}
@@ -134,7 +134,7 @@ export function TaskPoints({ cell: { result, files }, column }: Omit<MarkingProp
       {override?.comment ? <q>{override.comment}</q> : null}
       <Override
         name="the whole task"
-        worth={column.points}
+        maxPoints={column.points}
         share={isGraded ? result.score : undefined}
         comment={override?.comment ?? ''}
         isOverridden={override !== undefined}

@@ -10,7 +10,7 @@ import { isInputMethodKey } from '../../ui/input-method';
 interface OverrideProps {
   /** Such as "question 2". */
   name: string;
-  worth: number;
+  maxPoints: number;
   /** What the student has now. */
   share: number | undefined;
   comment: string;
@@ -57,7 +57,7 @@ export function Override(props: OverrideProps) {
 
 function Fields({
   name,
-  worth,
+  maxPoints,
   share,
   comment,
   isOverridden,
@@ -81,9 +81,9 @@ function Fields({
 
   function onSubmit(event: Event): void {
     event.preventDefault();
-    const given = points.value === null ? (share ?? null) : shareIn(points.value, worth);
+    const given = points.value === null ? (share ?? null) : shareIn(points.value, maxPoints);
     if (typeof given === 'string' || (given === null && !isOverridden)) {
-      error.value = given ?? `Enter a number from 0 to ${worth}.`;
+      error.value = given ?? `Enter a number from 0 to ${maxPoints}.`;
       selectPoints();
       return;
     }
@@ -116,11 +116,11 @@ function Fields({
         autoComplete="off"
         aria-invalid={error.value !== null}
         aria-describedby={`${id}-range`}
-        value={points.value ?? (share === undefined ? '' : shownPoints(share * worth))}
+        value={points.value ?? (share === undefined ? '' : shownPoints(share * maxPoints))}
         onInput={(event) => (points.value = event.currentTarget.value)}
       />
       <span id={`${id}-range`} class={error.value === null ? 'quiet-text' : 'wrong'} aria-live="polite">
-        {error.value ?? `of ${worth}`}
+        {error.value ?? `of ${maxPoints}`}
       </span>
       <label for={`${id}-comment`}>Comment</label>
       <input

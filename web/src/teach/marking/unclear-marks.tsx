@@ -48,8 +48,8 @@ function Question({ unclear }: { unclear: UnclearMark }) {
 function givenIn(mark: OwnMark): string {
   const { columns, files } = classTable.value;
   const { title = mark.task, points = 1 } = columns.find(({ id }) => id === mark.task) ?? {};
-  const outOf = (worth: number): string =>
-    mark.share === null ? 'a mark' : `${shownPoints(mark.share * worth)} of ${worth}`;
+  const outOf = (maxPoints: number): string =>
+    mark.share === null ? 'a mark' : `${shownPoints(mark.share * maxPoints)} of ${maxPoints}`;
 
   if (mark.kind === 'missing') return `${outOf(points)} for the missing “${title}”`;
   if (mark.kind === 'task') return `${outOf(points)} for “${title}”`;

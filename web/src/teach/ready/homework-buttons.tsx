@@ -50,12 +50,12 @@ function makePrivateCopy(homework: Assignment): void {
   // A ready homework keeps the generator that it was released with, but its copy is a new assignment.
   const form = formOf(homework, bundled.value);
   const exercises = form.exercises.map(withNewestCases);
-  const worths = Object.entries(form.points ?? {}).map(
-    ([id, worth]) => [withNewestCases(id), worth] as const,
+  const pointsOfTasks = Object.entries(form.points ?? {}).map(
+    ([id, maxPoints]) => [withNewestCases(id), maxPoints] as const,
   );
 
   const copy = copyOfAssignment(
-    { ...form, exercises, points: Object.fromEntries(worths) },
+    { ...form, exercises, points: Object.fromEntries(pointsOfTasks) },
     `${homework.title} (private copy)`,
   );
   if (!switchTo(copy)) return;

@@ -91,7 +91,7 @@ export function TaskRow({
             value={points.value.get(graded) ?? DEFAULT_POINTS}
             min={0}
             max={MAX_POINTS}
-            set={(worth) => void (points.value = new Map(points.value).set(graded, worth))}
+            set={(maxPoints) => void (points.value = new Map(points.value).set(graded, maxPoints))}
           />
           {children}
           {edit && (

@@ -35,7 +35,7 @@ const lacksVerdict = (result: Result): boolean =>
 export const rounded = (points: number): number => Number(points.toFixed(2));
 
 /** Each task is rounded by itself, so that the points shown add up to the total. */
-export const pointsEarned = ({ score }: Result, worth: number): number => rounded(score * worth);
+export const pointsEarned = ({ score }: Result, maxPoints: number): number => rounded(score * maxPoints);
 
 const RULE_TEXTS = {
   best: 'The best one counts.',

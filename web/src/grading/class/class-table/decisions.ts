@@ -60,11 +60,11 @@ export function lapseRemarks(tasks: readonly Answered[], marks: Marks): Remark[]
     const own = overrides.filter(
       (one) => one.task === result.exercise && assignments.includes(one.assignment),
     );
-    const lapsed = (question: string, name: string, worth: number): Remark[] => {
+    const lapsed = (question: string, name: string, maxPoints: number): Remark[] => {
       const mark = own.find((one) => questionOf(one) === question);
       if (!mark) return [];
 
-      const given = `${shownPoints(mark.share! * worth)} of ${worth}`;
+      const given = `${shownPoints(mark.share! * maxPoints)} of ${maxPoints}`;
       const text = `The ${given} that you gave for ${name} no longer counts, because the answer has changed.`;
       return [{ kind: 'lapsed', text }];
     };

@@ -121,9 +121,9 @@ export function noteForStudent(item: Item): string | null {
 }
 
 /** Explains the difference if the assignment gives the task other points than its questions add up to. */
-export function scalingNote(items: readonly Item[], worth: number): string | null {
+export function scalingNote(items: readonly Item[], maxPoints: number): string | null {
   const sum = shownPoints(pointsOfItems(items));
-  return sum === shownPoints(worth) ? null : `These ${sum} points count as ${worth} in the total.`;
+  return sum === shownPoints(maxPoints) ? null : `These ${sum} points count as ${maxPoints} in the total.`;
 }
 
 /** The share of the points that needs no marking. */

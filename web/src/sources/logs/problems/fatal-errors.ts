@@ -57,13 +57,13 @@ export const LATE_EXIT = 15_000;
 
 /** One death takes several lines, such as a fatal line and its panic. Returns the one that says most of each. */
 export function deathsIn(lines: readonly Fact[]): Fact[] {
-  const worth = (line: Fact) =>
+  const importance = (line: Fact) =>
     2 * Number(!!knownOf(line)) + Number(/"level": ?"(?:fatal|panic)"/.test(line.text));
   return [...grouped(lines, ({ kind, self }) => kind + self).values()].flatMap((own) => {
     const deaths: Fact[] = [];
     for (const [i, line] of own.entries()) {
       if (i === 0 || line.at - own[i - 1]!.at > NEAR) deaths.push(line);
-      else if (worth(line) > worth(deaths.at(-1)!)) deaths[deaths.length - 1] = line;
+      else if (importance(line) > importance(deaths.at(-1)!)) deaths[deaths.length - 1] = line;
     }
     return deaths;
   });
