@@ -20,11 +20,11 @@ const paths = ['debugger/runtimes', 'debugger/tests/programs/rafts'].flatMap((fo
 
 for (const path of paths.filter((path) => path.endsWith('.py'))) {
   const text = readFileSync(path, 'utf8');
-  const complaints = ruff
+  const errors = ruff
     .check(text)
     .map(({ start_location, code, message }) => `${start_location.row}: ${code} ${message}`);
   if (process.argv.includes('--write')) writeFileSync(path, ruff.format(text));
-  else if (ruff.format(text) !== text) complaints.push('1: not formatted: run `npm run format`');
-  for (const complaint of complaints) process.stderr.write(`${path}:${complaint}\n`);
-  if (complaints.length > 0) process.exitCode = 1;
+  else if (ruff.format(text) !== text) errors.push('1: not formatted: run `npm run format`');
+  for (const error of errors) process.stderr.write(`${path}:${error}\n`);
+  if (errors.length > 0) process.exitCode = 1;
 }

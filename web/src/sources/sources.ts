@@ -30,7 +30,7 @@ export interface Opened {
   notes: string[];
 }
 
-/** The core's checker. It throws a complaint if a text is no history in `lin`'s JSON. */
+/** The core's checker. It throws an error if a text is no history in `lin`'s JSON. */
 export type Check = (
   history: History | string,
   options?: LinearizabilityOptions,

@@ -32,7 +32,7 @@ export interface LiveOptions {
   waitsForStartup?: boolean;
   passed?: (ms: number) => void;
   printed: (id: string, line: string, isError: boolean) => void;
-  complain?: (what: 'incorrect' | 'odd', why: BadInput, datagram: string) => void;
+  onError?: (what: 'incorrect' | 'odd', why: BadInput, datagram: string) => void;
 }
 
 export class LiveExam {
@@ -172,19 +172,19 @@ export class LiveExam {
   }
 
   #receive(replica: string, bytes: Buffer, port: number): void {
-    const { complain } = this.#options;
+    const { onError } = this.#options;
     const datagram = bytes.toString();
 
     if (bytes.length === 0 || !isUtf8(bytes)) {
-      complain?.('incorrect', NO_TEXT, datagram);
+      onError?.('incorrect', NO_TEXT, datagram);
       this.#tell({ replica });
       return;
     }
 
     this.#tell({ replica, datagram }, ({ hello, incorrect, odd }) => {
       if (hello !== undefined) this.#ports.set(replica, port);
-      if (incorrect !== undefined) complain?.('incorrect', incorrect, datagram);
-      if (odd !== undefined) complain?.('odd', odd, datagram);
+      if (incorrect !== undefined) onError?.('incorrect', incorrect, datagram);
+      if (odd !== undefined) onError?.('odd', odd, datagram);
     });
   }
 

@@ -44,13 +44,13 @@ export async function examine(
   seed: number,
   observer: Observer,
 ): Promise<Examined> {
-  const complaints = new Complaints();
+  const errors = new DatagramErrors();
   const live: LiveExam = new LiveExam({ name, text }, seed, {
     records: observer.records,
     passed: (ms) => observer.passed(ms),
     printed: (id, line) =>
       observer.onOutput(`[${(live.now() / 1000).toFixed(4)}  Replica ${id}]: ${plain(line)}`),
-    complain: (...complaint) => complaints.add(...complaint),
+    onError: (...error) => errors.add(...error),
   });
   await live.run(call);
 
@@ -65,7 +65,7 @@ export async function examine(
   const remarks = live.hasHeardHello ? verdict.remarks : [NO_HELLO];
   return {
     report: { ...exam.report(), figures: verdict.report.figures },
-    remarks: [...complaints.describe(), ...exits, ...remarks.map(plain)],
+    remarks: [...errors.describe(), ...exits, ...remarks.map(plain)],
     playback: { header: { title: basename(call.at(-1) ?? ''), ...names, seed }, events },
   };
 }
@@ -74,7 +74,7 @@ export async function examine(
 const MAX_DELAY_MS = 1000;
 
 /** Groups incorrect and odd datagrams by the place of the error, and reports the first of each group. */
-export class Complaints {
+export class DatagramErrors {
   readonly #kinds = new Map<string, { what: string; first: string; times: number }>();
 
   add(what: 'incorrect' | 'odd', { place, message }: BadInput, datagram: string): void {

@@ -21,7 +21,7 @@ interface ExpressionFieldProps {
   label: string;
   value: string;
   placeholder: string;
-  complaint: BadInput | null;
+  error: BadInput | null;
   /** Suggests what can follow a text. Null if the field holds no expression. */
   complete: ((text: string) => Promise<Completion | null>) | null;
   set(text: string): void;
@@ -34,7 +34,7 @@ interface ExpressionFieldProps {
 const isWhole = ({ word, about }: Suggestion): boolean => !/[[("]$/.test(word) && !/replica$/.test(about);
 
 export function ExpressionField(props: ExpressionFieldProps) {
-  const { label, value, placeholder, complaint, complete, set, entered, first } = props;
+  const { label, value, placeholder, error, complete, set, entered, first } = props;
   const id = useId();
   const input = useRef<HTMLInputElement>(null);
   const menu = useSignal<Completion | null>(null);
@@ -105,7 +105,7 @@ export function ExpressionField(props: ExpressionFieldProps) {
         aria-controls={`${id}-menu`}
         aria-autocomplete="list"
         aria-activedescendant={active.value < 0 ? undefined : `${id}-${active.value}`}
-        aria-invalid={complaint !== null}
+        aria-invalid={error !== null}
         aria-describedby={`${id}-wrong`}
         autoComplete="off"
         spellcheck={false}
@@ -117,10 +117,10 @@ export function ExpressionField(props: ExpressionFieldProps) {
       />
       <Menu id={id} words={words} active={active.value} take={take} />
       <p class="wrong" id={`${id}-wrong`} aria-live="polite">
-        {complaint ? (
+        {error ? (
           <>
-            {complete ? <Mark place={complaint.place} /> : null}
-            {complaint.place}: {complaint.message}
+            {complete ? <Mark place={error.place} /> : null}
+            {error.place}: {error.message}
           </>
         ) : null}
       </p>

@@ -204,7 +204,7 @@ function Field({ next }: { next(): void }) {
       label={predicates ? 'Predicate' : 'Words'}
       placeholder={predicates ? 'S3.role = leader and S3.commitIndex >= 5' : 'rejects the vote'}
       value={typed.value}
-      complaint={wrong.value}
+      error={wrong.value}
       complete={predicates ? complete : null}
       set={(text) => {
         typed.value = text;

@@ -101,7 +101,7 @@ export class Edn {
     }
   }
 
-  /** A complaint about what stands at a place of the text. */
+  /** An error about what stands at a place of the text. */
   wrong(at: number, message: string): Unreadable {
     const before = this.#text.slice(0, at);
     const line = before.split('\n').length;

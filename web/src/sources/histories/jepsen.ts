@@ -283,11 +283,11 @@ function written(
   op: HistoryOperation['op'],
   value: unknown,
   texts: ValueTexts,
-  complain: (message: string) => Unreadable,
+  errorFor: (message: string) => Unreadable,
 ): Pick<HistoryOperation, 'value' | 'expected'> {
   const needed = (one: unknown): string => {
     const found = texts.of(one);
-    if (found === null) throw complain(':value is nil: expected a value');
+    if (found === null) throw errorFor(':value is nil: expected a value');
     return found;
   };
   if (op === 'get' || op === 'delete') return {};
@@ -297,7 +297,7 @@ function written(
     return { value: needed(String(piece)) };
   if (op !== 'compare_and_set') return { value: needed(value) };
   if (!Array.isArray(value) || value.length !== 2) {
-    throw complain(`:value is ${shown(value)}: a cas needs [expected new]`);
+    throw errorFor(`:value is ${shown(value)}: a cas needs [expected new]`);
   }
   const [expected, then] = value as unknown[];
   return { expected: texts.of(expected), value: needed(then) };

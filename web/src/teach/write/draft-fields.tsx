@@ -43,12 +43,12 @@ interface FieldProps {
 
 function Field({ path, label, children }: FieldProps) {
   const id = useId();
-  const complaint = errorAt(path);
+  const error = errorAt(path);
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      {children({ id, 'data-place': placeOf(path), 'aria-invalid': complaint !== null })}
-      {complaint ? <p class="wrong">{complaint}</p> : null}
+      {children({ id, 'data-place': placeOf(path), 'aria-invalid': error !== null })}
+      {error ? <p class="wrong">{error}</p> : null}
     </div>
   );
 }
@@ -135,12 +135,12 @@ interface GroupProps {
 
 /** A group of fields. Errors about the whole group appear at its end. */
 export function Group({ title, path, children }: GroupProps) {
-  const complaint = errorAt(path);
+  const error = errorAt(path);
   return (
     <fieldset class="form-group" data-place={placeOf(path)} tabIndex={-1}>
       <legend>{title}</legend>
       {children}
-      {complaint ? <p class="wrong">{complaint}</p> : null}
+      {error ? <p class="wrong">{error}</p> : null}
     </fieldset>
   );
 }

@@ -29,7 +29,7 @@ export function ExpressionAt({ path, label, placeholder, predicate = false }: Ex
         label={label}
         placeholder={placeholder}
         value={text}
-        complaint={splitColumn(errorAt(path))}
+        error={splitColumn(errorAt(path))}
         complete={complete}
         set={set}
       />
@@ -49,8 +49,8 @@ async function complete(text: string): Promise<Completion | null> {
 }
 
 /** The core prefixes an expression's error with its column. */
-function splitColumn(complaint: string | null): BadInput | null {
-  if (complaint === null) return null;
-  const [, place, message] = /^(column \d+): (.*)$/s.exec(complaint) ?? [];
-  return { place: place ?? 'expression', message: message ?? complaint };
+function splitColumn(error: string | null): BadInput | null {
+  if (error === null) return null;
+  const [, place, message] = /^(column \d+): (.*)$/s.exec(error) ?? [];
+  return { place: place ?? 'expression', message: message ?? error };
 }

@@ -5,7 +5,7 @@ import type { PartResult } from '../../../grading/check/check';
 import type { ErrorOutput } from '../../../grading/check/problem';
 import type { Cs3700Test } from '../../../../cli/cs3700-tests';
 import { LiveExam } from '../../grade/live-exam';
-import { Complaints } from '../../grade/programs';
+import { DatagramErrors } from '../../grade/programs';
 import { plain } from '../../../../cli/output';
 import type { Launcher } from './launcher';
 
@@ -23,7 +23,7 @@ export class RealTimeRun {
   readonly #launcher: Launcher;
   readonly #name: string;
   readonly #seed: number;
-  readonly #complaints = new Complaints();
+  readonly #errors = new DatagramErrors();
   readonly #errorOutput = new Map<string, string[]>();
   #lagMs = 0;
   #isOver = false;
@@ -40,8 +40,8 @@ export class RealTimeRun {
       printed: (id, line, isError) => {
         if (isError) this.#keepError(id, line);
       },
-      complain: (what, why, datagram) => {
-        if (what === 'incorrect') this.#complaints.add(what, why, datagram);
+      onError: (what, why, datagram) => {
+        if (what === 'incorrect') this.#errors.add(what, why, datagram);
       },
     });
   }
@@ -81,10 +81,10 @@ export class RealTimeRun {
 
     const remarks = exits.slice(0, 1).map((exit) => `${exit.replace(/: (\d+)$/, ', with status $1')}.`);
     remarks.push(
-      ...this.#complaints
+      ...this.#errors
         .describe()
         .slice(0, 1)
-        .flatMap((complaint) => `Counted as ${complaint}`.split(/\n */)),
+        .flatMap((error) => `Counted as ${error}`.split(/\n */)),
     );
     if (!hasHeardHello) {
       const hint = build === undefined ? '' : ' If the program is not built yet, run:';

@@ -58,8 +58,8 @@ const ANY_LEVEL =
   /"(?:@?level|severity)":|\[[A-Z]{3,5}\]|\b[A-Z] \| |\t(?:info|debug)\t|:\d\d (?:INFO|DEBUG): /;
 export const hasInfoLine = (text: string): boolean => /level": ?"info|\[INFO\]|\bI \| |\tinfo\t/.test(text);
 
-const COMPLAINT = /\b(?:error|fail(?:ed|ure)|cannot|could not|reject(?:ed|ing)|timed out|too long)\b/i;
+const ERROR_WORD = /\b(?:error|fail(?:ed|ure)|cannot|could not|reject(?:ed|ing)|timed out|too long)\b/i;
 
 /** The journal keeps the level apart from the line, so there the words decide. */
 export const isWarning = (line: string): boolean =>
-  WARNING_LEVEL.test(line) || (!ANY_LEVEL.test(line) && COMPLAINT.test(line));
+  WARNING_LEVEL.test(line) || (!ANY_LEVEL.test(line) && ERROR_WORD.test(line));
