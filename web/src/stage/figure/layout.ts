@@ -6,7 +6,7 @@ import { clamp, lanesOf, type Box, type ClientSpot, type Layout, type Point } fr
 import { layoutOf, ringPlaces, spotAt, tableLanes } from '../layout/layout';
 import { rowSizes, sizesOf, trayBox, trayReach, type Trays } from '../layout/trays';
 
-export interface FigureCast {
+export interface FigureInput {
   replicas: number;
   /**
    * Which of the two places each client takes: 0 is near the first replica, and 1 is near the last. Without this list,
@@ -47,10 +47,10 @@ export const MIN_SLIDE_FONT = 16.5;
 
 const STRIP_HEIGHT = 46;
 
-export function layOutFigure(cast: FigureCast, isNarrow: boolean): FigureLayout {
-  if (!isNarrow) return cast.columns === 0 ? ringOf(cast, false) : wideTable(cast);
+export function layOutFigure(input: FigureInput, isNarrow: boolean): FigureLayout {
+  if (!isNarrow) return input.columns === 0 ? ringOf(input, false) : wideTable(input);
 
-  const layout = cast.columns === 0 ? ringOf(cast, true) : narrowTable(cast);
+  const layout = input.columns === 0 ? ringOf(input, true) : narrowTable(input);
   return { ...layout, minFont: MIN_NARROW_FONT };
 }
 
@@ -60,7 +60,7 @@ function clientsAt(centers: Point[], places: number[] | undefined, isNarrow: boo
 }
 
 /** Replicas go clockwise from the bottom left, so C1 on the left is near S1, and C2 on the right is near the last one. */
-function ringOf({ replicas: count, clients }: FigureCast, isNarrow: boolean): FigureLayout {
+function ringOf({ replicas: count, clients }: FigureInput, isNarrow: boolean): FigureLayout {
   const width = isNarrow ? FIGURE_WIDTH.narrow : FIGURE_WIDTH.wide;
   const { radius, top, bottom, reach } = isNarrow
     ? { radius: 36, top: 112, bottom: 268, reach: 104 }
@@ -96,7 +96,7 @@ function tableOf(width: number, height: number, trays: Trays, rows: Point[], cli
 }
 
 /** The clients are in the corners that the arcs leave free, and the labels follow the rows. */
-function wideTable({ replicas: count, clients, columns }: FigureCast): FigureLayout {
+function wideTable({ replicas: count, clients, columns }: FigureInput): FigureLayout {
   const hasClients = clients !== undefined;
   const trays: Trays = { ...rowSizes(80), view: 'table', columns, font: 16 };
   const pitch = count > 4 ? 82 : hasClients && count < 4 ? 108 : 92;
@@ -118,7 +118,7 @@ function wideTable({ replicas: count, clients, columns }: FigureCast): FigureLay
 }
 
 /** The clients are above the rows, beside the room for a comparison. The labels are between the rows. */
-function narrowTable({ replicas: count, clients, columns }: FigureCast): FigureLayout {
+function narrowTable({ replicas: count, clients, columns }: FigureInput): FigureLayout {
   const hasClients = clients !== undefined;
   const trays: Trays = { ...rowSizes(60), view: 'table', columns, font: 13 };
   const pitch = 90;

@@ -1,7 +1,7 @@
 /** The layout of a stage without regions. */
 
 import { wantedRadius, type Layout, type StageSize } from './geometry';
-import { hasRoomForChips, layOutScene, type Cast } from './layout';
+import { hasRoomForChips, layOutScene, type LayoutInput } from './layout';
 import type { View } from './trays';
 
 export interface LayoutOptions {
@@ -20,11 +20,11 @@ const MIN_RADIUS = 19;
 
 export function layOutStage(
   stage: StageSize,
-  counts: Pick<Cast, 'replicas' | 'clients' | 'order'>,
+  counts: Pick<LayoutInput, 'replicas' | 'clients' | 'order'>,
   options: LayoutOptions,
 ): Layout {
   const { view, hidesLogs, needsLogs, hasLongCommands, hasMarkers, hasLetters } = options;
-  const cast = {
+  const input = {
     ...counts,
     hasLongCommands,
     hasMarkers,
@@ -32,11 +32,11 @@ export function layOutStage(
     scrolls: true,
     columns: hidesLogs ? 0 : MAX_COLUMNS,
   };
-  const layout = withChips(layOutScene(stage, { ...cast, view: view ?? 'ring' }), options);
+  const layout = withChips(layOutScene(stage, { ...input, view: view ?? 'ring' }), options);
   const columns = layout.trays?.columns ?? 0;
   if (view || !needsLogs || columns > 2) return layout;
 
-  const table = layOutScene(stage, { ...cast, view: 'table' });
+  const table = layOutScene(stage, { ...input, view: 'table' });
   const isBetter =
     (table.trays?.columns ?? 0) > columns &&
     table.radius >= (stage.width > 400 ? wantedRadius(stage) : MIN_RADIUS);

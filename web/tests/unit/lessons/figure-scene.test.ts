@@ -307,8 +307,8 @@ describe('the levels', () => {
     'a random game is drawn truly, and no label is covered (seed %i)',
     (seed) => {
       const run = randomGame(seed);
-      const cast = { replicas: run.start.replicas.length, columns: Math.max(3, longestLog(run)) };
-      const [wide, narrow] = [layOutFigure(cast, false), layOutFigure(cast, true)];
+      const input = { replicas: run.start.replicas.length, columns: Math.max(3, longestLog(run)) };
+      const [wide, narrow] = [layOutFigure(input, false), layOutFigure(input, true)];
 
       for (const [nth, { state, message }] of run.steps.entries()) {
         const scene = sceneOf(run, nth + 1, 1);

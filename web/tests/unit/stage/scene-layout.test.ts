@@ -4,7 +4,7 @@ import type { Shape } from '../../../src/stage/draw/shapes';
 import type { Box, Layout } from '../../../src/stage/layout/geometry';
 import { layOutRegions } from '../../../src/stage/layout/region-geometry';
 import { flightShapes } from '../../../src/stage/scene/flights';
-import { layOutScene, type Cast } from '../../../src/stage/layout/layout';
+import { layOutScene, type LayoutInput } from '../../../src/stage/layout/layout';
 import { restingShapes } from '../../../src/stage/scene/resting';
 import type { MessageContent, Scene, Tile } from '../../../src/stage/scene/scene';
 import { trayBox } from '../../../src/stage/layout/trays';
@@ -80,17 +80,17 @@ test.each(seeds(10))(
     const below = randomBelow(seed);
     for (let round = 0; round < 30; round++) {
       const stage = { width: 320 + below(1200), height: 160 + below(600), hasToolbar: below(4) === 0 };
-      const cast: Cast = {
+      const input: LayoutInput = {
         view: below(3) ? 'ring' : 'table',
         replicas: 2 + below(below(2) ? 6 : 20),
         clients: below(5),
         columns: 16,
         hasLongCommands: below(3) === 0,
       };
-      const layout = layOutScene(stage, cast);
+      const layout = layOutScene(stage, input);
 
-      const which = JSON.stringify([stage, cast]);
-      expect(problemsOf(layout, below(cast.replicas)), which).toEqual([]);
+      const which = JSON.stringify([stage, input]);
+      expect(problemsOf(layout, below(input.replicas)), which).toEqual([]);
       expect(smallestText(layout), which).toBeGreaterThanOrEqual(11);
     }
   },

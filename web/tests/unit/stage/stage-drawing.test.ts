@@ -43,8 +43,8 @@ test.each([
 ])('on a stage of %i by %i, no wall crosses a tray', (width, height) => {
   for (const groups of ['aba', 'baaaa', 'abaaa', 'aabaa', 'abbaa', 'ababc', 'abbaaaa', 'abbbaaaaa']) {
     const cuts = cutsOf(groups);
-    const cast = { replicas: groups.length, clients: 1, order: ringOrder(cuts) };
-    const layout = layOutStage({ width, height, hasToolbar: false }, cast, {});
+    const input = { replicas: groups.length, clients: 1, order: ringOrder(cuts) };
+    const layout = layOutStage({ width, height, hasToolbar: false }, input, {});
     const trays = layout.replicas.flatMap((spot) => (layout.trays ? trayBox(spot, layout.trays, true) : []));
 
     const points = visibleWalls(layout, sidesOf(cuts)).flatMap((wall) => pointsAlong(wall, 1));

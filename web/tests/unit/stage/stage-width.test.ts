@@ -63,13 +63,13 @@ test.each([false, true])(
 test.each(STAGES)(
   'replicas in one region form the usual ring at $width×$height, wherever their client is',
   (stage) => {
-    const cast = { cuts: new Uint32Array(5), clients: 1 };
+    const input = { cuts: new Uint32Array(5), clients: 1 };
     const regions = [
       { name: 'Cloud', members: ['S1', 'S2', 'S3', 'S4', 'S5'], isolated: false },
       { name: 'Office', members: ['C1'], isolated: false },
     ];
-    expect(layOutFrame(stage, { ...cast, layout: { regions, links: [], timeouts: [] } })).toEqual(
-      layOutFrame(stage, cast),
+    expect(layOutFrame(stage, { ...input, layout: { regions, links: [], timeouts: [] } })).toEqual(
+      layOutFrame(stage, input),
     );
   },
 );
