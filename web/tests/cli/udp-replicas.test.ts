@@ -66,7 +66,7 @@ class Cs3700Grader {
     return grader;
   }
 
-  /** The exam's clients send nothing, so its only error about an answer to ours is that nobody asked. */
+  /** The exam's clients send nothing, so it objects to an answer to ours only because nobody asked. */
   #judge(datagram: string): void {
     const { incorrect } = this.#exam.receive(datagram, 0);
     if (datagram.includes(`"dst":"${CLIENT}"`)) expect(incorrect?.message).toContain('sent no request');

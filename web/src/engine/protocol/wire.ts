@@ -138,7 +138,7 @@ export type Operation<K extends string> =
   | ({ key: string; expect: string; value: string } & Record<K, 'compare_and_set'>);
 
 /** A command's position in its client's session (§8). */
-export interface Mark {
+export interface SessionHeader {
   /** The session id from the answer to `open_session`. */
   session: number;
   /** The command's number in the session, from 1. */
@@ -149,7 +149,7 @@ export interface Mark {
 
 /** A log entry. */
 export type Entry = { term: number } & (
-  | (Operation<'op'> & (Mark | object))
+  | (Operation<'op'> & (SessionHeader | object))
   | { op: 'open_session'; client: number }
   | { op: 'no_op' }
   | ({ op: 'configuration' } & Configuration)
@@ -162,7 +162,7 @@ export type MessageId = string | number;
 
 /** A client's request. `read` overrides the replica's read mode for one get. */
 export type Request = Envelope & { MID: MessageId } & (
-    | (Operation<'type'> & { read?: 'log' | 'read_index' | 'lease' } & (Mark | object))
+    | (Operation<'type'> & { read?: 'log' | 'read_index' | 'lease' } & (SessionHeader | object))
     | { type: 'open_session' }
   );
 

@@ -101,8 +101,8 @@ export class RemoteClient implements Client {
     }
 
     const sequence = session.begin();
-    const marked = () => ({ ...body, ...session.markOf(sequence) });
-    const ending = await this.#requests.ask(marked, { to: call.to, signal, onSilence });
+    const numbered = () => ({ ...body, ...session.headerOf(sequence) });
+    const ending = await this.#requests.ask(numbered, { to: call.to, signal, onSilence });
     session.end(sequence);
 
     const result = resultOf(call, ending);

@@ -1,9 +1,9 @@
 /** Sends a client's requests until they are answered: finds the leader, retries, and matches answers to requests. */
-import type { Address, Answer, Mark, Operation, Request } from '../../engine/protocol/wire';
+import type { Address, Answer, SessionHeader, Operation, Request } from '../../engine/protocol/wire';
 import { Latency, nextPause } from './pauses';
 
 /** A request without its addresses and its ID. */
-export type Body = (Operation<'type'> & Partial<Mark>) | { type: 'open_session' };
+export type Body = (Operation<'type'> & Partial<SessionHeader>) | { type: 'open_session' };
 
 /** A host may refuse a request itself, and say why in `error`. udp-replica.mjs does. */
 type Reply = Answer & { error?: unknown };

@@ -1,5 +1,5 @@
 /** A client's side of its sessions, with which each write takes effect at most once (§8; dissertation §6.3). */
-import type { Mark } from '../../engine/protocol/wire';
+import type { SessionHeader } from '../../engine/protocol/wire';
 import type { Ending, Requests } from './requests';
 
 /** An attempt that reaches a new leader opens another session. After more than these, the first may have expired already. */
@@ -30,7 +30,7 @@ export class Session {
     return this.#last;
   }
 
-  markOf(sequence: number): Mark {
+  headerOf(sequence: number): SessionHeader {
     const [unanswered = sequence] = this.#unanswered;
     return { session: this.#id, sequence, unanswered };
   }
