@@ -15,7 +15,7 @@ const RunBar = onDemand(() => import('./app/run-bar').then((m) => m.RunBar), onc
 const Toolbar = onDemand(() => import('./app/toolbar').then((m) => m.Toolbar), onceRunning);
 const Panels = onDemand(() => import('./app/panels').then((m) => m.Panels), onceRunning);
 const PlayControlsBar = onDemand(
-  () => import('./panels/play-controls').then((m) => m.PlayControlsBar),
+  () => import('./panels/timeline/play-controls').then((m) => m.PlayControlsBar),
   onceRunning,
 );
 const Globals = onDemand(() => import('./app/globals').then((m) => m.Globals), onceRunning, PendingPlace);

@@ -25,7 +25,7 @@ const ACTIONS: Source['can'] = [
   ...(['deliver', 'delay', 'drop', 'duplicate', 'call'] as const),
 ];
 
-const ORDERS = ['transfer', 'add', 'remove', 'configure', 'compact'] as const;
+const OPERATOR_REQUESTS = ['transfer', 'add', 'remove', 'configure', 'compact'] as const;
 
 const PAUSES = ['pause', 'resume'] as const;
 
@@ -211,9 +211,9 @@ function sourceOf(runner: Sandbox, program: SharedProgram, run: number): Source 
   let now = 0;
   // The old run stays on the stage until the new one is ready, but the sandbox has moved on.
   const isOld = (): boolean => run !== runs;
-  const { takesOrders, allowsPauses } = protocolOf(program).presentation;
+  const { takesOperatorRequests, allowsPauses } = protocolOf(program).presentation;
   return {
-    can: [...ACTIONS, ...(takesOrders ? ORDERS : []), ...(allowsPauses ? PAUSES : [])],
+    can: [...ACTIONS, ...(takesOperatorRequests ? OPERATOR_REQUESTS : []), ...(allowsPauses ? PAUSES : [])],
     async rewind() {
       if (isOld()) return;
       await runner.start(setupOf(program), true);

@@ -10,7 +10,7 @@ import {
   voteOf,
 } from '../engine/protocol/packed';
 import { ROLE, type Frame, type Stamped } from '../engine/protocol/protocol';
-import { lostQuorum } from '../panels/cluster-status';
+import { lostQuorum } from '../panels/page/cluster-status';
 
 export const CHAPTERS = 4;
 

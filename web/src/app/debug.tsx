@@ -1,6 +1,6 @@
 /** Debug: asks what the user has, and gives the next step for it. */
-import { openDropped } from '../panels/drop-area';
-import { pickFile } from '../panels/scenario-list';
+import { openDropped } from '../panels/files/drop-area';
+import { pickFile } from '../panels/gallery/scenario-list';
 import { Card, CardGroup, Intro } from '../site/cards';
 import { DESTINATIONS } from '../site/destinations';
 import { close } from '../ui/dialog';

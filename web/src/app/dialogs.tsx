@@ -3,10 +3,10 @@ import { openDialog } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
 import { BINDINGS } from './keys';
 import { useEffect, useRef } from 'preact/hooks';
-import { CutGroups } from '../panels/cut-groups';
-import { HelpDialog, type KeyName } from '../panels/help';
-import { Members } from '../panels/members';
-import { PasteDialog } from '../panels/paste';
+import { CutGroups } from '../panels/controls/cut-groups';
+import { HelpDialog, type KeyName } from '../panels/page/help';
+import { Members } from '../panels/members/members';
+import { PasteDialog } from '../panels/files/paste';
 import { byHand } from '../ui/clipboard';
 import { Dialog } from '../ui/dialog';
 

@@ -3,7 +3,7 @@ import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../add-styles';
-import { announce } from '../panels/announcer';
+import { announce } from '../panels/page/announcer';
 import { Caption, useVisibleLine } from '../stage/guide/caption';
 import { hidesAnswers, line } from '../stage/guide/narration';
 import { textOf } from '../stage/steps/sentence';

@@ -1,10 +1,10 @@
 /** Page-wide parts that load once the cluster runs: shortcuts, drop and paste, announcements, lessons and places. */
 import { useSignalEffect } from '@preact/signals';
 import { useEffect, useLayoutEffect } from 'preact/hooks';
-import { Announcer } from '../panels/announcer';
-import { SeekProgress } from '../panels/seek-progress';
+import { Announcer } from '../panels/page/announcer';
+import { SeekProgress } from '../panels/timeline/seek-progress';
 import { openDialog, openPlace, PLACES, placeTitle } from '../ui/dialogs';
-import { DropArea } from '../panels/drop-area';
+import { DropArea } from '../panels/files/drop-area';
 import { onDemand } from '../ui/on-demand';
 import { syncPanelsToStorage, presenting, workbench } from '../panels/view';
 import { ViewSwitch } from '../stage/view/view-switch';
@@ -12,12 +12,12 @@ import { isStoredByNewerVersion } from '../state/browser/storage';
 import { notify } from '../state/browser/notices';
 import { activityOnStage, learning } from '../state/learner/learning';
 import { narration } from '../state/run/run';
-import { highlightLinked } from '../panels/highlight';
+import { highlightLinked } from '../panels/events/highlight';
 import { takeBufferedKeys } from './early-keys';
 import { onFocus, onKey } from './keys';
 import { inStory } from './opening';
 import { Place } from './place';
-import { title } from '../panels/open-text';
+import { title } from '../panels/files/open-text';
 import { keepFocus } from '../ui/focus';
 import { submitFormsInSandbox } from '../ui/sandboxed-forms';
 import { speakSteps } from './spoken-steps';

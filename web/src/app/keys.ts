@@ -30,11 +30,11 @@ import {
   toggleSettings,
 } from '../panels/view';
 import { openDialog, openPlace, type DialogName } from '../ui/dialogs';
-import type { KeyName } from '../panels/help';
+import type { KeyName } from '../panels/page/help';
 import { startOver } from '../panels/settings/start-over';
 import { copyLink } from '../panels/share/copy-link';
 import { toNextCaption } from '../state/controls/tour';
-import { replicaIndex } from '../panels/cluster-status';
+import { replicaIndex } from '../panels/page/cluster-status';
 import { replicaOffers, take, type ReplicaOffer } from '../state/controls/offers';
 import { hideBar } from './near';
 import { inStory } from './opening';

@@ -37,9 +37,9 @@ const NAMES: Record<SidePanel, string> = {
 };
 
 const PANELS: Record<SidePanel | BottomPanel, ComponentType> = {
-  client: onDemand(() => import('../panels/client').then((m) => m.ClientPanel), onceRunning),
+  client: onDemand(() => import('../panels/client/client').then((m) => m.ClientPanel), onceRunning),
   inspector: onDemand(() => import('../panels/inspector/inspector').then((m) => m.Inspector), onceRunning),
-  events: onDemand(() => import('../panels/events').then((m) => m.EventsPanel), onceRunning),
+  events: onDemand(() => import('../panels/events/events').then((m) => m.EventsPanel), onceRunning),
   history: onDemand(() => import('../panels/history/history').then((m) => m.History)),
   branches: onDemand(() => import('../panels/timeline/branches').then((m) => m.Branches)),
   find: onDemand(() => import('../panels/find/find').then((m) => m.Find)),

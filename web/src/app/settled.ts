@@ -1,6 +1,6 @@
 /** Start-up work that waits until the cluster runs. */
 import type { Signal } from '@preact/signals';
-import { cacheForOffline } from '../panels/offline';
+import { cacheForOffline } from '../panels/page/offline';
 import { syncAddress } from '../panels/share/address';
 import { isActivityAddress } from '../panels/share/routes';
 import { workbench } from '../panels/view';

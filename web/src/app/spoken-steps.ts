@@ -3,7 +3,7 @@ import { effect } from '@preact/signals';
 import { addressName, flightOf } from '../engine/protocol/packed';
 import { FLIGHT, type EventView, type Frame } from '../engine/protocol/protocol';
 import { DROPPED_FLIGHT, OUTCOME } from '../engine/protocol/outcomes';
-import { announce, announcesSteps } from '../panels/announcer';
+import { announce, announcesSteps } from '../panels/page/announcer';
 import { spokenName } from '../stage/messages/message-names';
 import { CAPTION, clusterStatus, isGuiding, line, ownSummary } from '../stage/guide/narration';
 import { textOf, withPeriod } from '../stage/steps/sentence';

@@ -22,7 +22,7 @@ import {
   voteOf,
 } from '../engine/protocol/packed';
 import { entryText, REPLICA, type EntryView, type Frame } from '../engine/protocol/protocol';
-import { Announcer } from '../panels/announcer';
+import { Announcer } from '../panels/page/announcer';
 import { clusterStatus } from '../stage/guide/narration';
 import { comparedStores, newestOf } from '../stage/labels/store-cards';
 import { cardSentences } from '../stage/view/cards';

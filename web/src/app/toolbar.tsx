@@ -31,8 +31,8 @@ import { captions } from '../state/controls/tour';
 import { act, can, hasOwnMachine, playback, settings, notifyAboutMoment } from '../state/run/run';
 import { question } from '../state/run/selection';
 import { forbids } from '../state/controls/offers';
-import { nextGet, nextPut, sendRequest } from '../panels/quick-request';
-import { Orders } from '../panels/orders';
+import { nextGet, nextPut, sendRequest } from '../panels/client/quick-request';
+import { OperatorMenu } from '../panels/members/operator-menu';
 
 /** The introduction has no field. Meanwhile, an empty box keeps the menus in their places. */
 const CommandField = onDemand(
@@ -71,8 +71,8 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
   const limits = forbids.value;
   const hasStore = !playback.value && !hasOwnMachine.value;
   const noPut = limits?.kinds('request');
-  const { startsCommands, takesOrders } = playback.value?.presentation ?? {};
-  const verb = takesOrders ? 'Propose' : 'Start';
+  const { startsCommands, takesOperatorRequests } = playback.value?.presentation ?? {};
+  const verb = takesOperatorRequests ? 'Propose' : 'Start';
   const network = [
     [
       hasControls && { text: 'Regions and links…', run: editRegions },
@@ -97,7 +97,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
     ],
     [
       can('configure') &&
-        !takesOrders && {
+        !takesOperatorRequests && {
           text: 'Change members…',
           shortcut: 'M',
           not: limits?.kinds('configure'),
@@ -132,7 +132,7 @@ export function Toolbar({ hasField = hasRoomForField.value }: { hasField?: boole
         </Menu>
       )}
       {hasControls && <FaultsMenu />}
-      {takesOrders ? <Orders /> : null}
+      {takesOperatorRequests ? <OperatorMenu /> : null}
       {can('explain') && !embedded && <LeaderStatus />}
     </>
   );

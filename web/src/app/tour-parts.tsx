@@ -3,7 +3,7 @@ import { computed, signal } from '@preact/signals';
 import type { RefObject } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { Passage, RealStory } from '../panels/gallery/real-bugs';
-import { title } from '../panels/open-text';
+import { title } from '../panels/files/open-text';
 import { hasTask, presenting, room, settingsOpen, shown, workbench } from '../panels/view';
 import { useVisibleLine, Words } from '../stage/guide/caption';
 import { CAPTION, isGuiding, line } from '../stage/guide/narration';

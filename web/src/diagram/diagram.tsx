@@ -4,7 +4,7 @@ import { stretch } from '../state/inquiries/diagram';
 import { goingTo } from '../state/run/moment';
 import { frame } from '../state/run/run';
 import { addStyles } from '../add-styles';
-import { ChartControls } from '../panels/chart-controls';
+import { ChartControls } from '../panels/page/chart-controls';
 import { ms } from '../ui/format';
 import { Chart } from './chart';
 import css from './diagram.css?inline';

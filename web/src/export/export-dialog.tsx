@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../add-styles';
 import { close, Dialog } from '../ui/dialog';
-import { runSaved } from '../panels/save-run';
+import { runSaved } from '../panels/share/download-run';
 import { showBottomPanel } from '../panels/view';
 import css from './export.css?inline';
 import { FilmForm } from './film-form';

@@ -10,7 +10,7 @@ import {
   replicaName,
   termOf,
 } from '../engine/protocol/packed';
-import { openText } from '../panels/open-text';
+import { openText } from '../panels/files/open-text';
 import { room } from '../panels/view';
 import { chosenView } from '../state/controls/view-choice';
 import { entry } from '../state/run/moment';

@@ -1,4 +1,4 @@
-/** The assignments in this browser, and the one that this tab has open. `panels/assignment.ts` joins and leaves them. */
+/** The assignments in this browser, and the one that this tab has open. `panels/tasks/assignment.ts` joins and leaves them. */
 import { signal } from '@preact/signals';
 import { identityOf } from '../share/assignment-id';
 import { readAssignment, type Assignment } from '../share/assignment';

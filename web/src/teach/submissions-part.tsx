@@ -8,7 +8,7 @@ import { Segments, Switch } from '../ui/fields';
 import { Icon } from '../ui/icons';
 import { count, plural } from '../ui/format';
 import { DropHere } from '../ui/drop-here';
-import { filesOfDrop, filesOfInput } from '../panels/dropped';
+import { filesOfDrop, filesOfInput } from '../panels/files/dropped';
 import {
   cancel,
   clear,

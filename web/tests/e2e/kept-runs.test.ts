@@ -1,6 +1,6 @@
 /** No single action loses a run: not a dropped file, a reload, or a look at another run in Compare. */
 import { expect } from 'vitest';
-import type { SavedRun } from '../../src/panels/saved-run';
+import type { SavedRun } from '../../src/panels/share/saved-run';
 import { ORDERLY } from '../clusters';
 import type { Person } from '../person';
 import { test } from './browser';

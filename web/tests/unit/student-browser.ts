@@ -122,7 +122,7 @@ async function loadTab() {
     ...(await import('../../src/lessons/exercise/submit-exercise')),
     ...(await import('../../src/lessons/state/restore')),
     ...(await import('../../src/lessons/state/resume')),
-    ...(await import('../../src/panels/assignment')),
+    ...(await import('../../src/panels/tasks/assignment')),
     ...(await import('../../src/panels/programs')),
     ...(await import('../../src/site/assignment')),
     ...(await import('../../src/state/browser/notices')),

@@ -16,7 +16,7 @@ import { count } from '../../../src/ui/format';
 import { Icon } from '../../../src/ui/icons';
 import { ReportView } from '../report/report-view';
 import { workbench } from '../../../src/panels/view';
-import benchCss from '../../../src/panels/workbench.css?inline';
+import benchCss from '../../../src/panels/page/workbench.css?inline';
 import { CodeLink } from './code-link';
 import { showGroup } from './groups';
 import css from './panel.css?inline';

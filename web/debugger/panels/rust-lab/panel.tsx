@@ -1,7 +1,7 @@
 /** The column beside the stage for a failed step of the Rust lab: the mistake, and the call that shows it. */
 import { addStyles } from '../../../src/add-styles';
 import { workbench } from '../../../src/panels/view';
-import benchCss from '../../../src/panels/workbench.css?inline';
+import benchCss from '../../../src/panels/page/workbench.css?inline';
 import { goTo } from '../../../src/state/run/moment';
 import { Icon } from '../../../src/ui/icons';
 import type { LabReport } from '../../formats/lab-report';

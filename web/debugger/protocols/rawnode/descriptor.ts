@@ -37,7 +37,7 @@ export const RAW_NODE: Descriptor<AnyProtocol & { name: 'rawNode' }> = {
   ],
   presentation: {
     startsCommands: true,
-    takesOrders: true,
+    takesOperatorRequests: true,
     reportsState: true,
     shortName: (nth) => `N${nth + 1}`,
   },

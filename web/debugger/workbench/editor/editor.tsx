@@ -13,7 +13,7 @@ import { useEffect, useRef } from 'preact/hooks';
 import { languageOf } from '../../../src/files/program';
 import { protocolOf } from '../../protocols/protocols';
 import { editing, editorRoot } from '../../../src/ui/editor';
-import { openDropped } from '../../../src/panels/drop-area';
+import { openDropped } from '../../../src/panels/files/drop-area';
 import { change, draft, findsAsked, focusAsked, shown } from '../draft';
 import { editorTools } from './editor-tools';
 import { lineMarks, marksOfShownFile, setMarks } from './line-marks';

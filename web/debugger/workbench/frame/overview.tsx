@@ -4,7 +4,7 @@ import { addStyles } from '../../../src/add-styles';
 import { STEPS } from '../../../src/grading/steps';
 import { languageOf, type Language } from '../../../src/files/program';
 import { starter, STARTERS, type Starter } from '../../runtimes/starters';
-import { pickFile } from '../../../src/panels/scenario-list';
+import { pickFile } from '../../../src/panels/gallery/scenario-list';
 import {
   storeCodingLanguage,
   storedCodingLanguage,

@@ -5,7 +5,7 @@ import { addStyles } from '../../../src/add-styles';
 import { readStep, STEPS, type CodingStep } from '../../../src/grading/steps';
 import { languageOf } from '../../../src/files/program';
 import { room, workbench } from '../../../src/panels/view';
-import shared from '../../../src/panels/workbench.css?inline';
+import shared from '../../../src/panels/page/workbench.css?inline';
 import { protocolOf } from '../../protocols/protocols';
 import { stageLayout } from '../../../src/stage/view/stage-view';
 import type { SharedProgram } from '../../../src/share/shared-program';

@@ -17,7 +17,7 @@ import { studentName } from '../../../src/lessons/state/current';
 import { focusField, NameField } from '../../../src/lessons/assignment/name-field';
 import '../../../src/lessons/assignment/watch-submission';
 import { Prose } from '../../../src/lessons/card/prose';
-import { currentAssignment } from '../../../src/panels/assignment';
+import { currentAssignment } from '../../../src/panels/tasks/assignment';
 import { idOfStep, type Assignment } from '../../../src/share/assignment';
 import { codeSubmissionFile } from '../../../src/share/shared-program';
 import { ActivityFrame } from '../../../src/site/frame';

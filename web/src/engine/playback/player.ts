@@ -64,7 +64,7 @@ export interface Presentation {
   /** For a key-value service whose own clerks are the clients. */
   service?: { hasVersions: boolean };
   /** Whether those commands are called proposals, and the leader takes transfers and changes of members. */
-  takesOrders?: boolean;
+  takesOperatorRequests?: boolean;
   /** Whether a change adds or removes exactly one voter, and there are no learners. */
   changesOneVoter?: boolean;
   /** Whether a replica can be paused. */

@@ -1,5 +1,5 @@
 /** The student's assignments, apart from the open one. */
-import { currentAssignment, forgetAssignment, openAssignment } from '../../panels/assignment';
+import { currentAssignment, forgetAssignment, openAssignment } from '../../panels/tasks/assignment';
 import { identityOf } from '../../share/assignment-id';
 import { listedAssignments } from '../../site/assignment';
 import { Icon } from '../../ui/icons';

@@ -1,6 +1,6 @@
 /** Loads a submission into the record of the student and the assignment that it names. No work is lost. */
-import { currentAssignment, openAssignment } from '../../panels/assignment';
-import type { SubmittedFile } from '../../panels/own-submission';
+import { currentAssignment, openAssignment } from '../../panels/tasks/assignment';
+import type { SubmittedFile } from '../../panels/files/own-submission';
 import { programs } from '../../panels/programs';
 import {
   assignmentNamedIn,

@@ -3,7 +3,7 @@ import { effect, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { currentAssignment, leaveAssignment } from '../../panels/assignment';
+import { currentAssignment, leaveAssignment } from '../../panels/tasks/assignment';
 import { idsOfTasks, type Assignment } from '../../share/assignment';
 import { kindOfSet } from '../../share/generated-set';
 import { openAssignmentTask } from '../../state/places/assignment-task';

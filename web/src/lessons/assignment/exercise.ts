@@ -1,6 +1,6 @@
 /** Which version of an exercise a student in an assignment gets. */
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { idOfExercise, pointsOf, type Assignment, type AssignmentExercise } from '../../share/assignment';
 
 /** Prefers the assignment's version of a bundled exercise, because the teacher judges only that one. */

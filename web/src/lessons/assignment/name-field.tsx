@@ -3,7 +3,7 @@ import { signal, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { nameOfStudent, student, studentName } from '../../state/learner/student';
 import { shownNameOf } from '../answers/names';
 import { otherNamesIn } from '../answers/other-names';

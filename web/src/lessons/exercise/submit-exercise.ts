@@ -1,5 +1,5 @@
 /** Adds the attempt on the stage to the submission, and saves the file. */
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { digest } from '../../share/digest';
 import { download, fileName } from '../../ui/download';
 import { dismissBad } from '../../state/browser/notices';

@@ -1,5 +1,5 @@
 /** Leads a returning learner from free play back to their assignment, or to their place on the path. */
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { activityToContinue, hasBegunPath, practiceToContinue } from './path-progress';
 
 export function ContinueLink() {

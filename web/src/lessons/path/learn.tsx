@@ -1,9 +1,9 @@
 /** Learn: the open assignment, the next step, and the map of the essay's chapters. */
 import { useEffect, useRef, useState } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { openProgress, saveProgress } from '../../state/learner/progress-file';
-import { pickFile } from '../../panels/scenario-list';
+import { pickFile } from '../../panels/gallery/scenario-list';
 import { addressOf, PRACTICE_PREFIX, type Activity } from '../../site/activity';
 import { Intro } from '../../site/cards';
 import { CORE } from '../../site/catalog';

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { addStyles } from '../../add-styles';
-import { leaveTask } from '../../panels/leave-task';
+import { leaveTask } from '../../panels/tasks/leave-task';
 import { notify } from '../../state/browser/notices';
 import { student, studentName } from '../../state/learner/student';
 import { numberOf, shownNameOf } from '../answers/names';

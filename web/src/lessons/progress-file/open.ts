@@ -2,8 +2,8 @@
 import { batch } from '@preact/signals';
 import { textOf } from '../../files/decoded';
 import { LARGEST_PROGRESS_FILE } from '../../files/progress-file';
-import { addToList, openAssignment } from '../../panels/assignment';
-import { leaveTask } from '../../panels/leave-task';
+import { addToList, openAssignment } from '../../panels/tasks/assignment';
+import { leaveTask } from '../../panels/tasks/leave-task';
 import { programs } from '../../panels/programs';
 import { identityOf } from '../../share/assignment-id';
 import { assignmentKey, currentAssignment, listedAssignments, storedAssignment } from '../../site/assignment';

@@ -1,7 +1,7 @@
 /** What happens around a teacher's own task while it is open: its run's start and end, its best run, and its keys. */
 import { batch, computed, effect, signal, untracked } from '@preact/signals';
 import type { AnswerKeys, Done } from '../../engine/protocol/exercise-protocol';
-import { openText } from '../../panels/open-text';
+import { openText } from '../../panels/files/open-text';
 import { showGuide, turnLesson } from '../../panels/presenter/guide';
 import { presenting } from '../../panels/view';
 import { endsAtQuestions } from '../../state/run/limits';

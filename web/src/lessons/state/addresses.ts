@@ -1,6 +1,6 @@
 /** Opens lessons, exercises and coding steps by their addresses, and publishes the address of the open one. */
 import { effect, signal } from '@preact/signals';
-import { currentAssignment } from '../../panels/assignment';
+import { currentAssignment } from '../../panels/tasks/assignment';
 import { programs } from '../../panels/programs';
 import { idOfStep } from '../../share/assignment';
 import { addressOf } from '../../site/activity';

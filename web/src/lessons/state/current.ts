@@ -1,8 +1,8 @@
 /** The current lesson and its step, or the current exercise. */
 import { batch, signal } from '@preact/signals';
 import type { ForWhom, OpenExercise } from '../../engine/protocol/exercise-protocol';
-import { clearForm } from '../../panels/form';
-import { openText } from '../../panels/open-text';
+import { clearForm } from '../../panels/client/next-request';
+import { openText } from '../../panels/files/open-text';
 import { openDialog } from '../../ui/dialogs';
 import { closeAllPanels, view, workbench, settingsOpen } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';

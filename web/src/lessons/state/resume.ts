@@ -2,7 +2,7 @@
 import { batch, effect, signal } from '@preact/signals';
 import type { ForWhom } from '../../engine/protocol/exercise-protocol';
 import { openDialog } from '../../ui/dialogs';
-import { openText } from '../../panels/open-text';
+import { openText } from '../../panels/files/open-text';
 import { closeAllPanels, presenting, view, workbench } from '../../panels/view';
 import { importOrNotify } from '../../state/browser/parts';
 import { actions, frame, type At } from '../../state/run/run';
@@ -24,7 +24,7 @@ import { loadLesson } from '../lesson/lesson';
 import { goToStep } from '../lesson/play-task';
 import { doneIn } from './progress';
 import { ownerOfTask } from '../answers/owner';
-import { leaveTask } from '../../panels/leave-task';
+import { leaveTask } from '../../panels/tasks/leave-task';
 import { onAnotherStudent } from '../../state/learner/student';
 import { pendingName } from '../answers/people';
 

@@ -1,6 +1,6 @@
 /** Makes the stage's Put and Get buttons send what the open task needs. */
 import { computed, effect } from '@preact/signals';
-import { requestsOfTask, type Request } from '../../panels/quick-request';
+import { requestsOfTask, type Request } from '../../panels/client/quick-request';
 import { actions, frame } from '../../state/run/run';
 import { step } from './current';
 import type { Lesson, LessonStep } from '../lesson/lesson';

@@ -3,7 +3,7 @@ import { isUp, replicaCount, replicaNames, roleOf } from '../../engine/protocol/
 import { ROLE } from '../../engine/protocol/protocol';
 import { frame, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
-import { nextPut } from '../quick-request';
+import { nextPut } from '../client/quick-request';
 import { typed } from './parse';
 import { nextClient } from './send';
 

@@ -6,7 +6,7 @@ import { addStyles } from '../../add-styles';
 import { forbids } from '../../state/controls/offers';
 import { Icon } from '../../ui/icons';
 import { isInputMethodKey } from '../../ui/input-method';
-import { line, ownKey, useAsked } from '../form';
+import { line, ownKey, useAsked } from '../client/next-request';
 import { room } from '../view';
 import { examplePut, examples } from './examples';
 import css from './field.css?inline';

@@ -1,7 +1,7 @@
 /** Reads a typed request: "put color dark red", "put x=1", `cas lock "" me`, "C2 to S1: get color by lease". */
 import type { Op, ReadWay } from '../../engine/protocol/protocol';
 import { wellFormed } from '../../ui/format';
-import type { Request } from '../quick-request';
+import type { Request } from '../client/quick-request';
 import { habitHint } from './habits';
 
 /** The core's limit on a key or a value. */

@@ -7,7 +7,7 @@ import { hidesRules, scenarioText, settings } from '../../state/run/run';
 import { hasRunControls } from '../../state/controls/run-controls';
 import { embedded } from '../../state/browser/storage';
 import { openDialog } from '../../ui/dialogs';
-import { sendRequest, type Request } from '../quick-request';
+import { sendRequest, type Request } from '../client/quick-request';
 import { currentCluster, startOver } from '../settings/start-over';
 import { hasTask } from '../view';
 import { asksForAllKeys } from './habits';
@@ -56,7 +56,7 @@ export async function sendLine(line: string): Promise<Request | Refusal> {
 }
 
 async function join(client: string): Promise<Refusal | undefined> {
-  const joined = await (await importOrNotify(() => import('../add-member')))?.addClient();
+  const joined = await (await importOrNotify(() => import('../members/add-member')))?.addClient();
   if (joined === 'joined') return undefined;
   if (joined !== 'changes-history') return { text: `${client} was not added, so send the request again.` };
 

@@ -10,7 +10,7 @@ import { ManualLink } from '../../ui/manual-link';
 import { Select } from '../../ui/select';
 import { runHistory } from '../share/address';
 import { workbench } from '../view';
-import benchCss from '../workbench.css?inline';
+import benchCss from '../page/workbench.css?inline';
 import { Chart } from './chart';
 import css from './compare.css?inline';
 import { copyLink, saveCsv, savePicture } from './export';

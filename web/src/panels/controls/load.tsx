@@ -1,6 +1,6 @@
 /** The Load menu: what clients send, and what they do if no answer comes. */
 import { DeclaredField } from '../settings/declared';
-import { TimingWarning } from '../timing-warning';
+import { TimingWarning } from '../settings/timing-warning';
 import { MenuForm } from './form';
 import { WorkloadFields } from './workload-fields';
 

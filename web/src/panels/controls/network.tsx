@@ -4,7 +4,7 @@ import { settings } from '../../state/run/run';
 import { LatencyField } from '../regions/latency-field';
 import { PresetSelect } from '../regions/preset-select';
 import { DeclaredField } from '../settings/declared';
-import { TimingWarning } from '../timing-warning';
+import { TimingWarning } from '../settings/timing-warning';
 import { MenuForm } from './form';
 
 export function NetworkForm() {

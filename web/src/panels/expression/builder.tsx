@@ -17,7 +17,7 @@ const FIELDS: Record<string, 'role' | 'truth' | 'replica' | 'number'> = {
 };
 
 const ROLES = ['leader', 'candidate', 'pre-candidate', 'follower'];
-const ORDERS = ['=', '!=', '<', '<=', '>', '>='];
+const COMPARISONS = ['=', '!=', '<', '<=', '>', '>='];
 
 const plain = (words: readonly string[]): [string, string][] => words.map((word) => [word, word]);
 
@@ -85,7 +85,7 @@ export function Builder({ text, set, names, wholeRun = false }: BuilderProps) {
         bare
         label="Comparison"
         value={order.value}
-        options={plain(kind === 'number' ? ORDERS : ORDERS.slice(0, 2))}
+        options={plain(kind === 'number' ? COMPARISONS : COMPARISONS.slice(0, 2))}
         set={(v) => (order.value = v)}
       />
       {kind === 'number' ? (

@@ -7,7 +7,7 @@ import { ActivityFacts, Card, CardGroup } from '../../site/cards';
 import { scenario, type Bundled } from '../../state/run/scenario-list';
 import { close } from '../../ui/dialog';
 import { plural } from '../../ui/format';
-import { CS3700_TESTS, cs3700TestsMatching, Cs3700TestList, OwnFile } from '../scenario-list';
+import { CS3700_TESTS, cs3700TestsMatching, Cs3700TestList, OwnFile } from './scenario-list';
 import { pictureOf, sectionsMatching } from './entries';
 import css from './gallery.css?inline';
 import { neighbour } from './navigation';

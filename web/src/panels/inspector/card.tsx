@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { changedFrame } from '../../state/run/paced-frame';
 import { selected } from '../../state/run/selection';
 import { addStyles } from '../../add-styles';
-import { Answers } from '../answers';
+import { Answers } from '../client/answers';
 import { focusRequestField } from '../view';
 import { CardHead } from './parts';
 import { EntryCard } from './entry';

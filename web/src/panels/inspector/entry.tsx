@@ -7,7 +7,7 @@ import { entry } from '../../state/run/moment';
 import { AskWhy, Facts, Named, CardHead, TermBadge } from './parts';
 import { count } from '../../ui/format';
 import { changedFrame } from '../../state/run/paced-frame';
-import { replicaIndex } from '../cluster-status';
+import { replicaIndex } from '../page/cluster-status';
 
 export function EntryCard({
   replica,

@@ -15,7 +15,7 @@ import { majority } from '../../state/controls/roles';
 import { rulesOff } from '../../state/controls/rules-off';
 import { hidesRules, settings } from '../../state/run/run';
 import { count, plural } from '../../ui/format';
-import { title } from '../open-text';
+import { title } from '../files/open-text';
 import { changedFrame } from '../../state/run/paced-frame';
 import { AskWhy, Facts, Named } from './parts';
 import { DEFENCES, defencesOff } from '../../state/controls/defences';

@@ -7,7 +7,7 @@ import { count, exactMs, plural } from '../../ui/format';
 import { Icon, type IconName } from '../../ui/icons';
 import { changedFrame } from '../../state/run/paced-frame';
 import { Membership } from './membership';
-import { replicaIndex } from '../cluster-status';
+import { replicaIndex } from '../page/cluster-status';
 import { clockOffers, diskOffers, freezeOffer, repairOffers } from '../../state/controls/host-offers';
 import { replicaOffers, replicaQuestions } from '../../state/controls/offers';
 import { hasOwnMachine, can } from '../../state/run/run';

@@ -10,7 +10,7 @@ import { captions, toNextStep, turnCaption } from '../../state/controls/tour';
 import { addStyles } from '../../add-styles';
 import { openDialog } from '../../ui/dialogs';
 import { Icon } from '../../ui/icons';
-import { Buttons, Clock } from '../play-controls';
+import { Buttons, Clock } from '../timeline/play-controls';
 import { turnLesson } from './guide';
 import { PresenterHead } from './head';
 import css from './presenter.css?inline';

@@ -2,7 +2,7 @@
 import { addStyles } from '../../add-styles';
 import { settings } from '../../state/run/run';
 import { Dialog } from '../../ui/dialog';
-import { TimingWarning } from '../timing-warning';
+import { TimingWarning } from '../settings/timing-warning';
 import { settingsOpen } from '../view';
 import { NO_LAYOUT } from './layout-edits';
 import { Links } from './links';

@@ -10,7 +10,7 @@ import { NumberField, SliderField, Switch } from '../../ui/fields';
 import { RangeField } from '../../ui/range-field';
 import { Select } from '../../ui/select';
 import { tune } from '../../state/controls/offers';
-import { TimingWarning } from '../timing-warning';
+import { TimingWarning } from './timing-warning';
 import { OwnDisks, type SettingProps } from './own-disks';
 
 const READS: [ReadWay, string][] = [

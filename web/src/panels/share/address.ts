@@ -18,8 +18,8 @@ import { changes, frame, playing, replacementsDone, runsSeen, watchReplacements 
 import { FREE_PLAY } from '../../state/run/scenarios';
 import { selected } from '../../state/run/selection';
 import { openDialog } from '../../ui/dialogs';
-import { openText } from '../open-text';
-import { restoreRun, saveRun, type SavedRun } from '../saved-run';
+import { openText } from '../files/open-text';
+import { restoreRun, saveRun, type SavedRun } from './saved-run';
 import { bottomPanels, view, workbench } from '../view';
 import { runOnScreen, whyNotShareable } from './on-screen';
 import { isOpeningRunUntouched, noteOpeningRun } from './opening-run';

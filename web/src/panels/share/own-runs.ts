@@ -1,6 +1,6 @@
 /** What the tab remembers of a run, and which runs are the reader's own. */
 import type { Request, StandIn } from '../../engine/protocol/requests';
-import type { SavedRun } from '../saved-run';
+import type { SavedRun } from './saved-run';
 
 /** Where a run's scenario came from. The page has chosen it, unless the reader did one of the other things. */
 export type Origin = 'file' | 'paste' | 'settings' | 'page';

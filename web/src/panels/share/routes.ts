@@ -10,7 +10,7 @@ import { replicaAddress, rulesAddress, whatIfAddress } from '../../state/places/
 import { openDialog, openPlace, type PlaceName } from '../../ui/dialogs';
 import { comparePanel, openCompare } from '../compare/load';
 import { LINKED_CHAPTERS, openGallery } from '../gallery/open';
-import { leaveTask } from '../leave-task';
+import { leaveTask } from '../tasks/leave-task';
 import { debuggerPart, programs } from '../programs';
 import { workbench } from '../view';
 
@@ -34,7 +34,7 @@ const ROUTES: Record<string, Open> = {
   '#exercise.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openExercise(id),
   '#step.': async (id, _, cancel) => (await activitiesUnless(cancel))?.openStep(id),
   '#course.': async (_, link) =>
-    (await importOrNotify(() => import('../assignment')))?.openAssignmentLink(link),
+    (await importOrNotify(() => import('../tasks/assignment')))?.openAssignmentLink(link),
   '#gallery': () => (openDialog.value = 'gallery'),
   '#gallery.': (chapter) => openGallery(LINKED_CHAPTERS.get(chapter)),
   '#scenario.': async (id, _, cancel) =>

@@ -8,7 +8,7 @@
  */
 import { signal } from '@preact/signals';
 import type { Request } from '../../engine/protocol/requests';
-import type { SavedRun } from '../saved-run';
+import type { SavedRun } from './saved-run';
 import {
   isLinkEnough,
   isOwnRun,

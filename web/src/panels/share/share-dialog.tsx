@@ -4,7 +4,7 @@ import { useEffect } from 'preact/hooks';
 import { pause, pauseFor } from '../../state/run/run';
 import { close, Dialog } from '../../ui/dialog';
 import { openDialog } from '../../ui/dialogs';
-import { saveRun } from '../save-run';
+import { saveRun } from './download-run';
 import { copyEmbedding, copyLink, saveMoment } from './copy-link';
 
 export function ShareDialog() {

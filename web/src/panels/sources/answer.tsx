@@ -11,7 +11,7 @@ import { span, wallTime } from '../../sources/logs/facts/words';
 import { download } from '../../ui/download';
 import { Icon } from '../../ui/icons';
 import { ManualLink } from '../../ui/manual-link';
-import { openAsLogs } from '../files';
+import { openAsLogs } from '../files/open-files';
 import { workbench } from '../view';
 import css from './answer.css?inline';
 import { End, Warnings } from './end';

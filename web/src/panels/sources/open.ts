@@ -15,7 +15,7 @@ import { setSpeedOfRun, showPlayback } from '../../state/run/playback';
 import { frame, playback, notifyAboutMoment, notifyAboutRun, playControls } from '../../state/run/run';
 import { onDemand } from '../../ui/on-demand';
 import { inWorker, Remote } from '../../workers/remote';
-import { openText } from '../open-text';
+import { openText } from '../files/open-text';
 import { room, showBottomPanel, workbench } from '../view';
 import { debuggerPart } from '../programs';
 

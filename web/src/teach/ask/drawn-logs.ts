@@ -3,7 +3,7 @@ import type { TimedAction } from '../../engine/protocol/exercise-protocol';
 import { replicaName } from '../../engine/protocol/packed';
 import { logsBlock } from '../../share/text-blocks';
 import { stamped } from '../../lessons/exercise/watch-progress';
-import { openText } from '../../panels/open-text';
+import { openText } from '../../panels/files/open-text';
 import { writeLogs } from '../../puzzles/solver';
 import type { Puzzle, PuzzleRun } from '../../puzzles/types';
 import { notifyError } from '../../state/browser/notices';

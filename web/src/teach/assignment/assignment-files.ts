@@ -12,7 +12,7 @@ import { ASSIGNMENT_LIMITS, type Assignment } from '../../share/assignment';
 import { readAssignmentAndSalt } from '../../share/assignment-link';
 import { kindOf } from '../../share/format';
 import { PROGRESS_IS_NO_SUBMISSION } from '../../share/submission-files';
-import { beginningOf, type Dropped } from '../../panels/dropped';
+import { beginningOf, type Dropped } from '../../panels/files/dropped';
 import { spellingFor } from '../../share/salt-spellings';
 import { noteSaltInFile } from '../salts/salt-files';
 import type { ExerciseReply } from '../../engine/jobs/core-client';

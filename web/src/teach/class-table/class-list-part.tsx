@@ -4,7 +4,7 @@ import { labelOfEncoding } from '../../files/encodings';
 import { canAddColumn, gradeColumns, newColumn } from '../../grading/class/gradebook/gradebook';
 import { formatOf } from '../../grading/class/class-list/formats';
 import type { ClassList } from '../../grading/class/class-list/class-list';
-import { filesOfInput } from '../../panels/dropped';
+import { filesOfInput } from '../../panels/files/dropped';
 import { count, plural } from '../../ui/format';
 import { Icon } from '../../ui/icons';
 import { Select } from '../../ui/select';

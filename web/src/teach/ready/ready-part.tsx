@@ -2,7 +2,7 @@
 import { LECTURE_OUTLINE, PART_OUTLINES } from '../../../build/site/lecture-outline';
 import { addStyles } from '../../add-styles';
 import { LECTURE_HOMEWORK, PART_HOMEWORKS } from '../../grading/ready-homework';
-import { filesOfDrop, filesOfInput, type Found } from '../../panels/dropped';
+import { filesOfDrop, filesOfInput, type Found } from '../../panels/files/dropped';
 import { pictureOf } from '../../panels/gallery/entries';
 import { Picture } from '../../panels/gallery/picture';
 import type { Assignment } from '../../share/assignment';

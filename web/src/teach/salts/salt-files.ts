@@ -2,7 +2,7 @@
 import { textOf } from '../../files/decoded';
 import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { examine } from '../../lessons/exercise/examiner';
-import type { Dropped } from '../../panels/dropped';
+import type { Dropped } from '../../panels/files/dropped';
 import { ASSIGNMENT_LIMITS } from '../../share/assignment';
 import { readAssignmentAndSalt } from '../../share/assignment-link';
 import { isPrivateName, isSaltName, MAX_SALT_LENGTH, spellingFor } from '../../share/salt-spellings';

@@ -14,7 +14,7 @@ import { isEmptyRow, TOP_ROWS } from '../../grading/class/class-list/cells';
 import type { DecimalMark } from '../../grading/class/gradebook/gradebook';
 import type { ColumnChoice } from '../../grading/class/class-list/layout';
 import { uploadersOf } from '../../grading/class/submissions/uploaders';
-import type { Dropped } from '../../panels/dropped';
+import type { Dropped } from '../../panels/files/dropped';
 import { digest } from '../../share/digest';
 import { objectIn, readWork, writeWork } from '../../state/browser/saved-work';
 import { forgetChoices } from '../assignment/grading-choices';

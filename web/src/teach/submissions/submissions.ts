@@ -17,7 +17,7 @@ import { variesByStudent } from '../../lessons/answers/task';
 import { idsOfTasks, nameOf, nameOfStep, ownTexts, type Assignment } from '../../share/assignment';
 import { isJudged, skippedMessage } from '../../share/submission-files';
 import { spellingsOf } from '../../share/salt-spellings';
-import { beginningOf, isSame, MAX_SUBMISSIONS, type Dropped, type Found } from '../../panels/dropped';
+import { beginningOf, isSame, MAX_SUBMISSIONS, type Dropped, type Found } from '../../panels/files/dropped';
 import { assignmentFilesIn, type AssignmentFile, type TaskFile } from '../assignment/assignment-files';
 import {
   droppedAssignment,

@@ -5,7 +5,7 @@ import type { MetadataFile } from '../../grading/class/submissions/gradescope-me
 import { indexBy } from '../../grading/class/names/index-by';
 import { uploadersOf } from '../../grading/class/submissions/uploaders';
 import { firstDateIn } from '../../lessons/answers/record-file';
-import { beginningOf, isSame, type Dropped, type Found } from '../../panels/dropped';
+import { beginningOf, isSame, type Dropped, type Found } from '../../panels/files/dropped';
 import { isMetadataFile, isRecordFile, MAX_READ_BYTES, parentOf } from '../../share/submission-files';
 import { submissionsOfZip, orAsOneResult } from '../../share/zipped-submissions';
 

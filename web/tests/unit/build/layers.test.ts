@@ -35,7 +35,7 @@ test.each(['ImportDeclaration', 'ImportExpression'])('an %s only reaches lower l
     'debugger/runtimes must not import debugger/grading.',
   ]);
   // A subfolder may have the name of a layer.
-  expect(lint('src/panels/files.ts', './sources/../share/opening', kind)).toEqual([]);
+  expect(lint('src/panels/files/open-files.ts', '../sources/../share/opening', kind)).toEqual([]);
 });
 
 test('a panel may draw a scene, but not reach the running stage', () => {

@@ -10,8 +10,8 @@ afterEach(() => void vi.useRealTimers());
 
 async function listener(settings: object = {}) {
   const { run, moment } = await realPage();
-  const { announce, Announcer } = await import('../../../src/panels/announcer');
-  const { sendRequest } = await import('../../../src/panels/quick-request');
+  const { announce, Announcer } = await import('../../../src/panels/page/announcer');
+  const { sendRequest } = await import('../../../src/panels/client/quick-request');
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
   await run.open(JSON.stringify({ ...ORDERLY, ...settings }), { to: 400_000 });
 

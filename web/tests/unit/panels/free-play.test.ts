@@ -17,7 +17,7 @@ import { realPage } from '../real-page';
 
 const page = await realPage();
 const { run, moment } = page;
-const { addSpare } = await import('../../../src/panels/add-member');
+const { addSpare } = await import('../../../src/panels/members/add-member');
 const { repairEverything } = await import('../../../src/panels/controls/repair');
 const { startOver } = await import('../../../src/panels/settings/start-over');
 const { switchRule } = await import('../../../src/panels/settings/switch-rule');

@@ -1,6 +1,6 @@
 /** A tab around the real `RunHistory`: a list of entries, and a page whose work finishes whenever the test says so. */
 import type { Request } from '../../../src/engine/protocol/requests';
-import type { SavedRun } from '../../../src/panels/saved-run';
+import type { SavedRun } from '../../../src/panels/share/saved-run';
 import { runsInText, textOfRuns } from '../../../src/panels/share/own-runs';
 import { RunHistory, type HistoryEntry, type Page } from '../../../src/panels/share/run-history';
 

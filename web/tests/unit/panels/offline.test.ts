@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { cacheForOffline } from '../../../src/panels/offline';
+import { cacheForOffline } from '../../../src/panels/page/offline';
 
 test.each([
   { visit: 'first', active: null, checks: 0 },

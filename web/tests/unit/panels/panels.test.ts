@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { cutCount } from '../../../src/engine/protocol/packed';
 import { REPLICA, type EventView, type Frame, type Settings } from '../../../src/engine/protocol/protocol';
-import { crossing } from '../../../src/panels/crossing';
-import { merge } from '../../../src/panels/event-window';
+import { crossing } from '../../../src/panels/controls/crossing';
+import { merge } from '../../../src/panels/events/event-window';
 import { readNumber, duration, exactMs, ms, termClass } from '../../../src/ui/format';
 import { scenarioWith, withoutScript, withRules } from '../../../src/panels/settings/rewrite-scenario';
 import { realCore } from '../real-core';
-import { eventsAbout } from '../../../src/panels/highlight';
-import { replicaIndex } from '../../../src/panels/cluster-status';
+import { eventsAbout } from '../../../src/panels/events/highlight';
+import { replicaIndex } from '../../../src/panels/page/cluster-status';
 import { replicaOffers } from '../../../src/state/controls/offers';
 
 const USUAL_SETTINGS = (await realCore())().open('{}', 1).settings();

@@ -1,6 +1,6 @@
 /** Every run that the reader made can be reached again, as she left it. */
 import { expect, test } from 'vitest';
-import type { SavedRun } from '../../../src/panels/saved-run';
+import type { SavedRun } from '../../../src/panels/share/saved-run';
 import type { HistoryEntry } from '../../../src/panels/share/run-history';
 import { randomBelow, sampleSize, seeds } from '../random';
 import { linkOf, ModelTab, runCalled } from './model-tab';

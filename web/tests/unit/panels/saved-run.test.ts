@@ -6,7 +6,7 @@ import { busy } from '../small-scenarios';
 // Every look at the clock ends a time slice, so a replay takes many requests.
 let looks = 0;
 const { run, moment, hash } = await realPage(() => (looks += 100));
-const { restoreRun, saveRun } = await import('../../../src/panels/saved-run');
+const { restoreRun, saveRun } = await import('../../../src/panels/share/saved-run');
 
 const END = 5_000_000;
 

@@ -1,7 +1,7 @@
 /** What the page does with the actions that a link brings. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { Action, Stamped } from '../../../src/engine/protocol/protocol';
-import { crossing } from '../../../src/panels/crossing';
+import { crossing } from '../../../src/panels/controls/crossing';
 import { messagesOf } from '../../../src/stage/steps/step';
 import { newRun } from '../../../src/state/run/scenarios';
 import { guidedPage } from '../guided-page';

@@ -233,7 +233,7 @@ describe('browser storage', () => {
 
   test('restores a student’s assignment, name and solved exercises', async () => {
     comesBack('student');
-    const { currentAssignment } = await import('../../../src/panels/assignment');
+    const { currentAssignment } = await import('../../../src/panels/tasks/assignment');
     const { isSolved } = await import('../../../src/lessons/state/progress');
     const { studentName } = await import('../../../src/lessons/state/current');
     const { key, exercises } = currentAssignment.value!;

@@ -299,7 +299,7 @@ test('a restart and catching up each get a step', async () => {
 
 test('Get reads the key that was written last, and the sentence gives the value', async () => {
   const page = await after([{ ...PUT, key: 'color', value: 'red' }]);
-  const { nextGet } = await import('../../../src/panels/quick-request');
+  const { nextGet } = await import('../../../src/panels/client/quick-request');
   await page.watch(LONG, isAnswered);
 
   await page.run.act(nextGet.value);
@@ -391,7 +391,7 @@ test('the summary does not reassure while a put is lost for good', async () => {
 
 test('adding a replica ends the demonstration’s script', async () => {
   const page = await guidedPage(JSON.parse(FREE_PLAY) as object);
-  const { addSpare } = await import('../../../src/panels/add-member');
+  const { addSpare } = await import('../../../src/panels/members/add-member');
   await page.watch(LONG, says(/voted for/));
 
   expect(await addSpare()).toBe(true);

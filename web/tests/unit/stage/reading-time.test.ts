@@ -10,7 +10,10 @@ import { randomAction } from '../random-action';
 
 // There is no document to style here, and no screen reader.
 vi.mock('../../../src/add-styles', () => ({ addStyles: vi.fn() }));
-vi.mock('../../../src/panels/announcer', () => ({ announce: vi.fn(), announcesSteps: { value: false } }));
+vi.mock('../../../src/panels/page/announcer', () => ({
+  announce: vi.fn(),
+  announcesSteps: { value: false },
+}));
 
 const STORIES = Number(process.env['STORIES'] ?? sampleSize(3, 1));
 
@@ -102,7 +105,7 @@ test('a general reason is given once in a run', async () => {
 
 test('a screen reader hears each sentence of a story once, even after a pause', async () => {
   const page = await afterFirstPut();
-  const { announce } = await import('../../../src/panels/announcer');
+  const { announce } = await import('../../../src/panels/page/announcer');
   const stop = (await import('../../../src/app/spoken-steps')).speakSteps();
   vi.mocked(announce).mockClear();
 
@@ -166,7 +169,7 @@ test('the loser of a race for a lock is told', async () => {
 
 test('a client that joins does not bring the general reasons back', async () => {
   const page = await afterFirstPut();
-  const { addClient } = await import('../../../src/panels/add-member');
+  const { addClient } = await import('../../../src/panels/members/add-member');
   const joining = addClient();
   await page.watch(2000);
   expect(await joining).toBe('joined');

@@ -47,9 +47,9 @@ fn each_kind_of_input_runs_a_test_that_reads_it() {
         ("web/package-lock.json", "e2e (other flows)", Some("offline")),
         ("Cargo.lock", "programs", Some("pinned")),
         ("crate/raft/src/lib.rs", "programs", Some("pinned")),
-        ("web/src/panels/help.tsx", "lint of the page", None),
-        ("web/src/panels/help.tsx", "page (main flows)", Some("requests")),
-        ("web/src/panels/help.tsx", "e2e (first visit)", Some("loads")),
+        ("web/src/panels/page/help.tsx", "lint of the page", None),
+        ("web/src/panels/page/help.tsx", "page (main flows)", Some("requests")),
+        ("web/src/panels/page/help.tsx", "e2e (first visit)", Some("loads")),
         ("web/src/engine/run/queue.ts", "build", Some("core-rest")),
         ("crate/cluster/src/new-run.json", "lint of the page", None),
         ("web/src/site/sections.ts", "web", Some("build/about")),
@@ -71,12 +71,12 @@ fn a_panel_or_a_page_of_the_manual_does_not_run_the_long_suites() {
         ("web (slow tests)", Some("guided-trouble")),
         ("e2e (other flows)", Some("keyboard")),
     ];
-    for edited in ["web/src/panels/help.tsx", "web/docs/store.md"] {
+    for edited in ["web/src/panels/page/help.tsx", "web/docs/store.md"] {
         for (title, test) in long {
             assert!(!runs(&PROJECT, edited, title, test), "{edited} runs {title} {test:?}");
         }
     }
-    assert!(!runs(&PROJECT, "web/src/panels/help.tsx", "native (other crates)", None));
+    assert!(!runs(&PROJECT, "web/src/panels/page/help.tsx", "native (other crates)", None));
     assert!(!runs(&PROJECT, "web/docs/store.md", "page (other flows)", Some("timeline")));
 }
 

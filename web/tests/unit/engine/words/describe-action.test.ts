@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { actionText } from '../../../../src/engine/words/describe-action';
 import type { Action } from '../../../../src/engine/protocol/protocol';
-import { crossing } from '../../../../src/panels/crossing';
+import { crossing } from '../../../../src/panels/controls/crossing';
 
 const PUT = { do: 'request', client: 'C1', to: 'leader', op: 'put', key: 'x', value: '1' } as const;
 

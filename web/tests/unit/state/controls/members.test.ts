@@ -9,7 +9,7 @@ import { realPage } from '../../real-page';
 
 const page = await realPage();
 const { run, moment, notices } = page;
-const { addReplica } = await import('../../../../src/panels/add-member');
+const { addReplica } = await import('../../../../src/panels/members/add-member');
 const { changeMembers, currentPartOf, hasReadyLeader, wantedPartOf } =
   await import('../../../../src/state/controls/members');
 const { take } = await import('../../../../src/state/controls/offers');

@@ -5,7 +5,7 @@ import type { ExerciseQuestion, TimedAction } from '../../../../src/engine/proto
 import type { ExerciseReply } from '../../../../src/engine/jobs/core-client';
 import { askExercise } from '../../../../src/engine/jobs/ask-exercise';
 import { assignmentFileOf } from '../../../../src/share/assignment-link';
-import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/dropped';
+import { filesOfDrop, filesOfInput, type Dropped } from '../../../../src/panels/files/dropped';
 import * as assignmentForm from '../../../../src/teach/assignment/form';
 import { answer, versionQuestions } from '../../../../src/teach/assignment/versions';
 import * as graded from '../../../../src/teach/assignment/graded-assignment';

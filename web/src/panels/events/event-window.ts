@@ -1,0 +1,131 @@
+/** The events in the list: the newest ones, or older ones that the user scrolled back to. */
+import { computed, effect, signal } from '@preact/signals';
+import type { EventKind, EventView } from '../../engine/protocol/protocol';
+import { changedFrame } from '../../state/run/paced-frame';
+import { runsSeen } from '../../state/run/run';
+import { eventFilter, type EventFilter } from '../../state/run/selection';
+
+/** Events fetched per request. */
+const WINDOW = 40;
+/** Repeats share a row, so up to this many events are fetched to fill the list. */
+const WIDEST_WINDOW = 320;
+/** Scrolling back past this many events drops the newest ones. */
+const MAX_HELD = 600;
+
+export const who = signal('');
+export const kind = signal<EventKind | ''>('');
+/** While scrolling back: fetch events with numbers below this. */
+const before = signal<number | null>(null);
+export const following = signal(true);
+export const held = signal<readonly EventView[]>([]);
+const fetchedCount = signal(WINDOW);
+const run = computed(() => `${runsSeen.value}.${changedFrame.value?.branch}`);
+
+function filter(): EventFilter {
+  const wanted: EventFilter = { count: fetchedCount.value };
+  if (who.value) wanted.replica = who.value;
+  if (kind.value) wanted.kinds = [kind.value];
+  if (before.value !== null) wanted.before = before.value;
+  return wanted;
+}
+
+/** The run, branch and filter that the held events belong to. */
+let heldOf = '';
+
+function startOver(what: string): void {
+  if (what === heldOf) return;
+  heldOf = what;
+  held.value = [];
+  follow();
+}
+
+export function follow(): void {
+  before.value = null;
+  following.value = true;
+}
+
+/** Fetches the events before the oldest held one, if any. */
+export function readBack(): void {
+  const first = held.peek()[0];
+  if (first && first.number > 0) before.value = first.number;
+}
+
+export type JoinedEvent = EventView & { times: number };
+
+/** Every heartbeat to a crashed replica is an event. Until something else happens, equal losses share the first one's row. */
+export function joinRepeats(events: readonly EventView[]): JoinedEvent[] {
+  const rows: JoinedEvent[] = [];
+  const losses = new Map<string, JoinedEvent>();
+
+  for (const event of events) {
+    const earlier = losses.get(event.text);
+    if (earlier) {
+      earlier.times += 1;
+      continue;
+    }
+
+    const row = { ...event, times: 1 };
+    rows.push(row);
+    if (event.kind === 'network' && event.message !== undefined) losses.set(event.text, row);
+    else losses.clear();
+  }
+  return rows;
+}
+
+export const rows = computed(() => joinRepeats(held.value));
+
+/** Whether repeats leave the list too short to scroll back, although there may be earlier events. */
+export const isFullOfRepeats = computed(
+  () => held.value.length >= WIDEST_WINDOW && rows.value.length < WINDOW / 2 && held.value[0]!.number > 0,
+);
+
+function fitWindow(): void {
+  const count = fetchedCount.peek();
+  const shown = rows.value.length;
+  if (held.value.length >= count && shown < WINDOW / 2) fetchedCount.value = WIDEST_WINDOW;
+  else if (joinRepeats(held.value.slice(-WINDOW)).length >= WINDOW / 2) fetchedCount.value = WINDOW;
+}
+
+export function merge(
+  now: readonly EventView[],
+  arrived: readonly EventView[],
+  follows: boolean,
+): readonly EventView[] {
+  const first = now[0];
+  const last = arrived.at(-1);
+  if (follows) {
+    const same =
+      now.length === arrived.length &&
+      first?.number === arrived[0]?.number &&
+      now.at(-1)?.number === last?.number;
+    return same ? now : arrived;
+  }
+  // Prepend older events. Anything else is a stale response.
+  return first && last && last.number < first.number ? [...arrived, ...now].slice(0, MAX_HELD) : now;
+}
+
+/**
+ * Fetches the events that match the filter. These are not component effects, which run only after the next
+ * paint: a response for the new filter could arrive first, and be discarded with the old events.
+ */
+export function syncEvents(): () => void {
+  follow();
+  const ends = [
+    effect(() => {
+      startOver(`${run.value}.${who.value}.${kind.value}`);
+      eventFilter.value = filter();
+    }),
+    effect(() => {
+      const { eventList: arrived, events = 0 } = changedFrame.value ?? {};
+      // A restarted run has fewer events than the list holds.
+      if (events < (held.peek().at(-1)?.number ?? 0)) follow();
+      if (arrived) held.value = merge(held.peek(), arrived, following.value);
+    }),
+    effect(fitWindow),
+  ];
+  return () => {
+    for (const end of ends) end();
+    // Fetch nothing while the panel is closed.
+    eventFilter.value = { count: 0 };
+  };
+}
