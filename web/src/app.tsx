@@ -1,8 +1,8 @@
 /** The page. The stage comes first, and everything around it follows once the cluster runs. */
 import { useSignalEffect } from '@preact/signals';
-import { Header } from './app/header';
-import { inStory } from './app/opening';
-import { StageArea } from './app/stage-area';
+import { Header } from './app/page/header';
+import { inStory } from './app/start/opening';
+import { StageArea } from './app/stage-area/stage-area';
 import { openDialog, openPlace } from './ui/dialogs';
 import { Loading } from './ui/loading';
 import { onDemand } from './ui/on-demand';
@@ -11,15 +11,19 @@ import { onceRunning } from './state/run/run';
 import { hasRunControls } from './state/controls/run-controls';
 import { applyTheme } from './state/browser/theme';
 
-const RunBar = onDemand(() => import('./app/run-bar').then((m) => m.RunBar), onceRunning);
-const Toolbar = onDemand(() => import('./app/toolbar').then((m) => m.Toolbar), onceRunning);
-const Panels = onDemand(() => import('./app/panels').then((m) => m.Panels), onceRunning);
+const RunBar = onDemand(() => import('./app/stage-area/run-bar').then((m) => m.RunBar), onceRunning);
+const Toolbar = onDemand(() => import('./app/stage-area/toolbar').then((m) => m.Toolbar), onceRunning);
+const Panels = onDemand(() => import('./app/page/panels').then((m) => m.Panels), onceRunning);
 const PlayControlsBar = onDemand(
   () => import('./panels/timeline/play-controls').then((m) => m.PlayControlsBar),
   onceRunning,
 );
-const Globals = onDemand(() => import('./app/globals').then((m) => m.Globals), onceRunning, PendingPlace);
-const Dialogs = onDemand(() => import('./app/dialogs').then((m) => m.Dialogs));
+const Globals = onDemand(
+  () => import('./app/page/globals').then((m) => m.Globals),
+  onceRunning,
+  PendingPlace,
+);
+const Dialogs = onDemand(() => import('./app/page/dialogs').then((m) => m.Dialogs));
 
 export function App() {
   useSignalEffect(applyTheme);

@@ -1,7 +1,7 @@
 import { render } from 'preact';
 import { App } from './app';
-import { bufferKeys } from './app/early-keys';
-import { openPage } from './app/opening';
+import { bufferKeys } from './app/start/early-keys';
+import { openPage } from './app/start/opening';
 import './tokens.css';
 import './site/header.css';
 import './app.css';

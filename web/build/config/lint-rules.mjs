@@ -49,6 +49,10 @@ const ORDERED = {
     ],
     top: ['teach', 'set-up-part', 'submissions-part', 'write-part'],
   },
+  app: {
+    map: '../crate/ARCHITECTURE.md',
+    folders: ['start', 'tour', 'linked-run', 'story', 'stage-area', 'screen-reader', 'page'],
+  },
 };
 
 /** The folders of `debugger`, as in its own map, each with the highest of the playground's layers that it may import. */

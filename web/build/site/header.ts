@@ -1,4 +1,4 @@
-/** The site's header for the essay and the manual. The playground renders the same in `src/app/header.tsx`. */
+/** The site's header for the essay and the manual. The playground renders the same in `src/app/page/header.tsx`. */
 import { SEARCH_HINT, SECTIONS, type Section } from '../../src/site/sections.ts';
 import { CHINESE, type Language } from '../../src/state/browser/language.ts';
 

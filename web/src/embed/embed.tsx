@@ -2,7 +2,7 @@
 import { useSignalEffect } from '@preact/signals';
 import { render } from 'preact';
 import { addStyles } from '../add-styles';
-import { Toolbar } from '../app/toolbar';
+import { Toolbar } from '../app/stage-area/toolbar';
 import { ViewSwitch } from '../stage/view/view-switch';
 import { openDialog } from '../ui/dialogs';
 import { onDemand } from '../ui/on-demand';
@@ -11,16 +11,16 @@ import { Announcer } from '../panels/page/announcer';
 import { SeekProgress } from '../panels/timeline/seek-progress';
 import { Notices } from '../ui/notices';
 import { PlayControlsBar } from '../panels/timeline/play-controls';
-import { ViolationBanner } from '../app/commentary';
+import { ViolationBanner } from '../app/stage-area/commentary';
 import { hidesMessages, showsMarkers } from '../state/controls/view-choice';
-import { StageArea } from '../app/stage-area';
+import { StageArea } from '../app/stage-area/stage-area';
 import { lastMove, play, type Move } from '../state/run/run';
 import { question } from '../state/run/selection';
 import { applyTheme, theme } from '../state/browser/theme';
 import css from './embed.css?inline';
 import { parametersOf, type Panel, type Parameters } from './parameters';
-import { panelNamed } from '../app/panels';
-import { speakSteps } from '../app/spoken-steps';
+import { panelNamed } from '../app/page/panels';
+import { speakSteps } from '../app/screen-reader/spoken-steps';
 import { keepFocus } from '../ui/focus';
 import { takeDroppedFiles } from '../site/progress-drop';
 import { notify } from '../state/browser/notices';
@@ -30,7 +30,7 @@ import { WholePage } from './whole-page';
 
 addStyles(css);
 
-const Dialogs = onDemand(() => import('../app/dialogs').then((m) => m.Dialogs));
+const Dialogs = onDemand(() => import('../app/page/dialogs').then((m) => m.Dialogs));
 
 /** Beside the stage where there is room, else below it. */
 const SIDE = ['inspector', 'events', 'client'] as const;

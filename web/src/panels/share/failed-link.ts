@@ -1,4 +1,4 @@
-/** Opens a link whose program has failed, or has its own state machine. `app/failure-line.tsx` shows the result. */
+/** Opens a link whose program has failed, or has its own state machine. `app/linked-run/failure-line.tsx` shows the result. */
 import type { FailedCallView } from '../../engine/pkg/raft_playground';
 import type { MachineRecord } from '../../engine/protocol/machine';
 import { failureOf, type EarlierCall, type Failure } from '../../share/failure';

@@ -1,6 +1,6 @@
 /** Keys that are pressed before the cluster runs. */
 import { expect, test, vi } from 'vitest';
-import { bufferKeys, takeBufferedKeys } from '../../../src/app/early-keys';
+import { bufferKeys, takeBufferedKeys } from '../../../src/app/start/early-keys';
 import { playing } from '../../../src/state/run/run';
 
 test('keys are replayed once each, in the order of their last press', () => {

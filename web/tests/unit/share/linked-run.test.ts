@@ -37,7 +37,7 @@ async function openLink(keys: object, actions: Stamped[], to: number, isNew = tr
     isNew,
   );
 
-  const { canWatchFromStart, watchFromStart } = await import('../../../src/app/link-buttons');
+  const { canWatchFromStart, watchFromStart } = await import('../../../src/app/linked-run/link-buttons');
   const { switchRule } = await import('../../../src/panels/settings/switch-rule');
   const { goTo } = await import('../../../src/state/run/moment');
   const { notices } = await import('../../../src/state/browser/notices');
@@ -213,7 +213,7 @@ test('another link tells its whole last action, but not an old one', async () =>
 test('a replay skips to each action, and then to the link’s moment with its sentence', async () => {
   const page = await linkAfter(OUTAGE, 2_400_000);
   const { text } = page.look();
-  const { skipAhead } = await import('../../../src/app/link-buttons');
+  const { skipAhead } = await import('../../../src/app/linked-run/link-buttons');
 
   await page.watchFromStart();
   for (const { at } of page.run.actions.value) {

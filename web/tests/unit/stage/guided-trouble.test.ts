@@ -1,6 +1,6 @@
 /** What guided pace says when things go wrong, in virtual real time. */
 import { expect, test, vi } from 'vitest';
-import { beatOf } from '../../../src/app/beats';
+import { beatOf } from '../../../src/app/story/beats';
 import { leaderRow } from '../../../src/engine/protocol/packed';
 import type { Action } from '../../../src/engine/protocol/protocol';
 import { cardContents } from '../../../src/stage/labels/card-contents';

@@ -1,6 +1,6 @@
 /** In every paused frame, each slot shows what its log holds, and nothing hides an entry or a replica's name. */
 import { beforeAll, expect, test } from 'vitest';
-import { choiceOfTour } from '../../../src/app/tour-choice';
+import { choiceOfTour } from '../../../src/app/tour/tour-choice';
 import type { Instance } from '../../../src/engine/core/core';
 import { variantsOf } from '../../../src/essay/figures/figure';
 import { FIGURES } from '../../../src/essay/figures/figures';

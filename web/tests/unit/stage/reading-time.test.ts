@@ -106,7 +106,7 @@ test('a general reason is given once in a run', async () => {
 test('a screen reader hears each sentence of a story once, even after a pause', async () => {
   const page = await afterFirstPut();
   const { announce } = await import('../../../src/panels/page/announcer');
-  const stop = (await import('../../../src/app/spoken-steps')).speakSteps();
+  const stop = (await import('../../../src/app/screen-reader/spoken-steps')).speakSteps();
   vi.mocked(announce).mockClear();
 
   await page.run.act(put('2'));

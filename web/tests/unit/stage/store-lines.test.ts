@@ -1,6 +1,6 @@
 /** On seeded runs with faults, the stores' lines and their table agree with each replica's own list of keys. */
 import { beforeAll, expect, test } from 'vitest';
-import { allKeysSummary, recentKeysSummary } from '../../../src/app/stores-summary';
+import { allKeysSummary, recentKeysSummary } from '../../../src/app/screen-reader/stores-summary';
 import type { Core, Instance } from '../../../src/engine/core/core';
 import { replicaName } from '../../../src/engine/protocol/packed';
 import type { Action, Frame } from '../../../src/engine/protocol/protocol';

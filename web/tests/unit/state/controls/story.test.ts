@@ -11,7 +11,7 @@ const page = await realPage();
 const { run, moment } = page;
 const tour = await import('../../../../src/state/controls/tour');
 const { backToStory, hasLeftStory } = await import('../../../../src/state/controls/story');
-const { followsStory } = await import('../../../../src/app/beats');
+const { followsStory } = await import('../../../../src/app/story/beats');
 const { exportRun } = await import('../../../../src/state/run/export-run');
 const { scenarioWith, withRules } = await import('../../../../src/panels/settings/rewrite-scenario');
 

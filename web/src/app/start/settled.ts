@@ -1,0 +1,77 @@
+/** Start-up work that waits until the cluster runs. */
+import type { Signal } from '@preact/signals';
+import { cacheForOffline } from '../../panels/page/offline';
+import { syncAddress } from '../../panels/share/address';
+import { isActivityAddress } from '../../panels/share/routes';
+import { workbench } from '../../panels/view';
+import { syncSpeedToStorage } from '../../state/run/preferences';
+import { embedded, writeStorage, readStorageOnReload } from '../../state/browser/storage';
+import { activities, openLessonBefore } from '../../state/learner/learning';
+import { importOrNotify } from '../../state/browser/parts';
+import { logsForTask } from '../../state/places/puzzles';
+import { prefersStill } from '../../state/browser/motion';
+import { frame, open, play } from '../../state/run/run';
+import { notices } from '../../state/browser/notices';
+import { FIRST_SCENARIO, FREE_PLAY } from '../../state/run/scenarios';
+
+/** The delay before caching the page for offline use, in real ms. */
+const OFFLINE_DELAY = 2000;
+
+/** The sessionStorage key of the open workbench's name. */
+const OPEN_WORKBENCH = 'raft-playground.workbench';
+
+const taskEditor = () => importOrNotify(() => import('../../teach/ask/open'));
+const failureSearch = () => importOrNotify(() => import('../../search/failure-search'));
+
+const showEditor = async () => (await taskEditor())?.showEditor();
+const showRandomSearch = async () => (await failureSearch())?.openSearch('random');
+const showExhaustiveSearch = async () => (await failureSearch())?.openSearch('exhaustive');
+
+/** The workbenches that a reload reopens, by name. The others have an address. */
+const WORKBENCHES = new Map([
+  ['Write questions for students', showEditor],
+  ['Search for a failure: random schedules', showRandomSearch],
+  ['Search for a failure: every schedule', showExhaustiveSearch],
+]);
+
+/** The sessionStorage key that is set while the introduction runs. */
+const IN_INTRODUCTION = 'raft-playground.introduction';
+
+/** A reload opens the link in the address, which has the introduction's run but not its words. */
+function resumeIntroduction(inStory: Signal<boolean>): void {
+  if (readStorageOnReload(IN_INTRODUCTION) && /^#\d/.test(location.hash)) {
+    inStory.value = true;
+    if (!prefersStill()) play();
+  }
+  inStory.subscribe((runs) => writeStorage(IN_INTRODUCTION, runs ? 'yes' : null, 'sessionStorage'));
+}
+
+export async function settled(inStory: Signal<boolean>): Promise<void> {
+  // The address of a lesson or exercise would open it without the work that the tab has saved.
+  const restoresFirst = !embedded && isActivityAddress(location.hash);
+  await syncAddress(restoresFirst ? restoreActivity : undefined);
+  if (frame.peek() === null) {
+    // The link was refused. Opening a run clears errors, but this one explains why it is another run.
+    const earlierNotices = notices.peek();
+    await open(embedded ? FIRST_SCENARIO : FREE_PLAY);
+    notices.value = earlierNotices;
+  }
+  if (embedded) return;
+  resumeIntroduction(inStory);
+  syncSpeedToStorage();
+  void WORKBENCHES.get(readStorageOnReload(OPEN_WORKBENCH) ?? '')?.();
+  workbench.subscribe((shown) => writeStorage(OPEN_WORKBENCH, shown?.name ?? null, 'sessionStorage'));
+  logsForTask.subscribe((logs) => {
+    if (logs) void taskEditor().then((editor) => editor?.askAboutLogs(logs));
+  });
+  // Wait, so that fetching the remaining files does not slow down the start.
+  setTimeout(() => void cacheForOffline(), OFFLINE_DELAY);
+  if (!restoresFirst) await restoreActivity();
+}
+
+async function restoreActivity(): Promise<void> {
+  const left = openLessonBefore();
+  if (left === null) return;
+  await activities();
+  await (await importOrNotify(() => import('../../lessons/state/restore')))?.restoreTask(left);
+}
