@@ -41,6 +41,11 @@ const ORDERED = {
       ...['painter', 'input', 'view', 'export', 'steps', 'guide'],
     ],
   },
+  puzzles: {
+    map: '../crate/ARCHITECTURE.md',
+    folders: ['logs', 'figure', 'practice', 'repair', 'draw', 'exam', TOP],
+    top: ['puzzles'],
+  },
   teach: {
     map: 'src/grading/README.md',
     folders: [

@@ -1,7 +1,7 @@
 /** What the build adds to each section of the essay: its figures' questions, its cases and puzzle, what is left, its lines of the rules, Next, and optional practice. */
 import { escaped } from '../../src/files/xml.ts';
 import type { Words } from '../../src/essay/words.ts';
-import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
+import { CLOSING_PUZZLES } from '../../src/puzzles/practice/closing.ts';
 import { ideasOf } from '../../src/replica/branches.ts';
 import { PRACTICE_PREFIX, verbOf, withPage } from '../../src/site/activity.ts';
 import { practiceOf } from '../../src/site/catalog.ts';

@@ -7,7 +7,7 @@ import { pageOf } from '../manual/markdown.ts';
 import type { ExerciseKind } from '../../src/engine/protocol/exercise-protocol.ts';
 import { STEPS } from '../../src/grading/steps.ts';
 import type { Checks } from '../../src/lessons/lesson/lesson.ts';
-import { CLOSING_PUZZLES } from '../../src/puzzles/closing.ts';
+import { CLOSING_PUZZLES } from '../../src/puzzles/practice/closing.ts';
 import { branchesOf, ideasOf } from '../../src/replica/branches.ts';
 import { QUESTION_SUMMARIES, QUESTIONS } from '../../src/share/puzzle-questions.ts';
 import type { Activity } from '../../src/site/activity.ts';

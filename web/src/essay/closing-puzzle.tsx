@@ -1,7 +1,7 @@
 /** The log puzzle at a chapter's end. Every answer is followed by new logs. */
 import { render } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { AnswerForm, answerMarks } from '../puzzles/answer-form';
+import { AnswerForm, answerMarks } from '../puzzles/practice/answer-form';
 import {
   CLOSING_PUZZLES,
   drawClosingPuzzle,
@@ -9,10 +9,10 @@ import {
   recordPuzzle,
   unsafeOnMajority,
   type DrawnPuzzle,
-} from '../puzzles/closing';
-import { drawPuzzle, marked, type Mark as LogMark } from '../puzzles/picture';
-import { generate, grade, randomSeed, refusalText } from '../puzzles/solver';
-import type { GeneratedPuzzle, Puzzle, PuzzleAnswer } from '../puzzles/types';
+} from '../puzzles/practice/closing';
+import { drawPuzzle, marked, type Mark as LogMark } from '../puzzles/figure/picture';
+import { generate, grade, randomSeed, refusalText } from '../puzzles/logs/solver';
+import type { GeneratedPuzzle, Puzzle, PuzzleAnswer } from '../puzzles/logs/types';
 import { Mark } from '../replica/drawings';
 import '../replica/essay-styles';
 import { Shapes } from '../stage/draw/svg';

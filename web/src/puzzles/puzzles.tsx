@@ -7,19 +7,19 @@ import { notifyError } from '../state/browser/notices';
 import { puzzleAddress, puzzleRequest, type PuzzleRequest } from '../state/places/puzzles';
 import { Segments } from '../ui/fields';
 import { onDemand } from '../ui/on-demand';
-import { draw, drawFirst, drawText, topic } from './board';
-import { DrawAndAsk, drawStage } from './draw-and-ask';
-import { game } from './game';
-import { beginPractice, Practice, practice, practicedPuzzle } from './practice';
+import { draw, drawFirst, drawText, topic } from './draw/board';
+import { DrawAndAsk, drawStage } from './draw/draw-and-ask';
+import { game } from './repair/game';
+import { beginPractice, Practice, practice, practicedPuzzle } from './practice/practice';
 import css from './puzzles.css?inline';
-import { beginRepair, REPAIR, Repair } from './repair';
-import { loadLimits, refusalText } from './solver';
-import { unambiguous } from './stored-logs';
-import type { Puzzle, PuzzleLimits, PuzzleSpec } from './types';
+import { beginRepair, REPAIR, Repair } from './repair/repair';
+import { loadLimits, refusalText } from './logs/solver';
+import { unambiguous } from './logs/stored-logs';
+import type { Puzzle, PuzzleLimits, PuzzleSpec } from './logs/types';
 
 addStyles(css);
 
-const ExamPrinter = onDemand(() => import('./exam').then((m) => m.ExamPrinter));
+const ExamPrinter = onDemand(() => import('./exam/exam').then((m) => m.ExamPrinter));
 
 type Part = 'draw' | 'practice' | 'exam' | 'repair';
 

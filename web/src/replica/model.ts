@@ -6,7 +6,7 @@ import type {
   ReplicaSpec,
   ReplicaVerdict,
 } from '../engine/pkg/raft_playground';
-import { quickly } from '../puzzles/solver';
+import { quickly } from '../puzzles/logs/solver';
 
 /** An answer to the case with this spec. */
 export interface Attempt {

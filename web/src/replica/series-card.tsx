@@ -7,7 +7,7 @@ import type {
   ReplicaSpec,
   ReplicaVerdict,
 } from '../engine/pkg/raft_playground';
-import { refusalText } from '../puzzles/solver';
+import { refusalText } from '../puzzles/logs/solver';
 import { filled } from '../ui/filled';
 import { absorbSecondClick } from '../ui/second-click';
 import { useWords } from '../what-if/figure/words';

@@ -23,7 +23,7 @@ addStyles(markingCss);
 // The editor is the largest tab and the least used.
 const Write = onDemand(() => import('./write-part').then((m) => m.WritePart));
 
-const Exam = onDemand(() => import('../puzzles/exam').then((m) => m.ExamPrinter));
+const Exam = onDemand(() => import('../puzzles/exam/exam').then((m) => m.ExamPrinter));
 
 const PARTS = { ready: Ready, 'set-up': SetUp, submissions: Submissions, write: Write, exam: Exam };
 

@@ -1,7 +1,7 @@
 /** Turns a teacher's own change into a task. Only a change for which the search finds a run can be graded. */
 import { useState } from 'preact/hooks';
 import type { WhatIfTask } from '../engine/pkg/raft_playground';
-import { refusalText } from '../puzzles/solver';
+import { refusalText } from '../puzzles/logs/solver';
 import { readWhatIfLink, type WhatIfPlace } from '../share/what-if-link';
 import { describeTask } from './model';
 import { longer, SearchStatus, useSearch } from './search';

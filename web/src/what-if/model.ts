@@ -2,7 +2,7 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Refusable } from '../engine/core/core';
 import type { WhatIfCard, WhatIfGallery, WhatIfGame, WhatIfTask } from '../engine/pkg/raft_playground';
-import { quickly, refusalText, Searcher } from '../puzzles/solver';
+import { quickly, refusalText, Searcher } from '../puzzles/logs/solver';
 
 export interface Catalog extends WhatIfGallery {
   card: WhatIfCard;

@@ -1,7 +1,7 @@
 /** The search for what a change breaks, and its progress bar. */
 import { useState } from 'preact/hooks';
 import type { WhatIfAnswer, WhatIfProgress } from '../engine/pkg/raft_playground';
-import { refusalText } from '../puzzles/solver';
+import { refusalText } from '../puzzles/logs/solver';
 import { count } from '../ui/format';
 import { useSearcher } from './model';
 

@@ -1,5 +1,5 @@
 import { expect } from 'vitest';
-import { PAPER_EXAMPLES } from '../../src/puzzles/examples';
+import { PAPER_EXAMPLES } from '../../src/puzzles/logs/examples';
 import { puzzleFragment } from '../../src/share/puzzle-link';
 import { violations } from './axe';
 import { test } from './browser';

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core';
 import { expect } from 'vitest';
-import { CLOSING_PUZZLES } from '../../src/puzzles/closing';
+import { CLOSING_PUZZLES } from '../../src/puzzles/practice/closing';
 import {
   answers,
   controlOf,

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect } from 'vitest';
 import { generate_puzzle } from '../../src/engine/pkg/raft_playground.js';
-import { PRACTICE_GOAL } from '../../src/puzzles/progress';
+import { PRACTICE_GOAL } from '../../src/puzzles/practice/progress';
 import { readPuzzleLink } from '../../src/share/puzzle-link';
 import type { Activity } from '../../src/site/activity';
 import { ACTIVITIES, activityAfter, CORE, practiceOf } from '../../src/site/catalog';

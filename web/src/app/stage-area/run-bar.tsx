@@ -22,7 +22,7 @@ import { onDemand } from '../../ui/on-demand';
 import { Menu, type Item } from '../../ui/menu';
 import { openCompare } from '../../panels/compare/load';
 import { title } from '../../panels/files/open-text';
-import { openStageLogs } from '../../puzzles/open';
+import { openStageLogs } from '../../puzzles/draw/open';
 import { mayHaveProgress } from '../../site/returning-learner';
 import { markersItem, tableItem, ViewSwitch } from '../../stage/view/view-switch';
 import { redo, undo } from '../../state/run/moment';

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect, useRef } from 'preact/hooks';
 import type { GeneratedPuzzle } from '../../engine/pkg/raft_playground';
-import { PuzzleQuestionView } from '../../puzzles/question';
+import { PuzzleQuestionView } from '../../puzzles/practice/question';
 import { Segments } from '../../ui/fields';
 import { answerPuzzle, storeShownPuzzle, lastShownPuzzle, puzzleAnswersIn } from '../answers/puzzles';
 import { answerOf } from '../answers/store';

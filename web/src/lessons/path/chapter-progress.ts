@@ -1,5 +1,10 @@
 /** What each chapter still lacks. The map, its counts, Continue and the essay all come from this one list. */
-import { CLOSING_PUZZLES, hasTriedPuzzle, puzzlesLeftIn, resetClosingPuzzles } from '../../puzzles/closing';
+import {
+  CLOSING_PUZZLES,
+  hasTriedPuzzle,
+  puzzlesLeftIn,
+  resetClosingPuzzles,
+} from '../../puzzles/practice/closing';
 import { ideasOf } from '../../replica/branches';
 import { casesLeftIn, hasTriedCases, resetIdeas } from '../../replica/progress';
 import type { Activity } from '../../site/activity';

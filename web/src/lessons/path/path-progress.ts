@@ -1,5 +1,5 @@
 /** How far the learner is with each activity, and where the path continues. */
-import { hasRepairedLogs, PRACTICE_GOAL, solvedCount } from '../../puzzles/progress';
+import { hasRepairedLogs, PRACTICE_GOAL, solvedCount } from '../../puzzles/practice/progress';
 import { ideasOf } from '../../replica/branches';
 import { hasLearned } from '../../replica/progress';
 import type { QuestionId } from '../../share/puzzle-questions';

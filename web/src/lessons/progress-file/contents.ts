@@ -2,7 +2,7 @@
 import { objectIn } from '../../state/browser/saved-work';
 import { slotOf } from '../../state/learner/student';
 import { plural } from '../../ui/format';
-import { tallyIn } from '../../puzzles/progress';
+import { tallyIn } from '../../puzzles/practice/progress';
 import { ACTIVITIES } from '../../site/catalog';
 import { answerIn } from '../answers/store';
 import type { SavedProgress } from './format';

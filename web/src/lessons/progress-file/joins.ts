@@ -3,9 +3,9 @@
  * rule lowers the browser's progress, and applying one twice changes nothing.
  */
 import type { ReplicaBranch } from '../../engine/pkg/raft_playground';
-import { joinClosingPuzzles } from '../../puzzles/closing';
-import { joinPractice } from '../../puzzles/progress';
-import { joinDrawings } from '../../puzzles/stored-logs';
+import { joinClosingPuzzles } from '../../puzzles/practice/closing';
+import { joinPractice } from '../../puzzles/practice/progress';
+import { joinDrawings } from '../../puzzles/logs/stored-logs';
 import { neededFor } from '../../replica/progress';
 import { ASSISTED } from '../../site/position';
 import { objectIn } from '../../state/browser/saved-work';

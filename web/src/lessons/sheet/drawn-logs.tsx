@@ -1,9 +1,9 @@
 /** Logs as the teacher drew them. No run is involved, so nothing says what is committed. */
 import { useEffect, useState } from 'preact/hooks';
 import type { Refusable } from '../../engine/core/core';
-import { LogsFigure } from '../../puzzles/logs-figure';
-import { readLogs, refusalText } from '../../puzzles/solver';
-import type { Puzzle } from '../../puzzles/types';
+import { LogsFigure } from '../../puzzles/figure/logs-figure';
+import { readLogs, refusalText } from '../../puzzles/logs/solver';
+import type { Puzzle } from '../../puzzles/logs/types';
 
 export function DrawnLogs({ logs }: { logs: string }) {
   const [read, setRead] = useState<Refusable<Puzzle> | null>(null);

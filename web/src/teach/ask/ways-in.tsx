@@ -1,5 +1,5 @@
 /** In Teach: the ways to begin a task, and the drafts to continue. */
-import { openPuzzles } from '../../puzzles/open';
+import { openPuzzles } from '../../puzzles/draw/open';
 import { AskFirst } from '../../ui/fields';
 import { Intro } from '../../site/cards';
 import { draft as formDraft, editInForm, EXAMPLE } from '../write/draft';

@@ -2,7 +2,7 @@
 import { useSignal } from '@preact/signals';
 import { useEffect } from 'preact/hooks';
 import type { Row } from '../../grading/class/class-table/class-table';
-import { PuzzleQuestionView } from '../../puzzles/question';
+import { PuzzleQuestionView } from '../../puzzles/practice/question';
 import { puzzlesOf, type AnsweredPuzzle } from '../submissions/graded-puzzles';
 
 /** Only for a submission that was graded, so that its answers are known to be valid. */

@@ -1,7 +1,7 @@
 /** The blocks of a student's feedback as static HTML. */
 import { logLines, type Block } from '../../grading/feedback/blocks';
 import { Prose } from '../../lessons/card/prose';
-import { drawPuzzle, forPaper } from '../../puzzles/picture';
+import { drawPuzzle, forPaper } from '../../puzzles/figure/picture';
 import { Figure } from '../../stage/draw/svg';
 import { PRINT_THEME } from '../../stage/draw/theme';
 

@@ -15,7 +15,7 @@ import { ownTasks, ownOf, removeOwn, type OwnExercise } from '../assignment/form
 import { FACTS_OF_DRAWING, FACTS_OF_WHAT_IF } from '../assignment/task-facts';
 import { TaskRow } from './task-row';
 
-const DrawingForm = onDemand(() => import('../../puzzles/drawing-form').then((m) => m.DrawingForm));
+const DrawingForm = onDemand(() => import('../../puzzles/exam/drawing-form').then((m) => m.DrawingForm));
 const ChangePicker = onDemand(() => import('../../what-if/change-picker').then((m) => m.ChangePicker));
 
 const chosen = (kind: SingleQuestion['kind']) =>

@@ -8,7 +8,7 @@ import { loadLesson, type Lesson } from '../../lessons/lesson/lesson';
 import { Prose } from '../../lessons/card/prose';
 import { TextWithTables } from '../../lessons/sheet/tables';
 import { TaskText } from '../../lessons/sheet/task-text';
-import { PuzzleQuestionView } from '../../puzzles/question';
+import { PuzzleQuestionView } from '../../puzzles/practice/question';
 import { importOrNotify } from '../../state/browser/parts';
 import { onDemand } from '../../ui/on-demand';
 import { caseBlocks } from '../../grading/feedback/cases';

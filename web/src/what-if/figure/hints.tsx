@@ -1,7 +1,7 @@
 /** Hints for a game. The core searches from the current position, and the next move cancels that search. */
 import { useLayoutEffect, useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfHint } from '../../engine/pkg/raft_playground';
-import { refusalText } from '../../puzzles/solver';
+import { refusalText } from '../../puzzles/logs/solver';
 import { useSearcher } from '../model';
 import { hintText } from './captions';
 import { useWords } from './words';

@@ -1,7 +1,7 @@
 /** "Is it stuck?", and the end of a stuck run. The essay's challenges have neither, so nothing here is translated. */
 import { useState } from 'preact/hooks';
 import type { WhatIfGame, WhatIfStallCheck, WhatIfWait } from '../../engine/pkg/raft_playground';
-import { refusalText } from '../../puzzles/solver';
+import { refusalText } from '../../puzzles/logs/solver';
 import { checkStall } from '../model';
 
 interface StallCheck {

@@ -10,7 +10,7 @@ import {
   unmetIn,
 } from '../../../src/lessons/path/chapter-progress';
 import { activityToContinue, progressOf, skip } from '../../../src/lessons/path/path-progress';
-import { CLOSING_PUZZLES, puzzlesLeftIn, recordPuzzle } from '../../../src/puzzles/closing';
+import { CLOSING_PUZZLES, puzzlesLeftIn, recordPuzzle } from '../../../src/puzzles/practice/closing';
 import { branchesOf, ideasOf } from '../../../src/replica/branches';
 import { recordCase } from '../../../src/replica/progress';
 import type { Activity } from '../../../src/site/activity';

@@ -11,8 +11,8 @@ import {
   puzzlesLeftIn,
   recordPuzzle,
   resetClosingPuzzles,
-} from '../../../src/puzzles/closing';
-import type { GeneratedPuzzle, PuzzleAnswer, PuzzleSpec } from '../../../src/puzzles/types';
+} from '../../../src/puzzles/practice/closing';
+import type { GeneratedPuzzle, PuzzleAnswer, PuzzleSpec } from '../../../src/puzzles/logs/types';
 import { randomBelow, seeds } from '../random';
 import { realCore } from '../real-core';
 

@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest';
-import { Searcher } from '../../../src/puzzles/solver';
+import { Searcher } from '../../../src/puzzles/logs/solver';
 import type { Answer } from '../../../src/workers/remote';
 
 /** Each worker that was started. It answers only when the test makes it. */

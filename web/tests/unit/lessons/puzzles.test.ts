@@ -6,11 +6,11 @@ import {
   read_puzzle,
   solve_puzzle,
 } from '../../../src/engine/pkg/raft_playground.js';
-import { withNewReplica, withoutReplica, withTerm } from '../../../src/puzzles/edits';
-import { codeOf, makeExam, readPlan, type ExamPlan } from '../../../src/puzzles/exam-plan';
-import { OTHER_EXAMPLES, PAPER_EXAMPLES } from '../../../src/puzzles/examples';
-import { unambiguous } from '../../../src/puzzles/stored-logs';
-import type { PuzzleSpec } from '../../../src/puzzles/types';
+import { withNewReplica, withoutReplica, withTerm } from '../../../src/puzzles/logs/edits';
+import { codeOf, makeExam, readPlan, type ExamPlan } from '../../../src/puzzles/exam/exam-plan';
+import { OTHER_EXAMPLES, PAPER_EXAMPLES } from '../../../src/puzzles/logs/examples';
+import { unambiguous } from '../../../src/puzzles/logs/stored-logs';
+import type { PuzzleSpec } from '../../../src/puzzles/logs/types';
 import { packed } from '../../../src/share/packing';
 import { puzzleFragment, readPuzzleLink } from '../../../src/share/puzzle-link';
 import { realCore } from '../real-core';

@@ -279,7 +279,7 @@ describe('browser storage', () => {
   test('restores what is left after a missed question, puzzle and case', async () => {
     comesBack('learner-1.6');
     const { answersLeftFor, choicesToShow } = await import('../../../src/state/learner/essay');
-    const { puzzlesLeftIn } = await import('../../../src/puzzles/closing');
+    const { puzzlesLeftIn } = await import('../../../src/puzzles/practice/closing');
     const { neededFor } = await import('../../../src/replica/progress');
 
     expect(answersLeftFor('copies.1')).toBe(1);

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Done, ExerciseQuestion } from '../../../../src/engine/protocol/exercise-protocol';
 import { leaderRow } from '../../../../src/engine/protocol/packed';
-import type { Puzzle } from '../../../../src/puzzles/types';
+import type { Puzzle } from '../../../../src/puzzles/logs/types';
 import { splitAtLogs, splitAtTables } from '../../../../src/share/text-blocks';
 import { assignmentFragment, withoutKeys } from '../../../../src/share/assignment-link';
 import { MAX_LINK_LENGTH } from '../../../../src/share/link';

@@ -1,0 +1,166 @@
+/** The logs in "Draw and ask", and the solver's answers to them. Both outlast the place. */
+import { batch, signal } from '@preact/signals';
+import type { BadInput } from '../../engine/protocol/protocol';
+import type { Topic } from '../../share/puzzle-link';
+import { onAnotherStudent, student } from '../../state/learner/student';
+import { FIRST_EXAMPLE, type Example } from '../logs/examples';
+import { readLogs, readNotes, refusalText, Searcher, writeLogs } from '../logs/solver';
+import { storeDrawing, storedDrawings } from '../logs/stored-logs';
+import type { Puzzle, PuzzleAnswers } from '../logs/types';
+
+const MAX_UNDO_STEPS = 200;
+
+/** Null until the first logs have been read. */
+export const drawn = signal<Puzzle | null>(null);
+
+/** Earlier drawings, oldest first. */
+export const earlier = signal<readonly Puzzle[]>([]);
+
+/** The text box: what the user typed, or else the drawing as text. */
+export const typed = signal<{ text: string; error: string | null }>({ text: '', error: null });
+
+/** How the text behind the drawing was understood. */
+export const readerNotes = signal<readonly string[]>([]);
+
+/** The question that is expanded. The marks on the logs belong to it. */
+export const topic = signal<Topic>('possible');
+
+export interface Solved {
+  puzzle: Puzzle;
+  answers: PuzzleAnswers;
+}
+
+/** The latest answers. During a search they are those of an earlier drawing. */
+export const solved = signal<Solved | null>(null);
+
+/** Why there are no answers, if no search is under way. */
+export const unanswered = signal<string | null>(null);
+
+const searcher = new Searcher();
+
+/** Counts changes, so that a late reply does not overwrite a newer change. */
+let changes = 0;
+
+export function draw(puzzle: Puzzle): void {
+  if (puzzle === drawn.peek()) return;
+  remember();
+  show(puzzle);
+}
+
+export function undo(): void {
+  const last = earlier.peek().at(-1);
+  if (last === undefined) return;
+  earlier.value = earlier.peek().slice(0, -1);
+  show(last);
+}
+
+/** Draws the logs in a text. If it is refused, the drawing stays. */
+export async function drawText(text: string, about?: Topic): Promise<BadInput | null> {
+  const change = ++changes;
+  const [read, notes] = await Promise.all([readLogs(text), readNotes(text)]);
+  if ('refused' in read) return read.refused;
+  if (change !== changes) return null;
+  batch(() => {
+    draw(read.answer);
+    readerNotes.value = notes;
+    if (about) topic.value = about;
+  });
+  return null;
+}
+
+export const drawExample = ({ lines, topic: about }: Example) => drawText(lines.join('\n'), about);
+
+/** Follows the text box, and leaves its text as the user typed it. */
+export async function typeLogs(text: string): Promise<void> {
+  const change = ++changes;
+  typed.value = { text, error: typed.peek().error };
+  const [read, notes] = await Promise.all([readLogs(text), readNotes(text)]);
+  if (change !== changes) return;
+  typed.value = { text, error: 'refused' in read ? refusalText(read.refused) : null };
+  readerNotes.value = notes;
+  if ('refused' in read || JSON.stringify(read.answer) === JSON.stringify(drawn.peek())) return;
+  remember();
+  show(read.answer, 'typed');
+}
+
+/** The stored drawings as this module last read or wrote them. Null before the first. */
+let known: string | null = null;
+
+/** Shows her last logs, unless they are there already. Undo leads to those that she drew in other browsers. */
+export async function drawFirst(): Promise<void> {
+  const texts = storedDrawings();
+  if (drawn.peek() !== null && texts.join() === known) return;
+
+  const change = ++changes;
+  const read = async (text: string): Promise<Puzzle[]> => {
+    const logs = await readLogs(text);
+    return 'answer' in logs ? [logs.answer] : [];
+  };
+  const stored = (await Promise.all(texts.map(read))).flat();
+  const [latest, ...others] = stored.length > 0 ? stored : await read(FIRST_EXAMPLE.lines.join('\n'));
+  if (change !== changes || !latest) return;
+
+  known = texts.join();
+  batch(() => {
+    earlier.value = others.reverse();
+    if (stored.length === 0) topic.value = FIRST_EXAMPLE.topic;
+    show(latest, 'restored');
+  });
+}
+
+onAnotherStudent(() => {
+  const wasShown = drawn.peek() !== null;
+  changes += 1;
+  searcher.cancel();
+
+  batch(() => {
+    drawn.value = solved.value = null;
+    earlier.value = readerNotes.value = [];
+    typed.value = { text: '', error: null };
+  });
+  if (wasShown) void drawFirst();
+});
+
+function remember(): void {
+  const now = drawn.peek();
+  if (now !== null) earlier.value = [...earlier.peek(), now].slice(-MAX_UNDO_STEPS);
+}
+
+function show(puzzle: Puzzle, how: 'drawn' | 'typed' | 'restored' = 'drawn'): void {
+  const [change, author, isTyped] = [++changes, student.peek(), how === 'typed'];
+  drawn.value = puzzle;
+  if (!isTyped) readerNotes.value = [];
+  void solve();
+  void writeLogs(puzzle).then((written) => {
+    if ('refused' in written || author !== student.peek()) return;
+
+    // The first example is not her work.
+    if (how !== 'restored') {
+      storeDrawing(written.answer);
+      known = storedDrawings().join();
+    }
+    if (!isTyped && change === changes) typed.value = { text: written.answer.trimEnd(), error: null };
+  });
+}
+
+export async function solve(): Promise<void> {
+  const puzzle = drawn.peek();
+  if (puzzle === null) return;
+  unanswered.value = null;
+  const result = await searcher.search((worker) => worker.call('solvePuzzle', [puzzle]));
+  if (result === null) return;
+  if ('refused' in result) giveUp(refusalText(result.refused));
+  else solved.value = { puzzle, answers: result.answer };
+}
+
+export function stopSolving(): void {
+  searcher.cancel();
+  giveUp('You stopped the search, so the answers are unknown.');
+}
+
+function giveUp(why: string): void {
+  batch(() => {
+    solved.value = null;
+    unanswered.value = why;
+  });
+}
