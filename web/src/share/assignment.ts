@@ -2,6 +2,7 @@
 import type { BadInput } from '../engine/protocol/protocol';
 import type { FileExtras } from './format';
 import {
+  listAt,
   objectWith,
   objectAt,
   ValidationError,
@@ -94,8 +95,8 @@ export function assignmentAt(value: unknown, place: string): Assignment {
   const read: Assignment = {
     ...unknownFields(assignment, place, ASSIGNMENT_FIELDS),
     title: textAt(assignment['title'], `${place}.title`, ASSIGNMENT_LIMITS.title),
-    lessons: listAt(assignment['lessons'], `${place}.lessons`, ASSIGNMENT_LIMITS.lessons, idAt),
-    exercises: listAt(assignment['exercises'], `${place}.exercises`, ASSIGNMENT_LIMITS.exercises, exerciseAt),
+    lessons: listAt(assignment['lessons'], `${place}.lessons`, idAt, ASSIGNMENT_LIMITS.lessons),
+    exercises: listAt(assignment['exercises'], `${place}.exercises`, exerciseAt, ASSIGNMENT_LIMITS.exercises),
   };
   if (identity !== undefined) read.identity = idAt(identity, `${place}.identity`);
   if (due !== undefined) read.due = textAt(due, `${place}.due`, ASSIGNMENT_LIMITS.due);
@@ -105,16 +106,16 @@ export function assignmentAt(value: unknown, place: string): Assignment {
     }
     read.key = key;
   }
-  if (steps !== undefined) read.steps = listAt(steps, `${place}.steps`, ASSIGNMENT_LIMITS.steps, stepAt);
+  if (steps !== undefined) read.steps = listAt(steps, `${place}.steps`, stepAt, ASSIGNMENT_LIMITS.steps);
   if (points !== undefined) read.points = pointsAt(points, `${place}.points`);
   if (counts !== undefined) {
     if (counts !== 'latest') throw new ValidationError(`${place}.counts`, 'is not "latest"');
     read.counts = counts;
   }
   if (earlier !== undefined)
-    read.earlier = listAt(earlier, `${place}.earlier`, ASSIGNMENT_LIMITS.earlier, earlierAt);
+    read.earlier = listAt(earlier, `${place}.earlier`, earlierAt, ASSIGNMENT_LIMITS.earlier);
   if (history !== undefined)
-    read.history = listAt(history, `${place}.history`, ASSIGNMENT_LIMITS.earlier, idAt);
+    read.history = listAt(history, `${place}.history`, idAt, ASSIGNMENT_LIMITS.earlier);
 
   // A submission names its task by id alone, so exercises and steps share their ids.
   const ids = idsOfTasks(read);
@@ -135,17 +136,6 @@ function pointsAt(value: unknown, place: string): Points {
     }
   }
   return points as Points;
-}
-
-function listAt<T>(
-  value: unknown,
-  place: string,
-  max: number,
-  read: (one: unknown, place: string) => T,
-): T[] {
-  if (!Array.isArray(value)) throw new ValidationError(place, 'is missing or not a list');
-  if (value.length > max) throw new ValidationError(place, `has more than ${max} items`);
-  return value.map((one: unknown, nth) => read(one, `${place}[${nth}]`));
 }
 
 function idAt(value: unknown, place: string): string {

@@ -75,6 +75,17 @@ export function isDeeper(value: unknown, than: number): boolean {
   return than === 0 || Object.values(value).some((inner) => isDeeper(inner, than - 1));
 }
 
+export function listAt<Item>(
+  value: unknown,
+  place: string,
+  read: (item: unknown, place: string) => Item,
+  max = Infinity,
+): Item[] {
+  if (!Array.isArray(value)) throw new ValidationError(place, 'is missing or not a list');
+  if (value.length > max) throw new ValidationError(place, `has more than ${max} items`);
+  return value.map((item: unknown, nth) => read(item, `${place}[${nth}]`));
+}
+
 export function integerAt(value: unknown, place: string, max: number): number {
   if (typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= max) return value;
   throw new ValidationError(place, `is not a whole number from 0 to ${max}`);

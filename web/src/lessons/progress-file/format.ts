@@ -6,7 +6,7 @@ import { assignmentAt, type Assignment } from '../../share/assignment';
 import { digest } from '../../share/digest';
 import { fileOf, readFile, type FileExtras, type FileFormat } from '../../share/format';
 import { isProfileId } from '../../share/profile-id';
-import { integerAt, objectAt, objectWith, textAt, ValidationError } from '../../share/untrusted';
+import { integerAt, listAt, objectAt, objectWith, textAt, ValidationError } from '../../share/untrusted';
 import { objectIn } from '../../state/browser/saved-work';
 import { LANGUAGES } from '../../state/learner/coding-language';
 import { canonicalJson } from '../answers/same-json';
@@ -86,11 +86,6 @@ function isTooDeep(value: unknown, levelsLeft: number): boolean {
   if (typeof value === 'string') return /^\s*\{/.test(value) && isTooDeep(objectIn(value), levelsLeft);
   if (typeof value !== 'object' || value === null) return false;
   return levelsLeft === 0 || Object.values(value).some((inner) => isTooDeep(inner, levelsLeft - 1));
-}
-
-function listAt<Item>(value: unknown, place: string, read: (item: unknown, place: string) => Item): Item[] {
-  if (!Array.isArray(value)) throw new ValidationError(place, 'is missing or not a list');
-  return value.map((item: unknown, nth) => read(item, `${place}[${nth}]`));
 }
 
 function identityAt(value: unknown, place: string): string {

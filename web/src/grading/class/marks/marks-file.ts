@@ -1,7 +1,7 @@
 /** Marks in a file, and in the browser's storage. There, all kinds have the same fields, and leave some empty. */
 import type { BadInput } from '../../../engine/protocol/protocol';
 import { readFile, type FileExtras } from '../../../share/format';
-import { integerAt, objectAt, textAt, ValidationError } from '../../../share/untrusted';
+import { listAt, integerAt, objectAt, textAt, ValidationError } from '../../../share/untrusted';
 import { MAX_ID_LENGTH } from '../students/hand-matches';
 import { isOverride, questionOf, WHOLE_TASK, type Mark, type OwnMark } from './marks';
 
@@ -42,10 +42,9 @@ export function marksFileOf(marks: readonly Mark[]): string {
 }
 
 export function readMarksFile(text: string): Mark[] | BadInput {
-  const read = readFile<{ marks: Mark[] } & FileExtras>(text, MARKS_FILE, (list, place) => {
-    if (!Array.isArray(list)) throw new ValidationError(place, 'is missing or not a list');
-    return { marks: list.map((value, nth) => markAt(value, `${place}[${nth}]`)) };
-  });
+  const read = readFile<{ marks: Mark[] } & FileExtras>(text, MARKS_FILE, (list, place) => ({
+    marks: listAt(list, place, markAt),
+  }));
   return 'place' in read ? read : read.marks;
 }
 
@@ -57,11 +56,8 @@ export function markAt(value: unknown, place: string): Mark {
   const fields = objectAt(value, place);
   const text = (key: string, max = MAX_ID_LENGTH): string => textAt(fields[key], `${place}.${key}`, max);
   const optionalText = (key: string) => (fields[key] === undefined ? undefined : text(key));
-  function texts(key: string): string[] {
-    const list = fields[key];
-    if (!Array.isArray(list)) throw new ValidationError(`${place}.${key}`, 'is missing or not a list');
-    return list.map((one, nth) => textAt(one, `${place}.${key}[${nth}]`, MAX_ID_LENGTH));
-  }
+  const texts = (key: string): string[] =>
+    listAt(fields[key], `${place}.${key}`, (one, here) => textAt(one, here, MAX_ID_LENGTH));
 
   const { share, scope } = fields;
   if (share !== null && !isShare(share)) {
