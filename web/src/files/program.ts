@@ -1,4 +1,5 @@
 /** A student's program, as links, files and submissions hold it. Only the debugger runs it. */
+import { fnv } from './fnv';
 
 export type Language = 'python' | 'javascript';
 
@@ -38,14 +39,14 @@ export const codeIn = ({ main, files, go }: Program): Program => ({ main, files,
 export const languageOf = ({ main }: Pick<Program, 'main'>): Language =>
   /\.[cm]?js$/i.test(main) ? 'javascript' : 'python';
 
-/** Tells versions of a program apart: two 32-bit multiplicative hashes. It is no defence against forgery. */
+/** Tells versions of a program apart: two 32-bit multiplicative hashes. It is no defense against forgery. */
 export function fingerprintOf(files: Program['files']): string {
   // Reading a program's file sorts the paths, so their order must not count.
   const text = JSON.stringify(files, Object.keys(files).sort());
-  let [first, second] = [0x811c9dc5, text.length];
+
+  let second = text.length;
   for (let at = 0; at < text.length; at++) {
-    first = Math.imul(first ^ text.charCodeAt(at), 0x01000193);
     second = Math.imul(second ^ text.charCodeAt(at), 0x5bd1e995) ^ (second >>> 15);
   }
-  return [first, second].map((hash) => (hash >>> 0).toString(16).padStart(8, '0')).join('');
+  return [fnv(text), second].map((hash) => (hash >>> 0).toString(16).padStart(8, '0')).join('');
 }

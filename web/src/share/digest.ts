@@ -1,6 +1,4 @@
-/** FNV-1a. Nobody gains from forging it. */
-export function digest(text: string): string {
-  let hash = 0x811c9dc5;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return (hash >>> 0).toString(16);
-}
+import { fnv } from '../files/fnv';
+
+/** A short hash of a text. Nobody gains from forging it. */
+export const digest = (text: string): string => fnv(text).toString(16);

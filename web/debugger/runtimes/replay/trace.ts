@@ -1,4 +1,5 @@
 /** Hashes what a program does in a run, to prove that a replay is the same run. */
+import { EMPTY_HASH, fnv } from '../../../src/files/fnv';
 import type { ProcessCall } from '../../core/pkg/raft_debugger.js';
 import type { GuestStep } from '../guest';
 
@@ -18,25 +19,18 @@ export interface RunTrace {
 
 export const emptyTrace = (): RunTrace => ({ end: 0, steps: 0, hashes: [] });
 
-/** FNV-1a. */
-function hashed(start: number, text: string): number {
-  let hash = start;
-  for (let at = 0; at < text.length; at++) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
-  return hash >>> 0;
-}
-
 /** A Raft in Go sends its messages inside its reports. */
 export const wireIn = (report: string): string => /"wire":"[^"]*/.exec(report)?.[0] ?? '';
 
 export function addToTrace(trace: RunTrace, { process, now }: StepCall, { wake, output }: GuestStep): void {
   const second = Math.ceil(now / SECOND);
-  while (trace.hashes.length <= second) trace.hashes.push(0x811c9dc5);
+  while (trace.hashes.length <= second) trace.hashes.push(EMPTY_HASH);
 
-  let hash = hashed(trace.hashes[second]!, `${process} ${now} ${wake}`);
+  let hash = fnv(`${process} ${now} ${wake}`, trace.hashes[second]);
   for (const [type, text] of output) {
-    if (type === 'send') hash = hashed(hash, text);
-    if (type === 'report') hash = hashed(hash, wireIn(text));
-    if (type === 'error' || type === 'exit' || type === 'stuck') hash = hashed(hash, type);
+    if (type === 'send') hash = fnv(text, hash);
+    if (type === 'report') hash = fnv(wireIn(text), hash);
+    if (type === 'error' || type === 'exit' || type === 'stuck') hash = fnv(type, hash);
     if (type === 'stuck') trace.isStuck = true;
   }
 
@@ -66,6 +60,6 @@ export class CuttableTrace {
 
 export function isSameUntil(until: number, one: RunTrace, other: RunTrace): boolean {
   const seconds = Array.from({ length: Math.ceil(until / SECOND) + 1 }, (_, second) => second);
-  const hashOf = ({ hashes }: RunTrace, second: number) => hashes[second] ?? 0x811c9dc5;
+  const hashOf = ({ hashes }: RunTrace, second: number) => hashes[second] ?? EMPTY_HASH;
   return seconds.every((second) => hashOf(one, second) === hashOf(other, second));
 }
