@@ -55,16 +55,16 @@ export const gradeOptions = {
   ),
   'student-column': list(
     'NAME',
-    "a column of the roster with the students' own names or IDs, by its heading or number",
+    "a column of the class list with the students' own names or IDs, by its heading or number",
   ),
-  column: value('NAME', "the roster's column to fill in or add (default: the assignment's)"),
+  column: value('NAME', "the class list's column to fill in or add (default: the assignment's)"),
   ...matchOptions,
-  'out-of': value('POINTS', "the maximum of the roster's column, to which the totals are scaled"),
+  'out-of': value('POINTS', "the maximum of the class list's column, to which the totals are scaled"),
   scale: value(
     'yes|no',
-    'whether to scale the totals to the maximum that the roster states, or enter them as they are',
+    'whether to scale the totals to the maximum that the class list states, or enter them as they are',
   ),
-  'decimal-mark': value('point|comma', 'the decimal mark of a roster with semicolons that shows none'),
+  'decimal-mark': value('point|comma', 'the decimal mark of a class list with semicolons that shows none'),
   feedback: value('FOLDER', 'also write a text file per student, with the reason for each score'),
   latest: flag("if a student's uploads have conflicting answers, count the latest instead of the worst"),
   'accept-other-versions': flag(
@@ -457,7 +457,7 @@ function maximumFor(
 }
 
 const ASKS_DECIMAL_MARK =
-  'The roster has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
+  'The class list has semicolons, and does not show whether your spreadsheet writes 4.5 or 4,5. Add --decimal-mark point or --decimal-mark comma.';
 
 async function writeClassTable(classTable: ClassTable, wanted: GradeOutput): Promise<void> {
   const { file, gradebook, decimalMark } = wanted;

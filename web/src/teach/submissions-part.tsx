@@ -182,7 +182,7 @@ export function Submissions() {
           </p>
           <p>Files, a folder, or the zip from Canvas, Moodle, Blackboard, Brightspace or Gradescope</p>
           <p class="quiet-text">
-            The page replays each one and builds a grade sheet. Drop your gradebook too, and get it back
+            The page replays each one and builds a class table. Drop your gradebook too, and get it back
             filled in. Nothing leaves this browser.
           </p>
         </div>

@@ -130,7 +130,7 @@ watchSavedFile('step', {
 
 function saveStep(step: CodingStep, name: string): void {
   const { main, files } = draft.peek()!;
-  const file = `${step.id}-${fileName(name, 'hand-in')}.json`;
+  const file = `${step.id}-${fileName(name, 'submission')}.json`;
   const ofFile = { profile: profileIdOf() };
   download(
     file,

@@ -114,7 +114,7 @@ export async function submission(exercise: CurrentExercise, isAssigned: boolean)
     ? JSON.stringify({ ...objectIn(stored.text), tag: studentName.peek() })
     : await submissionOf(exercise);
   if (text === null) return;
-  const name = `${exercise.id}-${fileName(studentName.peek(), 'hand-in')}.json`;
+  const name = `${exercise.id}-${fileName(studentName.peek(), 'submission')}.json`;
   const file = { ...objectIn(text), profile: profileIdOf() };
   download(name, 'application/json', `${JSON.stringify(file)}\n`);
   noteSavedFile(answerKey(taskOf(exercise)), { work: digest(workToSave(exercise)), file: digest(text) });

@@ -36,7 +36,7 @@ export async function saveAutograder(): Promise<void> {
   feedback.value = { text: 'Packing the autograder…', good: true };
   try {
     const zip = zipOf(await autograder(settings, readSiteFile));
-    const name = `${fileName(assignment.title, 'course')}-autograder.zip`;
+    const name = `${fileName(assignment.title, 'assignment')}-autograder.zip`;
     download(name, 'application/zip', new Blob([new Uint8Array(zip)]));
     const secret = salt === '' ? '' : ' It contains your salt, so keep it from students.';
     const warning = questionNotes(settings).join(' ');

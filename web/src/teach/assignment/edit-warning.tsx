@@ -11,7 +11,7 @@ import { ensureIdentity } from './assignments';
 const MAX_LINES = 4;
 
 function saveEarlier(shared: Assignment): void {
-  const name = `${fileName(shared.title, 'course')}-earlier${ASSIGNMENT_FILE_ENDING}`;
+  const name = `${fileName(shared.title, 'assignment')}-earlier${ASSIGNMENT_FILE_ENDING}`;
   download(name, 'application/json', assignmentFileOf(shared));
 }
 

@@ -19,7 +19,7 @@ export const hasPrivateFile = (assignment: Assignment): boolean =>
 
 /** Returns the file's name. */
 export function savePrivateFile(assignment: Assignment): string {
-  const name = fileName(assignment.title, 'course') + PRIVATE_FILE_ENDING;
+  const name = fileName(assignment.title, 'assignment') + PRIVATE_FILE_ENDING;
   const salt = saltOf(assignment) ?? '';
   download(name, 'application/json', privateFileOf({ assignment, salt }));
 

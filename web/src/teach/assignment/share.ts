@@ -73,7 +73,7 @@ export async function saveAssignmentFile(): Promise<void> {
   const made = await assignmentFromForm();
   if (made === null) return;
   download(
-    `${fileName(made.title, 'course')}${ASSIGNMENT_FILE_ENDING}`,
+    `${fileName(made.title, 'assignment')}${ASSIGNMENT_FILE_ENDING}`,
     'application/json',
     assignmentFileOf(made),
   );

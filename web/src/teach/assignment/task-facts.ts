@@ -14,7 +14,7 @@ export interface TaskFacts {
 }
 
 const COPYABLE =
-  'All students get the same task, so a copied answer passes under another name. The sheet marks answers with similar actions.';
+  'All students get the same task, so a copied answer passes under another name. The class table points out answers with similar actions.';
 
 const MINUTES_BY_KIND = { predict: 5, schedule: 15, tune: 20, bug: 30, shrink: 15 };
 

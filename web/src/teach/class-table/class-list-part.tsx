@@ -60,7 +60,7 @@ function AddClassList() {
         .xlsx file with names or IDs.
       </p>
       <FilePicker
-        label="Choose a roster…"
+        label="Choose a class list…"
         accept=".csv,.tsv,.txt,.xls,.xlsx"
         picked={(input) => void takePicked(input)}
       />
@@ -88,7 +88,7 @@ function Gradebook({ of }: { of: ClassList }) {
   const filled = gradebook.value;
   const students = plural(of.entries.length, 'student');
   return (
-    <section class="class-list-part" aria-label="Roster">
+    <section class="class-list-part" aria-label="Class list">
       <p>
         <b>{classListFile.value?.name ?? 'Pasted list'}</b>{' '}
         <span class="quiet-text">

@@ -48,7 +48,7 @@ export function ClassTableView() {
         <Remarks />
         {students.length > 0 ? (
           <>
-            <div class="grades-table" role="group" aria-label="Sheet" tabIndex={stop ? -1 : 0}>
+            <div class="grades-table" role="group" aria-label="Class table" tabIndex={stop ? -1 : 0}>
               <table onKeyDown={moveFocus}>
                 <thead>
                   <tr>

@@ -44,7 +44,7 @@ export function Ready() {
             <h2>Teach Raft this week</h2>
             <p>Live slides, questions for the room, and homework that you grade here.</p>
             <p class="ready-rust">
-              For programmers: <a href={manualAddress('rustExercises')}>six Rust exercises</a> and{' '}
+              For programmers: <a href={manualAddress('rustExercises')}>Rust exercises</a> and{' '}
               <a href={manualAddress('rustLab')}>a Raft lab</a>, with cargo test or wasm-pack test.
             </p>
           </div>

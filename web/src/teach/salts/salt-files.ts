@@ -23,7 +23,7 @@ export function noteSaltInFile(salt: string): void {
   if (salt.trim() !== '') inFiles.add(salt.trim());
 }
 
-const nameFor = (title: string): string => `${fileName(title, 'course')}.salt.txt`;
+const nameFor = (title: string): string => `${fileName(title, 'assignment')}.salt.txt`;
 
 /** A file with an uploader in its name is a student's. */
 export function isSaltFile({ name }: Dropped): boolean {

@@ -138,7 +138,8 @@ export function classListsAmong(files: readonly Dropped[]): Dropped[] {
 
 /** Returns the errors. After one, the previous class list stays. */
 export async function takeClassList(files: readonly Dropped[]): Promise<string[]> {
-  if (files.length > 1) return [`${files.length} files could be the roster. Drop the right one by itself.`];
+  if (files.length > 1)
+    return [`${files.length} files could be the class list. Drop the right one by itself.`];
   const file = files[0]?.file;
   if (!file) return [];
   if (file.size > MAX_LIST_BYTES) return [`${file.name} ${tooLarge(MAX_LIST_BYTES)}.`];

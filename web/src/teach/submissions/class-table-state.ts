@@ -172,11 +172,11 @@ export const rows = computed(() => classTable.value.files);
 export const matchedWork = computed(() => matchedWorkIn(classTable.value, classList.value !== null));
 
 export function exportClassTable(): void {
-  download('sheet.csv', 'text/csv', `\ufeff${tableAsCsv(classTable.value)}`);
+  download('class-table.csv', 'text/csv', `\ufeff${tableAsCsv(classTable.value)}`);
 }
 
 export function exportFiles(): void {
-  download('hand-ins.csv', 'text/csv', asCsvFile([...rows.value, ...missingWithPoints(classTable.value)]));
+  download('submissions.csv', 'text/csv', asCsvFile([...rows.value, ...missingWithPoints(classTable.value)]));
 }
 
 export const gradeColumn = computed(() => {
@@ -216,7 +216,7 @@ export function exportGradebook(): void {
   const text = gradebook.value?.text;
   if (!text || !canSaveTotals.value) return;
 
-  const stem = classListFile.value?.name.replace(/\.\w+$/, '') ?? 'roster';
+  const stem = classListFile.value?.name.replace(/\.\w+$/, '') ?? 'class-list';
   download(`${stem}-graded.csv`, 'text/csv', text);
   if (gradeColumn.value?.index !== null) choose({ column: gradeColumn.value });
 }

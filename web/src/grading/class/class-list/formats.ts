@@ -48,7 +48,7 @@ function maximumInHeading(heading: string): number {
 
 /** Any other table, or a list of names. */
 const PLAIN_LIST: GradebookFormat = {
-  label: 'Roster',
+  label: 'Class list',
   idColumn: () => -1,
   takesGrades: () => true,
   // Canvas adds the assignment's ID. Moodle's full gradebook writes "Assignment: Title (Real)".

@@ -233,7 +233,7 @@ function withoutRow<File extends Placed>(
 ): Identified<File> {
   const remarks: Remark[] = [];
   if (match && isDecided)
-    remarks.push({ kind: 'your decision', text: 'You gave this work to nobody on the roster.' });
+    remarks.push({ kind: 'your decision', text: 'You gave this work to nobody on the class list.' });
   else if (match) remarks.push(notOnList(submitter, match));
   if (submitter.namesakes.length > 0) remarks.push({ kind: 'same name', text: SAME_NAME });
 
@@ -266,7 +266,7 @@ function notOnList(submitter: Submitter, { candidates, caution }: Match): Remark
   const hint = candidates.length > 0 ? ` This may be ${candidates.map(labelOfRecipient).join(' or ')}.` : '';
   return {
     kind: 'unclear match',
-    text: `No clear match on the roster for “${submitter.path}”.${hint}${caution ? ` ${caution}` : ''}`,
+    text: `No clear match on the class list for “${submitter.path}”.${hint}${caution ? ` ${caution}` : ''}`,
   };
 }
 
