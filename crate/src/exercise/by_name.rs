@@ -40,7 +40,7 @@ pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String
         Ask::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
         Ask::HandIn => written(&hand_in(root.derived()?, &json)?),
         Ask::Judge => written(&judged(&root.derived()?)?),
-        Ask::Key => written(&root.derived::<Salted>()?.course_key()),
+        Ask::Key => written(&root.derived::<Salted>()?.assignment_key()),
         Ask::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),
         Ask::Complete => written(&root.derived::<Draft>()?.completions()),
         Ask::Seal => written(&root.derived::<ToSeal>()?.sealed()?),

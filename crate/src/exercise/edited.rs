@@ -8,7 +8,7 @@
 
 use crate::json::Json;
 
-use super::assignment::{Course, Judged, Stop};
+use super::assigned::{AssignmentSecrets, Judged, Stop};
 use super::hand_in::Envelope;
 use super::sheet::grade::GradedItem;
 use super::verdict::{HandInVerdict, not_met};
@@ -40,12 +40,12 @@ impl Earlier {
 pub(super) fn grade_as_asked(
     item: &mut GradedItem,
     versions: &[Earlier],
-    course: Course<'_>,
+    secrets: AssignmentSecrets<'_>,
     submission: &Json,
 ) -> Result<(), Stop> {
     for Earlier { position, exercise } in versions {
         let sheet = &exercise.sheet;
-        if let Some(graded) = sheet.grade_if_asked(&exercise.id, course, &item.id, submission)? {
+        if let Some(graded) = sheet.grade_if_asked(&exercise.id, secrets, &item.id, submission)? {
             // A question is worth the same to the whole class.
             *item = GradedItem { points: item.points, earlier: Some(*position), ..graded };
             break;

@@ -1,6 +1,6 @@
 //! Goal parts that are met without any action earn no points.
 
-use super::assignment::Assignment;
+use super::assigned::AssignedExercise;
 use super::hand_in::Work;
 use super::verdict::PartJudged;
 
@@ -8,14 +8,14 @@ use super::verdict::PartJudged;
 /// Adds the events that it runs to the count.
 pub(super) fn share_earned(
     parts: &[PartJudged],
-    assignment: &dyn Assignment,
+    assigned: &dyn AssignedExercise,
     work: &Work,
     events: &mut u64,
 ) -> f64 {
     if !parts.iter().any(|part| part.met) {
         return 0.0;
     }
-    let idle = assignment.idle(work, events);
+    let idle = assigned.idle(work, events);
     let is_given = |nth: usize| parts[nth].met && idle.get(nth) == Some(&true);
     let counted: Vec<_> = (0..parts.len()).filter(|&nth| !is_given(nth)).collect();
     let met = counted.iter().filter(|&&nth| parts[nth].met).count();
@@ -36,7 +36,8 @@ mod tests {
         let done = Json::parse(work).expect("it is JSON");
         let (student, salt) = (Student { tag: "ada".into(), draw: String::new() }, Salt::new(""));
         let read = Work::read(&done, "work", &exercise).expect("it can be read");
-        let (trace, claim) = work_of(&exercise, &read, &salt.course_key(), &student).expect("it is allowed");
+        let (trace, claim) =
+            work_of(&exercise, &read, &salt.assignment_key(), &student).expect("it is allowed");
         let seed = exercise.task.scenario().seed;
         let text = write_hand_in(&exercise, &student, seed, &done, claim.as_deref(), trace.as_deref());
         let judgement = judge(&|_: &str| Some(exercise.clone()), &text, &salt);

@@ -7,7 +7,7 @@ use crate::raft::NodeId;
 use crate::sim::{Action, Timed};
 
 use super::Exercise;
-use super::assignment::{Course, Judged, Stop, seed_of};
+use super::assigned::{AssignmentSecrets, Judged, Stop, seed_of};
 use super::edited::{self, Earlier};
 use super::engine::engine;
 use super::hand_in::{Envelope, LONGEST_HAND_IN, Work, newer_format};
@@ -72,10 +72,10 @@ enum Version {
     Earlier(usize),
 }
 
-/// Judges the text of a hand-in, for a course with this salt. `known` looks up an exercise by id.
+/// Judges the text of a hand-in, for an assignment with this salt. `known` looks up an exercise by id.
 #[must_use]
 pub fn judge(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, salt: &Salt) -> Judgement {
-    Judgement::of(known, &[], &[], text, Course { key: salt.course_key(), salt: Some(salt) })
+    Judgement::of(known, &[], &[], text, AssignmentSecrets { key: salt.assignment_key(), salt: Some(salt) })
 }
 
 impl Judgement {
@@ -84,10 +84,10 @@ impl Judgement {
         questions: &[SingleQuestion],
         earlier: &[String],
         text: &str,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
     ) -> Self {
         let mut judgement = Self::empty();
-        match judgement.fill(known, questions, earlier, text, course) {
+        match judgement.fill(known, questions, earlier, text, secrets) {
             Ok(()) => judgement,
             Err(Stop(verdict, reason)) => Self { verdict, reason, score: 0.0, ..judgement },
         }
@@ -117,7 +117,7 @@ impl Judgement {
         questions: &[SingleQuestion],
         earlier: &[String],
         text: &str,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
     ) -> Result<(), Stop> {
         let json = parsed(text)?;
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
@@ -138,9 +138,9 @@ impl Judgement {
         }
         let Some(exercise) = &known(&envelope.exercise) else {
             let graded = if let Some(set) = PuzzleSet::named(&envelope.exercise) {
-                set.grade(&course.key, &envelope, &json)
+                set.grade(&secrets.key, &envelope, &json)
             } else if let Some(set) = ReplicaSet::named(&envelope.exercise) {
-                set.grade(&course.key, &envelope, &json)
+                set.grade(&secrets.key, &envelope, &json)
             } else {
                 let message = format!("there is no exercise \"{}\" here", envelope.exercise);
                 return Err(Stop(HandInVerdict::UnknownExercise, message));
@@ -154,18 +154,18 @@ impl Judgement {
         };
         self.kind = exercise.task.kind();
         if exercise.versions.include(&envelope.version, envelope.unordered.as_deref()) {
-            self.replay(exercise, &envelope, &json, course, Version::Same)?;
-            self.items = self.grade_questions(exercise, &[], &envelope, &json, course, Version::Same)?;
+            self.replay(exercise, &envelope, &json, secrets, Version::Same)?;
+            self.items = self.grade_questions(exercise, &[], &envelope, &json, secrets, Version::Same)?;
             return Ok(());
         }
 
         let earlier = Earlier::versions_of(exercise, earlier);
-        let version = self.replay_edited(exercise, &earlier, &envelope, &json, course).map_err(|stop| {
+        let version = self.replay_edited(exercise, &earlier, &envelope, &json, secrets).map_err(|stop| {
             self.actions = 0;
             self.sequence.clear();
             edited::excuse(&exercise.task, stop)
         })?;
-        self.items = self.grade_questions(exercise, &earlier, &envelope, &json, course, version)?;
+        self.items = self.grade_questions(exercise, &earlier, &envelope, &json, secrets, version)?;
         self.edited = true;
         Ok(())
     }
@@ -177,10 +177,10 @@ impl Judgement {
         earlier: &[Earlier],
         envelope: &Envelope,
         json: &Json,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
     ) -> Result<Version, Stop> {
         let unplayed = self.clone();
-        let outcome = self.replay(exercise, envelope, json, course, Version::Edited);
+        let outcome = self.replay(exercise, envelope, json, secrets, Version::Edited);
         if matches!(outcome, Ok(Version::Edited)) {
             return outcome;
         }
@@ -189,7 +189,7 @@ impl Judgement {
         let has_goal = |one: &Exercise| one.sheet.has_goal();
         for old in earlier.iter().filter(|old| has_goal(&old.exercise) || !has_goal(exercise)) {
             let mut replayed = unplayed.clone();
-            let version = replayed.replay(&old.exercise, envelope, json, course, Version::Edited);
+            let version = replayed.replay(&old.exercise, envelope, json, secrets, Version::Edited);
             if matches!(version, Ok(Version::Edited)) {
                 *self = replayed;
                 return Ok(Version::Earlier(old.position));
@@ -205,7 +205,7 @@ impl Judgement {
         earlier: &[Earlier],
         envelope: &Envelope,
         json: &Json,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
         version: Version,
     ) -> Result<Vec<GradedItem>, Stop> {
         let sheet = &exercise.sheet;
@@ -224,10 +224,10 @@ impl Judgement {
             goal.earlier = Some(position);
         }
 
-        let mut items = sheet.grade(&exercise.id, course, &answers, &changed, goal)?;
+        let mut items = sheet.grade(&exercise.id, secrets, &answers, &changed, goal)?;
         for item in &mut items {
             if item.changed && item.kind != GradedKind::Goal {
-                edited::grade_as_asked(item, earlier, course, json)?;
+                edited::grade_as_asked(item, earlier, secrets, json)?;
             }
             if let Some(version) = answers::answered_version(&item.id, json) {
                 item.add_to_digests(version);
@@ -238,7 +238,7 @@ impl Judgement {
             let reason = format!("“{}” is new or has changed", item.says);
             let stop = edited::excuse(&exercise.task, Stop(HandInVerdict::OtherVersion, reason));
             // A student's page asks for a new answer. The teacher gets the items, because the others still count.
-            if course.salt.is_none() {
+            if secrets.salt.is_none() {
                 return Err(stop);
             }
             (self.verdict, self.reason, self.score) = (stop.0, stop.1, 0.0);
@@ -259,12 +259,12 @@ impl Judgement {
         exercise: &Exercise,
         envelope: &Envelope,
         json: &Json,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
         mut version: Version,
     ) -> Result<Version, Stop> {
         let work = Work::read(json, "hand-in", exercise)
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
-        let due = seed_of(exercise, &course.key, &envelope.student);
+        let due = seed_of(exercise, &secrets.key, &envelope.student);
         if envelope.seed != due {
             let message = format!(
                 "its seed is {}, but this student's is {due}: the tag or the assignment's salt differs",
@@ -276,14 +276,14 @@ impl Judgement {
             self.actions = actions.len();
             self.sequence = sequence(actions);
         }
-        let assignment = exercise.assign(course, &envelope.student);
-        let judged = assignment.judge(&work, &mut self.events)?;
+        let assigned = exercise.assign(secrets, &envelope.student);
+        let judged = assigned.judge(&work, &mut self.events)?;
         match version {
             Version::Edited | Version::OtherGoal | Version::Earlier(_) => {
                 if let Err(stop) = edited::check(&exercise.task, envelope, &judged) {
                     // In the same run, the teacher's questions still mean the same.
                     let has_questions = !exercise.sheet.asks.is_empty();
-                    if !has_questions || course.salt.is_none() || judged.trace != envelope.trace {
+                    if !has_questions || secrets.salt.is_none() || judged.trace != envelope.trace {
                         return Err(stop);
                     }
                     version = Version::OtherGoal;
@@ -293,7 +293,7 @@ impl Judgement {
             }
             Version::Same => {
                 if judged.trace != envelope.trace {
-                    assignment.look_elsewhere(&work, envelope.trace.as_deref(), &mut self.events)?;
+                    assigned.look_elsewhere(&work, envelope.trace.as_deref(), &mut self.events)?;
                 }
                 self.settle(envelope, judged)?;
             }
@@ -302,7 +302,7 @@ impl Judgement {
         self.score = if self.verdict == HandInVerdict::Solved {
             1.0
         } else {
-            share_earned(&self.parts, &*assignment, &work, &mut self.events)
+            share_earned(&self.parts, &*assigned, &work, &mut self.events)
         };
         Ok(version)
     }

@@ -4,17 +4,17 @@ use crate::predicate::{Expression, Sight, Value};
 use crate::raft::Micros;
 use crate::sim::Scenario;
 
-use super::assignment::{Assignment, Claim, Judged, Stop};
+use super::assigned::{AssignedExercise, Claim, Judged, Stop};
 use super::attempt::Attempt;
 use super::hand_in::Work;
 use super::number::number_in;
-use super::salt::CourseKey;
+use super::salt::AssignmentKey;
 use super::verdict::PartJudged;
 
 /// A run to be predicted.
 #[derive(Clone, Debug)]
 pub struct Predict {
-    /// The scenario. Its seed is replaced by one that depends on course and student.
+    /// The scenario. Its seed is replaced by one that depends on the assignment and the student.
     pub scenario: Scenario,
     /// How much of the run the student sees.
     pub shown_until: Micros,
@@ -80,12 +80,12 @@ fn agrees(answer: &str, right: &Value) -> bool {
 pub(super) struct Prediction<'a> {
     pub predict: &'a Predict,
     pub seed: u64,
-    pub key: CourseKey,
+    pub key: AssignmentKey,
     /// Whether to reveal the right answers.
     pub reveals_answers: bool,
 }
 
-impl Assignment for Prediction<'_> {
+impl AssignedExercise for Prediction<'_> {
     /// The student's page shows the questions instead.
     fn goal(&self) -> Vec<String> {
         Vec::new()

@@ -9,10 +9,10 @@ use serde::de::DeserializeOwned;
 use crate::json::{BadInput, Item, Json, written};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleDifficulty, PuzzleQuestion, PuzzleSpec};
 
-use super::assignment::Stop;
+use super::assigned::Stop;
 use super::engine::engine;
 use super::hand_in::{Envelope, FORMAT};
-use super::salt::{CourseKey, Student};
+use super::salt::{AssignmentKey, Student};
 use super::verdict::{HandInVerdict, PartJudged};
 
 /// The kind of such an exercise in a `Judgement`.
@@ -68,7 +68,7 @@ impl PuzzleSet {
     /// This student's puzzles. Fails if the set needs a newer generator.
     pub fn puzzles(
         &self,
-        key: &CourseKey,
+        key: &AssignmentKey,
         tag: &str,
     ) -> Result<Vec<(PuzzleSpec, GeneratedPuzzle)>, BadInput> {
         let mut chosen: Vec<(PuzzleSpec, GeneratedPuzzle)> = Vec::new();
@@ -91,18 +91,18 @@ impl PuzzleSet {
     }
 
     /// The lowest 32 bits of the seed that a prediction would get, with a counter as its draw.
-    fn seed(&self, key: &CourseKey, tag: &str, draw: usize) -> u32 {
+    fn seed(&self, key: &AssignmentKey, tag: &str, draw: usize) -> u32 {
         key.seed(&self.id, &Student { tag: tag.into(), draw: draw.to_string() }) as u32
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_hand_in(&self, key: &CourseKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_hand_in(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
         let answers = written(&answers_in::<PuzzleAnswer>(work, self.count)?);
         Ok(hand_in_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag, 0), &answers))
     }
 
     /// Grades a submission. The result never contains a right answer, because students may read it and submit again.
-    pub fn grade(&self, key: &CourseKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
+    pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
         let tag = &envelope.student.tag;
         let puzzles =
@@ -179,8 +179,8 @@ mod tests {
         PuzzleSet::named(ID).unwrap()
     }
 
-    fn key() -> CourseKey {
-        Salt::new("autumn").course_key()
+    fn key() -> AssignmentKey {
+        Salt::new("autumn").assignment_key()
     }
 
     /// Ann's submission, in which only the first `answered` puzzles have an answer: the right one.

@@ -11,7 +11,7 @@ use crate::json::{BadInput, Item, Json, written};
 use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleQuestion};
 use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
-use super::assignment::Stop;
+use super::assigned::Stop;
 use super::fields;
 use super::hand_in::Envelope;
 use super::puzzle_set::{self, Graded};

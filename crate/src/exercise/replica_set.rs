@@ -6,10 +6,10 @@
 use crate::json::{BadInput, Json, written};
 use crate::what_if::{Case, ReplicaAnswer, ReplicaTopic, assigned_cases};
 
-use super::assignment::Stop;
+use super::assigned::Stop;
 use super::hand_in::Envelope;
 use super::puzzle_set::{Graded, answers_in, hand_in_text};
-use super::salt::{CourseKey, Student};
+use super::salt::{AssignmentKey, Student};
 use super::verdict::{HandInVerdict, PartJudged};
 
 const MAX_CASES: usize = 24;
@@ -42,17 +42,17 @@ impl ReplicaSet {
     }
 
     /// This student's cases. Fails if the set needs a newer generator.
-    pub fn cases(&self, key: &CourseKey, tag: &str) -> Result<Vec<Case>, BadInput> {
+    pub fn cases(&self, key: &AssignmentKey, tag: &str) -> Result<Vec<Case>, BadInput> {
         assigned_cases(self.version, self.topic, self.count, self.seed(key, tag).into())
     }
 
     /// The seed that a set of puzzles would give its first puzzle.
-    fn seed(&self, key: &CourseKey, tag: &str) -> u32 {
+    fn seed(&self, key: &AssignmentKey, tag: &str) -> u32 {
         key.seed(&self.id, &Student { tag: tag.into(), draw: "0".into() }) as u32
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_hand_in(&self, key: &CourseKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_hand_in(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
         let answers = written(&self.answers_in(work)?);
         Ok(hand_in_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag), &answers))
     }
@@ -62,7 +62,7 @@ impl ReplicaSet {
     }
 
     /// Grades a submission. The result names no idea and no right answer, because students may read it and submit again.
-    pub fn grade(&self, key: &CourseKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
+    pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
         let tag = &envelope.student.tag;
         let cases = self.cases(key, tag).map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
@@ -107,8 +107,8 @@ mod tests {
         ReplicaSet::named(ID).unwrap()
     }
 
-    fn key() -> CourseKey {
-        Salt::new("autumn").course_key()
+    fn key() -> AssignmentKey {
+        Salt::new("autumn").assignment_key()
     }
 
     /// Ann's submission, in which only the first `answered` cases have an answer: the right one.

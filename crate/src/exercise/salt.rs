@@ -1,7 +1,7 @@
 //! Values derived from the teacher's salt: the seeds of predictions, who gets which broken Raft, and the
 //! hidden seeds of tuning.
 //!
-//! All use HMAC-SHA-256 (RFC 2104). The salt is the teacher's secret. It yields the course key, which links
+//! All use HMAC-SHA-256 (RFC 2104). The salt is the teacher's secret. It yields the assignment key, which links
 //! carry, and the key yields everything a student's page needs. Hidden seeds come from the salt directly, so
 //! no page can compute them. A seed is the first six bytes of a MAC, big-endian, and so is below 2^48.
 //!
@@ -26,10 +26,10 @@ impl Salt {
         Self(text.trim().into())
     }
 
-    /// The key of the course: HMAC(salt, "course").
+    /// The key of the assignment: HMAC(salt, "course").
     #[must_use]
-    pub fn course_key(&self) -> CourseKey {
-        CourseKey(code(self.0.as_bytes(), &["course"]))
+    pub fn assignment_key(&self) -> AssignmentKey {
+        AssignmentKey(code(self.0.as_bytes(), &["course"]))
     }
 
     /// The n-th hidden seed of an exercise: HMAC(salt, "hidden" 0 id 0 n), n counted from 0.
@@ -38,7 +38,7 @@ impl Salt {
         seed(&code(self.0.as_bytes(), &["hidden", exercise, &n.to_string()]))
     }
 
-    /// Encrypts answer keys: HMAC(salt, "keys"). Links carry the course key, so this must not derive from that.
+    /// Encrypts answer keys: HMAC(salt, "keys"). Links carry the assignment key, so this must not derive from that.
     pub(super) fn sealing_key(&self) -> Code {
         code(self.0.as_bytes(), &["keys"])
     }
@@ -61,16 +61,16 @@ pub struct Student {
 
 /// The key that a teacher's link carries instead of the salt.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub struct CourseKey(Code);
+pub struct AssignmentKey(Code);
 
-impl CourseKey {
+impl AssignmentKey {
     /// Reads the 64 hex digits from a link. An empty text gives the key of the empty salt.
     ///
     /// # Errors
     /// If it is anything else.
     pub fn read(text: &str) -> Result<Self, BadInput> {
         if text.is_empty() {
-            return Ok(Salt::new("").course_key());
+            return Ok(Salt::new("").assignment_key());
         }
         let mut key = [0; 32];
         let right = text.len() == 64 && text.bytes().all(|digit| digit.is_ascii_hexdigit());
@@ -147,25 +147,25 @@ mod tests {
 
     #[test]
     fn keys_round_trip_and_invalid_ones_are_refused() {
-        let key = Salt::new("autumn").course_key();
-        assert_eq!(CourseKey::read(&key.hex()), Ok(key));
-        assert_eq!(CourseKey::read(""), Ok(Salt::new("").course_key()));
+        let key = Salt::new("autumn").assignment_key();
+        assert_eq!(AssignmentKey::read(&key.hex()), Ok(key));
+        assert_eq!(AssignmentKey::read(""), Ok(Salt::new("").assignment_key()));
         for wrong in ["a", "é", &"g".repeat(64), &"0".repeat(63), &"é".repeat(32)] {
-            assert!(CourseKey::read(wrong).is_err(), "{wrong}");
+            assert!(AssignmentKey::read(wrong).is_err(), "{wrong}");
         }
     }
 
     #[test]
     fn seeds_depend_on_salt_exercise_and_normalized_tag() {
-        let key = Salt::new("autumn").course_key();
+        let key = Salt::new("autumn").assignment_key();
         let of = |tag: &str, draw: &str| Student { tag: tag.into(), draw: draw.into() };
         let ada = of("ada", "1");
         let seed = key.seed("who-wins", &ada);
         assert_eq!(seed, key.seed("who-wins", &of(" Ada ", "1")));
         assert!(seed < 1 << 48);
         let others = [of("bob", "1"), of("ada", "2")].map(|other| key.seed("who-wins", &other));
-        let other_course = Salt::new("spring").course_key().seed("who-wins", &ada);
-        assert!(!others.contains(&seed) && other_course != seed && key.seed("tune", &ada) != seed);
+        let other_assignment = Salt::new("spring").assignment_key().seed("who-wins", &ada);
+        assert!(!others.contains(&seed) && other_assignment != seed && key.seed("tune", &ada) != seed);
         let salt = Salt::new("autumn");
         assert_ne!(salt.hidden_seed("tune", 0), salt.hidden_seed("tune", 1));
     }

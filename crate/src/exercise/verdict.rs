@@ -23,7 +23,7 @@ pub enum HandInVerdict {
     UnknownExercise,
     /// It was made with another version of the exercise or engine, and replays differently with this one.
     OtherVersion,
-    /// The run is not the one assigned to this student of this course.
+    /// The run is not the one assigned to this student of this assignment.
     WrongSeed,
     /// It uses an action that the exercise does not allow.
     NotAllowed,

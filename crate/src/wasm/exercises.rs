@@ -127,10 +127,10 @@ pub fn judge_hand_in(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Judge
     shown(&page::judged(&object(to_judge, page::ROOT)?).map_err(refusal)?)
 }
 
-/// The key of a course: 64 hexadecimal digits.
+/// The key of an assignment: 64 hexadecimal digits.
 #[wasm_bindgen]
 pub fn course_key(salted: &Ts<Salted>) -> Result<String, JsValue> {
-    Ok(object(salted, page::ROOT)?.course_key())
+    Ok(object(salted, page::ROOT)?.assignment_key())
 }
 
 /// The first seed of an exercise that only the salt reveals.

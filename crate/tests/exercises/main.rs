@@ -44,7 +44,7 @@ fn text_of(json: &Json, key: &str) -> String {
 /// What a student's page would hand in for this.
 fn handed_in(exercise: &Exercise, done: &Json) -> String {
     let student = Student { tag: text_of(done, "tag"), draw: text_of(done, "draw") };
-    let key = Salt::new("").course_key();
+    let key = Salt::new("").assignment_key();
     let work = Work::read(done, "work", exercise).unwrap_or_else(|bad| panic!("{}: {bad}", exercise.id));
     // Refused work has no run, but its hand-in still claims one.
     let (trace, claim) = work_of(exercise, &work, &key, &student).unwrap_or((Some("0".into()), None));

@@ -4,7 +4,7 @@ use std::collections::BTreeSet;
 
 use serde::Serialize;
 
-use crate::exercise::assignment::{Course, Stop};
+use crate::exercise::assigned::{AssignmentSecrets, Stop};
 use crate::exercise::number::number_in;
 use crate::exercise::salt::{Salt, version_of};
 use crate::exercise::verdict::{HandInVerdict, PartJudged};
@@ -77,18 +77,18 @@ impl GradedItem {
 
 impl Sheet {
     /// The keys that a student's page may use: none, unless the exercise is open for practice.
-    pub fn practice_keys(&self, exercise: &str, course: Course<'_>) -> Option<AnswerKeys> {
+    pub fn practice_keys(&self, exercise: &str, secrets: AssignmentSecrets<'_>) -> Option<AnswerKeys> {
         let practice = Salt::new("");
-        if course.key != practice.course_key() {
+        if secrets.key != practice.assignment_key() {
             return None;
         }
         self.unseal(exercise, &practice)
     }
 
     /// Fails if the teacher lacks a key, because that says nothing about the student.
-    fn keys_for_grading(&self, exercise: &str, course: Course<'_>) -> Result<AnswerKeys, Stop> {
-        let Some(salt) = course.salt else {
-            return Ok(self.practice_keys(exercise, course).unwrap_or_default());
+    fn keys_for_grading(&self, exercise: &str, secrets: AssignmentSecrets<'_>) -> Result<AnswerKeys, Stop> {
+        let Some(salt) = secrets.salt else {
+            return Ok(self.practice_keys(exercise, secrets).unwrap_or_default());
         };
 
         let keys = self.unseal(exercise, salt);
@@ -110,12 +110,12 @@ impl Sheet {
     pub fn grade(
         &self,
         exercise: &str,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
         answers: &[String],
         changed: &[&Ask],
         goal: GradedItem,
     ) -> Result<Vec<GradedItem>, Stop> {
-        let keys = self.keys_for_grading(exercise, course)?;
+        let keys = self.keys_for_grading(exercise, secrets)?;
         let graded = |(ask, answer): (&Ask, &String)| {
             ask.grade(answer.trim(), keys.key_for(ask), changed.contains(&ask))
         };
@@ -131,7 +131,7 @@ impl Sheet {
     pub fn grade_if_asked(
         &self,
         exercise: &str,
-        course: Course<'_>,
+        secrets: AssignmentSecrets<'_>,
         question: &str,
         submission: &Json,
     ) -> Result<Option<GradedItem>, Stop> {
@@ -140,7 +140,7 @@ impl Sheet {
 
         let answers = answers::read(self, Item::root(submission, "hand-in"))
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
-        let keys = self.keys_for_grading(exercise, course)?;
+        let keys = self.keys_for_grading(exercise, secrets)?;
         let ask = &self.asks[nth];
         Ok(Some(ask.grade(answers[nth].trim(), keys.key_for(ask), false)))
     }

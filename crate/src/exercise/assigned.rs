@@ -1,6 +1,6 @@
 //! What each kind of exercise asks of a student.
 //!
-//! Every kind implements [`Assignment`] in its own file. The student's page asks it during the work, and the judge asks
+//! Every kind implements [`AssignedExercise`] in its own file. The student's page asks it during the work, and the judge asks
 //! it about the hand-in, so the two always agree.
 
 use crate::json::{BadInput, Json};
@@ -9,7 +9,7 @@ use crate::sim::Timed;
 use super::bug::Hunt;
 use super::hand_in::{LONGEST_HAND_IN, Work, completed, write_hand_in};
 use super::predict::Prediction;
-use super::salt::{CourseKey, Salt, Student};
+use super::salt::{AssignmentKey, Salt, Student};
 use super::schedule::Played;
 use super::shrink::Shrink;
 use super::tune::Trial;
@@ -19,15 +19,15 @@ use super::{Exercise, Schedule, Task};
 /// The page adds the assignment's name and task ids to a submission, which must then still fit.
 const RESERVED_BYTES: usize = 10_000;
 
-/// The secrets of a course. A page has only the key; the teacher also has the salt.
+/// The secrets of an assignment. A page has only the key; the teacher also has the salt.
 #[derive(Clone, Copy)]
-pub(super) struct Course<'a> {
-    pub key: CourseKey,
+pub(super) struct AssignmentSecrets<'a> {
+    pub key: AssignmentKey,
     pub salt: Option<&'a Salt>,
 }
 
-/// An exercise as assigned to one student. The seed or the missing rule may depend on the student and the course.
-pub(super) trait Assignment {
+/// An exercise as assigned to one student. The seed or the missing rule may depend on the student and the assignment.
+pub(super) trait AssignedExercise {
     /// The parts of the goal, as the page lists them.
     fn goal(&self) -> Vec<String>;
 
@@ -61,7 +61,7 @@ pub(super) trait Assignment {
         Vec::new()
     }
 
-    /// Checks whether a run with an unexpected hash is an honest one of another student or course.
+    /// Checks whether a run with an unexpected hash is an honest one of another student or assignment.
     ///
     /// # Errors
     /// If it is.
@@ -92,9 +92,13 @@ impl Stop {
 }
 
 impl Exercise {
-    /// The exercise as assigned to this student of this course.
-    pub(super) fn assign<'a>(&'a self, course: Course<'a>, student: &Student) -> Box<dyn Assignment + 'a> {
-        let Course { key, salt } = course;
+    /// The exercise as assigned to this student of this assignment.
+    pub(super) fn assign<'a>(
+        &'a self,
+        secrets: AssignmentSecrets<'a>,
+        student: &Student,
+    ) -> Box<dyn AssignedExercise + 'a> {
+        let AssignmentSecrets { key, salt } = secrets;
 
         match &self.task {
             Task::Schedule(schedule) => Box::new(schedule.clone()),
@@ -112,7 +116,7 @@ impl Exercise {
 
 /// The seed of a student's run in an exercise.
 #[must_use]
-pub fn seed_of(exercise: &Exercise, key: &CourseKey, student: &Student) -> u64 {
+pub fn seed_of(exercise: &Exercise, key: &AssignmentKey, student: &Student) -> u64 {
     match &exercise.task {
         Task::Predict(_) => key.seed(&exercise.id, student),
         task => task.scenario().seed,
@@ -127,17 +131,17 @@ pub fn seed_of(exercise: &Exercise, key: &CourseKey, student: &Student) -> u64 {
 pub fn work_of(
     exercise: &Exercise,
     work: &Work,
-    key: &CourseKey,
+    key: &AssignmentKey,
     student: &Student,
 ) -> Result<(Option<String>, Option<Vec<bool>>), String> {
-    let course = Course { key: *key, salt: None };
-    exercise.assign(course, student).claim(work).map_err(|Stop(_, why)| why)
+    let secrets = AssignmentSecrets { key: *key, salt: None };
+    exercise.assign(secrets, student).claim(work).map_err(|Stop(_, why)| why)
 }
 
 /// The text of a submission. The places of errors in `done` begin with `name`.
 pub(super) fn submission(
     exercise: &Exercise,
-    key: &CourseKey,
+    key: &AssignmentKey,
     student: &Student,
     done: &Json,
     name: &'static str,
