@@ -11,7 +11,7 @@ mod fuzzed;
 use proptest::collection::vec;
 use proptest::prelude::*;
 use proptest::sample::select;
-use raft_playground::course::read_any;
+use raft_playground::cs3700::read_any;
 use raft_playground::exercise::BUNDLED;
 use serde_json::{Map, Value, json};
 

@@ -3,7 +3,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 
-use raft_playground::course::{Exam, ExamOutput, TestFile};
+use raft_playground::cs3700::{Exam, ExamOutput, TestFile};
 use raft_playground::grader::Counts;
 use raft_playground::standalone::{Output, StandaloneReplica};
 use serde_json::{Value, json};
@@ -118,7 +118,7 @@ fn a_replica_that_is_sent_anything_before_its_hello_counts_as_dead() {
 }
 
 #[test]
-fn clients_use_the_course_protocol_and_their_puts_are_acknowledged() {
+fn clients_use_the_cs3700_protocol_and_their_puts_are_acknowledged() {
     let mut exam = exam();
     assert_eq!(exam.tick(900.0).deadline, Some(1_000.0));
     let [put] = &requests(&mut exam, 1_000.0)[..] else { panic!("one at a time") };

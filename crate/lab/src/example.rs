@@ -163,7 +163,7 @@ impl Script<'_> {
         let is_among_ours = self.step.is_among_ours();
         let checks = if is_among_ours { self.step.checks(&[]) } else { Vec::new() };
         let candidate = Candidate {
-            protocol: AnyProtocol::Course(Course::of_schedule(is_among_ours, &checks)),
+            protocol: AnyProtocol::Cs3700(Course::of_schedule(is_among_ours, &checks)),
             schedule: Schedule::new(self.seed, REPLICAS, self.actions.clone()),
         };
 

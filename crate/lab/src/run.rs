@@ -63,10 +63,10 @@ impl Run {
         // A report shows only the first broken rule, and takes its evidence from the calls.
         job.plan.wants_consequence = false;
         job.plan.explains = false;
-        if let AnyProtocol::Course(course) = &mut job.protocol
+        if let AnyProtocol::Cs3700(cs3700) = &mut job.protocol
             && !scope.later.is_empty()
         {
-            course.checks = Some(scope.step.checks(&scope.later));
+            cs3700.checks = Some(scope.step.checks(&scope.later));
         }
 
         let mut trial = job.protocol.trial(job.plan.clone()).expect("the search's job is valid");

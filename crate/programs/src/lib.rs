@@ -34,4 +34,4 @@ pub mod service;
 pub mod show;
 
 use playground_raft::{kv, raft};
-use playground_sim::{check, course, grader, json, scenario, sim, standalone};
+use playground_sim::{check, cs3700, grader, json, scenario, sim, standalone};

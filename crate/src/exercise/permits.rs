@@ -191,7 +191,7 @@ fn divides(links: &[(NodeId, NodeId)]) -> bool {
 
 /// An action as scenarios name it.
 pub(super) fn word(action: &Action) -> &'static str {
-    if let Action::Course(_) = action { "an event of the course's grader" } else { action.name() }
+    if let Action::Cs3700(_) = action { "an event of the course's grader" } else { action.name() }
 }
 
 /// The time of the last action.

@@ -1,17 +1,17 @@
-//! The course's grader for programs in any language, with a host in JavaScript.
+//! The CS 3700 grader for programs in any language, with a host in JavaScript.
 //! Methods fail only if JavaScript is out of memory; what is wrong with an input is part of the output.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::course::{self, ExamOutput, TestFile};
+use crate::cs3700::{self, ExamOutput, TestFile};
 
 use super::convert::{json_text, refusal, shown, whole};
 use super::grading::GradeReport;
 
-/// The course's grader for another program to run: see [`course::Exam`]. Times are in ms since the programs started.
+/// The CS 3700 grader for another program to run: see [`cs3700::Exam`]. Times are in ms since the programs started.
 #[wasm_bindgen]
-pub struct Exam(course::Exam);
+pub struct Exam(cs3700::Exam);
 
 #[wasm_bindgen]
 impl Exam {
@@ -22,7 +22,7 @@ impl Exam {
     #[wasm_bindgen(constructor)]
     pub fn new(test: &str, seed: f64) -> Result<Self, JsValue> {
         let test = TestFile::read(test).map_err(refusal)?;
-        Ok(Self(course::Exam::new(&test, whole(seed, "seed")?)))
+        Ok(Self(cs3700::Exam::new(&test, whole(seed, "seed")?)))
     }
 
     /// The addresses of the replicas.
@@ -70,7 +70,7 @@ impl Exam {
         self.0.partition().collect()
     }
 
-    /// The course's verdict so far.
+    /// The CS 3700 verdict so far.
     pub fn report(&self) -> Result<Ts<GradeReport>, JsValue> {
         shown(&GradeReport::new(&self.0.report()))
     }

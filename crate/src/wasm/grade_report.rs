@@ -1,9 +1,9 @@
-//! The course's verdict on a run, for JavaScript. The debugger's module includes this file too.
+//! The CS 3700 verdict on a run, for JavaScript. The debugger's module includes this file too.
 
 use serde::Serialize;
 use tsify::Tsify;
 
-use crate::course::{self, Figure, Report};
+use crate::cs3700::{self, Figure, Report};
 use crate::raft::Micros;
 
 /// The result of one course test with one seed.
@@ -13,13 +13,13 @@ use crate::raft::Micros;
 pub struct GradeReport {
     /// The seed of the run.
     seed: f64,
-    /// Whether it passes by the course's rules.
+    /// Whether it passes by the CS 3700 rules.
     passed: bool,
     /// If not, the reasons, each with the measured value and what is allowed.
     reasons: Vec<String>,
     /// `total_msgs`, `failures`, `duplicates` and `median_latency`.
     figures: Vec<FigureView>,
-    /// What the course's grader counts.
+    /// What the CS 3700 grader counts.
     counts: CountsView,
     /// What it does not see.
     opinion: OpinionView,
@@ -30,7 +30,7 @@ pub struct GradeReport {
     warnings: Vec<String>,
 }
 
-/// One figure of the course's verdict.
+/// One figure of the CS 3700 verdict.
 #[derive(Serialize, Tsify)]
 #[tsify(missing_as_null)]
 pub struct FigureView {
@@ -46,7 +46,7 @@ pub struct FigureView {
     tier: Option<&'static str>,
 }
 
-/// What the course's grader counts.
+/// What the CS 3700 grader counts.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 pub struct CountsView {
@@ -66,7 +66,7 @@ pub struct CountsView {
     died: f64,
 }
 
-/// What the course's grader does not see.
+/// What the CS 3700 grader does not see.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 #[tsify(missing_as_null)]
@@ -108,7 +108,7 @@ impl GradeReport {
 impl FigureView {
     fn new(figure: &Figure) -> Self {
         let Figure { name, value, bounds, tier } = *figure;
-        Self { name, value, bounds, tier: tier.map(course::Tier::name) }
+        Self { name, value, bounds, tier: tier.map(cs3700::Tier::name) }
     }
 }
 

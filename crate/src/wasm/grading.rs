@@ -1,14 +1,14 @@
-//! The course's tests, run headless and judged.
+//! The CS 3700 tests, run headless and judged.
 
 use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
-use crate::course::{Profile, TestFile, grade, scenario_of};
+use crate::cs3700::{Profile, TestFile, grade, scenario_of};
 
 use super::convert::{refusal, shown, whole};
 pub use super::grade_report::{CountsView, FigureView, GradeReport, OpinionView};
 
-/// Runs a test file of the course to its end and judges it. The profile is "course" (the default), "default", or the
+/// Runs a CS 3700 test file to its end and judges it. The profile is "course" (the default), "default", or the
 /// text of a scenario whose settings the replicas use.
 ///
 /// # Errors

@@ -152,7 +152,7 @@ pub(super) fn millis(time: Micros) -> f64 {
 pub(super) fn has_load(cluster: &Cluster) -> bool {
     match *cluster.generator().workload() {
         Workload::Steady { rate, .. } => rate > 0.0,
-        Workload::Course { requests, .. } => requests > 0,
+        Workload::Cs3700 { requests, .. } => requests > 0,
     }
 }
 

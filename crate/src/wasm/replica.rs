@@ -12,7 +12,7 @@ use crate::standalone::{Output, StandaloneReplica, Status};
 use super::convert::{json_text, refusal, shown};
 use super::room::Room;
 
-/// Messages and writes have no types in Rust: `course::wire` writes them field by field.
+/// Messages and writes have no types in Rust: `cs3700::wire` writes them field by field.
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = "
 import type * as Wire from '../protocol/wire';

@@ -1,7 +1,7 @@
 //! Loads the second part of the core on demand.
 //!
 //! The build splits the module into two files (`crate/xtask/wasm/src/first_load`). The first has what runs when the page
-//! opens and in its first use; everything else, such as reading a test file of the course, is in the second. So
+//! opens and in its first use; everything else, such as reading a CS 3700 test file, is in the second. So
 //! rarely used code can grow without slowing down the first visit. Calling a function that is not there yet calls
 //! [`load`] first. In an unsplit module, as in tests, nothing calls it.
 

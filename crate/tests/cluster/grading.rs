@@ -1,9 +1,9 @@
-//! Grades the course's tests: our replica passes them, and our own checks catch what the course misses.
+//! Grades the CS 3700 tests: our replica passes them, and our own checks catch what CS 3700 misses.
 
 use std::fs;
 
 use raft_playground::check::linearizability::HistoryVerdict;
-use raft_playground::course::{Profile, Report, TestFile, Tier, grade};
+use raft_playground::cs3700::{Profile, Report, TestFile, Tier, grade};
 use raft_playground::raft::Micros;
 
 fn test(name: &str) -> TestFile {
@@ -28,7 +28,7 @@ fn the_default_settings_pass_but_send_too_many_messages() {
     assert!(report.failed_at.is_some_and(|at| at > Micros(15_000_000)), "{:?}", report.failed_at);
 }
 
-/// The bundled tests, and the tier that the course profile earns for each figure: only the messages that a
+/// The bundled tests, and the tier that the CS 3700 profile earns for each figure: only the messages that a
 /// quorum needs, no failures, no duplicates, and the minimum hops of a put or a get.
 const EARNED: [(&str, [Tier; 4]); 17] = [
     ("simple-1", [Tier::Bonus, Tier::Full, Tier::Full, Tier::Bonus]),
@@ -51,7 +51,7 @@ const EARNED: [(&str, [Tier; 4]); 17] = [
 ];
 
 #[test]
-fn with_the_course_profile_our_replica_passes_and_earns_every_reachable_tier() {
+fn with_the_cs3700_profile_our_replica_passes_and_earns_every_reachable_tier() {
     let profile = Profile::read("course").expect("it is there");
     for (name, least) in EARNED {
         let test = test(name);

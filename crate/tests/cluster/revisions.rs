@@ -265,7 +265,7 @@ fn what_we_write_names_its_revision_and_what_we_wrote_without_one_keeps_the_firs
 }
 
 #[test]
-fn a_course_workload_without_a_version_has_the_newest_unless_it_is_stored() {
+fn a_cs3700_workload_without_a_version_has_the_newest_unless_it_is_stored() {
     let file = r#"{ "workload": { "course":
         { "requests": 1, "mix": 0.5, "start_wait_ms": 0, "lifetime_ms": 1000, "max_packets": 10 } } }"#;
 

@@ -6,7 +6,7 @@ use std::fs;
 use std::path::PathBuf;
 
 use raft_playground::check::linearizability::{BUDGET, Call, History, HistoryVerdict, Model, Report, check};
-use raft_playground::course::read_any;
+use raft_playground::cs3700::read_any;
 use raft_playground::raft::{Micros, Rules};
 use raft_playground::scenario::read_action;
 use raft_playground::sim::{Run, Scenario, Timed};

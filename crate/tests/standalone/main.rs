@@ -1,4 +1,4 @@
-//! Our standalone replica, with a host that only passes JSON: the course's protocol, the wire form of every
+//! Our standalone replica, with a host that only passes JSON: the CS 3700 protocol, the wire form of every
 //! message, durability, and hostile input.
 
 mod arbitrary_messages;

@@ -1,4 +1,4 @@
-//! The course's protocol, as five replicas and a client speak it.
+//! The CS 3700 protocol, as five replicas and a client speak it.
 
 use serde_json::{Value, json};
 

@@ -4,7 +4,7 @@ use proptest::collection::vec;
 use proptest::option;
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
-use raft_playground::course::wire::{self, Incoming};
+use raft_playground::cs3700::wire::{self, Incoming};
 use raft_playground::json::Json;
 use raft_playground::kv::{Command, Mark, Op, Sequence, Text};
 use raft_playground::raft::{

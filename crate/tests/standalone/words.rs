@@ -1,14 +1,14 @@
 //! Helpers for these tests.
 
-use raft_playground::course::wire::AddressBook;
+use raft_playground::cs3700::wire::AddressBook;
 use raft_playground::json::{Item, Json};
 use raft_playground::standalone::StandaloneReplica;
 use serde_json::{Value, json};
 
-/// The ids of the course's five replicas.
+/// The ids of CS 3700's five replicas.
 pub(crate) const IDS: [&str; 5] = ["0000", "0001", "0002", "0003", "0004"];
 
-/// A client of the course.
+/// A CS 3700 client.
 pub(crate) const CLIENT: &str = "0015";
 
 /// The options of one of the five replicas, plus these.
@@ -36,7 +36,7 @@ pub(crate) fn value(json: &Json) -> Value {
     serde_json::to_value(json).expect("it is JSON")
 }
 
-/// A message of the course's protocol to the replica 0000.
+/// A message of the CS 3700 protocol to the replica 0000.
 pub(crate) fn datagram(src: &str, kind: &str, more: &Value) -> Value {
     let mut datagram = json!({ "src": src, "dst": "0000", "leader": "FFFF", "type": kind });
     for (key, value) in more.as_object().expect("fields are an object") {

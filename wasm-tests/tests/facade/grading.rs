@@ -1,6 +1,6 @@
-//! The course's tests are judged without a page, and their runs are scenarios.
+//! The CS 3700 tests are judged without a page, and their runs are scenarios.
 
-use raft_playground::course::{Profile, TestFile, grade};
+use raft_playground::cs3700::{Profile, TestFile, grade};
 use raft_playground::wasm::{course_scenario, grade_test};
 use wasm_bindgen::JsValue;
 use wasm_bindgen_test::wasm_bindgen_test;

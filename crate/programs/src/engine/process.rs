@@ -96,7 +96,7 @@ pub enum Cause {
     /// It reaches for the network, or for files that are not its own.
     Trespass,
     Python2,
-    /// It was written for the course's protocol of 2021 and before.
+    /// It was written for the CS 3700 protocol of 2021 and before.
     UnixSocket,
     /// The program needs what our runtime lacks, such as asyncio, standard input or a module.
     Unsupported,

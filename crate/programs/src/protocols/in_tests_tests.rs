@@ -34,7 +34,7 @@ fn differences_depend_on_what_each_course_does() {
     let delay = |ms| Tuning { latency: Some((Micros(1), Micros::from_millis(ms))), ..Tuning::default() };
     let star = |with| vec![(1, Action::ConnectOnly { center: NodeId(0), with: ids(with) })];
     let one_way = || once(sim::Action::Cut(vec![(NodeId(0), NodeId(1))]));
-    for (actions, in_lab, in_course) in [
+    for (actions, in_lab, in_cs3700) in [
         (vec![isolate(1, 0)], None, None),
         (vec![isolate(1, 0), isolate(2, 1)], None, Some(Partition)),
         (once(sim::Action::Partition(vec![ids(&[0, 1]), ids(&[2, 3, 4])])), Some(Partition), None),
@@ -51,7 +51,7 @@ fn differences_depend_on_what_each_course_does() {
         (tune(Tuning { duplication: Some(0.2), ..Tuning::default() }), Some(Repetition), Some(Repetition)),
     ] {
         for (protocol, expected) in
-            [(&Lab::default() as &dyn Protocol, in_lab), (&Course::default(), in_course)]
+            [(&Lab::default() as &dyn Protocol, in_lab), (&Course::default(), in_cs3700)]
         {
             let InTests { differences, reproduced, .. } = in_tests_of(protocol, &[Kind::BusyLoop], &actions);
             assert_eq!(
@@ -74,9 +74,9 @@ fn a_test_shows_the_consequence_and_not_the_rule() {
     );
     assert!(in_lab.text.ends_with("We reproduced it on a network like theirs."));
     // The course's grader never compares leaders.
-    let in_course = in_tests_of(&Course::default(), &both, &[]);
+    let in_cs3700 = in_tests_of(&Course::default(), &both, &[]);
     assert_eq!(
-        (in_course.noticed, in_course.messages),
+        (in_cs3700.noticed, in_cs3700.messages),
         (false, vec![">0 incorrect responses to get()".into()])
     );
 }

@@ -18,13 +18,13 @@ use super::schedules::protocol::Protocol;
 use super::schedules::trial::TrialPlan;
 
 macro_rules! protocols {
-    ($($variant:ident($settings:ty),)+) => {
+    ($($(#[$attribute:meta])* $variant:ident($settings:ty),)+) => {
         /// One of the protocols with its settings. `web/debugger/protocols` has a descriptor of each.
         #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
         #[serde(tag = "name", rename_all = "camelCase")]
         #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
         pub enum AnyProtocol {
-            $($variant($settings),)+
+            $($(#[$attribute])* $variant($settings),)+
         }
 
         impl Deref for AnyProtocol {
@@ -48,7 +48,8 @@ macro_rules! protocols {
 }
 
 protocols! {
-    Course(cs3700::Course),
+    #[serde(rename = "course")]
+    Cs3700(cs3700::Course),
     Lab(lab::Lab),
     Kv(kv::Kv),
     RawNode(rawnode::RawNode),

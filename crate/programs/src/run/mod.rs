@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::HostFault;
-use crate::sim::{self, Address, CourseEvent, Target};
+use crate::sim::{self, Address, Cs3700Event, Target};
 
 use super::engine::action::{Action, get, put};
 use super::engine::client_action::ClientAction;
@@ -417,7 +417,7 @@ impl Run {
                 }
                 self.observer.activity.add(now, from, &message);
                 self.observer.watch_heartbeats(now, from, &message);
-                // The course's runs only need the trail for its lines, and most of them are not traced.
+                // CS 3700 runs only need the trail for its lines, and most of them are not traced.
                 if self.recovery.is_some() || message.place.is_some() {
                     let line = self.adapter.line_of(&message);
                     self.observer.monitor.trail.take_message_with_line(from, &message, &line);
@@ -599,7 +599,7 @@ impl Run {
                 // The protocol can only end its own partition as a whole, so what is left of it becomes cuts.
                 self.network.links.cut_off(self.adapter.partition(), all);
                 self.network.links.change_links(action, all);
-                self.notify_adapter(&sim::Action::Course(CourseEvent::PartEnd))
+                self.notify_adapter(&sim::Action::Cs3700(Cs3700Event::PartEnd))
             }
             sim::Action::Message(id, handling) => {
                 self.network.handle(self.now, *id, *handling, &mut self.observer.tracer)

@@ -4,7 +4,7 @@ use tsify::Ts;
 use wasm_bindgen::prelude::*;
 
 use crate::programs::engine::work::Work;
-use crate::programs::protocols::cs3700::adapter::CourseAdapter;
+use crate::programs::protocols::cs3700::adapter::Cs3700Adapter;
 use crate::programs::protocols::cs3700::causes::failures;
 use crate::programs::protocols::cs3700::causes::inquiry::Inquiry;
 use crate::programs::protocols::cs3700::causes::lookup::Paths;
@@ -30,7 +30,7 @@ pub fn milestone_test(nth: usize) -> Result<Option<Ts<MilestoneTest>>, JsValue> 
 impl ProgramRun {
     /// Lets `Causes` read this run. Call it before the first step.
     pub fn keep_transcript(&mut self) {
-        if let Some(adapter) = self.run_mut().adapter_as_mut::<CourseAdapter>() {
+        if let Some(adapter) = self.run_mut().adapter_as_mut::<Cs3700Adapter>() {
             adapter.keep_transcript();
         }
     }

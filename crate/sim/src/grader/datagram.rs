@@ -1,4 +1,4 @@
-//! How the course's grader understands a datagram from a replica.
+//! How the CS 3700 grader understands a datagram from a replica.
 //!
 //! A datagram is one JSON object with `src`, `dst`, `leader` and `type`. A replica says `hello` once, answers clients,
 //! and may send anything to other replicas. All else counts as incorrect. The grader accepts any four hex digits as an

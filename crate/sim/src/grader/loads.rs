@@ -1,4 +1,4 @@
-//! Reads JSON as the course's grader does: with Python's `json.loads`, which accepts more than the standard allows.
+//! Reads JSON as the CS 3700 grader does: with Python's `json.loads`, which accepts more than the standard allows.
 //!
 //! The grader looks at a few fields of a datagram. All others are up to the replicas and only have to be JSON, so they
 //! are checked and skipped.

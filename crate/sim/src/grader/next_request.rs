@@ -1,11 +1,11 @@
-//! Draws what a client of the course requests next.
+//! Draws what a CS 3700 client requests next.
 
 use md5::{Digest, Md5};
 use oorandom::Rand32;
 
 use crate::kv::{Op, Text};
 
-/// A request of a client of the course.
+/// A request of a CS 3700 client.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct NextRequest {
     /// The operation.

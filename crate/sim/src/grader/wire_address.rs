@@ -1,4 +1,4 @@
-//! Addresses in the course's protocol.
+//! Addresses in the CS 3700 protocol.
 
 use std::fmt;
 

@@ -1,4 +1,4 @@
-//! The rules of the course's protocol, one by one: what is counted, cut and lost, whom clients ask, and how they react
+//! The rules of the CS 3700 protocol, one by one: what is counted, cut and lost, whom clients ask, and how they react
 //! to answers.
 
 use std::rc::Rc;
@@ -17,7 +17,7 @@ const S1: NodeId = NodeId(0);
 const S2: NodeId = NodeId(1);
 const S3: NodeId = NodeId(2);
 
-/// A client of the course, five replicas, and the grader between them.
+/// A CS 3700 client, five replicas, and the grader between them.
 struct Wire {
     clients: Clients,
     post: Post,
@@ -261,7 +261,7 @@ fn a_get_is_judged_by_the_puts_acknowledged_when_it_is_answered() {
     let (read, _) = wire.asks(get());
     let (second, _) = wire.asks(put("2"));
     wire.hears(second, Reply::Ok(None), None);
-    // The get may well have been executed before the second put, but the course still judges it incorrect.
+    // The get may well have been executed before the second put, but CS 3700 still judges it incorrect.
     wire.hears(read, Reply::Ok(Some("1".into())), None);
     assert_eq!(wire.counts().incorrect, 1);
 }

@@ -31,7 +31,7 @@ pub struct Unit {
 impl Unit {
     /// Milliseconds, as in our files.
     pub const MS: Self = Self { name: "ms", micros: 1_000, decimals: 3 };
-    /// Seconds, as in the course's files.
+    /// Seconds, as in the CS 3700 files.
     pub const S: Self = Self { name: "s", micros: 1_000_000, decimals: 6 };
 }
 

@@ -10,7 +10,7 @@ use crate::json::{BadInput, GREATEST_INTEGER, Item, Object, Unit, shown};
 /// The latest moment of any run: more than eleven days.
 pub(super) const LATEST: Micros = Micros(1_000_000_000_000);
 
-/// The upper limit of `max_packets` in a course workload.
+/// The upper limit of `max_packets` in a CS 3700 workload.
 pub const MAX_PACKETS: u64 = 900_000;
 
 /// Max replicas in a cluster.

@@ -1,7 +1,7 @@
 //! A real replica that any program can host, over any transport: the JavaScript module's `Replica`.
 //!
 //! It is the simulation's replica (`sim::Replica`) without a network. The host gets its outgoing messages in
-//! the course's wire form, along with the writes to persist.
+//! the CS 3700 wire form, along with the writes to persist.
 //!
 //! The host makes all writes of a call durable before it sends the messages. So the simulated disk has no
 //! latency, and messages need not wait for it.
@@ -11,7 +11,7 @@ mod options;
 
 use serde::Serialize;
 
-use crate::course::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
+use crate::cs3700::wire::{self, AddressBook, Asker, Durable, Incoming, Request, Unanswered};
 use crate::json::{BadInput, Item, Json, plain, written};
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{self, Micros, Node, Payload, Role, Term};
@@ -72,7 +72,7 @@ pub struct Output {
     /// Make these durable, in this order, before any of the messages leaves.
     #[cfg_attr(target_arch = "wasm32", tsify(type = "Wire.Write[]"))]
     pub writes: Vec<Json>,
-    /// Send these. They are in the course's wire form.
+    /// Send these. They are in the CS 3700 wire form.
     #[cfg_attr(target_arch = "wasm32", tsify(type = "Wire.Message[]"))]
     pub messages: Vec<Json>,
     /// When to call `tick`, in ms on the host's clock; `None` if no timer is running.
@@ -174,7 +174,7 @@ impl StandaloneReplica {
         self
     }
 
-    /// A replica's first message, which tells the course that it is running.
+    /// A replica's first message, which tells the CS 3700 grader that it is running.
     #[must_use]
     pub fn hello(&self) -> Output {
         Output {
@@ -222,7 +222,7 @@ impl StandaloneReplica {
 
         let id = RequestId(self.last_request.0 + 1);
         self.last_request = id;
-        // The replica only needs to tell clients apart, and the course's clients differ in these digits.
+        // The replica only needs to tell clients apart, and the CS 3700 clients differ in these digits.
         let client = ClientId((asker.client.0 % 128) as u8);
         self.askers.push(Waiting { request: id, asker, opens_session_in });
         let asked = (op.into(), mark, way);

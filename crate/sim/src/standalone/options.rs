@@ -1,6 +1,6 @@
 //! Reads the options with which a replica starts.
 
-use crate::course::wire::{AddressBook, Durable};
+use crate::cs3700::wire::{AddressBook, Durable};
 use crate::json::{BadInput, Item, Object};
 use crate::raft::{self, Invitation, Micros, Roster, Rules};
 use crate::scenario::{self, Asking, Scenario};

@@ -167,7 +167,7 @@ fn list(entries: &[Entry]) -> String {
 }
 
 impl Reply {
-    /// The answer's name in the course's protocol.
+    /// The answer's name in the CS 3700 protocol.
     #[must_use]
     pub const fn name(&self) -> &'static str {
         match self {

@@ -1,4 +1,4 @@
-//! The bench `grade`: time and memory of the course's tests, in Node and on the page, with more and more seeds.
+//! The bench `grade`: time and memory of the CS 3700 tests, in Node and on the page, with more and more seeds.
 
 use std::process::Stdio;
 use std::time::Instant;

@@ -6,7 +6,7 @@ use super::{Options, page};
 use crate::Outcome;
 use crate::build::Build;
 
-/// The course's grader runs in real time, so its 17 tests take at least as long as they last, in seconds.
+/// The CS 3700 grader runs in real time, so its 17 tests take at least as long as they last, in seconds.
 const REAL_TIME: f64 = 643.0;
 
 pub fn run(options: &Options) -> Outcome {

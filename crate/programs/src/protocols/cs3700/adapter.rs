@@ -1,9 +1,9 @@
-//! The course's grader ([`Exam`]) in a run: it plays the clients, and passes datagrams on.
+//! The CS 3700 grader ([`Exam`]) in a run: it plays the clients, and passes datagrams on.
 
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-use crate::course::{Exam, ExamOutput, TestFile};
+use crate::cs3700::{Exam, ExamOutput, TestFile};
 use crate::engine::message::{Answer, Content, Message, Names, Request};
 use crate::engine::playback::ShownState;
 use crate::engine::process::{Output, SourceLocation};
@@ -48,7 +48,7 @@ const LONG_STORM: u64 = 8_000;
 const LONG_STORM_IF_SLOWED: u64 = 200;
 const REDIRECT_IN_LONG_STORM: Micros = Micros(5_000);
 
-pub struct CourseAdapter {
+pub struct Cs3700Adapter {
     pub names: Names,
     pub is_schedule: bool,
     pub(super) among_ours: bool,
@@ -78,7 +78,7 @@ pub struct CourseAdapter {
     inferred: BTreeMap<NodeId, ShownState>,
 }
 
-impl CourseAdapter {
+impl Cs3700Adapter {
     /// # Errors
     /// What is wrong with the test file, and where.
     pub fn new(test: &str, seed: u64) -> Result<Self, BadInput> {
@@ -178,7 +178,7 @@ fn blame(at: Micros, breach: Option<Breach>, observer: &mut Observer) {
     }
 }
 
-impl Adapter for CourseAdapter {
+impl Adapter for Cs3700Adapter {
     fn read(&self, text: &str) -> Message {
         let fields = serde_json::from_str(text).unwrap_or(Json::Null);
         let whose =

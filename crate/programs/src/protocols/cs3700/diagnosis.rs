@@ -1,4 +1,4 @@
-//! Tells the shared diagnosis of a stall what only the course's protocol knows, and reports dropped requests.
+//! Tells the shared diagnosis of a stall what only the CS 3700 protocol knows, and reports dropped requests.
 
 use crate::observe::naming::deciding_line;
 use crate::observe::sight::Need;
@@ -11,7 +11,7 @@ use crate::run::Run;
 use crate::run::observer::Observer;
 use crate::run::stall::{Needs, StallFacts};
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 
 /// The diagnosis looks at this much of a stall. A client's two requests are as far apart.
 pub const WINDOW: Micros = Micros(4_000_000);
@@ -21,7 +21,7 @@ const LONGEST_WAIT: Micros = Micros(1_000_000);
 
 /// None without the monitor's rules. Among ours, the others' messages would say nothing about the program.
 pub fn diagnose(run: &Run) -> Option<Diagnosis> {
-    let (adapter, observer) = (run.adapter_as::<CourseAdapter>()?, &run.observer);
+    let (adapter, observer) = (run.adapter_as::<Cs3700Adapter>()?, &run.observer);
     let from = observer.activity.start(run.now);
     if adapter.inspector.is_none() || run.processes.has_natives() || from >= run.now || from < run.disturbed {
         return None;
@@ -67,7 +67,7 @@ fn leader(observer: &Observer, from: Micros) -> Option<(i64, NodeId)> {
     by_messages.or_else(by_role)
 }
 
-impl CourseAdapter {
+impl Cs3700Adapter {
     /// The first request that a replica has left without an answer, although it was up and did not lead.
     pub fn first_dropped_request(&self) -> Option<Finding> {
         let first = self.request_watch.as_ref()?.dropped().into_iter().next()?;

@@ -1,4 +1,4 @@
-//! Ends a trial in the course's protocol: after the faults, clients ask every replica.
+//! Ends a trial in the CS 3700 protocol: after the faults, clients ask every replica.
 
 use crate::engine::action::{Action, Timed, put};
 use crate::engine::process::ProcessCall;
@@ -13,7 +13,7 @@ use crate::schedules::targeted::{REQUEST_INTERVAL, STEADY_KEY, TargetedRun};
 use crate::schedules::trial::{Ending, Purpose, SignsOfLife, TrialOutcome, TrialPlan};
 use crate::sim::Target;
 
-use super::adapter::{CourseAdapter, FIRST};
+use super::adapter::{Cs3700Adapter, FIRST};
 use super::diagnosis::diagnose;
 use super::schedules::{BRIEF_FAULTS_END_MS, BRIEF_REST_MS, brief_probes, probes};
 use super::stall::SteadyRequests;
@@ -68,7 +68,7 @@ impl Ending for ByRequests {
             *end = run.now;
             return brief_probes(run.now, up).collect();
         }
-        // Many programs only look at the clock when a datagram arrives, since the course's clients never pause.
+        // Many programs only look at the clock when a datagram arrives, since the CS 3700 clients never pause.
         let lacks_timers = run.processes.next_wake() == Micros::NEVER;
         let is_stuck = !run.processes.has_natives() && targeted.stage.is_none() && run.now >= IDLE_UNTIL;
         let wants_request = is_idle && (lacks_timers || is_stuck || self.steady_requests > 0);
@@ -107,7 +107,7 @@ impl Ending for ByRequests {
             let bugs = self.bugs.insert(bugs_of_schedule(run));
             if bugs.iter().any(is_stall) {
                 let probe = SteadyRequests::begin(run);
-                run.adapter_as_mut::<CourseAdapter>()?.steady_requests = Some(probe);
+                run.adapter_as_mut::<Cs3700Adapter>()?.steady_requests = Some(probe);
             }
         }
         run.recovery.as_ref()?;
@@ -125,7 +125,7 @@ impl Ending for ByRequests {
     }
 
     fn outcome(&self, run: &Run) -> TrialOutcome {
-        let probe = run.adapter_as::<CourseAdapter>().and_then(|course| course.steady_requests.as_ref());
+        let probe = run.adapter_as::<Cs3700Adapter>().and_then(|cs3700| cs3700.steady_requests.as_ref());
         let mut bugs = self.bugs.clone().unwrap_or_else(|| bugs_of_schedule(run));
         bugs.retain(|bug| !is_stall(bug) || probe.is_none_or(|probe| probe.is_confirmed));
         let needs_requests = probe.is_some_and(|probe| probe.are_served(&run.observer));
@@ -140,7 +140,7 @@ impl Ending for ByRequests {
 }
 
 fn signs_of_life(run: &Run) -> Option<SignsOfLife> {
-    let (observer, greeted) = (&run.observer, run.adapter_as::<CourseAdapter>()?.greeted);
+    let (observer, greeted) = (&run.observer, run.adapter_as::<Cs3700Adapter>()?.greeted);
     let of_program = if run.processes.has_natives() { NodeSet::only(FIRST) } else { observer.names.all() };
     Some(SignsOfLife {
         replicas: of_program.len(),
@@ -160,7 +160,7 @@ const fn is_stall(bug: &Bug) -> bool {
 }
 
 fn with_title_of_step(mut stall: Finding, run: &Run) -> Finding {
-    let check = run.adapter_as::<CourseAdapter>().and_then(|course| course.conformance.as_ref());
+    let check = run.adapter_as::<Cs3700Adapter>().and_then(|cs3700| cs3700.conformance.as_ref());
     if let Kind::NeverServed { title, .. } = &mut stall.kind
         && check.is_some_and(|check| !check.keeps_earlier_titles())
     {
@@ -169,7 +169,7 @@ fn with_title_of_step(mut stall: Finding, run: &Run) -> Finding {
     stall
 }
 
-/// The bugs by Raft's standards, not by those of the course's tests.
+/// The bugs by Raft's standards, not by those of the CS 3700 tests.
 fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
     let (all, history) = (run.observer.names.all(), &run.observer.monitor.history);
     let mut findings = Vec::from_iter(run.observer.findings().cloned().chain(check_order(history)));
@@ -182,7 +182,7 @@ fn bugs_of_schedule(run: &Run) -> Vec<Bug> {
     let (mut bugs, stall) =
         (Vec::new(), check_progress(history, run.now, run.disturbed).filter(|_| can_serve));
     let stall = stall.map(|stall| with_title_of_step(stall, run).diagnosed(diagnose(run)));
-    let dropped = run.adapter_as::<CourseAdapter>().and_then(CourseAdapter::first_dropped_request);
+    let dropped = run.adapter_as::<Cs3700Adapter>().and_then(Cs3700Adapter::first_dropped_request);
     let late = stall.into_iter().chain(dropped).map(|finding| run.observer.monitor.explain(finding));
     for finding in findings.into_iter().chain(run.storm()).chain(late) {
         bugs::add(&mut bugs, finding);

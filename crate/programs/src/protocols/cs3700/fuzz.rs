@@ -9,7 +9,7 @@ use crate::schedules::cases::FaultKind;
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::Purpose;
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 use super::ending::finding_of_schedule;
 use super::layout::Layout;
 use super::schedules::drawn;
@@ -113,8 +113,8 @@ impl Bytes<'_> {
 /// # Panics
 /// Only if the run does.
 pub fn program(mut bytes: Bytes<'_>) {
-    let course = Course::of_schedule(bytes.below(2) == 0, &Check::ALL);
-    let schedule = drawn(bytes.below(256) as u64, course.among_ours, &FaultKind::ALL);
+    let cs3700 = Course::of_schedule(bytes.below(2) == 0, &Check::ALL);
+    let schedule = drawn(bytes.below(256) as u64, cs3700.among_ours, &FaultKind::ALL);
     // Findings end neither a probe nor a baseline run, so the run also goes through the states that follow them.
     let mut plan = schedule.plan(if bytes.below(4) == 0 { Purpose::Baseline } else { Purpose::Probe });
     let variables =
@@ -122,7 +122,7 @@ pub fn program(mut bytes: Bytes<'_>) {
     let layout =
         Layout { variables: variables.collect(), leader: Some("'leader'".into()), ..Layout::default() };
     plan.setup.baseline = Some(Baseline::of(&layout));
-    let mut trial = course.trial(plan).expect("a drawn schedule is valid");
+    let mut trial = cs3700.trial(plan).expect("a drawn schedule is valid");
     while let Some(call) = trial.next().filter(|_| !bytes.is_empty()) {
         if let ProcessCall::Step { process, now, seed, .. } = call {
             let src = format!("{process:04X}");
@@ -138,7 +138,7 @@ pub fn program(mut bytes: Bytes<'_>) {
     trial.outcome();
     let run = &trial.run;
     let graded = run
-        .adapter_as::<CourseAdapter>()
+        .adapter_as::<Cs3700Adapter>()
         .expect("the run is the course's")
         .graded(&run.observer, run.has_exited);
     for finding in [graded.finding, finding_of_schedule(run)].into_iter().flatten() {

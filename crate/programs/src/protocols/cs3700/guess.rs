@@ -1,4 +1,4 @@
-//! Guesses which of Raft's RPCs a message is. The course leaves the names of types and fields to each program.
+//! Guesses which of Raft's RPCs a message is. CS 3700 leaves the names of types and fields to each program.
 
 use crate::engine::fields::Numbers;
 use crate::engine::message::Message;

@@ -15,7 +15,7 @@ use crate::schedules::cases::{Case, FaultKind};
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::{Purpose, Trial, TrialPlan};
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 use super::ending::finding_of_schedule;
 use super::settings::Course;
 use super::step_scripts::of_step;
@@ -41,7 +41,7 @@ pub struct JudgePlan {
     pub aim: Option<Case>,
     /// The seed of the first hidden schedule.
     pub hidden_seed: u32,
-    /// Tests of the course that five processes of the program have to pass.
+    /// CS 3700 tests that five processes of the program have to pass.
     pub tests: Vec<JudgeTest>,
 }
 
@@ -119,8 +119,8 @@ impl Judge {
     /// # Errors
     /// If a test cannot be read.
     pub fn take(&mut self, transcript: Vec<Step>) -> Result<(), BadInput> {
-        let Some((course, plan)) = self.job() else { return Ok(()) };
-        let Some(trial) = replay(course.trial(plan)?, transcript) else {
+        let Some((cs3700, plan)) = self.job() else { return Ok(()) };
+        let Some(trial) = replay(cs3700.trial(plan)?, transcript) else {
             self.failure = Some(CodeJudgement { verdict: CodeVerdict::Tampered, reason: TAMPERED.into() });
             return Ok(());
         };
@@ -144,7 +144,7 @@ impl Judge {
                 (finding, format!("hidden schedule {}", nth + 1))
             }
             Part::Test(JudgeTest { name, .. }) => {
-                let graded = run.adapter_as::<CourseAdapter>()?.graded(&run.observer, run.has_exited);
+                let graded = run.adapter_as::<Cs3700Adapter>()?.graded(&run.observer, run.has_exited);
                 let finding = graded.finding.filter(|_| !graded.report.passed())?;
                 let reason = format!("Test {name}: {}", text_of(&finding, names));
                 return misconduct(&finding, names)

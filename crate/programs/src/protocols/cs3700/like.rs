@@ -1,4 +1,4 @@
-//! Schedules like those of the course's tests.
+//! Schedules like those of the CS 3700 tests.
 
 use crate::engine::action::{Timed, put};
 use crate::engine::random::Random;

@@ -15,7 +15,7 @@ use crate::run::adapter::Adapter;
 use crate::run::observer::Observer;
 use crate::run::routed::Routed;
 
-use super::adapter::{CourseAdapter, LOOPBACK};
+use super::adapter::{Cs3700Adapter, LOOPBACK};
 use super::live_steps::LiveSteps;
 
 /// One call to the grader. Without `replica` it is a tick.
@@ -33,7 +33,7 @@ pub struct ExamNote {
     pub line: Option<String>,
 }
 
-impl CourseAdapter {
+impl Cs3700Adapter {
     pub fn observe(&mut self, notes: Vec<ExamNote>, records: bool) -> Observer {
         let mut observer = Observer::new(self.names.clone(), Sight::default(), records);
         let mut steps = self.transcript.is_some().then(LiveSteps::default);

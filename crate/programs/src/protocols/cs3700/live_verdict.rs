@@ -6,7 +6,7 @@ use crate::json::BadInput;
 use crate::raft::Micros;
 use crate::run::{Run, RunSetup};
 
-use super::adapter::{CourseAdapter, LOOPBACK};
+use super::adapter::{Cs3700Adapter, LOOPBACK};
 use super::causes::lookup::Paths;
 use super::causes::problem::{Problem, ProblemReport};
 use super::causes::view::View;
@@ -17,7 +17,7 @@ use super::milestones::list::{MilestoneVerdict, RUNS};
 /// A computer that holds the grader up for this long in one run can also make replicas miss their deadlines.
 const MAX_LAG: Micros = Micros(1_000_000);
 
-/// No election timeout that passes the course's tests is this long.
+/// No election timeout that passes the CS 3700 tests is this long.
 const MAX_SILENCE: Micros = Micros(5_000_000);
 
 #[derive(Deserialize)]
@@ -110,7 +110,7 @@ impl LiveRun {
     }
 
     fn observed(self) -> Result<Run, BadInput> {
-        let mut adapter = CourseAdapter::new(&self.test, self.seed)?;
+        let mut adapter = Cs3700Adapter::new(&self.test, self.seed)?;
         adapter.keep_transcript();
 
         let observer = adapter.observe(self.notes, false);

@@ -1,6 +1,6 @@
-//! The protocol of a networks course: one JSON object in each datagram, with `src`, `dst`, `leader` and `type`.
+//! The CS 3700 protocol: one JSON object in each datagram, with `src`, `dst`, `leader` and `type`.
 //!
-//! - [`adapter`]: the course's grader as the clients and the network's switch. [`live`] does the same in real time.
+//! - [`adapter`]: the CS 3700 grader as the clients and the network's switch. [`live`] does the same in real time.
 //! - [`baseline`] finds a program's [`layout`]; with that, [`inspector`] and [`reader`] turn steps into observations.
 //! - [`schedules`], [`step_scripts`], [`ending`], [`stall`]: faults, and how a trial ends. [`diagnosis`] and [`timer`]
 //!   serve the diagnosis of a stall.

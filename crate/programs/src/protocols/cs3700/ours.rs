@@ -34,9 +34,9 @@ pub struct Ours {
 }
 
 impl Ours {
-    pub fn new(names: &Names, replica: NodeId, seed: u64, course: &Course) -> Self {
-        let schedule = course.checks.as_ref().map(|_| seed);
-        let checks = course.checks.as_deref().unwrap_or_default();
+    pub fn new(names: &Names, replica: NodeId, seed: u64, cs3700: &Course) -> Self {
+        let schedule = cs3700.checks.as_ref().map(|_| seed);
+        let checks = cs3700.checks.as_deref().unwrap_or_default();
 
         // Only the two calls of Figure 2, with timeouts in the range that students choose.
         let raft = match schedule {

@@ -13,7 +13,7 @@ use crate::run::observer::Observer;
 use crate::schedules::schedule::empty_test;
 use crate::sim::ClientId;
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 use super::appends::Appends;
 use super::entry::Field;
 use super::inspector::Inspector;
@@ -22,7 +22,7 @@ use super::reader::Vote;
 use super::signature::Signature;
 
 struct Cluster {
-    course: CourseAdapter,
+    adapter: Cs3700Adapter,
     observer: Observer,
     /// Each finding as "Name at LINE". A step's line is its number.
     findings: Vec<String>,
@@ -32,8 +32,8 @@ struct Cluster {
 
 impl Cluster {
     fn new() -> Self {
-        let mut course = CourseAdapter::new(&empty_test(5), 1).unwrap();
-        let signature = |text| Signature::of(&course.read(text));
+        let mut adapter = Cs3700Adapter::new(&empty_test(5), 1).unwrap();
+        let signature = |text| Signature::of(&adapter.read(text));
         let votes = Votes {
             request: signature(r#"{"type": "ask"}"#),
             grant: signature(r#"{"type": "vote", "granted": true}"#),
@@ -47,12 +47,12 @@ impl Cluster {
             votes: Some(votes),
             ..Layout::default()
         };
-        let observer = Observer::new(course.names.clone(), layout.sight(), false);
-        course.inspector = Some(Inspector::new(layout, &course.names));
+        let observer = Observer::new(adapter.names.clone(), layout.sight(), false);
+        adapter.inspector = Some(Inspector::new(layout, &adapter.names));
         for value in ["a", "b", "c"] {
-            course.values.add(value);
+            adapter.values.add(value);
         }
-        Self { course, observer, findings: Vec::new(), earlier_lines: Vec::new(), steps: 0 }
+        Self { adapter, observer, findings: Vec::new(), earlier_lines: Vec::new(), steps: 0 }
     }
 
     /// `state` is like "term=2 log=1a,2b": an entry is its term and its value. `sends` is a type and a receiver.
@@ -80,7 +80,7 @@ impl Cluster {
         let changes: Vec<_> = state.split_whitespace().map(change).collect();
         let sent = sends.map(|(name, dst)| {
             let flag = if name == "vote" { r#", "granted": true"# } else { "" };
-            Rc::new(self.course.read(&format!(
+            Rc::new(self.adapter.read(&format!(
                 r#"{{"src": "000{replica}", "dst": "{dst}", "type": "{name}", "MID": "m"{flag}}}"#
             )))
         });
@@ -109,21 +109,21 @@ impl Cluster {
             sent_before_sync: None,
         };
         let known = self.observer.findings().count();
-        self.course.before_sending(&step, &mut self.observer);
+        self.adapter.before_sending(&step, &mut self.observer);
         let is_bug = |finding: &Finding| self.observer.bugs.iter().any(|bug| bug.finding == *finding);
         for finding in
             self.observer.findings().skip(known).filter(|one| is_bug(one) || one.kind.is_consequence())
         {
             let line = finding.place.as_ref().map_or(0, |place| place.line);
             self.earlier_lines.extend(finding.earlier.as_ref().map(|earlier| earlier.place.line));
-            self.findings.push(format!("{} at {line}", finding.report(&self.course.names).name.text()));
+            self.findings.push(format!("{} at {line}", finding.report(&self.adapter.names).name.text()));
         }
     }
 
     /// The replica changes its state, and then sends a message with these fields.
     fn sends(&mut self, replica: u8, state: &str, fields: &str) -> Rc<Message> {
         self.set(replica, state);
-        let message = Rc::new(self.course.read(&format!(r#"{{"src": "000{replica}", {fields}}}"#)));
+        let message = Rc::new(self.adapter.read(&format!(r#"{{"src": "000{replica}", {fields}}}"#)));
         self.take(replica, None, Vec::new(), std::slice::from_ref(&message));
         message
     }
@@ -169,14 +169,14 @@ impl Cluster {
             r#"{{"src": "000{replica}", "dst": "0001", "leader": "000{replica}", "type": "{name}", "term": 1}}"#
         );
         let place = SourceLocation { file: String::new(), line: 99, function: None, callers: Vec::new() };
-        Rc::new(Message { place: Some(place.into()), ..self.course.read(&text) })
+        Rc::new(Message { place: Some(place.into()), ..self.adapter.read(&text) })
     }
 
     /// The replica gets an entry with this value from 0000, changes its state and sends a response of this type.
     fn append(&mut self, replica: u8, term: u8, value: &str, state: &str, response: &str) {
         let text =
             format!(r#"{{"src": "0000", "type": "entries", "term": {term}, "new": [[1, "{value}"]]}}"#);
-        self.step(replica, Some(&Rc::new(self.course.read(&text))), state, Some((response, "0000")));
+        self.step(replica, Some(&Rc::new(self.adapter.read(&text))), state, Some((response, "0000")));
     }
 
     /// The names of the findings since the last call.
@@ -222,11 +222,11 @@ fn a_second_vote_is_a_bug_but_a_cleared_or_repeated_one_is_not() {
 
 #[test]
 fn a_vote_is_also_read_from_a_flag_or_a_dictionary_of_terms() {
-    let course = CourseAdapter::new(&empty_test(5), 1).unwrap();
+    let adapter = Cs3700Adapter::new(&empty_test(5), 1).unwrap();
     let read = |text: &str, items: Vec<(Key, Option<String>)>| {
         let (mut vote, size) = (Vote::default(), Some(items.len()));
         let change = VariableChange { text: Some(text.into()), size, items, ..VariableChange::default() };
-        vote.take(&change, NodeId(1), &course.names);
+        vote.take(&change, NodeId(1), &adapter.names);
         [2, 3].map(|term| vote.in_term(Some(term)))
     };
     assert_eq!(read("True", vec![]), [Some(NodeId(1)); 2]);
@@ -265,7 +265,7 @@ fn votes_of_an_earlier_term_are_no_majority_but_a_fixed_first_leader_needs_none(
 fn a_stale_address_of_the_leader_is_no_claim_to_lead() {
     for (stale, found) in [(true, vec![]), (false, vec!["No majority"])] {
         let mut cluster = Cluster::new();
-        cluster.course.inspector.as_mut().unwrap().layout.leader = None;
+        cluster.adapter.inspector.as_mut().unwrap().layout.leader = None;
         cluster.set(0, "term=0 role='0000'");
         cluster.set(0, if stale { "term=1" } else { "term=1 role=None" });
         cluster.set(0, "role='0000'");
@@ -433,7 +433,7 @@ fn a_restart_keeps_what_messages_have_promised() {
         let mut cluster = Cluster::replicated();
         cluster.set(0, "log=1a,1b,1c");
         cluster.set(1, &format!("term={term_at_crash} log=1a,1b,1c"));
-        cluster.course.crashed(NodeId(1));
+        cluster.adapter.crashed(NodeId(1));
         cluster.observer.crashed(Micros::ZERO, NodeId(1));
         cluster.set(1, state);
         cluster.store(&[1], "");
@@ -446,13 +446,13 @@ fn a_follower_that_still_names_itself_as_leader_is_no_second_leader() {
     let is_accused = |cluster: &mut Cluster, name| {
         [(0, "append"), (3, name)].into_iter().any(|(replica, name)| {
             let message = cluster.as_leader(replica, name);
-            cluster.course.sends(Micros::ZERO, NodeId(replica), &message, &mut cluster.observer);
+            cluster.adapter.sends(Micros::ZERO, NodeId(replica), &message, &mut cluster.observer);
             cluster.observer.findings().any(|finding| finding.kind.is_consequence())
         })
     };
     let without_variables = || {
         let cluster = Cluster::new();
-        Cluster { observer: Observer::new(cluster.course.names.clone(), Sight::default(), false), ..cluster }
+        Cluster { observer: Observer::new(cluster.adapter.names.clone(), Sight::default(), false), ..cluster }
     };
     assert!(is_accused(&mut without_variables(), "append"));
     assert!(!is_accused(&mut without_variables(), "append_mismatch"));

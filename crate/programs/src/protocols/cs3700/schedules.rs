@@ -52,7 +52,7 @@ pub fn drawn_for(size: u8, seed: u64, among_ours: bool, faults: &[FaultKind]) ->
     Schedule::new(seed, size, draw.script.in_order())
 }
 
-/// Gives values that the monitor can tell from other numbers in an entry. Like the course, it asks for no key
+/// Gives values that the monitor can tell from other numbers in an entry. Like CS 3700, it asks for no key
 /// that nobody has put, unless `unput_keys` says so.
 pub fn for_monitor(mut schedule: Schedule, unput_keys: bool) -> Schedule {
     for Timed { action, .. } in &mut schedule.script {
@@ -132,7 +132,7 @@ pub const fn leaves_bare_majority(nth: usize) -> bool {
     nth % 300 == 38
 }
 
-/// Two replicas crash for good after a first put, as in the course's crash tests. Random schedules add other faults,
+/// Two replicas crash for good after a first put, as in the CS 3700 crash tests. Random schedules add other faults,
 /// and another bug may then end the run before it stalls.
 pub fn with_bare_majority(seed: u64) -> Schedule {
     let (mut script, up) = (Script::default(), NodeSet::first(REPLICAS / 2 + 1));

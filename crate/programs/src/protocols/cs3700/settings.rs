@@ -1,4 +1,4 @@
-//! The settings of a run in the course's protocol, and what the search does with them.
+//! The settings of a run in the CS 3700 protocol, and what the search does with them.
 
 use serde::{Deserialize, Serialize};
 
@@ -21,7 +21,7 @@ use crate::schedules::trial::{Purpose, Trial, TrialOutcome, TrialPlan};
 use crate::schedules::trigger::Conditions;
 use crate::sim::Action;
 
-use super::adapter::{CourseAdapter, FIRST, LOOPBACK};
+use super::adapter::{Cs3700Adapter, FIRST, LOOPBACK};
 use super::baseline::{BaselineRun, Chosen};
 use super::diagnosis::WINDOW;
 use super::ending::ByRequests;
@@ -37,7 +37,7 @@ use crate::engine::action::Timed;
 use crate::kv::Op;
 use crate::schedules::like::Like;
 
-/// In µs. Programs are tuned to the course's network, which is far faster than that of a schedule.
+/// In µs. Programs are tuned to the CS 3700 network, which is far faster than that of a schedule.
 const BASELINE_HOP: u32 = 2_000;
 
 const BASELINE: &[Stage] =
@@ -52,7 +52,7 @@ const DEADLINE_WITH_RULES: Micros = Micros(10_000_000);
 pub struct Course {
     /// Whether only the first replica runs the program, among ours.
     pub among_ours: bool,
-    /// Makes the run a schedule, which the course does not judge. Among ours, the first replica has to pass these checks.
+    /// Makes the run a schedule, which CS 3700 does not judge. Among ours, the first replica has to pass these checks.
     #[serde(skip_serializing_if = "Option::is_none")]
     pub checks: Option<Vec<Check>>,
     /// Turns the monitor's rules and the targeted schedules on, which a step of "Write Raft" does not. It holds the
@@ -60,7 +60,7 @@ pub struct Course {
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(target_arch = "wasm32", tsify(optional, type = "Record<string, string>"))]
     pub variables: Option<Chosen>,
-    /// Whether clients also get keys that nobody has put, which the course never does.
+    /// Whether clients also get keys that nobody has put, which CS 3700 never does.
     pub unput_keys: bool,
     /// Whether a trial ends soon after its faults. A stored schedule has the actions of that trial, and runs on.
     pub is_brief: bool,
@@ -99,7 +99,7 @@ impl Course {
         baseline_run: Option<BaselineRun>,
     ) -> Result<Run, BadInput> {
         let (mut adapter, layout) =
-            (CourseAdapter::new(&setup.test, setup.seed)?, self.layout(setup.baseline.as_ref()));
+            (Cs3700Adapter::new(&setup.test, setup.seed)?, self.layout(setup.baseline.as_ref()));
         let observer =
             Observer::new(adapter.names.clone(), layout.as_ref().map_or_default(Layout::sight), records);
         let (names, checks) = (adapter.names.clone(), self.checks.as_deref().unwrap_or_default());
@@ -130,7 +130,7 @@ impl Course {
 impl Protocol for Course {
     fn wording(&self, replicas: u8) -> Result<Wording, BadInput> {
         Ok(Wording {
-            names: CourseAdapter::new(&empty_test(replicas), 1)?.names,
+            names: Cs3700Adapter::new(&empty_test(replicas), 1)?.names,
             requests: Requests::OfAnyClient,
         })
     }
@@ -152,7 +152,7 @@ impl Protocol for Course {
             run.observer.activity.span = WINDOW;
         }
         // Only a traced run has the line that sets the timer, and watching a variable takes time.
-        if let Some(adapter) = run.adapter_as_mut::<CourseAdapter>().filter(|_| plan.traces) {
+        if let Some(adapter) = run.adapter_as_mut::<Cs3700Adapter>().filter(|_| plan.traces) {
             adapter.timer =
                 adapter.inspector.as_ref().map(|inspector| inspector.layout.timer.clone()).map(Timer::new);
         }
@@ -254,7 +254,7 @@ impl Protocol for Course {
     }
 
     fn style(&self) -> Style {
-        // Only a step is asked to work with fewer replicas: the course always has five, and many programs count on that.
+        // Only a step is asked to work with fewer replicas: CS 3700 always has five, and many programs count on that.
         let first_removable = self.is_step().then_some(self.among_ours.into());
         Style { is_robust: true, first_removable, blames_crashes: self.is_step(), ..Style::default() }
     }

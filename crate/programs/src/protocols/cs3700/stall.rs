@@ -1,6 +1,6 @@
-//! The course's part in the recovery: it confirms that a cluster is stalled.
+//! CS 3700's part in the recovery: it confirms that a cluster is stalled.
 //!
-//! The clients of a schedule are silent for seconds, and those of the course never are. Many programs rely on that: they
+//! The clients of a schedule are silent for seconds, and those of CS 3700 never are. Many programs rely on that: they
 //! only look at their timers when a datagram arrives. So a stall only counts if it lasts through steady requests.
 //!
 //! The repairs and the first probes are actions of the schedule, since stored schedules replay them as such. So the

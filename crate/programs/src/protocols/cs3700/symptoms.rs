@@ -1,4 +1,4 @@
-//! What the course's tests do to a cluster, and what its grader prints when they meet a bug.
+//! What the CS 3700 tests do to a cluster, and what its grader prints when they meet a bug.
 
 use crate::report::findings::{BugReport, Severity};
 use crate::report::title::Title;

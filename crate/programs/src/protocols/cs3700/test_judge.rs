@@ -1,6 +1,6 @@
-//! Grades a whole program on one of the course's tests, from transcripts as in `judge.rs`.
+//! Grades a whole program on one of the CS 3700 tests, from transcripts as in `judge.rs`.
 //!
-//! The course's grader can fail a correct Raft in two ways. It rejects some linearizable answers, which we accept. And
+//! The CS 3700 grader can fail a correct Raft in two ways. It rejects some linearizable answers, which we accept. And
 //! slow elections can leave too many requests unanswered, so such a failure counts only if it happens on every seed.
 
 use serde::Serialize;
@@ -11,7 +11,7 @@ use crate::rules::finding::{Finding, Kind};
 use crate::schedules::protocol::Protocol;
 use crate::schedules::trial::{Trial, TrialPlan};
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 use super::judge::{JudgeTest, TAMPERED, job_of_test, replay, text_of};
 use super::settings::Course;
 
@@ -45,7 +45,7 @@ pub enum TestVerdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Outcome {
     Passed,
-    /// The course's grader rejects only answers that Raft allows.
+    /// The CS 3700 grader rejects only answers that Raft allows.
     PassedWithOverlap,
     MaybeUnlucky(String),
     Failed(String),
@@ -72,9 +72,9 @@ impl TestJudge {
     /// # Errors
     /// If the test cannot be read.
     pub fn take(&mut self, transcript: Vec<Step>) -> Result<(), BadInput> {
-        let Some((course, plan)) = self.job() else { return Ok(()) };
+        let Some((cs3700, plan)) = self.job() else { return Ok(()) };
 
-        let trial = replay(course.trial(plan)?, transcript);
+        let trial = replay(cs3700.trial(plan)?, transcript);
         let outcome = trial.as_ref().and_then(outcome_of);
         self.outcomes.push(outcome.unwrap_or_else(|| Outcome::Unjudged(TAMPERED.into())));
         Ok(())
@@ -102,12 +102,12 @@ impl TestJudge {
 }
 
 fn outcome_of(Trial { run, .. }: &Trial) -> Option<Outcome> {
-    // These limits are ours, so the course might still pass the program.
+    // These limits are ours, so CS 3700 might still pass the program.
     if let Some(excess) = run.excess {
         return Some(Outcome::Unjudged(excess.to_string()));
     }
 
-    let graded = run.adapter_as::<CourseAdapter>()?.graded(&run.observer, run.has_exited);
+    let graded = run.adapter_as::<Cs3700Adapter>()?.graded(&run.observer, run.has_exited);
     if graded.report.passed() {
         return Some(Outcome::Passed);
     }
@@ -128,12 +128,12 @@ fn outcome_of(Trial { run, .. }: &Trial) -> Option<Outcome> {
     Some(if graded.may_be_bad_luck() { Outcome::MaybeUnlucky(reason) } else { Outcome::Failed(reason) })
 }
 
-/// The course has no memory limit.
+/// CS 3700 has no memory limit.
 const fn prevents_run(cause: Cause) -> bool {
     cause.is_ours() || matches!(cause, Cause::Syntax | Cause::Memory)
 }
 
-/// In the course, `make` runs first and all replicas share one folder. This is no [`Cause`], because the debugger
+/// In CS 3700, `make` runs first and all replicas share one folder. This is no [`Cause`], because the debugger
 /// reports it as an ordinary error.
 fn misses_file(finding: &Finding) -> bool {
     matches!(&finding.kind, Kind::Failed { text, .. } if text.contains("FileNotFoundError"))

@@ -25,8 +25,8 @@ use super::settings::Course;
 const CHECKS: [Check; 4] = [Check::Votes, Check::Heartbeats, Check::Entries, Check::Commits];
 
 /// Runs a job to its end, and returns the trial with its transcript.
-fn drive(course: &Course, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) -> (Trial, Vec<Step>) {
-    let mut trial = course.trial(plan).unwrap();
+fn drive(cs3700: &Course, plan: TrialPlan, mut tamper: impl FnMut(&mut Step)) -> (Trial, Vec<Step>) {
+    let mut trial = cs3700.trial(plan).unwrap();
     let names = &trial.run.observer.names;
     let of_schedule = Course::of_schedule(false, &[]);
     let mut processes: Vec<Ours> =
@@ -56,10 +56,10 @@ fn replacing(right: &'static str, wrong: &'static str) -> impl Fn(&mut Step) {
     }
 }
 
-fn first_finding(course: &Course, seeds: u64, tamper: impl Fn(&mut Step)) -> Option<FindingReport> {
-    let plan = |seed| drawn(seed, course.among_ours, &FaultKind::ALL).plan(Purpose::Search);
+fn first_finding(cs3700: &Course, seeds: u64, tamper: impl Fn(&mut Step)) -> Option<FindingReport> {
+    let plan = |seed| drawn(seed, cs3700.among_ours, &FaultKind::ALL).plan(Purpose::Search);
     (1..=seeds).find_map(|seed| {
-        drive(course, plan(seed), &tamper).0.outcome().bugs.first().map(|bug| bug.finding.clone())
+        drive(cs3700, plan(seed), &tamper).0.outcome().bugs.first().map(|bug| bug.finding.clone())
     })
 }
 
@@ -127,8 +127,8 @@ fn judged(tamper: impl Fn(&mut Step), forge: impl Fn(&mut Vec<Step>)) -> (CodeVe
     let (checks, faults) = (vec![Check::Votes], vec![FaultKind::Cuts]);
     let mut judge =
         Judge::new(JudgePlan { checks, faults, schedules: 1, aim: None, hidden_seed: 7, tests: Vec::new() });
-    while let Some((course, plan)) = judge.job() {
-        let (_, mut transcript) = drive(&course, plan, &tamper);
+    while let Some((cs3700, plan)) = judge.job() {
+        let (_, mut transcript) = drive(&cs3700, plan, &tamper);
         forge(&mut transcript);
         judge.take(transcript).unwrap();
     }

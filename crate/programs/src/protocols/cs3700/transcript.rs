@@ -18,7 +18,7 @@ use crate::sim::Address;
 const MAX_RECORDS: usize = 1_000_000;
 const MAX_NAME_LENGTH: usize = 40;
 
-/// The values of the course's clients have this many characters.
+/// The values of the CS 3700 clients have this many characters.
 pub const VALUE_LENGTH: usize = 32;
 
 /// Those characters are random, so no encoding makes a value shorter than this.

@@ -1,7 +1,7 @@
-//! The course's verdict on a run of programs, with the first thing that went wrong.
+//! The CS 3700 verdict on a run of programs, with the first thing that went wrong.
 
 use crate::check::linearizability::HistoryVerdict;
-use crate::course::{Report, Tier};
+use crate::cs3700::{Report, Tier};
 use crate::engine::process::Cause;
 use crate::observe::history::History;
 use crate::rules::clients::check_order;
@@ -9,12 +9,12 @@ use crate::rules::finding::{Finding, Kind};
 use crate::run::observer::Observer;
 use crate::sim::Workload;
 
-use super::adapter::CourseAdapter;
+use super::adapter::Cs3700Adapter;
 
 pub struct Graded {
     pub report: Report,
     pub finding: Option<Finding>,
-    /// What a reader needs to know beyond the course's verdict.
+    /// What a reader needs to know beyond the CS 3700 verdict.
     pub remarks: Vec<String>,
     unexpected_values: u64,
 }
@@ -46,7 +46,7 @@ impl Graded {
 const OLDER_GRADER: &str = "A replica that exits fails the test here and in the course’s newer grader (CS \
                             4730). The older grader (CS 3700) allows exits.";
 
-impl CourseAdapter {
+impl Cs3700Adapter {
     pub fn graded(&self, observer: &Observer, has_exited: bool) -> Graded {
         let mut report = self.exam.report();
         let history = &observer.monitor.history;
@@ -61,7 +61,7 @@ impl CourseAdapter {
             && messages + counts.ok_gets + counts.ok_puts + counts.redirects == 0)
             || finding.as_ref().and_then(Finding::cause).is_some_and(Cause::is_ours);
         let mut remarks = Vec::new();
-        if let Workload::Course { max_packets, .. } = self.workload
+        if let Workload::Cs3700 { max_packets, .. } = self.workload
             && self.workload.is_over(messages)
         {
             remarks.push(format!(
@@ -86,7 +86,7 @@ impl CourseAdapter {
                 figure.tier = figure.tier.map(|_| Tier::None);
             }
         } else if !report.passed() {
-            // The course's grader skips the performance of a test that has failed.
+            // The CS 3700 grader skips the performance of a test that has failed.
             for figure in &mut report.verdict.figures {
                 figure.tier = None;
             }

@@ -139,7 +139,7 @@ impl Protocol for Lab {
             peer: self.slow_peer,
             until: self.faults_end,
         });
-        // The lab's network has one speed, whatever the page plays the course's at.
+        // The lab's network has one speed, whatever the page plays the CS 3700 network at.
         let mut run = Run::new(
             adapter,
             Observer::new(names, sight, records),

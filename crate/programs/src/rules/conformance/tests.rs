@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde_json::{Value, json};
 
-use crate::protocols::cs3700::adapter::CourseAdapter;
+use crate::protocols::cs3700::adapter::Cs3700Adapter;
 use crate::raft::{Micros, NodeId};
 use crate::run::adapter::Adapter;
 use crate::schedules::schedule::empty_test;
@@ -17,23 +17,23 @@ const SYNC: Value = Value::Null;
 /// Only this helper knows how a run calls the check.
 struct Replica {
     check: Conformance,
-    course: CourseAdapter,
+    adapter: Cs3700Adapter,
     now: Micros,
 }
 
 impl Replica {
     fn with(checks: &[Check]) -> Self {
-        let course = CourseAdapter::new(&empty_test(5), 1).unwrap();
-        Self { check: Conformance::new(NodeId(0), course.names.all(), checks), course, now: Micros::ZERO }
+        let adapter = Cs3700Adapter::new(&empty_test(5), 1).unwrap();
+        Self { check: Conformance::new(NodeId(0), adapter.names.all(), checks), adapter, now: Micros::ZERO }
     }
 
     /// Fills in the replica's address and leader where a message has none. "client" stands for a client's address.
     fn try_step(&mut self, received: Option<Value>, sent: &[Value]) -> Option<Breach> {
-        let names = &self.course.names;
+        let names = &self.adapter.names;
         let head = json!({ "src": "0000", "dst": "0000", "leader": self.check.leader.map_or("FFFF", |id| names.of(id)) });
         let read = |message: &Value| {
             let text = with(head.clone(), message.clone()).to_string();
-            self.course.read(&text.replace("client", &names.clients[0]))
+            self.adapter.read(&text.replace("client", &names.clients[0]))
         };
         let messages: Vec<_> = sent.iter().filter(|one| **one != SYNC).map(read).map(Rc::new).collect();
         let sync = sent.iter().position(|one| *one == SYNC);

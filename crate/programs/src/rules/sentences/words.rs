@@ -3,7 +3,7 @@
 use crate::raft::Micros;
 pub use playground_sim::words::list;
 
-/// A key or a value in quotes. Those of the course's tests have 32 characters, so long ones are cut.
+/// A key or a value in quotes. Those of the CS 3700 tests have 32 characters, so long ones are cut.
 pub fn short(text: &str) -> String {
     if text.chars().count() > 12 {
         format!("\"{}…\"", String::from_iter(text.chars().take(8)))

@@ -1,4 +1,4 @@
-//! Finds requests that a replica receives while it is not the leader, and never answers. The course's clients do not
+//! Finds requests that a replica receives while it is not the leader, and never answers. The CS 3700 clients do not
 //! retry after silence, so each of these counts as a failure.
 //!
 //! Correct programs lose requests too: in a crash, in a leader that is replaced, or on the way to the leader. So a request

@@ -205,7 +205,7 @@ fn a_leader_at_index_0_is_not_told_to_back_up_even_if_the_logs_are_unknown() {
     }
 }
 
-/// Replica 0 of a course's cluster, which gets a request "first" at the start.
+/// Replica 0 of a CS 3700 cluster, which gets a request "first" at the start.
 struct Follower {
     watch: RequestWatch,
     history: History,

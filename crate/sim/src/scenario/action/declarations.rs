@@ -33,7 +33,7 @@ use super::declare::{Choice, Description, Key};
 use super::declare::{Declared, declare};
 use super::values::Joining::{Learner, Voter};
 use super::values::{Asked, IfSet, Values};
-use super::{Action, CourseEvent, Handling, Order, read as readers};
+use super::{Action, Cs3700Event, Handling, Order, read as readers};
 
 const fn ms(time: u64) -> Micros {
     Micros::from_millis(time)
@@ -167,23 +167,23 @@ declare! {
 
     /// the replica that the course's grader believes to be the leader crashes
     kill_leader {}
-        () = Course(CourseEvent::KillLeader);
+        () = Cs3700(Cs3700Event::KillLeader);
 
     /// a replica crashes that the course's grader does not believe to be the leader
     kill_non_leader {}
-        () = Course(CourseEvent::KillNonLeader);
+        () = Cs3700(Cs3700Event::KillNonLeader);
 
     /// a majority that includes the leader, as the course's grader knows it, is cut off from the rest
     part_easy {}
-        () = Course(CourseEvent::PartEasy);
+        () = Cs3700(Cs3700Event::PartEasy);
 
     /// a random majority is cut off from the rest
     part_hard {}
-        () = Course(CourseEvent::PartHard);
+        () = Cs3700(Cs3700Event::PartHard);
 
     /// the partition ends
     part_end {}
-        () = Course(CourseEvent::PartEnd);
+        () = Cs3700(Cs3700Event::PartEnd);
 
     /// all three keys of the [layout](#regions-and-links) are replaced, and no region is cut off anymore
     layout { ; regions: Regions, links: LinkList, election_timeout_ms_of: TimeoutsOf } read_by layout

@@ -77,8 +77,8 @@ pub enum Action {
     Message(MessageId, Handling),
     /// Settings change during the run.
     Tune(Tuning),
-    /// An event of the course's test files.
-    Course(CourseEvent),
+    /// An event of the CS 3700 test files.
+    Cs3700(Cs3700Event),
     /// The current leader hands over to this replica.
     Transfer(NodeId),
     /// A replica crashes in the middle of a disk write, part of which may remain.
@@ -145,10 +145,10 @@ pub enum Handling {
     Duplicate,
 }
 
-/// The events of the course's test files. Their target depends on the leader that the course's router
+/// The events of the CS 3700 test files. Their target depends on the leader that the CS 3700 grader's router
 /// believes in, and on the seed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum CourseEvent {
+pub enum Cs3700Event {
     /// Kills the believed leader permanently. Does nothing if there is none.
     KillLeader,
     /// Permanently kills a random living replica other than the believed leader.

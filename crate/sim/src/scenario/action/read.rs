@@ -10,7 +10,7 @@ use crate::scenario::{ClientId, FaultKind, Layout, LinkSettings, Rate, RoleFault
 
 use super::arguments::{self, Client, Delay, Duration, Keys, Period, Replica, Replicas, Role, Speed};
 use super::values::Asked;
-use super::{ACTIONS, Action, CourseEvent, Target};
+use super::{ACTIONS, Action, Cs3700Event, Target};
 
 /// Reads an action that happens now, for a cluster with this many replicas and clients.
 ///
@@ -106,19 +106,19 @@ pub(super) fn fault(keys: &mut Keys<'_, '_>) -> Result<(RoleFault,), BadInput> {
     },))
 }
 
-/// An event of the course's test files by its name there.
+/// An event of the CS 3700 test files by its name there.
 #[must_use]
-pub fn course_event(name: &str) -> Option<CourseEvent> {
-    use CourseEvent::{KillLeader, KillNonLeader, PartEasy, PartEnd, PartHard};
+pub fn cs3700_event(name: &str) -> Option<Cs3700Event> {
+    use Cs3700Event::{KillLeader, KillNonLeader, PartEasy, PartEnd, PartHard};
     [KillLeader, KillNonLeader, PartEasy, PartHard, PartEnd]
         .into_iter()
-        .find(|&event| course_event_name(event) == name)
+        .find(|&event| cs3700_event_name(event) == name)
 }
 
-/// The name that the course's test files give an event.
+/// The name that the CS 3700 test files give an event.
 #[must_use]
-pub fn course_event_name(event: CourseEvent) -> &'static str {
-    Action::Course(event).name()
+pub fn cs3700_event_name(event: Cs3700Event) -> &'static str {
+    Action::Cs3700(event).name()
 }
 
 pub(super) fn request(keys: &mut Keys<'_, '_>) -> Result<(ClientId, Target, Asked), BadInput> {

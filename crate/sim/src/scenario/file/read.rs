@@ -65,7 +65,7 @@ impl Scenario {
         }
         object.finish()?;
 
-        // The version belongs to the course's workload, and no file has it without one.
+        // The version belongs to the CS 3700 workload, and no file has it without one.
         if let Workload::Steady { .. } = scenario.workload {
             scenario.grader = Self::default().grader;
         }
@@ -191,9 +191,9 @@ fn read_section(
 ) -> Result<(), BadInput> {
     let Some(mut inner) = object.object(section)? else { return Ok(()) };
     if section == "workload"
-        && let Some(course) = inner.object("course")?
+        && let Some(cs3700) = inner.object("course")?
     {
-        (scenario.workload, scenario.grader) = course_workload(course, scenario.grader)?;
+        (scenario.workload, scenario.grader) = cs3700_workload(cs3700, scenario.grader)?;
     } else {
         read_each(&mut inner, section, scenario)?;
     }
@@ -228,12 +228,12 @@ pub fn read_raft(mut object: Object<'_>, raft: &mut raft::Settings) -> Result<()
     object.finish()
 }
 
-fn course_workload(
+fn cs3700_workload(
     mut object: Object<'_>,
     default_version: GraderVersion,
 ) -> Result<(Workload, GraderVersion), BadInput> {
     let max_packets = object.need("max_packets")?.whole(0, MAX_PACKETS)?;
-    let workload = Workload::Course {
+    let workload = Workload::Cs3700 {
         requests: object.need("requests")?.whole(0, max_packets)?,
         mix: limits::share(object.need("mix")?)?,
         start_wait: limits::moment(object.need("start_wait_ms")?)?,
@@ -245,7 +245,7 @@ fn course_workload(
     Ok((workload, version))
 }
 
-/// The version of the course's grader.
+/// The version of the CS 3700 grader.
 pub fn grader_version(item: Item<'_>) -> Result<GraderVersion, BadInput> {
     Ok(if item.whole(1, 2)? == 1 { GraderVersion::V1 } else { GraderVersion::V2 })
 }

@@ -5,7 +5,7 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Roster, Rule};
 
 use crate::scenario::settings::{ROWS, can_change};
 use crate::scenario::{
-    Action, Asking, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, MessageId, Order, Scenario,
+    Action, Asking, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, MessageId, Order, Scenario,
     Target, Tuning, Workload, read_action,
 };
 
@@ -348,10 +348,10 @@ fn actions_are_sorted_by_time_then_by_their_order_in_the_file() {
 }
 
 #[test]
-fn a_workload_of_the_course_needs_all_its_keys() {
+fn a_cs3700_workload_needs_all_its_keys() {
     let whole = r#"{"workload": {"course": {"requests": 10, "mix": 0.8, "start_wait_ms": 5000,
                     "lifetime_ms": 30000, "max_packets": 20000}}}"#;
-    let expected = Workload::Course {
+    let expected = Workload::Cs3700 {
         requests: 10,
         mix: 0.8,
         start_wait: Micros::from_millis(5_000),
@@ -467,11 +467,11 @@ fn every_action_is_read() {
                 way: Some(ReadWay::ReadIndex),
             },
         ),
-        (r#"{"do": "kill_leader"}"#, Action::Course(CourseEvent::KillLeader)),
-        (r#"{"do": "kill_non_leader"}"#, Action::Course(CourseEvent::KillNonLeader)),
-        (r#"{"do": "part_easy"}"#, Action::Course(CourseEvent::PartEasy)),
-        (r#"{"do": "part_hard"}"#, Action::Course(CourseEvent::PartHard)),
-        (r#"{"do": "part_end"}"#, Action::Course(CourseEvent::PartEnd)),
+        (r#"{"do": "kill_leader"}"#, Action::Cs3700(Cs3700Event::KillLeader)),
+        (r#"{"do": "kill_non_leader"}"#, Action::Cs3700(Cs3700Event::KillNonLeader)),
+        (r#"{"do": "part_easy"}"#, Action::Cs3700(Cs3700Event::PartEasy)),
+        (r#"{"do": "part_hard"}"#, Action::Cs3700(Cs3700Event::PartHard)),
+        (r#"{"do": "part_end"}"#, Action::Cs3700(Cs3700Event::PartEnd)),
         (r#"{"do": "transfer", "replica": "S2"}"#, Action::Transfer(s2)),
         (
             r#"{"do": "tune", "raft": {"pre_vote": true, "check_quorum": false}}"#,

@@ -78,7 +78,7 @@ impl Scenario {
     fn workload_record(&self, settings: &Values) -> String {
         match self.workload {
             Workload::Steady { .. } => section("workload", settings, &[]).close(),
-            Workload::Course { requests, mix, start_wait, lifetime, max_packets } => {
+            Workload::Cs3700 { requests, mix, start_wait, lifetime, max_packets } => {
                 let mut record = Record::default();
                 record.field("requests", &requests);
                 record.field("mix", &plain(mix));

@@ -9,7 +9,7 @@ use crate::raft::{Change, Micros, NodeId, NodeSet, ReadWay, Rule, Rules};
 
 use crate::scenario::settings::{Kind, ROWS, SettingType, Value as SettingValue, Values};
 use crate::scenario::{
-    Action, Caption, ClientId, CourseEvent, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
+    Action, Caption, ClientId, Cs3700Event, Cue, GraderVersion, Handling, Link, MessageId, Order, Scenario,
     Target, Timed, Tuning, Workload, read_action, write_action,
 };
 
@@ -102,13 +102,13 @@ fn handlings() -> impl Strategy<Value = Handling> {
     ]
 }
 
-fn course_events() -> impl Strategy<Value = CourseEvent> {
+fn cs3700_events() -> impl Strategy<Value = Cs3700Event> {
     prop_oneof![
-        Just(CourseEvent::KillLeader),
-        Just(CourseEvent::KillNonLeader),
-        Just(CourseEvent::PartEasy),
-        Just(CourseEvent::PartHard),
-        Just(CourseEvent::PartEnd),
+        Just(Cs3700Event::KillLeader),
+        Just(Cs3700Event::KillNonLeader),
+        Just(Cs3700Event::PartEasy),
+        Just(Cs3700Event::PartHard),
+        Just(Cs3700Event::PartEnd),
     ]
 }
 
@@ -135,7 +135,7 @@ fn actions() -> impl Strategy<Value = Action> {
         }),
         (0..1_u64 << 53, handlings()).prop_map(|(id, handling)| Action::Message(MessageId(id), handling)),
         tunings().prop_map(Action::Tune),
-        course_events().prop_map(Action::Course),
+        cs3700_events().prop_map(Action::Cs3700),
         nodes().prop_map(Action::CrashTorn),
         nodes().prop_map(Action::Compact),
         changes().prop_map(Action::Change),
@@ -159,17 +159,17 @@ fn changes() -> impl Strategy<Value = Change> {
     ]
 }
 
-fn course_workloads() -> impl Strategy<Value = (Workload, GraderVersion)> {
+fn cs3700_workloads() -> impl Strategy<Value = (Workload, GraderVersion)> {
     let versions = prop_oneof![Just(GraderVersion::V1), Just(GraderVersion::V2)];
-    let course = (0..=1_000_u64, decimals(1), moments(), moments(), 1_000..=900_000_u64);
-    let course = course.prop_map(|(requests, mix, start_wait, lifetime, max_packets)| Workload::Course {
+    let cs3700 = (0..=1_000_u64, decimals(1), moments(), moments(), 1_000..=900_000_u64);
+    let cs3700 = cs3700.prop_map(|(requests, mix, start_wait, lifetime, max_packets)| Workload::Cs3700 {
         requests,
         mix,
         start_wait,
         lifetime: lifetime.max(Micros(1)),
         max_packets,
     });
-    (course, versions)
+    (cs3700, versions)
 }
 
 fn scripts() -> impl Strategy<Value = Vec<Timed>> {
@@ -203,10 +203,10 @@ const fn time_of(cue: &Cue) -> Option<Micros> {
 fn scenarios() -> impl Strategy<Value = Scenario> {
     let words = (any::<String>(), any::<String>(), 0..1_u64 << 53, option::of(1..1_u32 << REPLICAS));
     let rules = vec(0..Rule::ALL.len(), 0..4);
-    let course = (option::of(course_workloads()), scripts(), option::of(moments()));
+    let cs3700 = (option::of(cs3700_workloads()), scripts(), option::of(moments()));
     let shown = ("§?[0-9.]{0,9}", option::of("[ -~]{0,99}"), captions());
     let settings = (settings(), disks());
-    (words, rules, settings, course, shown).prop_map(|(words, rules, settings, course, shown)| {
+    (words, rules, settings, cs3700, shown).prop_map(|(words, rules, settings, cs3700, shown)| {
         let mut scenario = Scenario {
             title: words.0.chars().take(200).collect(),
             about: words.1,
@@ -219,15 +219,15 @@ fn scenarios() -> impl Strategy<Value = Scenario> {
             seed: words.2,
             rules: rules.iter().fold(Rules::default(), |rules, &i| rules.without(Rule::ALL[i])),
             sync_of: settings.1,
-            script: course.1,
-            end: course.2,
+            script: cs3700.1,
+            end: cs3700.2,
             ..Scenario::default()
         };
         for (mut place, value) in scenario.places().into_iter().zip(settings.0) {
             place.put(value.unwrap_or_default());
         }
-        if let Some(course) = course.0 {
-            (scenario.workload, scenario.grader) = course;
+        if let Some(cs3700) = cs3700.0 {
+            (scenario.workload, scenario.grader) = cs3700;
         }
         // A heartbeat that comes too late gives a warning.
         let raft = &mut scenario.raft;

@@ -150,7 +150,7 @@ const FURTHER: [[&str; 4]; 7] = [
 ];
 
 /// The keys that can replace the workload settings.
-const COURSE: [[&str; 4]; 7] = [
+const CS3700: [[&str; 4]; 7] = [
     [
         "workload.course",
         "none",
@@ -212,7 +212,7 @@ fn table_of_settings() -> String {
     rows.push(cells(&RULES_OFF));
     rows.extend(FURTHER.iter().map(cells));
     rows.extend(settings);
-    rows.extend(COURSE.iter().map(cells));
+    rows.extend(CS3700.iter().map(cells));
     table(&rows)
 }
 
@@ -278,22 +278,22 @@ fn schema_of_tuning(section: &str) -> String {
 fn schema() -> String {
     let plain = BEFORE_SETTINGS.iter().chain([&RULES_OFF]).chain(&FURTHER).filter(|row| !row[3].is_empty());
     let mut keys: Vec<_> = plain.map(|[key, _, what, schema]| described(key, schema, what)).collect();
-    let course: Vec<_> = COURSE[1..]
+    let cs3700: Vec<_> = CS3700[1..]
         .iter()
         .map(|[key, _, what, schema]| described(key.trim_start_matches("workload.course."), schema, what))
         .collect();
-    let course = format!(
+    let cs3700 = format!(
         r#"{{ "type": "object", "additionalProperties": false,
             "required": ["requests", "mix", "start_wait_ms", "lifetime_ms", "max_packets"],
             "properties": {{ {} }} }}"#,
-        course.join(", ")
+        cs3700.join(", ")
     );
-    let course =
-        described("course", &course, "the workload of the course's tests, in the place of both others");
+    let cs3700 =
+        described("course", &cs3700, "the workload of the course's tests, in the place of both others");
     for section in ["raft", "network", "disk", "asking"] {
         keys.push(schema_of_section(section, &[]));
     }
-    keys.push(schema_of_section("workload", &[course]));
+    keys.push(schema_of_section("workload", &[cs3700]));
     let text = format!(
         r##"{{
             "$schema": "https://json-schema.org/draft/2020-12/schema",
@@ -345,7 +345,7 @@ fn row(name: &str) -> String {
 
 #[test]
 fn the_reference_lists_every_setting() {
-    let whole_course =
+    let whole_cs3700 =
         r#"{"max_packets": 1, "requests": 1, "mix": 0, "start_wait_ms": 0, "lifetime_ms": 1, "?": 0}"#;
     for (within, text) in [
         ("", r#"{"?": 0}"#),
@@ -354,7 +354,7 @@ fn the_reference_lists_every_setting() {
         ("disk.", r#"{"disk": {"?": 0}}"#),
         ("asking.", r#"{"asking": {"?": 0}}"#),
         ("workload.", r#"{"workload": {"?": 0}}"#),
-        ("workload.course.", &format!(r#"{{"workload": {{"course": {whole_course}}}}}"#)),
+        ("workload.course.", &format!(r#"{{"workload": {{"course": {whole_cs3700}}}}}"#)),
         ("captions[].", r#"{"captions": [{"at_ms": 0, "text": "", "?": 0}]}"#),
     ] {
         let said = Scenario::read(text).expect_err("it has an unknown key").to_string();

@@ -22,11 +22,11 @@ pub(crate) struct SettingStructs<'a> {
     pub gets: Place<'a>,
 }
 
-/// Where a workload stores its rate and its share of gets. A course workload has neither.
+/// Where a workload stores its rate and its share of gets. A CS 3700 workload has neither.
 pub(crate) const fn rate_and_gets(workload: &mut Workload) -> (Place<'_>, Place<'_>) {
     match workload {
         Workload::Steady { rate, gets } => (Place::Number(rate), Place::Number(gets)),
-        Workload::Course { .. } => (Place::Nowhere, Place::Nowhere),
+        Workload::Cs3700 { .. } => (Place::Nowhere, Place::Nowhere),
     }
 }
 

@@ -16,8 +16,8 @@ const SECOND: f64 = 1_000_000.0;
 pub struct Generator {
     workload: Workload,
     random: Rand32,
-    /// Random sources for the operations and the keys of the course's clients.
-    course_random: Rand32,
+    /// Random sources for the operations and the keys of the CS 3700 clients.
+    cs3700_random: Rand32,
     keys: Rand32,
     /// The keys of a steady workload, shared by all its requests.
     steady_keys: [Text; 6],
@@ -34,7 +34,7 @@ impl Generator {
             workload,
             random: Rand32::new_inc(seed, 4_000),
             keys: Rand32::new_inc(seed, 5_000),
-            course_random: Rand32::new_inc(seed, 7_000),
+            cs3700_random: Rand32::new_inc(seed, 7_000),
             steady_keys: ["u", "v", "w", "x", "y", "z"].map(Text::from),
             drawn: 0,
             due: Micros::NEVER,
@@ -68,10 +68,10 @@ impl Generator {
                 let gap = SECOND / rate * (0.5 + f64::from(self.random.rand_float()));
                 now.after(Micros((gap as u64).max(1)))
             }
-            Workload::Course { requests, start_wait, lifetime, .. } if self.drawn < requests => {
+            Workload::Cs3700 { requests, start_wait, lifetime, .. } if self.drawn < requests => {
                 Micros(start_wait.0 + lifetime.0 * self.drawn / requests)
             }
-            Workload::Steady { .. } | Workload::Course { .. } => Micros::NEVER,
+            Workload::Steady { .. } | Workload::Cs3700 { .. } => Micros::NEVER,
         };
     }
 
@@ -80,7 +80,7 @@ impl Generator {
         let count = u32::try_from(clients.count()).ok().filter(|&count| count > 0);
         let source = match self.workload {
             Workload::Steady { .. } => &mut self.random,
-            Workload::Course { .. } => &mut self.course_random,
+            Workload::Cs3700 { .. } => &mut self.cs3700_random,
         };
         let client = count.map(|count| ClientId(source.rand_range(0..count) as u8));
 
@@ -89,8 +89,8 @@ impl Generator {
             Workload::Steady { gets, .. } => {
                 NextRequest { op: self.draw_steady_op(gets), in_place_of_get: false }
             }
-            Workload::Course { mix, .. } => next_request(
-                &mut self.course_random,
+            Workload::Cs3700 { mix, .. } => next_request(
+                &mut self.cs3700_random,
                 &mut self.keys,
                 mix,
                 clients.beliefs().acknowledged(client),
@@ -101,15 +101,15 @@ impl Generator {
         client.zip(drawn)
     }
 
-    /// How many gets and puts of the course's workload are still to come. The course's grader draws all requests before
+    /// How many gets and puts of the CS 3700 workload are still to come. The CS 3700 grader draws all requests before
     /// a run, so they count as generated even if the run ends early.
     #[must_use]
     pub fn remaining_requests(&self, clients: &Clients) -> (u64, u64) {
-        let Workload::Course { requests, mix, .. } = self.workload else { return (0, 0) };
+        let Workload::Cs3700 { requests, mix, .. } = self.workload else { return (0, 0) };
         let Ok(client_count @ 1..) = u32::try_from(clients.count()) else { return (0, 0) };
 
         // Draw the same numbers as `draw` will, from a copy of the generator: first the client, then the operation.
-        let mut random = self.course_random;
+        let mut random = self.cs3700_random;
         let remaining = requests.saturating_sub(self.drawn);
         let mut gets = 0;
         for _ in 0..remaining {
@@ -140,7 +140,7 @@ impl Generator {
 mod tests {
     use super::*;
 
-    const COURSE: Workload = Workload::Course {
+    const CS3700: Workload = Workload::Cs3700 {
         requests: 500,
         mix: 0.2,
         start_wait: Micros(5_000_000),
@@ -159,9 +159,9 @@ mod tests {
     }
 
     #[test]
-    fn the_course_spreads_its_requests_evenly_over_the_lifetime() {
+    fn cs3700_spreads_its_requests_evenly_over_the_lifetime() {
         let drawn = run(
-            &mut Generator::new(COURSE, 1),
+            &mut Generator::new(CS3700, 1),
             &Clients::new(8, 1, crate::scenario::Revision::FIRST.behavior()),
         );
         assert_eq!(drawn.len(), 500);
@@ -171,7 +171,7 @@ mod tests {
     #[test]
     fn the_remaining_requests_are_known_in_advance() {
         let clients = Clients::new(8, 1, crate::scenario::Revision::FIRST.behavior());
-        let mut generator = Generator::new(COURSE, 1);
+        let mut generator = Generator::new(CS3700, 1);
         let (gets, puts) = generator.remaining_requests(&clients);
         assert!(gets + puts == 500 && (70..130).contains(&gets), "{gets} gets");
         let mut drawn = 0;

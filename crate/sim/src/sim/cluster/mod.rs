@@ -158,13 +158,13 @@ impl Cluster {
             replica.set_behavior(behavior);
         }
 
-        // Set up the course's grader, which sees every message.
+        // Set up the CS 3700 grader, which sees every message.
         let grader = &mut cluster.post.grader;
         for id in scenario.roster().replicas.iter() {
             grader.greet(id);
         }
-        let is_course_test = matches!(scenario.workload, Workload::Course { .. });
-        grader.books = is_course_test.then(Box::default);
+        let is_cs3700_test = matches!(scenario.workload, Workload::Cs3700 { .. });
+        grader.books = is_cs3700_test.then(Box::default);
         grader.version = scenario.grader_version();
         let is_on_loopback = grader.version == GraderVersion::V2;
         cluster.post.network.set_ordered(scenario.network.ordered || is_on_loopback);
@@ -513,7 +513,7 @@ impl Cluster {
         self.deadlines.earliest()
     }
 
-    /// Whether the run ends early: tests of the course limit the number of messages.
+    /// Whether the run ends early: CS 3700 tests limit the number of messages.
     #[must_use]
     pub const fn is_over(&self) -> bool {
         self.generator.workload().is_over(self.post.counters.messages)

@@ -2,7 +2,7 @@
 //! each action, in Rust and in JavaScript.
 
 use crate::raft::{Event, NodeId, Role};
-use crate::scenario::{Action, ClusterAction, CourseEvent, FaultKind, HostFault, Order};
+use crate::scenario::{Action, ClusterAction, Cs3700Event, FaultKind, HostFault, Order};
 use crate::sim::replica::Replica;
 use crate::trace::narrate::describe;
 use crate::trace::record::{Record, What};
@@ -61,15 +61,15 @@ impl Cluster {
                 Some("no election timer is running".into())
             }
             Action::Cut(ref links) if links.is_empty() => Some("it names no link".into()),
-            Action::Isolate(_) | Action::Course(CourseEvent::PartEasy | CourseEvent::PartHard)
+            Action::Isolate(_) | Action::Cs3700(Cs3700Event::PartEasy | Cs3700Event::PartHard)
                 if !has(|what| matches!(what, What::CutOff { .. })) =>
             {
                 Some("the cluster has too few replicas to cut one off".into())
             }
-            Action::Course(CourseEvent::KillLeader) if !has(|what| matches!(what, What::Crashed { .. })) => {
+            Action::Cs3700(Cs3700Event::KillLeader) if !has(|what| matches!(what, What::Crashed { .. })) => {
                 Some("the course's grader knows of no leader that is up".into())
             }
-            Action::Course(CourseEvent::KillNonLeader)
+            Action::Cs3700(Cs3700Event::KillNonLeader)
                 if !has(|what| matches!(what, What::Crashed { .. })) =>
             {
                 Some("no other replica is up".into())

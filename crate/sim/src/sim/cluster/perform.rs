@@ -2,7 +2,7 @@
 
 use crate::grader::FaultTarget;
 use crate::raft::{Micros, NodeId, NodeSet};
-use crate::scenario::{Action, CourseEvent, Handling, Link, MessageId};
+use crate::scenario::{Action, Cs3700Event, Handling, Link, MessageId};
 use crate::sim::network::envelope::Outcome;
 use crate::sim::network::post::Slot;
 use crate::sim::replica::Replica;
@@ -46,7 +46,7 @@ impl Cluster {
             Action::Request { client, to, op, way } => self.ask(*client, *to, op.clone(), *way),
             Action::Transfer(_) | Action::Change(_) | Action::Ask { .. } => self.order(action),
             Action::Tune(tuning) => self.tune(tuning),
-            Action::Course(event) => self.course_event(*event),
+            Action::Cs3700(event) => self.cs3700_event(*event),
             Action::Host(id, fault) => self.inject_fault(*id, *fault),
             Action::Cluster(action) => self.perform_on_cluster(action),
             &Action::Message(message, handling) => return Some(QueueCommand { message, handling }),
@@ -164,9 +164,9 @@ impl Cluster {
         self.partitions.iter().filter(move |(_, cuts)| !cuts[from.index()].contains(to)).map(|&(at, _)| at)
     }
 
-    /// Carries out an event from a course test. The grader chooses whom it affects.
+    /// Carries out an event from a CS 3700 test. The grader chooses whom it affects.
     #[inline(never)]
-    pub(super) fn course_event(&mut self, event: CourseEvent) {
+    pub(super) fn cs3700_event(&mut self, event: Cs3700Event) {
         let living: NodeSet =
             self.replicas.iter().filter(|replica| replica.node().is_some()).map(Replica::id).collect();
         let all = self.blueprint.roster.replicas;

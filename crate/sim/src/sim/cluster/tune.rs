@@ -84,10 +84,10 @@ impl Cluster {
             return;
         }
 
-        // Changing a course workload turns it into a steady one.
+        // Changing a CS 3700 workload turns it into a steady one.
         let (rate, gets) = match *self.generator.workload() {
             Workload::Steady { rate, gets } => (rate, gets),
-            Workload::Course { mix, .. } => (0.0, mix),
+            Workload::Cs3700 { mix, .. } => (0.0, mix),
         };
         let workload =
             Workload::Steady { rate: tuning.rate.unwrap_or(rate), gets: tuning.gets.unwrap_or(gets) };

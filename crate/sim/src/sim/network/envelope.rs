@@ -6,7 +6,7 @@ use crate::kv::{Command, Digest, Mark, Op, Text};
 use crate::raft::{Appended, Entries, LogIndex, Message, Micros, NodeId, ReadWay, Received, Term};
 use crate::scenario::{Address, MessageId};
 
-/// The id of a request, which its answer repeats ("MID" in the course's protocol). Each retry gets a new one.
+/// The id of a request, which its answer repeats ("MID" in the CS 3700 protocol). Each retry gets a new one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct RequestId(pub u64);
 
@@ -19,7 +19,7 @@ pub struct Envelope {
     pub from: Address,
     /// The receiver.
     pub to: Address,
-    /// The leader that the sender knows. In the course's protocol every message names it.
+    /// The leader that the sender knows. In the CS 3700 protocol every message names it.
     pub leader: Option<NodeId>,
     /// When it was sent.
     pub sent: Micros,

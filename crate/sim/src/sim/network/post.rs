@@ -48,7 +48,7 @@ pub type EnvelopeBox = Box<Option<Envelope>>;
 pub struct Post {
     /// Decides what happens to each message.
     pub network: Network,
-    /// The course's grader, which sees every message.
+    /// The CS 3700 grader, which sees every message.
     pub grader: Grader,
     /// The hash of everything that was sent and handled.
     pub hash: Digest,

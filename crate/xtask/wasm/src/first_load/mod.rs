@@ -7,7 +7,7 @@
 //!
 //! - `raft_playground_bg.wasm` has the functions that a first visit runs.
 //! - `raft_playground_rest.wasm` has all others. The page fetches it when one of them is first
-//!   called, for example to read a course's test file.
+//!   called, for example to read a CS 3700 test file.
 //!
 //! Rarely used code can therefore grow freely. What every visitor loads is held to a budget.
 //!

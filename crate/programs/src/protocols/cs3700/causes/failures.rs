@@ -1,6 +1,6 @@
 //! Explains why a test fails. The earliest finding of a run may have nothing to do with that.
 
-use crate::course::Report;
+use crate::cs3700::Report;
 use crate::protocols::cs3700::adapter::LOOPBACK;
 use crate::protocols::cs3700::transcript::{ErrorRecord, Purpose};
 use crate::raft::Micros;

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-use crate::course::{Report, Tier};
+use crate::cs3700::{Report, Tier};
 use crate::protocols::cs3700::transcript::{Input, MessageRecord, Purpose};
 use crate::raft::Micros;
 use crate::report::words::counted;

@@ -1,7 +1,7 @@
 //! Questions about a run's transcript that several causes and milestones ask.
 
 use crate::observe::history::{History, Operation};
-use crate::protocols::cs3700::adapter::CourseAdapter;
+use crate::protocols::cs3700::adapter::Cs3700Adapter;
 use crate::protocols::cs3700::transcript::{Attempt, Input, MessageRecord, Purpose, Transcript};
 use crate::raft::{Micros, NodeId};
 use crate::run::Run;
@@ -14,7 +14,7 @@ pub const MAX_PROBED_STEPS: usize = 24;
 
 pub struct View<'a> {
     pub run: &'a Run,
-    pub adapter: &'a CourseAdapter,
+    pub adapter: &'a Cs3700Adapter,
     pub transcript: &'a Transcript,
     pub history: &'a History,
 }
@@ -22,7 +22,7 @@ pub struct View<'a> {
 impl<'a> View<'a> {
     /// None unless the run has a complete transcript.
     pub fn of(run: &'a Run) -> Option<Self> {
-        let adapter = run.adapter_as::<CourseAdapter>()?;
+        let adapter = run.adapter_as::<Cs3700Adapter>()?;
         let transcript = adapter.transcript.as_ref().filter(|transcript| !transcript.is_full())?;
         Some(Self { run, adapter, transcript, history: &run.observer.monitor.history })
     }

@@ -2,7 +2,7 @@
 
 use serde::Serialize;
 
-use crate::course::{Exam, TestFile};
+use crate::cs3700::{Exam, TestFile};
 use crate::engine::process::Cause;
 use crate::protocols::cs3700::causes::problem::Problem;
 use crate::protocols::cs3700::causes::view::View;
@@ -14,7 +14,7 @@ use super::faults::{self, FAULT, FOLLOWERS_CUT_OFF, HEAL, START};
 use super::outcome::Outcome;
 use super::steady;
 
-/// Within the course's range, and slow enough that requests arrive one by one.
+/// Within CS 3700's range, and slow enough that requests arrive one by one.
 const REQUESTS_PER_SECOND: u64 = 8;
 
 /// Two of five partitions cut off a given replica, so one of this many draws does.
@@ -93,7 +93,7 @@ pub const RUNS: [MilestoneRun; 4] = [
 pub enum StageStatus {
     Passed,
     Failed,
-    /// It works with a mistake that the course's grader accepts.
+    /// It works with a mistake that the CS 3700 grader accepts.
     Warning,
     /// It ran, but cannot be judged.
     Unknown,

@@ -21,7 +21,7 @@ const MANY_LEADERS: usize = 8;
 pub enum Outcome {
     Passed,
     Failed(Problem),
-    /// A mistake that the course's grader accepts, with a few words for the milestone's row.
+    /// A mistake that the CS 3700 grader accepts, with a few words for the milestone's row.
     Warning(Problem, &'static str),
     /// Fails unless the rest of the run changes that.
     Overdue(Problem),
@@ -36,7 +36,7 @@ impl Outcome {
     }
 }
 
-/// Like the course, this lets half of the operations go unanswered. `what` is their name in the plural.
+/// Like CS 3700, this lets half of the operations go unanswered. `what` is their name in the plural.
 pub fn serves(view: &View<'_>, operations: &[usize], what: &str) -> Outcome {
     let is_served = |number: &usize| view.operation(*number).returned.is_some();
     let served = operations.iter().copied().filter(is_served).count();

@@ -67,7 +67,7 @@ pub fn redirects(view: &View<'_>) -> Outcome {
         );
     }
 
-    // The course's client then asks a random replica, so it finds the leader in the end.
+    // The CS 3700 client then asks a random replica, so it finds the leader in the end.
     if helped == 0
         && unhelpful.len() >= MIN_REQUESTS
         && unhelpful.iter().all(|(answer, _)| answer.leader.is_none())
@@ -125,7 +125,7 @@ pub fn overwrites(view: &View<'_>) -> Outcome {
         .and_then(|| serves(view, &gets, "gets of an overwritten key"))
 }
 
-/// The course tells students to commit on a majority, but its grader cannot see an early `ok`. So only a program that
+/// CS 3700 tells students to commit on a majority, but its grader cannot see an early `ok`. So only a program that
 /// does not replicate at all fails.
 pub fn replicates(view: &View<'_>) -> Outcome {
     let puts = view.operations(&|one| one.request.value.is_some() && one.returned.is_some());

@@ -1,4 +1,4 @@
-//! What only the course's protocol has: the verdict of its tests, and the judge of hand-ins.
+//! What only the CS 3700 protocol has: the verdict of its tests, and the judge of hand-ins.
 
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -6,7 +6,7 @@ use wasm_bindgen::prelude::*;
 
 use crate::programs::engine::playback::ProgramEvent;
 use crate::programs::engine::process::{Cause, Step};
-use crate::programs::protocols::cs3700::adapter::CourseAdapter;
+use crate::programs::protocols::cs3700::adapter::Cs3700Adapter;
 use crate::programs::protocols::cs3700::ending::finding_of_schedule;
 use crate::programs::protocols::cs3700::judge::{self, CodeJudgement, Judge};
 use crate::programs::protocols::cs3700::live::ExamNote;
@@ -20,7 +20,7 @@ use super::convert::{bad, object, refusal, shown, whole};
 use super::grade_report::GradeReport;
 use super::guest::{ProgramNames, ProgramRun};
 
-/// The course's verdict, and the first thing that went wrong.
+/// The CS 3700 verdict, and the first thing that went wrong.
 #[derive(Serialize, Tsify)]
 #[serde(rename_all = "camelCase")]
 #[tsify(missing_as_null)]
@@ -33,7 +33,7 @@ pub struct ProgramVerdict {
     dropped_request: Option<FindingReport>,
     /// Whether the monitor has seen a broken rule of Raft, or a consequence of one.
     has_broken_rule: bool,
-    /// False if the test failed on what our runtime lacks, so that the course may well pass the program.
+    /// False if the test failed on what our runtime lacks, so that CS 3700 may well pass the program.
     is_tried: bool,
     /// Whether a correct Raft can fail the test in this way.
     may_be_bad_luck: bool,
@@ -41,8 +41,8 @@ pub struct ProgramVerdict {
 }
 
 impl ProgramVerdict {
-    fn of(course: &CourseAdapter, observer: &Observer, has_exited: bool) -> Self {
-        let graded = course.graded(observer, has_exited);
+    fn of(cs3700: &Cs3700Adapter, observer: &Observer, has_exited: bool) -> Self {
+        let graded = cs3700.graded(observer, has_exited);
         let may_be_bad_luck = graded.may_be_bad_luck();
         let first = |title| {
             observer
@@ -58,7 +58,7 @@ impl ProgramVerdict {
                 .with_violation(first(Title::TwoLeaders).map(|found| found.text)),
             is_tried: graded.report.passed() || !is_ours,
             later_error: error.filter(|error| Some(error) != fault.as_ref()),
-            dropped_request: course.first_dropped_request().map(|finding| finding.report(&observer.names)),
+            dropped_request: cs3700.first_dropped_request().map(|finding| finding.report(&observer.names)),
             has_broken_rule: observer.findings().any(|one| one.kind.is_cause() || one.kind.is_consequence()),
             may_be_bad_luck,
             fault,
@@ -71,11 +71,11 @@ impl ProgramVerdict {
 impl ProgramRun {
     pub fn verdict(&self) -> Result<Ts<ProgramVerdict>, JsValue> {
         let run = self.run();
-        let course = run
-            .adapter_as::<CourseAdapter>()
+        let cs3700 = run
+            .adapter_as::<Cs3700Adapter>()
             .ok_or_else(|| bad("test", "this protocol has no tests".into()))?;
-        let mut verdict = ProgramVerdict::of(course, &run.observer, run.has_exited);
-        if course.is_schedule {
+        let mut verdict = ProgramVerdict::of(cs3700, &run.observer, run.has_exited);
+        if cs3700.is_schedule {
             verdict.fault = finding_of_schedule(run).map(|finding| finding.report(&run.observer.names));
         }
         shown(&verdict)
@@ -97,7 +97,7 @@ impl CodeJudge {
     pub fn job(&self) -> Result<Option<Ts<TrialJob>>, JsValue> {
         self.0
             .job()
-            .map(|(course, plan)| shown(&TrialJob { protocol: AnyProtocol::Course(course), plan }))
+            .map(|(cs3700, plan)| shown(&TrialJob { protocol: AnyProtocol::Cs3700(cs3700), plan }))
             .transpose()
     }
 
@@ -124,7 +124,7 @@ impl ProjectJudge {
     }
 
     pub fn job(&self) -> Result<Option<Ts<TrialJob>>, JsValue> {
-        let job = self.0.job().map(|(course, plan)| TrialJob { protocol: AnyProtocol::Course(course), plan });
+        let job = self.0.job().map(|(cs3700, plan)| TrialJob { protocol: AnyProtocol::Cs3700(cs3700), plan });
         job.as_ref().map(shown).transpose()
     }
 
@@ -157,10 +157,10 @@ pub fn observe_exam(
     records: bool,
     has_exited: bool,
 ) -> Result<Ts<ObservedExam>, JsValue> {
-    let mut course = CourseAdapter::new(test, whole(seed, "seed")?).map_err(refusal)?;
-    let observer = course.observe(serde_wasm_bindgen::from_value::<Vec<ExamNote>>(notes)?, records);
+    let mut cs3700 = Cs3700Adapter::new(test, whole(seed, "seed")?).map_err(refusal)?;
+    let observer = cs3700.observe(serde_wasm_bindgen::from_value::<Vec<ExamNote>>(notes)?, records);
     let (names, verdict) =
-        (ProgramNames::of(&observer.names), ProgramVerdict::of(&course, &observer, has_exited));
+        (ProgramNames::of(&observer.names), ProgramVerdict::of(&cs3700, &observer, has_exited));
     shown(&ObservedExam {
         names,
         verdict,

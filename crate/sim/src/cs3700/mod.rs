@@ -1,12 +1,12 @@
-//! The tests of the networks course that the playground serves.
+//! The tests of CS 3700, a networks course.
 //!
-//! The course grades a student's program by test files: a workload of eight clients, a share of messages to
+//! CS 3700 grades a student's program by test files: a workload of eight clients, a share of messages to
 //! lose, kills and partitions, and bounds for what is counted. [`TestFile`] reads such a file as a scenario
 //! and the [`Bounds`] of its verdict; [`grade()`] runs it with the settings of a [`Profile`], and makes its
-//! [`Report`]: the course's [`TestVerdict`], from the counters of the grader (`grader`), and our own
-//! [`Opinion`] of what the course's grader does not see.
+//! [`Report`]: CS 3700's [`TestVerdict`], from the counters of the grader (`grader`), and our own
+//! [`Opinion`] of what the CS 3700 grader does not see.
 //!
-//! [`wire`] is the course's protocol, and [`Exam`] is its grader, standalone, for any program.
+//! [`wire`] is the CS 3700 protocol, and [`Exam`] is its grader, standalone, for any program.
 
 mod exam;
 mod grading;
@@ -25,7 +25,7 @@ pub use profile::Profile;
 pub use test_file::{Bounds, TestFile, Tiers};
 pub use verdict::{Figure, Reason, TestVerdict, Tier};
 
-/// Reads either a scenario or a test file of the course.
+/// Reads either a scenario or a CS 3700 test file.
 ///
 /// # Errors
 /// What is wrong with it, and where.
@@ -34,7 +34,7 @@ pub fn read_any(text: &str) -> Result<Scenario, BadInput> {
     if is_test_file(&json) { Ok(TestFile::from_json(&json)?.scenario) } else { Scenario::from_json(&json) }
 }
 
-/// The course requires both of these keys; our format has neither.
+/// CS 3700 requires both of these keys; our format has neither.
 fn is_test_file(json: &Json) -> bool {
     ["lifetime", "requests"].iter().any(|key| json.get(key).is_some())
 }

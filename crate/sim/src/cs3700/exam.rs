@@ -1,11 +1,11 @@
-//! The course's grader, standalone: runs a course test on any programs, over the host's transport.
+//! The CS 3700 grader, standalone: runs a CS 3700 test on any programs, over the host's transport.
 //!
 //! It is the simulation's grader (`crate::grader`) with its clients and network, and counts programs'
-//! messages exactly as it counts our replicas'. The host owns processes, sockets and clock. Unlike the
-//! course, it can show a student the exact datagram that counts as incorrect, the place in it, and what is
+//! messages exactly as it counts our replicas'. The host owns processes, sockets and clock. Unlike
+//! the real one, it can show a student the exact datagram that counts as incorrect, the place in it, and what is
 //! allowed there.
 //!
-//! The course's grader has a socket for each replica, so it knows the real sender whatever `src` says. It
+//! The CS 3700 grader has a socket for each replica, so it knows the real sender whatever `src` says. It
 //! uses the socket for `hello`, and `src` for partitions.
 
 use serde::Serialize;
@@ -15,7 +15,7 @@ use crate::json::{BadInput, written};
 use crate::raft::{Micros, NodeId, NodeSet};
 use crate::scenario::{Revision, read_action};
 use crate::sim::{
-    Action, Address, Body, ClientContext, ClientId, Clients, CourseEvent, Exchange, Generator, Network, Post,
+    Action, Address, Body, ClientContext, ClientId, Clients, Cs3700Event, Exchange, Generator, Network, Post,
     Record, Reply, RequestId, Scenario, Script, Slot, Target,
 };
 
@@ -110,7 +110,7 @@ impl Exam {
         self.hear_from(None, text, now)
     }
 
-    /// Receives a datagram on a replica's own socket, as in the course.
+    /// Receives a datagram on a replica's own socket, as in CS 3700.
     pub fn receive_at(&mut self, replica: &str, text: &str, now: f64) -> ExamOutput {
         self.hear_from(self.replica(replica), text, now)
     }
@@ -288,7 +288,7 @@ impl Exam {
             Ok(Action::Restart(id)) => {
                 self.running.insert(id);
             }
-            Ok(Action::Course(event)) => self.inject(event, &mut output),
+            Ok(Action::Cs3700(event)) => self.inject(event, &mut output),
             Ok(other) => {
                 let message = format!("the grader cannot do {}", other.name());
                 output.incorrect = Some(BadInput::new("action".into(), message));
@@ -309,7 +309,7 @@ impl Exam {
         while !self.is_over() && self.next() <= self.now {
             if self.script.next_at() > self.generator.deadline() {
                 self.ask_next();
-            } else if let Some(&Action::Course(event)) = self.script.take_next().map(|timed| &timed.action) {
+            } else if let Some(&Action::Cs3700(event)) = self.script.take_next().map(|timed| &timed.action) {
                 self.inject(event, &mut output);
             }
         }
@@ -317,7 +317,7 @@ impl Exam {
     }
 
     /// Applies an event of the test file.
-    fn inject(&mut self, event: CourseEvent, output: &mut ExamOutput) {
+    fn inject(&mut self, event: Cs3700Event, output: &mut ExamOutput) {
         let (living, all) = (self.living(), NodeSet::first(self.participants.replicas));
         let Some(fault) = self.post.grader.fault_of(event, living, all) else { return };
         if let FaultTarget::Down(id) = fault.strikes

@@ -1,14 +1,14 @@
-//! Whole clusters under the events of the course's test files.
+//! Whole clusters under the events of the CS 3700 test files.
 
 use std::fs;
 
-use raft_playground::course::{TestFile, read_any};
+use raft_playground::cs3700::{TestFile, read_any};
 use raft_playground::raft::NodeId;
-use raft_playground::sim::{Action, CourseEvent};
+use raft_playground::sim::{Action, Cs3700Event};
 
 use super::trial::Trial;
 
-/// A cluster whose leader is known to the course's grader.
+/// A cluster whose leader is known to the CS 3700 grader.
 fn known_leader() -> (Trial, NodeId) {
     let mut trial = Trial::of(5);
     let leader = trial.elects();
@@ -25,7 +25,7 @@ fn is_down(trial: &Trial, id: NodeId) -> bool {
 #[test]
 fn a_killed_leader_is_gone_for_good_and_replaced() {
     let (mut trial, leader) = known_leader();
-    trial.does(Action::Course(CourseEvent::KillLeader));
+    trial.does(Action::Cs3700(Cs3700Event::KillLeader));
     assert!(is_down(&trial, leader));
     assert_ne!(trial.elects(), leader);
     trial.puts("x", "1");
@@ -37,11 +37,11 @@ fn a_killed_leader_is_gone_for_good_and_replaced() {
 fn a_killed_non_leader_is_never_the_leader() {
     let (mut trial, leader) = known_leader();
     for dead in 1..=4 {
-        trial.does(Action::Course(CourseEvent::KillNonLeader));
+        trial.does(Action::Cs3700(Cs3700Event::KillNonLeader));
         let down = trial.all().into_iter().filter(|&id| is_down(&trial, id)).count();
         assert_eq!((down, is_down(&trial, leader)), (dead, false));
     }
-    trial.does(Action::Course(CourseEvent::KillNonLeader));
+    trial.does(Action::Cs3700(Cs3700Event::KillNonLeader));
     assert!(!is_down(&trial, leader), "the last one is spared");
 }
 
@@ -49,11 +49,11 @@ fn a_killed_non_leader_is_never_the_leader() {
 fn an_easy_partition_leaves_the_leader_with_a_majority() {
     let (mut trial, leader) = known_leader();
     let term = trial.node(leader).term();
-    trial.does(Action::Course(CourseEvent::PartEasy));
+    trial.does(Action::Cs3700(Cs3700Event::PartEasy));
     trial.puts("x", "1");
     trial.runs(3_000);
     assert_eq!((trial.leader(), trial.node(leader).term()), (Some(leader), term));
-    trial.does(Action::Course(CourseEvent::PartEnd));
+    trial.does(Action::Cs3700(Cs3700Event::PartEnd));
     trial.elects();
     trial.puts("y", "1");
     trial.runs(1_000);
@@ -65,10 +65,10 @@ fn a_hard_partition_has_a_leader_again_and_heals() {
     for _ in 0..5 {
         let (mut trial, _) = known_leader();
         for round in 0..3 {
-            trial.does(Action::Course(CourseEvent::PartHard));
+            trial.does(Action::Cs3700(Cs3700Event::PartHard));
             assert_eq!(trial.cluster().post().grader.believed_leader, None, "beliefs are reset");
             trial.elects();
-            trial.runs(2_000).does(Action::Course(CourseEvent::PartEnd));
+            trial.runs(2_000).does(Action::Cs3700(Cs3700Event::PartEnd));
             trial.elects();
             trial.runs(1_000);
             trial.puts("x", &round.to_string());

@@ -1,4 +1,4 @@
-//! A test file of the course as a scenario, and the bounds of its verdict.
+//! A CS 3700 test file as a scenario, and the bounds of its verdict.
 //!
 //! One key is ours: `"grader": 1` runs the test with version 1 of the grader ([`GraderVersion`]). The page adds it when
 //! it opens a link or file that was made with that version, so that the run replays as it did.
@@ -6,7 +6,7 @@
 use crate::json::{BadInput, Item, Json, Object, Unit, plain};
 use crate::raft::Micros;
 use crate::scenario::{
-    self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, Timed, Workload, course_event, in_order,
+    self, GraderVersion, MAX_PACKETS, NetworkSettings, Scenario, Timed, Workload, cs3700_event, in_order,
 };
 use crate::sim::Action;
 
@@ -19,10 +19,10 @@ const CLIENTS: u8 = 8;
 /// Max time in a test file, chosen so that all three phases of a run fit within our time limit.
 const LONGEST: u64 = 100_000;
 
-/// A misplaced key that some files of the course carry at the top level. The grader does not look there.
+/// A misplaced key that some CS 3700 files carry at the top level. The grader does not look there.
 const MISPLACED: &str = "maximum_get_generation_fail_fraction";
 
-/// A test file of the course.
+/// A CS 3700 test file.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TestFile {
     /// The scenario to run.
@@ -134,7 +134,7 @@ fn read_run(object: &mut Object<'_>) -> Result<Scenario, BadInput> {
         replicas,
         clients: CLIENTS,
         network: NetworkSettings { loss, ..NetworkSettings::with_latency(HOP, HOP) },
-        workload: Workload::Course { requests, mix, start_wait, lifetime, max_packets },
+        workload: Workload::Cs3700 { requests, mix, start_wait, lifetime, max_packets },
         grader: object.read("grader", scenario::grader_version)?.unwrap_or(GraderVersion::V2),
         end: Some(start_wait.after(lifetime).after(end_wait)),
         ..Scenario::default()
@@ -158,18 +158,18 @@ fn read_events(
     warnings: &mut Vec<String>,
 ) -> Result<Vec<Timed>, BadInput> {
     let (start, longest) = match *workload {
-        Workload::Course { start_wait, lifetime, .. } => (start_wait, lifetime),
+        Workload::Cs3700 { start_wait, lifetime, .. } => (start_wait, lifetime),
         Workload::Steady { .. } => (Micros::ZERO, Micros::ZERO),
     };
     let mut script = Vec::new();
     for item in events.items()? {
         let mut object = item.object()?;
         let kind = object.need("type")?;
-        let Some(event) = kind.word().and_then(course_event) else {
+        let Some(event) = kind.word().and_then(cs3700_event) else {
             return Err(kind.refused("kill_leader, kill_non_leader, part_easy, part_hard or part_end"));
         };
         let at = object.need("time")?.time(Unit::S, Micros::ZERO, longest)?;
-        script.push(Timed { at: start.after(at), action: Action::Course(event) });
+        script.push(Timed { at: start.after(at), action: Action::Cs3700(event) });
         object.finish_with_warning(warnings);
     }
     Ok(in_order(script))
@@ -201,9 +201,9 @@ fn read_tiers(item: Item<'_>) -> Result<Tiers, BadInput> {
     Ok(bounds)
 }
 
-/// Describes the test in a sentence, since the course's files have no description.
+/// Describes the test in a sentence, since the CS 3700 files have no description.
 fn about(scenario: &Scenario) -> String {
-    let Workload::Course { requests, mix, start_wait, lifetime, .. } = scenario.workload else {
+    let Workload::Cs3700 { requests, mix, start_wait, lifetime, .. } = scenario.workload else {
         return String::new();
     };
     let mut about = format!("{requests} requests in {} s, {} of them gets", seconds(lifetime), percent(mix));
@@ -214,9 +214,9 @@ fn about(scenario: &Scenario) -> String {
         ));
     }
     for timed in scenario.script.iter().take(10) {
-        if let Action::Course(event) = timed.action {
+        if let Action::Cs3700(event) = timed.action {
             let at = Micros(timed.at.0 - start_wait.0);
-            about.push_str(&format!("; {} at {} s", scenario::course_event_name(event), seconds(at)));
+            about.push_str(&format!("; {} at {} s", scenario::cs3700_event_name(event), seconds(at)));
         }
     }
     about.push('.');
@@ -235,8 +235,8 @@ fn percent(share: f64) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::read_any;
-    use crate::sim::CourseEvent;
+    use crate::cs3700::read_any;
+    use crate::sim::Cs3700Event;
 
     const REQUIRED_KEYS: &str = r#""lifetime": 30, "replicas": 5, "requests": 500"#;
 
@@ -258,12 +258,12 @@ mod tests {
     }
 
     #[test]
-    fn the_defaults_are_those_of_the_course() {
+    fn the_defaults_are_those_of_cs3700() {
         let TestFile { scenario, bounds } = read(&with(""));
         assert_eq!((scenario.replicas, scenario.clients), (5, 8));
         assert_eq!(
             scenario.workload,
-            Workload::Course {
+            Workload::Cs3700 {
                 requests: 500,
                 mix: 0.8,
                 start_wait: seconds(5),
@@ -290,15 +290,15 @@ mod tests {
                          "maximum_get_fail_fraction": 0.4, "maximum_put_fail_fraction": 0.3,
                          "maximum_get_generation_fail_fraction": 0.2, "maximum_appends_batched_fraction": 0.6}"#,
         ));
-        let Workload::Course { mix, start_wait, max_packets, .. } = scenario.workload else { unreachable!() };
+        let Workload::Cs3700 { mix, start_wait, max_packets, .. } = scenario.workload else { unreachable!() };
         assert_eq!((mix, start_wait, max_packets), (0.07, seconds(3), 900_000));
         assert_eq!(scenario.end, Some(Micros(35_500_000)));
         assert_eq!((scenario.network.loss, scenario.seed), (0.15, 9));
         assert_eq!(
             scenario.script,
             [
-                Timed { at: seconds(3 + 8), action: Action::Course(CourseEvent::KillLeader) },
-                Timed { at: seconds(3 + 20), action: Action::Course(CourseEvent::PartEnd) },
+                Timed { at: seconds(3 + 8), action: Action::Cs3700(Cs3700Event::KillLeader) },
+                Timed { at: seconds(3 + 20), action: Action::Cs3700(Cs3700Event::PartEnd) },
             ]
         );
         assert_eq!(

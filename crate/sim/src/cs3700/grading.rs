@@ -1,4 +1,4 @@
-//! Runs a course test and judges it by the course's rules and by our own.
+//! Runs a CS 3700 test and judges it by the CS 3700 rules and by our own.
 
 use crate::check::linearizability::{self, BUDGET, History, Model, check};
 use crate::check::{Checker, Violation};
@@ -16,11 +16,11 @@ use super::verdict::{Figure, Reason, Size, TestVerdict, Tier, median_latency, ve
 pub struct Report {
     /// The seed of the run.
     pub seed: u64,
-    /// The course's verdict.
+    /// The CS 3700 verdict.
     pub verdict: TestVerdict,
-    /// What the course's grader counts.
+    /// What the CS 3700 grader counts.
     pub counts: Counts,
-    /// What the course's grader does not see.
+    /// What the CS 3700 grader does not see.
     pub opinion: Opinion,
     /// When the run's first fault occurred, if it has one with a time.
     pub failed_at: Option<Micros>,
@@ -28,7 +28,7 @@ pub struct Report {
     pub warnings: Vec<String>,
 }
 
-/// What the course's grader does not see.
+/// What the CS 3700 grader does not see.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Opinion {
     /// Whether the clients' history is linearizable.
@@ -44,7 +44,7 @@ pub struct Opinion {
 }
 
 impl Report {
-    /// Whether the course passes the run.
+    /// Whether CS 3700 passes the run.
     #[must_use]
     pub const fn passed(&self) -> bool {
         self.verdict.reasons.is_empty()
@@ -60,7 +60,7 @@ pub fn scenario_of(test: &TestFile, seed: Option<u64>, profile: &Profile) -> Sce
     scenario
 }
 
-/// Runs a test of the course to its end, headless, and judges it.
+/// Runs a CS 3700 test to its end, headless, and judges it.
 #[must_use]
 pub fn grade(test: &TestFile, seed: Option<u64>, profile: &Profile) -> Report {
     let scenario = scenario_of(test, seed, profile);
@@ -124,7 +124,7 @@ pub(super) fn report(
     violation: Option<Violation>,
 ) -> Report {
     let (requests, mix) = match scenario.workload {
-        Workload::Course { requests, mix, .. } => (requests, mix),
+        Workload::Cs3700 { requests, mix, .. } => (requests, mix),
         Workload::Steady { .. } => (0, 0.0),
     };
     let size = Size { requests, replicas: scenario.replicas, mix };

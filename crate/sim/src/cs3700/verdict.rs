@@ -1,4 +1,4 @@
-//! The course's verdict: whether a run is correct, and the tier that each figure earns.
+//! The CS 3700 verdict: whether a run is correct, and the tier that each figure earns.
 
 use crate::grader::{CountedError, GraderCounters, Heard};
 use crate::json::plain;
@@ -19,7 +19,7 @@ pub enum Tier {
     Bonus,
 }
 
-/// A figure that the course's verdict looks at.
+/// A figure that the CS 3700 verdict looks at.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
     /// Its name in test files.
@@ -41,7 +41,7 @@ pub struct Reason {
     pub at: Option<Micros>,
 }
 
-/// The course's verdict on a run.
+/// The CS 3700 verdict on a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct TestVerdict {
     /// Why the run is not correct. Empty if it is correct.
@@ -80,7 +80,7 @@ impl Tier {
         }
     }
 
-    /// The name that the course gives it.
+    /// The name that CS 3700 gives it.
     #[must_use]
     pub const fn name(self) -> &'static str {
         match self {
@@ -139,7 +139,7 @@ pub fn median_latency(counters: &GraderCounters, looked_at: impl Fn(Heard) -> bo
     latencies.get(latencies.len() / 2).copied()
 }
 
-/// A duration in seconds, as the course reports it.
+/// A duration in seconds, as CS 3700 reports it.
 pub(super) fn seconds(time: Option<Micros>) -> Option<f64> {
     time.map(|time| time.0 as f64 / 1e6)
 }

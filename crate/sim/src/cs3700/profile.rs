@@ -1,12 +1,12 @@
-//! The replicas' settings for course tests.
+//! The replicas' settings for CS 3700 tests.
 
 use crate::json::{BadInput, Json};
 use crate::raft::{Micros, NodeId, Rules, Settings};
 use crate::scenario::{Asking, Scenario};
 use crate::sim::Action;
 
-/// The settings that are tuned for the course's tests.
-const COURSE: &str = include_str!("course.json");
+/// The settings that are tuned for the CS 3700 tests.
+const CS3700: &str = include_str!("course.json");
 
 /// Settings for a test file, which has none of its own: a scenario's settings, except those that the test
 /// file fixes.
@@ -29,7 +29,7 @@ impl Profile {
     /// If it is neither: what is wrong with it, and where.
     pub fn read(text: &str) -> Result<Self, BadInput> {
         match text {
-            "course" => Self::from_json(&Json::parse(COURSE)?),
+            "course" => Self::from_json(&Json::parse(CS3700)?),
             "default" => Ok(Self::of(Scenario::default())),
             scenario if scenario.trim_start().starts_with('{') => Self::from_json(&Json::parse(scenario)?),
             _ => Err(BadInput::new(
@@ -83,7 +83,7 @@ impl Profile {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::course::TestFile;
+    use crate::cs3700::TestFile;
 
     fn test() -> Scenario {
         let text = r#"{"lifetime": 5, "replicas": 3, "requests": 10, "drops": 0.25, "seed": 4}"#;
@@ -102,7 +102,7 @@ mod tests {
     }
 
     #[test]
-    fn the_course_profile_changes_settings_of_the_replicas_and_nothing_else() {
+    fn the_cs3700_profile_changes_settings_of_the_replicas_and_nothing_else() {
         let tuned = with("course");
         assert_ne!(tuned.raft, test().raft);
         assert_eq!(Scenario { raft: test().raft, ..tuned }, test());

@@ -1,4 +1,4 @@
-//! Client messages: the course's `get` and `put` with their answers, and our store's other operations.
+//! Client messages: CS 3700's `get` and `put` with their answers, and our store's other operations.
 //! Unknown keys are ignored, since other clients may send extra fields.
 
 use crate::json::{BadInput, GREATEST_INTEGER, Item, Json, Object};
@@ -84,7 +84,7 @@ fn read_id(item: Item<'_>) -> Result<Mid, BadInput> {
     number.map_err(|_| item.refused(&format!("a string, or a whole number from 0 to {GREATEST_INTEGER}")))
 }
 
-/// The course knows only `ok`, `fail` and `redirect`. Extra fields report an opened or expired session.
+/// CS 3700 knows only `ok`, `fail` and `redirect`. Extra fields report an opened or expired session.
 pub fn write_answer(fields: Fields, id: &Mid, reply: &Reply) -> Fields {
     let kind = match reply {
         Reply::Ok(_) | Reply::Opened(_) => "ok",

@@ -1,6 +1,6 @@
-//! The course's wire form: every message is one JSON object with `src`, `dst`, `leader` and `type`.
+//! The CS 3700 wire form: every message is one JSON object with `src`, `dst`, `leader` and `type`.
 //!
-//! The course fixes the four address fields, `hello`, and the client messages. All other types are up to the
+//! CS 3700 fixes the four address fields, `hello`, and the client messages. All other types are up to the
 //! replicas. Ours are the RPCs of the paper (Figures 2 and 13) and the dissertation, with their field names,
 //! or etcd's where they have none. Arguments that only repeat `src` are left out.
 //!
@@ -89,7 +89,7 @@ pub fn answer(book: &AddressBook, to: &Asker, leader: Option<NodeId>, reply: &Re
     request::write_answer(envelope(book, to.client, leader), &to.id, reply).close()
 }
 
-/// A request from a client of the course.
+/// A request from a CS 3700 client.
 #[must_use]
 pub fn ask(from: WireAddress, to: WireAddress, leader: WireAddress, mid: &str, op: &Op) -> Json {
     let fields = Fields::default().address("src", from).address("dst", to).address("leader", leader);
