@@ -1,5 +1,5 @@
 //! `cargo xtask fuzz facade`: gives arbitrary texts to everything that reads one: scenarios, test files, actions,
-//! histories, exercises and hand-ins.
+//! histories, exercises and submissions.
 //!
 //! Each text must be refused with a useful message or work, without a panic. The code is in `tests/fuzzed`, where
 //! the ordinary tests run it with random bytes.

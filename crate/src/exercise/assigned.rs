@@ -1,17 +1,17 @@
 //! What each kind of exercise asks of a student.
 //!
 //! Every kind implements [`AssignedExercise`] in its own file. The student's page asks it during the work, and the judge asks
-//! it about the hand-in, so the two always agree.
+//! it about the submission, so the two always agree.
 
 use crate::json::{BadInput, Json};
 use crate::sim::Timed;
 
 use super::bug::Hunt;
-use super::hand_in::{LONGEST_HAND_IN, Work, completed, write_hand_in};
 use super::predict::Prediction;
 use super::salt::{AssignmentKey, Salt, Student};
 use super::schedule::Played;
 use super::shrink::Shrink;
+use super::submission::{LONGEST_SUBMISSION, Work, completed, write_submission};
 use super::tune::Trial;
 use super::verdict::{HandInVerdict, PartJudged};
 use super::{Exercise, Schedule, Task};
@@ -47,10 +47,10 @@ pub(super) trait AssignedExercise {
     /// Why the work cannot be scored.
     fn judge(&self, work: &Work, events: &mut u64) -> Result<Judged, Stop>;
 
-    /// The claim that the student's page writes into the hand-in, limited to what a page may know.
+    /// The claim that the student's page writes into the submission, limited to what a page may know.
     ///
     /// # Errors
-    /// Why the work cannot be handed in.
+    /// Why the work cannot be submitted.
     fn claim(&self, work: &Work) -> Result<Claim, Stop> {
         let Judged { parts, trace, .. } = self.judge(work, &mut 0)?;
         Ok((trace, Some(parts.iter().map(|part| part.met).collect())))
@@ -73,7 +73,7 @@ pub(super) trait AssignedExercise {
 /// The result of replaying a student's work.
 pub(super) struct Judged {
     pub parts: Vec<PartJudged>,
-    /// The hash of the run, if hand-ins of this kind have one.
+    /// The hash of the run, if submissions of this kind have one.
     pub trace: Option<String>,
     /// Why it is not solved, if the list of unmet parts is not enough.
     pub reason: Option<String>,
@@ -104,7 +104,7 @@ impl Exercise {
             Task::Schedule(schedule) => Box::new(schedule.clone()),
             Task::Predict(predict) => {
                 let seed = seed_of(self, &key, student);
-                // An autograder's report is read by students who may hand in again.
+                // An autograder's report is read by students who may submit again.
                 Box::new(Prediction { predict, seed, key, reveals_answers: salt.is_none() })
             }
             Task::Tune(tune) => Box::new(Trial { tune, exercise: &self.id, salt }),
@@ -123,7 +123,7 @@ pub fn seed_of(exercise: &Exercise, key: &AssignmentKey, student: &Student) -> u
     }
 }
 
-/// The claim for an attempt that is not handed in yet: the hash of its run and which parts are met, limited
+/// The claim for an attempt that is not submitted yet: the hash of its run and which parts are met, limited
 /// to what a page may know.
 ///
 /// # Errors
@@ -152,9 +152,9 @@ pub(super) fn submission(
     let (trace, claim) = work_of(exercise, &work, key, student).map_err(refused)?;
 
     let seed = seed_of(exercise, key, student);
-    let text = write_hand_in(exercise, student, seed, &done, claim.as_deref(), trace.as_deref());
+    let text = write_submission(exercise, student, seed, &done, claim.as_deref(), trace.as_deref());
 
-    let most = LONGEST_HAND_IN - RESERVED_BYTES;
+    let most = LONGEST_SUBMISSION - RESERVED_BYTES;
     if text.len() > most && !exercise.sheet.asks.is_empty() {
         return Err(refused(format!(
             "the answers take {} bytes together: shorten them to {most}",

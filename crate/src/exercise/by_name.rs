@@ -5,7 +5,7 @@ use serde::Deserialize;
 use crate::json::{BadInput, Item, Json, written};
 
 use super::authoring::{ToProve, ToSeal, ToUnseal};
-use super::page::{AttemptCache, Draft, ROOT, Salted, hand_in, judged, list, open, progress, refuse};
+use super::page::{AttemptCache, Draft, ROOT, Salted, judged, list, open, progress, refuse, submit};
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
@@ -14,7 +14,8 @@ enum Ask {
     Open,
     Progress,
     Permit,
-    HandIn,
+    #[serde(rename = "hand_in")]
+    Submit,
     Judge,
     Key,
     HiddenSeed,
@@ -38,7 +39,7 @@ pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String
         Ask::Open => written(&open(root.derived()?)?),
         Ask::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
         Ask::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
-        Ask::HandIn => written(&hand_in(root.derived()?, &json)?),
+        Ask::Submit => written(&submit(root.derived()?, &json)?),
         Ask::Judge => written(&judged(&root.derived()?)?),
         Ask::Key => written(&root.derived::<Salted>()?.assignment_key()),
         Ask::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),

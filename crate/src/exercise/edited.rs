@@ -9,8 +9,8 @@
 use crate::json::Json;
 
 use super::assigned::{AssignmentSecrets, Judged, Stop};
-use super::hand_in::Envelope;
 use super::sheet::grade::GradedItem;
+use super::submission::Envelope;
 use super::verdict::{HandInVerdict, not_met};
 use super::{Exercise, Task};
 

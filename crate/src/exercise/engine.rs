@@ -1,4 +1,4 @@
-//! Identifies the engine that a hand-in was made with.
+//! Identifies the engine that a submission was made with.
 
 /// The project's golden runs and their hashes. Engines that agree on all of them count as the same.
 const RUNS: &[u8] = include_bytes!("../../tests/trace_hashes.txt");

@@ -1,10 +1,10 @@
 //! Goal parts that are met without any action earn no points.
 
 use super::assigned::AssignedExercise;
-use super::hand_in::Work;
+use super::submission::Work;
 use super::verdict::PartJudged;
 
-/// The share of goal parts that a hand-in meets, from 0 to 1, ignoring parts that doing nothing meets too.
+/// The share of goal parts that a submission meets, from 0 to 1, ignoring parts that doing nothing meets too.
 /// Adds the events that it runs to the count.
 pub(super) fn share_earned(
     parts: &[PartJudged],
@@ -24,12 +24,14 @@ pub(super) fn share_earned(
 
 #[cfg(test)]
 mod tests {
-    use crate::exercise::{BUNDLED, Exercise, HandInVerdict, Salt, Student, judge, work_of, write_hand_in};
+    use crate::exercise::{
+        BUNDLED, Exercise, HandInVerdict, Salt, Student, judge, work_of, write_submission,
+    };
     use crate::json::Json;
 
     use super::Work;
 
-    /// What an honest hand-in for a bundled exercise earns.
+    /// What an honest submission for a bundled exercise earns.
     fn score(id: &str, work: &str) -> f64 {
         let text = BUNDLED.iter().map(|(_, text)| text).find(|text| text.contains(&format!("\"{id}\"")));
         let exercise = Exercise::read(text.expect("it is there")).expect("it is right");
@@ -39,7 +41,7 @@ mod tests {
         let (trace, claim) =
             work_of(&exercise, &read, &salt.assignment_key(), &student).expect("it is allowed");
         let seed = exercise.task.scenario().seed;
-        let text = write_hand_in(&exercise, &student, seed, &done, claim.as_deref(), trace.as_deref());
+        let text = write_submission(&exercise, &student, seed, &done, claim.as_deref(), trace.as_deref());
         let judgement = judge(&|_: &str| Some(exercise.clone()), &text, &salt);
         assert_eq!(judgement.verdict, HandInVerdict::Unsolved, "{}", judgement.reason);
         judgement.score

@@ -1,4 +1,4 @@
-//! Judges hand-ins by replaying them.
+//! Judges submissions by replaying them.
 
 use serde::Serialize;
 
@@ -10,7 +10,6 @@ use super::Exercise;
 use super::assigned::{AssignmentSecrets, Judged, Stop, seed_of};
 use super::edited::{self, Earlier};
 use super::engine::engine;
-use super::hand_in::{Envelope, LONGEST_HAND_IN, Work, newer_format};
 use super::idle::share_earned;
 use super::permits::word;
 use super::puzzle_set::{self, Graded, PuzzleSet};
@@ -19,9 +18,10 @@ use super::replica_set::ReplicaSet;
 use super::salt::Salt;
 use super::sheet::answers;
 use super::sheet::grade::{GradedItem, GradedKind, points_earned, shortfall};
+use super::submission::{Envelope, LONGEST_SUBMISSION, Work, newer_format};
 use super::verdict::{HandInVerdict, PartJudged, not_met};
 
-/// The result of judging a hand-in.
+/// The result of judging a submission.
 #[derive(Clone, Debug, PartialEq, Serialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object))]
 pub struct Judgement {
@@ -29,12 +29,12 @@ pub struct Judgement {
     pub verdict: HandInVerdict,
     /// Why, in a sentence; empty if it is solved.
     pub reason: String,
-    /// The exercise, as the hand-in names it.
+    /// The exercise, as the submission names it.
     pub exercise: String,
     /// The kind of the exercise, if it is known.
     #[cfg_attr(target_arch = "wasm32", tsify(type = "ExerciseSummary['kind'] | 'puzzles' | 'what-if' | ''"))]
     pub kind: &'static str,
-    /// The student's tag, from the hand-in.
+    /// The student's tag, from the submission.
     pub tag: String,
     /// 1 if solved, 0 if it could not be judged. Otherwise the share of parts met, ignoring those that doing
     /// nothing meets too.
@@ -43,7 +43,7 @@ pub struct Judgement {
     pub parts: Vec<PartJudged>,
     /// How many actions were used.
     pub actions: usize,
-    /// A summary of the actions. Similar hand-ins have similar summaries.
+    /// A summary of the actions. Similar submissions have similar summaries.
     pub sequence: String,
     /// How many events were run for the verdict.
     pub events: u64,
@@ -72,7 +72,7 @@ enum Version {
     Earlier(usize),
 }
 
-/// Judges the text of a hand-in, for an assignment with this salt. `known` looks up an exercise by id.
+/// Judges the text of a submission, for an assignment with this salt. `known` looks up an exercise by id.
 #[must_use]
 pub fn judge(known: &dyn Fn(&str) -> Option<Exercise>, text: &str, salt: &Salt) -> Judgement {
     Judgement::of(known, &[], &[], text, AssignmentSecrets { key: salt.assignment_key(), salt: Some(salt) })
@@ -350,7 +350,7 @@ impl Judgement {
         } else {
             self.verdict = HandInVerdict::Unsolved;
             self.reason = judged.reason.unwrap_or_else(|| not_met(&self.parts));
-            // Tuning hand-ins have no hash to show that the other engine behaved the same.
+            // Tuning submissions have no hash to show that the other engine behaved the same.
             if let Some(message) = other_engine.filter(|_| !has_run) {
                 self.reason.push_str(&format!(" But {message}."));
             }
@@ -360,11 +360,11 @@ impl Judgement {
 }
 
 fn parsed(text: &str) -> Result<Json, Stop> {
-    if text.len() > LONGEST_HAND_IN {
-        let message = format!("it is too long for a submission: at most {LONGEST_HAND_IN} bytes");
+    if text.len() > LONGEST_SUBMISSION {
+        let message = format!("it is too long for a submission: at most {LONGEST_SUBMISSION} bytes");
         return Err(Stop(HandInVerdict::Oversized, message));
     }
-    Json::parse_up_to(text, LONGEST_HAND_IN).map_err(|bad| {
+    Json::parse_up_to(text, LONGEST_SUBMISSION).map_err(|bad| {
         let verdict =
             if Json::is_truncated(text) { HandInVerdict::Truncated } else { HandInVerdict::Unreadable };
         Stop(verdict, bad.to_string())

@@ -6,9 +6,9 @@ use crate::sim::Scenario;
 
 use super::assigned::{AssignedExercise, Claim, Judged, Stop};
 use super::attempt::Attempt;
-use super::hand_in::Work;
 use super::number::number_in;
 use super::salt::AssignmentKey;
+use super::submission::Work;
 use super::verdict::PartJudged;
 
 /// A run to be predicted.
@@ -25,7 +25,7 @@ pub struct Predict {
 /// One thing to predict.
 #[derive(Clone, Debug)]
 pub struct Question {
-    /// Its name in the hand-in.
+    /// Its name in the submission.
     pub id: String,
     /// The question.
     pub says: String,
@@ -106,7 +106,7 @@ impl AssignedExercise for Prediction<'_> {
         Ok(Judged { parts: parts.collect(), trace, reason: None })
     }
 
-    /// A hand-in must not reveal which answers are right.
+    /// A submission must not reveal which answers are right.
     fn claim(&self, work: &Work) -> Result<Claim, Stop> {
         Ok((self.judge(work, &mut 0)?.trace, None))
     }

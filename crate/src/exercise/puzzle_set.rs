@@ -11,8 +11,8 @@ use crate::puzzle::{self, GeneratedPuzzle, PuzzleAnswer, PuzzleDifficulty, Puzzl
 
 use super::assigned::Stop;
 use super::engine::engine;
-use super::hand_in::{Envelope, FORMAT};
 use super::salt::{AssignmentKey, Student};
+use super::submission::{Envelope, FORMAT};
 use super::verdict::{HandInVerdict, PartJudged};
 
 /// The kind of such an exercise in a `Judgement`.
@@ -96,9 +96,9 @@ impl PuzzleSet {
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_hand_in(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
         let answers = written(&answers_in::<PuzzleAnswer>(work, self.count)?);
-        Ok(hand_in_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag, 0), &answers))
+        Ok(submission_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag, 0), &answers))
     }
 
     /// Grades a submission. The result never contains a right answer, because students may read it and submit again.
@@ -117,7 +117,7 @@ impl PuzzleSet {
 }
 
 /// `answers` is a list in JSON.
-pub(super) fn hand_in_text(id: &str, version: &str, tag: &str, seed: u32, answers: &str) -> String {
+pub(super) fn submission_text(id: &str, version: &str, tag: &str, seed: u32, answers: &str) -> String {
     let lines = [
         format!("\"hand_in\": {FORMAT}"),
         format!("\"exercise\": {}", written(id)),
@@ -192,7 +192,7 @@ mod tests {
             .map(|(nth, (_, one))| (nth < answered).then_some(&one.answer))
             .collect();
         let work = Json::parse(&format!("{{\"answers\": {}}}", written(&answers))).unwrap();
-        set().write_hand_in(&key(), "Ann", &work).unwrap()
+        set().write_submission(&key(), "Ann", &work).unwrap()
     }
 
     fn graded(text: &str) -> Judgement {

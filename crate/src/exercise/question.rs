@@ -13,10 +13,10 @@ use crate::what_if::{self, WhatIfResponse, WhatIfTask, WhatIfVerdict};
 
 use super::assigned::Stop;
 use super::fields;
-use super::hand_in::Envelope;
 use super::puzzle_set::{self, Graded};
 use super::read;
 use super::salt::version_of;
+use super::submission::Envelope;
 use super::verdict::{HandInVerdict, PartJudged};
 
 /// The format version of a question's text and of its answer.
@@ -79,12 +79,12 @@ impl SingleQuestion {
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_hand_in(&self, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(&self, tag: &str, work: &Json) -> Result<String, BadInput> {
         let answers = match self.subject {
             Subject::Drawing(_) => written(&[answer_in::<PuzzleAnswer>(work)?]),
             Subject::WhatIf(_) => written(&[answer_in::<WhatIfResponse>(work)?]),
         };
-        Ok(puzzle_set::hand_in_text(&self.id, &self.version, tag, 0, &answers))
+        Ok(puzzle_set::submission_text(&self.id, &self.version, tag, 0, &answers))
     }
 
     /// Grades a submission. The result never contains the right answer, because students may read it and submit again.

@@ -7,9 +7,9 @@ use crate::json::{BadInput, Json, written};
 use crate::what_if::{Case, ReplicaAnswer, ReplicaTopic, assigned_cases};
 
 use super::assigned::Stop;
-use super::hand_in::Envelope;
-use super::puzzle_set::{Graded, answers_in, hand_in_text};
+use super::puzzle_set::{Graded, answers_in, submission_text};
 use super::salt::{AssignmentKey, Student};
+use super::submission::Envelope;
 use super::verdict::{HandInVerdict, PartJudged};
 
 const MAX_CASES: usize = 24;
@@ -52,9 +52,9 @@ impl ReplicaSet {
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_hand_in(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
         let answers = written(&self.answers_in(work)?);
-        Ok(hand_in_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag), &answers))
+        Ok(submission_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag), &answers))
     }
 
     pub fn answers_in(&self, json: &Json) -> Result<Vec<Option<ReplicaAnswer>>, BadInput> {
@@ -120,7 +120,7 @@ mod tests {
             .map(|(nth, case)| (nth < answered).then(|| case.solution().raft))
             .collect();
         let work = Json::parse(&format!("{{\"answers\": {}}}", written(&answers))).unwrap();
-        set().write_hand_in(&key(), "Ann", &work).unwrap()
+        set().write_submission(&key(), "Ann", &work).unwrap()
     }
 
     fn graded(text: &str) -> Judgement {

@@ -1,8 +1,8 @@
-//! The verdict on a hand-in and on each part of its goal, which every kind of task reports.
+//! The verdict on a submission and on each part of its goal, which every kind of task reports.
 
 use serde::Serialize;
 
-/// The verdict on a hand-in.
+/// The verdict on a submission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "kebab-case")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -15,9 +15,9 @@ pub enum HandInVerdict {
     Tampered,
     /// The file is cut off.
     Truncated,
-    /// The file is longer than any hand-in.
+    /// The file is longer than any submission.
     Oversized,
-    /// The file is not a hand-in.
+    /// The file is not a submission.
     Unreadable,
     /// The judge does not know the exercise.
     UnknownExercise,
@@ -29,7 +29,7 @@ pub enum HandInVerdict {
     NotAllowed,
     /// It exceeds the exercise's budget.
     OverBudget,
-    /// Replaying it takes more work than any honest hand-in needs.
+    /// Replaying it takes more work than any honest submission needs.
     TooMuchWork,
 }
 

@@ -1,8 +1,8 @@
-//! The version of an exercise: a digest of everything that affects judging. A hand-in names the version that it is for.
+//! The version of an exercise: a digest of everything that affects judging. A submission names the version that it is for.
 //!
-//! The digest depends on the order of the file's keys, and some tools sort keys. So that no hand-in is lost, an exercise also
-//! accepts the versions of its file in the schema's order. For files in any other order, hand-ins carry a second digest that
-//! does not depend on the order.
+//! The digest depends on the order of the file's keys, and some tools sort keys. So that no submission is lost, an
+//! exercise also accepts the versions of its file in the schema's order. For files in any other order, submissions
+//! carry a second digest that does not depend on the order.
 
 use std::cmp::Ordering;
 
@@ -13,7 +13,7 @@ use super::salt::version_of;
 /// Keys that do not affect what a student is asked. Correcting an answer key or changing the salt voids no answer.
 const WORDS_ONLY: [&str; 6] = ["$schema", "title", "section", "text", "hints", "sealed"];
 
-/// Keys in the order of `exercise.schema.json`, and of scenarios that the page writes. Versions of old hand-ins depend on
+/// Keys in the order of `exercise.schema.json`, and of scenarios that the page writes. Versions of old submissions depend on
 /// this order, so it must not change. `rules` and `rules_off` appear twice, because our own files have them in either place.
 const ORDER: &str = "id kind scenario rules allowed budget goal rules shown_until_ms questions settings seeds limits \
     says holds history on answer at_ms do most replica replicas voters learners clients seed \
@@ -25,7 +25,7 @@ const ORDER: &str = "id kind scenario rules allowed budget goal rules shown_unti
     groups links client to op key expect value read message by_ms as by torn";
 
 /// Each reworded sentence of a bundled goal, and its original. The digest covers these sentences, so it uses the originals:
-/// stored hand-ins stay valid, and new ones count for stored copies of the exercise.
+/// stored submissions stay valid, and new ones count for stored copies of the exercise.
 const REWORDED: &[(&str, &str)] = &[
     (
         "Meanwhile, the older leader has an uncommitted entry.",
@@ -88,7 +88,7 @@ impl Versions {
         }
     }
 
-    /// Whether a hand-in with these digests was made for an equivalent exercise.
+    /// Whether a submission with these digests was made for an equivalent exercise.
     pub(super) fn include(&self, version: &str, unordered: Option<&str>) -> bool {
         self.of_file == version
             || self.of_schema.iter().any(|known| known == version)
@@ -96,7 +96,7 @@ impl Versions {
             || self.as_written.as_ref().is_some_and(|other| other.include(version, unordered))
     }
 
-    /// The second digest for hand-ins, needed if reordering the file's keys could lose its version.
+    /// The second digest for submissions, needed if reordering the file's keys could lose its version.
     pub(super) fn unordered(&self) -> Option<&str> {
         (!self.of_schema.contains(&self.of_file)).then_some(&self.unordered)
     }
@@ -143,13 +143,13 @@ mod tests {
         Exercise::read(&written(json)).expect("it is right in any order")
     }
 
-    /// Whether a hand-in for one file counts for the other.
+    /// Whether a submission for one file counts for the other.
     fn counts(made: &Exercise, judged: &Exercise) -> bool {
         judged.versions.include(&made.version, made.versions.unordered())
     }
 
     #[test]
-    fn bundled_exercises_keep_the_versions_that_stored_hand_ins_name() {
+    fn bundled_exercises_keep_the_versions_that_stored_submissions_name() {
         let stored = "e8f597fa64c3cf07 f130ec0d72cc1a79 4ca099d917b02114 3d5b70bb2c9e7cb6 dc8ce0e33334de8f \
             c85bf8637d2b437c b592275613a66386 8da4fe498e038aba f54f07f9eeca50ef cc2e2a6b3d524e0a \
             8cb924bc6f29c8f5 d181f3c2bb5e3939 e28efaf82014f167 75c9a436bc7cf7c8";
@@ -159,7 +159,7 @@ mod tests {
     }
 
     #[test]
-    fn a_file_that_always_had_a_reworded_sentence_keeps_its_hand_ins() {
+    fn a_file_that_always_had_a_reworded_sentence_keeps_its_submissions() {
         let json = Json::parse(BUNDLED[3].1).expect("it is JSON");
         let (exercise, stored) = (read(&json), Versions::digests(&json).of_file);
         assert_ne!(exercise.version, stored);
@@ -167,7 +167,7 @@ mod tests {
     }
 
     #[test]
-    fn hand_ins_survive_sorting_the_keys_of_their_exercise() {
+    fn submissions_survive_sorting_the_keys_of_their_exercise() {
         for (folder, text) in BUNDLED {
             let json = Json::parse(text).expect("it is JSON");
             let made = read(&json);

@@ -112,16 +112,16 @@ pub fn refuse_actions(
     refused.as_ref().map(shown).transpose()
 }
 
-/// The text of a hand-in file.
+/// The text of a submission file.
 #[wasm_bindgen]
 pub fn write_hand_in(
     whom: &Ts<ForWhom>,
     #[wasm_bindgen(unchecked_param_type = "Done")] done: &JsValue,
 ) -> Result<String, JsValue> {
-    page::hand_in(object(whom, page::ROOT)?, &json(done)?).map_err(refusal)
+    page::submit(object(whom, page::ROOT)?, &json(done)?).map_err(refusal)
 }
 
-/// Runs a hand-in again and judges it.
+/// Runs a submission again and judges it.
 #[wasm_bindgen]
 pub fn judge_hand_in(to_judge: &Ts<ToJudge>) -> Result<Ts<crate::exercise::Judgement>, JsValue> {
     shown(&page::judged(&object(to_judge, page::ROOT)?).map_err(refusal)?)

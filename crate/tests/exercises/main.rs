@@ -1,6 +1,6 @@
 //! Every bundled exercise: each solution is judged to be solved, and each near miss fails for the reason that it states.
 //!
-//! A file beside an exercise is a hand-in without the common fields: it has the work, and the tag if that
+//! A file beside an exercise is a submission without the common fields: it has the work, and the tag if that
 //! matters. A near miss also has its expected verdict and reason.
 
 use std::fs;
@@ -8,7 +8,7 @@ use std::path::PathBuf;
 
 use raft_playground::exercise::{
     BUNDLED, Exercise, HandInVerdict, Judgement, Salt, Student, Work, bundled, judge, seed_of, work_of,
-    write_hand_in,
+    write_submission,
 };
 use raft_playground::json::Json;
 
@@ -20,7 +20,7 @@ fn exercise(text: &str) -> Exercise {
     Exercise::read(text).unwrap_or_else(|bad| panic!("{bad}"))
 }
 
-/// The hand-ins beside an exercise whose names have this prefix.
+/// The submissions beside an exercise whose names have this prefix.
 fn beside(exercise: &str, prefix: &str) -> Vec<(String, Json)> {
     let folder = folder().join(exercise);
     let files = fs::read_dir(&folder).expect("the folder is there");
@@ -41,19 +41,19 @@ fn text_of(json: &Json, key: &str) -> String {
     }
 }
 
-/// What a student's page would hand in for this.
-fn handed_in(exercise: &Exercise, done: &Json) -> String {
+/// What a student's page would submit for this.
+fn submitted(exercise: &Exercise, done: &Json) -> String {
     let student = Student { tag: text_of(done, "tag"), draw: text_of(done, "draw") };
     let key = Salt::new("").assignment_key();
     let work = Work::read(done, "work", exercise).unwrap_or_else(|bad| panic!("{}: {bad}", exercise.id));
-    // Refused work has no run, but its hand-in still claims one.
+    // Refused work has no run, but its submission still claims one.
     let (trace, claim) = work_of(exercise, &work, &key, &student).unwrap_or((Some("0".into()), None));
     let seed = seed_of(exercise, &key, &student);
-    write_hand_in(exercise, &student, seed, done, claim.as_deref(), trace.as_deref())
+    write_submission(exercise, &student, seed, done, claim.as_deref(), trace.as_deref())
 }
 
 fn judged(exercise: &Exercise, done: &Json) -> Judgement {
-    judge(&bundled, &handed_in(exercise, done), &Salt::new(""))
+    judge(&bundled, &submitted(exercise, done), &Salt::new(""))
 }
 
 #[test]
@@ -132,8 +132,8 @@ fn the_worked_example_of_the_reference_is_an_exercise_that_can_be_solved() {
         reference.split("```json\n").nth(1).and_then(|text| text.split("```").next()).expect("it is there");
     let exercise = exercise(example);
     let (_, done) = beside("03-split-vote", "solution").remove(0);
-    let handed_in = handed_in(&exercise, &done);
-    let judgement = judge(&|_: &str| Some(exercise.clone()), &handed_in, &Salt::new(""));
+    let submitted = submitted(&exercise, &done);
+    let judgement = judge(&|_: &str| Some(exercise.clone()), &submitted, &Salt::new(""));
     assert_eq!(judgement.verdict, HandInVerdict::Solved, "{judgement:#?}");
 }
 
@@ -141,9 +141,9 @@ fn the_worked_example_of_the_reference_is_an_exercise_that_can_be_solved() {
 fn the_tuning_limits_can_be_met_with_any_salt() {
     let exercise = bundled("tune-timeouts").expect("it is there");
     let (_, done) = beside("05-tune-timeouts", "solution").remove(0);
-    let handed_in = handed_in(&exercise, &done);
+    let submitted = submitted(&exercise, &done);
     for salt in 0..10 {
-        let judgement = judge(&bundled, &handed_in, &Salt::new(&format!("salt {salt}")));
+        let judgement = judge(&bundled, &submitted, &Salt::new(&format!("salt {salt}")));
         assert_eq!(judgement.verdict, HandInVerdict::Solved, "{salt}: {judgement:#?}");
     }
 }
@@ -192,7 +192,7 @@ fn rewording_an_event_does_not_change_a_stored_goal() {
         ] }"#,
     );
     let done = Json::parse(r#"{ "tag": "Ada", "actions": [], "until_ms": 1000 }"#).expect("it is JSON");
-    let judgement = judge(&|_| Some(stored.clone()), &handed_in(&stored, &done), &Salt::new(""));
+    let judgement = judge(&|_| Some(stored.clone()), &submitted(&stored, &done), &Salt::new(""));
     assert_eq!(judgement.verdict, HandInVerdict::Solved, "{}", judgement.reason);
 }
 
@@ -206,8 +206,8 @@ fn a_run_without_end_is_given_up() {
     );
     let work = r#"{ "until_ms": 600000, "actions": [{ "at_ms": 10, "do": "time_out", "replica": "S1" }] }"#;
     let ada = Student { tag: "ada".into(), draw: String::new() };
-    let hand_in = write_hand_in(&storm, &ada, 1, &Json::parse(work).expect("it is JSON"), None, None);
-    let judgement = judge(&|_: &str| Some(storm.clone()), &hand_in, &Salt::new(""));
+    let submission = write_submission(&storm, &ada, 1, &Json::parse(work).expect("it is JSON"), None, None);
+    let judgement = judge(&|_: &str| Some(storm.clone()), &submission, &Salt::new(""));
     assert_eq!(judgement.verdict, HandInVerdict::TooMuchWork, "{}", judgement.reason);
     assert!(judgement.events <= 100_000);
 }

@@ -141,7 +141,7 @@ fn the_recorded_runs_cover_every_kind_of_action() {
     }
 }
 
-/// These runs identify the engine of a hand-in. A setting that none of them uses could change its run
+/// These runs identify the engine of a submission. A setting that none of them uses could change its run
 /// unnoticed.
 #[test]
 fn the_recorded_runs_cover_every_setting() {

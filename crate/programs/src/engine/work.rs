@@ -31,8 +31,8 @@ impl Work {
     /// For one schedule of the search.
     pub const OF_SEARCH: Self = Self { steps: 100_000, bytes: 30_000_000, computing: 2.0, ..Self::UNLIMITED };
 
-    /// For one run of a hand-in.
-    pub const OF_HAND_IN: Self =
+    /// For one run of a submission.
+    pub const OF_SUBMISSION: Self =
         Self { steps: 300_000, bytes: 30_000_000, outputs_in_a_step: 2_000, ..Self::UNLIMITED };
 
     pub fn add(&mut self, step: &Step, limit: &Self) -> Option<Excess> {

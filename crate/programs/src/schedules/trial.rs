@@ -80,7 +80,8 @@ pub enum Purpose {
     /// To learn whether the program reads back what it wrote. Findings do not end such a trial.
     Probe,
     Baseline,
-    HandIn,
+    #[serde(rename = "HandIn")]
+    Submission,
 }
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
@@ -198,7 +199,7 @@ impl Trial {
         run.observer.monitor.journal = plan.explains.then(Journal::default);
         run.observer.monitor.links =
             plan.lost_value.clone().map(|history| Links::new(*history, run.observer.names.clone()));
-        run.limit = if plan.purpose == Purpose::HandIn { Work::OF_HAND_IN } else { Work::OF_SEARCH };
+        run.limit = if plan.purpose == Purpose::Submission { Work::OF_SUBMISSION } else { Work::OF_SEARCH };
         let (ending, script) = (Box::new(ending), script.into());
         Ok(Self { run, plan, targeted, ending, script, done: Vec::new(), looked: None, has_played: false })
     }

@@ -1,4 +1,4 @@
-//! What only the CS 3700 protocol has: the verdict of its tests, and the judge of hand-ins.
+//! What only the CS 3700 protocol has: the verdict of its tests, and the judge of submissions.
 
 use serde::Serialize;
 use tsify::{Ts, Tsify};
@@ -82,7 +82,7 @@ impl ProgramRun {
     }
 }
 
-/// Judges one hand-in of code, from transcripts of its runs.
+/// Judges one submission of code, from transcripts of its runs.
 #[wasm_bindgen]
 pub struct CodeJudge(Judge);
 

@@ -8,7 +8,7 @@ use crate::starter;
 use crate::table::Problem;
 use crate::uploads::{has_extension, is_archive, without_extension};
 
-/// Where a student works who hands in a whole clone of the playground.
+/// Where a student works who submits a whole clone of the playground.
 const STARTER_IN_CLONE: &str = "crate/lab/starter";
 
 /// The folders with a clone's other Rust files, which include our solution.
@@ -40,7 +40,7 @@ impl Source {
         let mut sources =
             Vec::from_iter(roots_among(&all).into_iter().map(|root| Self::with_root(root, &all)));
 
-        // The same project may have been handed in both packed and unpacked.
+        // The same project may have been submitted both packed and unpacked.
         sources.dedup_by(|one, other| one.files == other.files);
 
         if sources.len() > 1 {

@@ -1,4 +1,4 @@
-//! Judges a hand-in of code for a step of "Write Raft".
+//! Judges a submission of code for a step of "Write Raft".
 //!
 //! A program can tamper with everything in its own JavaScript realm, the core included. So the judge takes only a
 //! transcript of its steps from there, and runs the cluster again around that.
@@ -28,7 +28,7 @@ const LONGEST_LINE: usize = 500;
 
 pub(super) const TAMPERED: &str = "it modifies its sandbox, so the run cannot be reproduced elsewhere";
 
-/// What a step asks of a hand-in.
+/// What a step asks of a submission.
 #[derive(Debug, Deserialize)]
 #[serde(rename_all = "camelCase")]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
@@ -104,7 +104,7 @@ impl Judge {
         let schedule = |seed: u64| {
             (
                 Course::of_schedule(true, checks),
-                of_step(seed, true, checks, faults, *aim).plan(Purpose::HandIn),
+                of_step(seed, true, checks, faults, *aim).plan(Purpose::Submission),
             )
         };
         Some(match self.part().filter(|_| self.failure.is_none())? {
@@ -168,7 +168,7 @@ impl Judge {
 
 pub(super) fn job_of_test(text: &str, seed: u64) -> (Course, TrialPlan) {
     let setup = RunSetup { test: text.into(), seed, ..RunSetup::default() };
-    (Course::default(), TrialPlan { setup, purpose: Purpose::HandIn, ..TrialPlan::default() })
+    (Course::default(), TrialPlan { setup, purpose: Purpose::Submission, ..TrialPlan::default() })
 }
 
 /// Runs the cluster around a program's steps. None if they end before the run does.

@@ -4,7 +4,7 @@
 //! - [`baseline`] finds a program's [`layout`]; with that, [`inspector`] and [`reader`] turn steps into observations.
 //! - [`schedules`], [`step_scripts`], [`ending`], [`stall`]: faults, and how a trial ends. [`diagnosis`] and [`timer`]
 //!   serve the diagnosis of a stall.
-//! - [`verdict`], [`judge`]: the verdict of a test, and that on a hand-in. [`ours`] is our replica in this protocol.
+//! - [`verdict`], [`judge`]: the verdict of a test, and that on a submission. [`ours`] is our replica in this protocol.
 //! - [`test_judge`]: whether a whole project earns a test's points.
 //! - [`milestones`] and [`causes`] read the [`transcript`] of a run, for `check` and for a failed test.
 //!   [`live_verdict`] does that for a run in real time.

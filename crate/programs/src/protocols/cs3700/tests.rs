@@ -137,7 +137,7 @@ fn judged(tamper: impl Fn(&mut Step), forge: impl Fn(&mut Vec<Step>)) -> (CodeVe
 }
 
 #[test]
-fn the_verdict_on_a_hand_in_follows_from_the_kind_of_finding_and_not_from_its_words() {
+fn the_verdict_on_a_submission_follows_from_the_kind_of_finding_and_not_from_its_words() {
     let failing = |output: fn(Failure) -> Output, text: &'static str, cause| {
         judged(|step| step.output.push(output(Failure { cause, ..Failure::of(text) })), |_| {}).0
     };

@@ -102,7 +102,7 @@ impl Value for NodeSet {
 
     fn replicas(&self, named: &mut Vec<NodeId>) {
         named.extend(self.iter());
-        // Hand-ins are compared by this list, in which voters and learners are one set.
+        // Submissions are compared by this list, in which voters and learners are one set.
         named.sort_unstable();
     }
 }

@@ -1,4 +1,4 @@
-//! A student's hand-in. It is read as untrusted input.
+//! A student's submission. It is read as untrusted input.
 
 use serde::Deserialize;
 
@@ -19,14 +19,14 @@ use super::{Exercise, Task};
 /// ignore.
 pub(super) const FORMAT: u64 = 1;
 /// Max file size, in bytes.
-pub const LONGEST_HAND_IN: usize = 200_000;
+pub const LONGEST_SUBMISSION: usize = 200_000;
 /// Max actions read. No exercise allows this many.
 const MAX_ACTIONS: usize = 2_000;
 /// Further answers are ignored.
 const MAX_ANSWERS: usize = 100;
 pub(super) const LATEST: Micros = Micros(600_000_000);
 
-/// The fields common to all hand-ins.
+/// The fields common to all submissions.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Envelope {
     /// The id of the exercise.
@@ -119,7 +119,7 @@ impl Envelope {
 }
 
 impl Work {
-    /// Reads the student's work, from a whole hand-in or from a page's request.
+    /// Reads the student's work, from a whole submission or from a page's request.
     ///
     /// # Errors
     /// What is wrong with it, and where.
@@ -209,9 +209,9 @@ pub(super) fn json_time(time: Micros) -> Json {
 /// The keys that hold the student's work.
 const DONE: [&str; 7] = ["actions", "until_ms", "rule", "asked", "versions", "answers", "settings"];
 
-/// Writes a hand-in: the student's `work` and its claim.
+/// Writes a submission: the student's `work` and its claim.
 #[must_use]
-pub fn write_hand_in(
+pub fn write_submission(
     exercise: &Exercise,
     student: &Student,
     seed: u64,
