@@ -108,7 +108,7 @@ impl Exercise {
                 Box::new(Prediction { predict, seed, key, reveals_answers: salt.is_none() })
             }
             Task::Tune(tune) => Box::new(Trial { tune, exercise: &self.id, salt }),
-            Task::Bug(bug) => Box::new(Hunt::new(bug, &self.id, &key, &student.tag)),
+            Task::Bug(bug) => Box::new(Hunt::new(bug, &self.id, &key, &student.name)),
             Task::Shrink(schedule) => Box::new(Shrink(schedule)),
         }
     }

@@ -36,7 +36,7 @@ mod tests {
         let text = BUNDLED.iter().map(|(_, text)| text).find(|text| text.contains(&format!("\"{id}\"")));
         let exercise = Exercise::read(text.expect("it is there")).expect("it is right");
         let done = Json::parse(work).expect("it is JSON");
-        let (student, salt) = (Student { tag: "ada".into(), draw: String::new() }, Salt::new(""));
+        let (student, salt) = (Student { name: "ada".into(), draw: String::new() }, Salt::new(""));
         let read = Work::read(&done, "work", &exercise).expect("it can be read");
         let (trace, claim) =
             work_of(&exercise, &read, &salt.assignment_key(), &student).expect("it is allowed");

@@ -34,8 +34,9 @@ pub struct Judgement {
     /// The kind of the exercise, if it is known.
     #[cfg_attr(target_arch = "wasm32", tsify(type = "ExerciseSummary['kind'] | 'puzzles' | 'what-if' | ''"))]
     pub kind: &'static str,
-    /// The student's tag, from the submission.
-    pub tag: String,
+    /// The student's name, from the submission.
+    #[serde(rename = "tag")]
+    pub student_name: String,
     /// 1 if solved, 0 if it could not be judged. Otherwise the share of parts met, ignoring those that doing
     /// nothing meets too.
     pub score: f64,
@@ -99,7 +100,7 @@ impl Judgement {
             reason: String::new(),
             exercise: String::new(),
             kind: "",
-            tag: String::new(),
+            student_name: String::new(),
             score: 0.0,
             parts: Vec::new(),
             actions: 0,
@@ -130,7 +131,7 @@ impl Judgement {
         }
         let envelope = Envelope::read(&json).map_err(unreadable)?;
         self.exercise.clone_from(&envelope.exercise);
-        self.tag.clone_from(&envelope.student.tag);
+        self.student_name.clone_from(&envelope.student.name);
         if let Some(question) = questions.iter().find(|question| question.id == envelope.exercise) {
             self.kind = question.kind();
             self.take_graded(question.grade(&envelope, &json)?);

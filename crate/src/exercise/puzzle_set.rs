@@ -69,7 +69,7 @@ impl PuzzleSet {
     pub fn puzzles(
         &self,
         key: &AssignmentKey,
-        tag: &str,
+        student_name: &str,
     ) -> Result<Vec<(PuzzleSpec, GeneratedPuzzle)>, BadInput> {
         let mut chosen: Vec<(PuzzleSpec, GeneratedPuzzle)> = Vec::new();
         let mut draw = 0;
@@ -78,7 +78,7 @@ impl PuzzleSet {
                 version: self.version,
                 question: self.question,
                 difficulty: self.difficulty,
-                seed: self.seed(key, tag, draw),
+                seed: self.seed(key, student_name, draw),
             };
             let generated = puzzle::generate(&spec)?;
             let is_repeated = chosen.iter().any(|(_, earlier)| earlier.puzzle == generated.puzzle);
@@ -91,24 +91,36 @@ impl PuzzleSet {
     }
 
     /// The lowest 32 bits of the seed that a prediction would get, with a counter as its draw.
-    fn seed(&self, key: &AssignmentKey, tag: &str, draw: usize) -> u32 {
-        key.seed(&self.id, &Student { tag: tag.into(), draw: draw.to_string() }) as u32
+    fn seed(&self, key: &AssignmentKey, student_name: &str, draw: usize) -> u32 {
+        key.seed(&self.id, &Student { name: student_name.into(), draw: draw.to_string() }) as u32
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_submission(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(
+        &self,
+        key: &AssignmentKey,
+        student_name: &str,
+        work: &Json,
+    ) -> Result<String, BadInput> {
         let answers = written(&answers_in::<PuzzleAnswer>(work, self.count)?);
-        Ok(submission_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag, 0), &answers))
+        Ok(submission_text(
+            &self.id,
+            &self.version.to_string(),
+            student_name,
+            self.seed(key, student_name, 0),
+            &answers,
+        ))
     }
 
     /// Grades a submission. The result never contains a right answer, because students may read it and submit again.
     pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
-        let tag = &envelope.student.tag;
-        let puzzles =
-            self.puzzles(key, tag).map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
+        let student_name = &envelope.student.name;
+        let puzzles = self
+            .puzzles(key, student_name)
+            .map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
         let answers = answers_in(json, self.count).map_err(unreadable)?;
-        if envelope.seed != u64::from(self.seed(key, tag, 0)) {
+        if envelope.seed != u64::from(self.seed(key, student_name, 0)) {
             let reason = "its puzzles are not this student's: the name or the assignment's salt differs";
             return Err(Stop(HandInVerdict::WrongSeed, reason.into()));
         }
@@ -117,13 +129,19 @@ impl PuzzleSet {
 }
 
 /// `answers` is a list in JSON.
-pub(super) fn submission_text(id: &str, version: &str, tag: &str, seed: u32, answers: &str) -> String {
+pub(super) fn submission_text(
+    id: &str,
+    version: &str,
+    student_name: &str,
+    seed: u32,
+    answers: &str,
+) -> String {
     let lines = [
         format!("\"hand_in\": {FORMAT}"),
         format!("\"exercise\": {}", written(id)),
         format!("\"version\": \"{version}\""),
         format!("\"engine\": {}", written(&engine())),
-        format!("\"tag\": {}", written(tag)),
+        format!("\"tag\": {}", written(student_name)),
         format!("\"seed\": {seed}"),
         format!("\"answers\": {answers}"),
     ];

@@ -79,12 +79,12 @@ impl SingleQuestion {
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_submission(&self, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(&self, student_name: &str, work: &Json) -> Result<String, BadInput> {
         let answers = match self.subject {
             Subject::Drawing(_) => written(&[answer_in::<PuzzleAnswer>(work)?]),
             Subject::WhatIf(_) => written(&[answer_in::<WhatIfResponse>(work)?]),
         };
-        Ok(puzzle_set::submission_text(&self.id, &self.version, tag, 0, &answers))
+        Ok(puzzle_set::submission_text(&self.id, &self.version, student_name, 0, &answers))
     }
 
     /// Grades a submission. The result never contains the right answer, because students may read it and submit again.

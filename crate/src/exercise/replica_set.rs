@@ -42,19 +42,30 @@ impl ReplicaSet {
     }
 
     /// This student's cases. Fails if the set needs a newer generator.
-    pub fn cases(&self, key: &AssignmentKey, tag: &str) -> Result<Vec<Case>, BadInput> {
-        assigned_cases(self.version, self.topic, self.count, self.seed(key, tag).into())
+    pub fn cases(&self, key: &AssignmentKey, student_name: &str) -> Result<Vec<Case>, BadInput> {
+        assigned_cases(self.version, self.topic, self.count, self.seed(key, student_name).into())
     }
 
     /// The seed that a set of puzzles would give its first puzzle.
-    fn seed(&self, key: &AssignmentKey, tag: &str) -> u32 {
-        key.seed(&self.id, &Student { tag: tag.into(), draw: "0".into() }) as u32
+    fn seed(&self, key: &AssignmentKey, student_name: &str) -> u32 {
+        key.seed(&self.id, &Student { name: student_name.into(), draw: "0".into() }) as u32
     }
 
     /// The text of a submission. `work` has the key `answers`.
-    pub fn write_submission(&self, key: &AssignmentKey, tag: &str, work: &Json) -> Result<String, BadInput> {
+    pub fn write_submission(
+        &self,
+        key: &AssignmentKey,
+        student_name: &str,
+        work: &Json,
+    ) -> Result<String, BadInput> {
         let answers = written(&self.answers_in(work)?);
-        Ok(submission_text(&self.id, &self.version.to_string(), tag, self.seed(key, tag), &answers))
+        Ok(submission_text(
+            &self.id,
+            &self.version.to_string(),
+            student_name,
+            self.seed(key, student_name),
+            &answers,
+        ))
     }
 
     pub fn answers_in(&self, json: &Json) -> Result<Vec<Option<ReplicaAnswer>>, BadInput> {
@@ -64,10 +75,12 @@ impl ReplicaSet {
     /// Grades a submission. The result names no idea and no right answer, because students may read it and submit again.
     pub fn grade(&self, key: &AssignmentKey, envelope: &Envelope, json: &Json) -> Result<Graded, Stop> {
         let unreadable = |bad: BadInput| Stop(HandInVerdict::Unreadable, bad.to_string());
-        let tag = &envelope.student.tag;
-        let cases = self.cases(key, tag).map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
+        let student_name = &envelope.student.name;
+        let cases = self
+            .cases(key, student_name)
+            .map_err(|bad| Stop(HandInVerdict::OtherVersion, bad.to_string()))?;
         let answers = self.answers_in(json).map_err(unreadable)?;
-        if envelope.seed != u64::from(self.seed(key, tag)) {
+        if envelope.seed != u64::from(self.seed(key, student_name)) {
             let reason = "its cases are not this student's: the name or the assignment's salt differs";
             return Err(Stop(HandInVerdict::WrongSeed, reason.into()));
         }

@@ -52,8 +52,8 @@ impl Salt {
 /// Identifies a student and one of that student's runs.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Student {
-    /// The student's name or tag. Case and surrounding whitespace are ignored.
-    pub tag: String,
+    /// The student's name. Case and surrounding whitespace are ignored.
+    pub name: String,
     /// A random word that the page draws each time it opens a prediction, so a student never gets a run whose end
     /// they have seen.
     pub draw: String,
@@ -82,10 +82,10 @@ impl AssignmentKey {
         right.then_some(Self(key)).ok_or_else(refused)
     }
 
-    /// The seed of a student's run: HMAC(key, "seed" 0 id 0 tag 0 draw).
+    /// The seed of a student's run: HMAC(key, "seed" 0 id 0 name 0 draw).
     #[must_use]
-    pub fn seed(&self, exercise: &str, Student { tag, draw }: &Student) -> u64 {
-        seed(&code(&self.0, &["seed", exercise, &plain(tag), draw]))
+    pub fn seed(&self, exercise: &str, Student { name, draw }: &Student) -> u64 {
+        seed(&code(&self.0, &["seed", exercise, &plain(name), draw]))
     }
 
     /// Seals the answers for the run with this hash, to detect edits to the file: the first 16 digits of
@@ -96,10 +96,10 @@ impl AssignmentKey {
         hex(&code(&self.0, &["answers", hash].into_iter().chain(said).collect::<Vec<_>>())[..8])
     }
 
-    /// The variant that a student gets: HMAC(key, "variant" 0 id 0 tag) modulo the number of variants.
+    /// The variant that a student gets: HMAC(key, "variant" 0 id 0 name) modulo the number of variants.
     #[must_use]
-    pub fn variant(&self, exercise: &str, tag: &str, variants: usize) -> usize {
-        (seed(&code(&self.0, &["variant", exercise, &plain(tag)])) % variants.max(1) as u64) as usize
+    pub fn variant(&self, exercise: &str, student_name: &str, variants: usize) -> usize {
+        (seed(&code(&self.0, &["variant", exercise, &plain(student_name)])) % variants.max(1) as u64) as usize
     }
 
     /// The key as links carry it.
@@ -109,9 +109,9 @@ impl AssignmentKey {
     }
 }
 
-/// A tag as it counts.
-fn plain(tag: &str) -> String {
-    tag.trim().to_lowercase()
+/// A name as it counts.
+fn plain(student_name: &str) -> String {
+    student_name.trim().to_lowercase()
 }
 
 fn code(key: &[u8], words: &[&str]) -> Code {
@@ -156,9 +156,9 @@ mod tests {
     }
 
     #[test]
-    fn seeds_depend_on_salt_exercise_and_normalized_tag() {
+    fn seeds_depend_on_salt_exercise_and_normalized_name() {
         let key = Salt::new("autumn").assignment_key();
-        let of = |tag: &str, draw: &str| Student { tag: tag.into(), draw: draw.into() };
+        let of = |student_name: &str, draw: &str| Student { name: student_name.into(), draw: draw.into() };
         let ada = of("ada", "1");
         let seed = key.seed("who-wins", &ada);
         assert_eq!(seed, key.seed("who-wins", &of(" Ada ", "1")));

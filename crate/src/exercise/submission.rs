@@ -59,7 +59,8 @@ struct Header {
     #[serde(deserialize_with = "prose::<_, _, 60>")]
     engine: String,
     #[serde(deserialize_with = "prose::<_, _, 200>")]
-    tag: String,
+    #[serde(rename = "tag")]
+    student_name: String,
     #[serde(default, deserialize_with = "prose::<_, _, 60>")]
     draw: String,
     seed: u64,
@@ -112,9 +113,18 @@ impl Envelope {
         let root = Item::root(json, "hand-in");
         // The version comes first, since another format may have other keys.
         root.object()?.need("hand_in")?.whole(1, FORMAT)?;
-        let Header { exercise, version, unordered, engine, tag, draw, seed, claim, trace } =
+        let Header { exercise, version, unordered, engine, student_name, draw, seed, claim, trace } =
             root.derived()?;
-        Ok(Self { exercise, version, unordered, engine, student: Student { tag, draw }, seed, claim, trace })
+        Ok(Self {
+            exercise,
+            version,
+            unordered,
+            engine,
+            student: Student { name: student_name, draw },
+            seed,
+            claim,
+            trace,
+        })
     }
 }
 
@@ -224,7 +234,7 @@ pub fn write_submission(
         format!("\"exercise\": {}", written(&exercise.id)),
         format!("\"version\": {}", written(&exercise.version)),
         format!("\"engine\": {}", written(&engine())),
-        format!("\"tag\": {}", written(&student.tag)),
+        format!("\"tag\": {}", written(&student.name)),
         format!("\"seed\": {seed}"),
     ];
     lines.extend(exercise.versions.unordered().map(|digest| format!("\"unordered\": {}", written(digest))));

@@ -1,6 +1,6 @@
 //! Every bundled exercise: each solution is judged to be solved, and each near miss fails for the reason that it states.
 //!
-//! A file beside an exercise is a submission without the common fields: it has the work, and the tag if that
+//! A file beside an exercise is a submission without the common fields: it has the work, and the student's name if that
 //! matters. A near miss also has its expected verdict and reason.
 
 use std::fs;
@@ -43,7 +43,7 @@ fn text_of(json: &Json, key: &str) -> String {
 
 /// What a student's page would submit for this.
 fn submitted(exercise: &Exercise, done: &Json) -> String {
-    let student = Student { tag: text_of(done, "tag"), draw: text_of(done, "draw") };
+    let student = Student { name: text_of(done, "tag"), draw: text_of(done, "draw") };
     let key = Salt::new("").assignment_key();
     let work = Work::read(done, "work", exercise).unwrap_or_else(|bad| panic!("{}: {bad}", exercise.id));
     // Refused work has no run, but its submission still claims one.
@@ -152,16 +152,16 @@ fn the_tuning_limits_can_be_met_with_any_salt() {
 fn every_student_has_a_leader_to_predict() {
     let exercise = bundled("who-wins").expect("it is there");
     let mut leaders = std::collections::BTreeSet::new();
-    for tag in 0..100 {
+    for number in 0..100 {
         let right: Vec<_> = ["S2", "S3", "S4", "S5"]
             .into_iter()
             .filter(|leader| {
                 let answers = r#"[{ "question": "leader", "answer": "?" }]"#.replace('?', leader);
-                let done = format!(r#"{{ "tag": "student {tag}", "answers": {answers} }}"#);
+                let done = format!(r#"{{ "tag": "student {number}", "answers": {answers} }}"#);
                 judged(&exercise, &Json::parse(&done).expect("it is JSON")).parts[0].met
             })
             .collect();
-        assert_eq!(right.len(), 1, "student {tag} has {right:?}");
+        assert_eq!(right.len(), 1, "student {number} has {right:?}");
         leaders.extend(right);
     }
     assert_eq!(leaders.into_iter().collect::<Vec<_>>(), ["S2", "S3"], "those with the put, either of them");
@@ -205,7 +205,7 @@ fn a_run_without_end_is_given_up() {
         "goal": [{ "says": "S1 leads.", "holds": "ever(S1.role = leader)" }] }"#,
     );
     let work = r#"{ "until_ms": 600000, "actions": [{ "at_ms": 10, "do": "time_out", "replica": "S1" }] }"#;
-    let ada = Student { tag: "ada".into(), draw: String::new() };
+    let ada = Student { name: "ada".into(), draw: String::new() };
     let submission = write_submission(&storm, &ada, 1, &Json::parse(work).expect("it is JSON"), None, None);
     let judgement = judge(&|_: &str| Some(storm.clone()), &submission, &Salt::new(""));
     assert_eq!(judgement.verdict, HandInVerdict::TooMuchWork, "{}", judgement.reason);
