@@ -155,7 +155,7 @@ pub(super) fn submission(
     let text = write_submission(exercise, student, seed, &done, claim.as_deref(), trace.as_deref());
 
     let most = LONGEST_SUBMISSION - RESERVED_BYTES;
-    if text.len() > most && !exercise.sheet.asks.is_empty() {
+    if text.len() > most && !exercise.questions.list.is_empty() {
         return Err(refused(format!(
             "the answers take {} bytes together: shorten them to {most}",
             text.len()

@@ -9,7 +9,7 @@ use super::page::{AttemptCache, Draft, ROOT, Salted, judged, list, open, progres
 
 #[derive(Deserialize)]
 #[serde(rename_all = "snake_case")]
-enum Ask {
+enum Request {
     List,
     Open,
     Progress,
@@ -35,18 +35,18 @@ pub fn answer(question: &str, cache: &mut Option<AttemptCache>) -> Result<String
     let root = Item::root(&json, ROOT);
     let mut object = root.object()?;
     Ok(match object.need("ask")?.derived()? {
-        Ask::List => written(&list()),
-        Ask::Open => written(&open(root.derived()?)?),
-        Ask::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
-        Ask::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
-        Ask::Submit => written(&submit(root.derived()?, &json)?),
-        Ask::Judge => written(&judged(&root.derived()?)?),
-        Ask::Key => written(&root.derived::<Salted>()?.assignment_key()),
-        Ask::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),
-        Ask::Complete => written(&root.derived::<Draft>()?.completions()),
-        Ask::Seal => written(&root.derived::<ToSeal>()?.sealed()?),
-        Ask::Unseal => written(&root.derived::<ToUnseal>()?.keys()?),
-        Ask::Ready => written(&root.derived::<ToProve>()?.readiness()?),
-        Ask::HoldsByItself => written(&root.derived::<ToProve>()?.holds_by_itself()?),
+        Request::List => written(&list()),
+        Request::Open => written(&open(root.derived()?)?),
+        Request::Progress => written(&progress(root.derived()?, &root.derived()?, cache)?),
+        Request::Permit => written(&refuse(root.derived()?, &object.need("actions")?.derived()?)?),
+        Request::Submit => written(&submit(root.derived()?, &json)?),
+        Request::Judge => written(&judged(&root.derived()?)?),
+        Request::Key => written(&root.derived::<Salted>()?.assignment_key()),
+        Request::HiddenSeed => written(&root.derived::<Salted>()?.hidden_seed()),
+        Request::Complete => written(&root.derived::<Draft>()?.completions()),
+        Request::Seal => written(&root.derived::<ToSeal>()?.sealed()?),
+        Request::Unseal => written(&root.derived::<ToUnseal>()?.keys()?),
+        Request::Ready => written(&root.derived::<ToProve>()?.readiness()?),
+        Request::HoldsByItself => written(&root.derived::<ToProve>()?.holds_by_itself()?),
     })
 }

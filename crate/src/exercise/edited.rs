@@ -9,7 +9,7 @@
 use crate::json::Json;
 
 use super::assigned::{AssignmentSecrets, Judged, Stop};
-use super::sheet::grade::GradedItem;
+use super::questions::grade::GradedItem;
 use super::submission::Envelope;
 use super::verdict::{HandInVerdict, not_met};
 use super::{Exercise, Task};
@@ -24,7 +24,7 @@ pub(super) struct Earlier {
 impl Earlier {
     /// Newest first, because the last text with a question has its corrected key. A damaged text grades nothing.
     pub fn versions_of(current: &Exercise, texts: &[String]) -> Vec<Self> {
-        if current.sheet.asks.is_empty() {
+        if current.questions.list.is_empty() {
             return Vec::new();
         }
 
@@ -44,8 +44,8 @@ pub(super) fn grade_as_asked(
     submission: &Json,
 ) -> Result<(), Stop> {
     for Earlier { position, exercise } in versions {
-        let sheet = &exercise.sheet;
-        if let Some(graded) = sheet.grade_if_asked(&exercise.id, secrets, &item.id, submission)? {
+        let questions = &exercise.questions;
+        if let Some(graded) = questions.grade_if_asked(&exercise.id, secrets, &item.id, submission)? {
             // A question is worth the same to the whole class.
             *item = GradedItem { points: item.points, earlier: Some(*position), ..graded };
             break;

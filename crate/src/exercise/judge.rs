@@ -13,11 +13,11 @@ use super::engine::engine;
 use super::idle::share_earned;
 use super::permits::word;
 use super::puzzle_set::{self, Graded, PuzzleSet};
-use super::question::SingleQuestion;
+use super::questions::answers;
+use super::questions::grade::{GradedItem, GradedKind, points_earned, shortfall};
 use super::replica_set::ReplicaSet;
 use super::salt::Salt;
-use super::sheet::answers;
-use super::sheet::grade::{GradedItem, GradedKind, points_earned, shortfall};
+use super::single_question::SingleQuestion;
 use super::submission::{Envelope, LONGEST_SUBMISSION, Work, newer_format};
 use super::verdict::{HandInVerdict, PartJudged, not_met};
 
@@ -187,7 +187,7 @@ impl Judgement {
         }
 
         // Every run would meet a version without a goal.
-        let has_goal = |one: &Exercise| one.sheet.has_goal();
+        let has_goal = |one: &Exercise| one.questions.has_goal();
         for old in earlier.iter().filter(|old| has_goal(&old.exercise) || !has_goal(exercise)) {
             let mut replayed = unplayed.clone();
             let version = replayed.replay(&old.exercise, envelope, json, secrets, Version::Edited);
@@ -209,23 +209,25 @@ impl Judgement {
         secrets: AssignmentSecrets<'_>,
         version: Version,
     ) -> Result<Vec<GradedItem>, Stop> {
-        let sheet = &exercise.sheet;
-        if sheet.asks.is_empty() {
+        let questions = &exercise.questions;
+        if questions.list.is_empty() {
             return Ok(Vec::new());
         }
 
-        let answers = answers::read(sheet, Item::root(json, "hand-in"))
+        let answers = answers::read(questions, Item::root(json, "hand-in"))
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
-        let is_changed = |ask: &&_| !matches!(version, Version::Same) && !answers::was_asked(ask, json);
-        let changed: Vec<_> = sheet.asks.iter().filter(is_changed).collect();
+        let is_changed =
+            |question: &&_| !matches!(version, Version::Same) && !answers::was_asked(question, json);
+        let changed: Vec<_> = questions.list.iter().filter(is_changed).collect();
 
         let trace = envelope.trace.as_deref().unwrap_or_default();
-        let mut goal = sheet.goal_item(&self.parts, self.score, trace, matches!(version, Version::OtherGoal));
+        let mut goal =
+            questions.goal_item(&self.parts, self.score, trace, matches!(version, Version::OtherGoal));
         if let Version::Earlier(position) = version {
             goal.earlier = Some(position);
         }
 
-        let mut items = sheet.grade(&exercise.id, secrets, &answers, &changed, goal)?;
+        let mut items = questions.grade(&exercise.id, secrets, &answers, &changed, goal)?;
         for item in &mut items {
             if item.changed && item.kind != GradedKind::Goal {
                 edited::grade_as_asked(item, earlier, secrets, json)?;
@@ -283,7 +285,7 @@ impl Judgement {
             Version::Edited | Version::OtherGoal | Version::Earlier(_) => {
                 if let Err(stop) = edited::check(&exercise.task, envelope, &judged) {
                     // In the same run, the teacher's questions still mean the same.
-                    let has_questions = !exercise.sheet.asks.is_empty();
+                    let has_questions = !exercise.questions.list.is_empty();
                     if !has_questions || secrets.salt.is_none() || judged.trace != envelope.trace {
                         return Err(stop);
                     }

@@ -10,8 +10,8 @@ use crate::sim::Timed;
 
 use super::engine::engine;
 use super::permits::in_ms;
+use super::questions;
 use super::salt::Student;
-use super::sheet;
 use super::tune::{Chosen, Switch};
 use super::{Exercise, Task};
 
@@ -187,15 +187,15 @@ fn settings(item: Item<'_>) -> Result<Chosen, BadInput> {
 
 /// Fills in what a page may leave out if the exercise has a start or questions: the run, and unanswered questions.
 pub(super) fn completed(exercise: &Exercise, done: &Json, name: &'static str) -> Result<Json, BadInput> {
-    let sheet = &exercise.sheet;
-    if sheet.asks.is_empty() && sheet.sealed.is_none() && exercise.task.start().is_none() {
+    let questions = &exercise.questions;
+    if questions.list.is_empty() && questions.sealed.is_none() && exercise.task.start().is_none() {
         return Ok(done.clone());
     }
 
     let root = Item::root(done, name);
     let mut actions = Json::List(Vec::new());
     let mut until = exercise.task.start().unwrap_or_default();
-    if sheet.has_goal() {
+    if questions.has_goal() {
         actions = done.get("actions").cloned().unwrap_or(actions);
         // The student may have rewound the run to look at its past.
         let shown = root.object()?.read("until_ms", |item| item.time(Unit::MS, Micros::ZERO, LATEST))?;
@@ -203,11 +203,11 @@ pub(super) fn completed(exercise: &Exercise, done: &Json, name: &'static str) ->
     }
 
     let mut work = vec![("actions".into(), actions), ("until_ms".into(), json_time(until))];
-    if !sheet.asks.is_empty() {
-        let answers = sheet::answers::read(sheet, root)?;
-        work.push(("asked".into(), sheet::answers::asked(sheet)));
-        work.extend(sheet::answers::versions(sheet).map(|versions| ("versions".into(), versions)));
-        work.push(("answers".into(), sheet::answers::write(sheet, &answers)));
+    if !questions.list.is_empty() {
+        let answers = questions::answers::read(questions, root)?;
+        work.push(("asked".into(), questions::answers::asked(questions)));
+        work.extend(questions::answers::versions(questions).map(|versions| ("versions".into(), versions)));
+        work.push(("answers".into(), questions::answers::write(questions, &answers)));
     }
     Ok(Json::Object(work))
 }

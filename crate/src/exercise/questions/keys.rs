@@ -12,7 +12,7 @@ use serde::{Deserialize, Serialize};
 use crate::exercise::salt::Salt;
 use crate::json::{Item, Json, written};
 
-use super::{Ask, AskKind, Sheet};
+use super::{Ask, AskKind, Questions};
 
 /// Names the cipher and the layout.
 const PREFIX: &str = "v1.";
@@ -27,7 +27,8 @@ const KEY_BYTES: usize = 72;
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify), tsify(hashmap_as_object, missing_as_null))]
 pub struct AnswerKeys {
-    pub asks: Vec<AnswerKey>,
+    #[serde(rename = "asks")]
+    pub questions: Vec<AnswerKey>,
     #[serde(default, skip_serializing_if = "Option::is_none")]
     #[cfg_attr(target_arch = "wasm32", tsify(type = "{ actions: TimedAction[]; until_ms: number }"))]
     pub solution: Option<Json>,
@@ -58,13 +59,13 @@ pub struct AnswerKey {
 
 impl AnswerKeys {
     /// The key to a choice or number, if a student could match it. Ticking nothing is no answer, so it is no key.
-    pub(in crate::exercise) fn key_for(&self, ask: &Ask) -> Option<&AnswerKey> {
-        let key = self.asks.iter().find(|key| key.id == ask.id)?;
-        let is_usable = match ask.kind {
+    pub(in crate::exercise) fn key_for(&self, question: &Ask) -> Option<&AnswerKey> {
+        let key = self.questions.iter().find(|key| key.id == question.id)?;
+        let is_usable = match question.kind {
             AskKind::Choice => {
                 let ids = key.choices.as_deref()?;
-                let most = if ask.several { ask.choices.len() } else { 1 };
-                (1..=most).contains(&ids.len()) && ids.iter().all(|id| ask.offers(id))
+                let most = if question.several { question.choices.len() } else { 1 };
+                (1..=most).contains(&ids.len()) && ids.iter().all(|id| question.offers(id))
             }
             AskKind::Number => key.value.is_some() && key.tolerance.is_none_or(|tolerance| tolerance >= 0.0),
             AskKind::Written => false,
@@ -73,7 +74,7 @@ impl AnswerKeys {
     }
 }
 
-impl Sheet {
+impl Questions {
     /// The value of `sealed`. `None` only if the keys exceed the cipher's limit of 256 GB.
     pub fn seal(&self, exercise: &str, keys: &AnswerKeys, salt: &Salt) -> Option<String> {
         let mut message = written(keys);
@@ -89,13 +90,13 @@ impl Sheet {
     /// Reserves room for the longest possible key to each question, so that the length says nothing about any of them.
     fn padded_length(&self, keys: &AnswerKeys) -> usize {
         let mut rest = keys.clone();
-        for key in &mut rest.asks {
+        for key in &mut rest.questions {
             (key.choices, key.value, key.tolerance) = (None, None, None);
         }
 
-        let automatic = self.asks.iter().filter(|ask| ask.kind != AskKind::Written);
-        let room_for = |ask: &Ask| {
-            KEY_BYTES + ask.choices.iter().map(|choice| written(&choice.id).len() + 1).sum::<usize>()
+        let automatic = self.list.iter().filter(|question| question.kind != AskKind::Written);
+        let room_for = |question: &Ask| {
+            KEY_BYTES + question.choices.iter().map(|choice| written(&choice.id).len() + 1).sum::<usize>()
         };
         (written(&rest).len() + automatic.map(room_for).sum::<usize>()).next_multiple_of(BLOCK_BYTES)
     }

@@ -11,7 +11,7 @@ use crate::exercise::verdict::{HandInVerdict, PartJudged};
 use crate::json::{Item, Json, written};
 
 use super::keys::{AnswerKey, AnswerKeys};
-use super::{Ask, AskKind, GOAL_ID, Sheet, answers};
+use super::{Ask, AskKind, GOAL_ID, Questions, answers};
 
 /// Decimals are rarely exact floats, and 0.4 must be within 0.1 of 0.3.
 const ROUNDING: f64 = 1e-9;
@@ -75,7 +75,7 @@ impl GradedItem {
     }
 }
 
-impl Sheet {
+impl Questions {
     /// The keys that a student's page may use: none, unless the exercise is open for practice.
     pub fn practice_keys(&self, exercise: &str, secrets: AssignmentSecrets<'_>) -> Option<AnswerKeys> {
         let practice = Salt::new("");
@@ -92,13 +92,13 @@ impl Sheet {
         };
 
         let keys = self.unseal(exercise, salt);
-        for ask in self.asks.iter().filter(|ask| ask.kind != AskKind::Written) {
+        for question in self.list.iter().filter(|question| question.kind != AskKind::Written) {
             let Some(keys) = &keys else {
                 let message = "its answer keys need the assignment's salt, which is missing or different";
                 return Err(Stop(HandInVerdict::WrongSeed, message.into()));
             };
-            if keys.key_for(ask).is_none() {
-                let message = format!("the exercise has no answer key for “{}”", ask.says);
+            if keys.key_for(question).is_none() {
+                let message = format!("the exercise has no answer key for “{}”", question.says);
                 return Err(Stop(HandInVerdict::UnknownExercise, message));
             }
         }
@@ -116,10 +116,10 @@ impl Sheet {
         goal: GradedItem,
     ) -> Result<Vec<GradedItem>, Stop> {
         let keys = self.keys_for_grading(exercise, secrets)?;
-        let graded = |(ask, answer): (&Ask, &String)| {
-            ask.grade(answer.trim(), keys.key_for(ask), changed.contains(&ask))
+        let graded = |(question, answer): (&Ask, &String)| {
+            question.grade(answer.trim(), keys.key_for(question), changed.contains(&question))
         };
-        let mut items: Vec<_> = self.asks.iter().zip(answers).map(graded).collect();
+        let mut items: Vec<_> = self.list.iter().zip(answers).map(graded).collect();
 
         if self.has_goal() {
             items.insert(self.goal_position, goal);
@@ -127,22 +127,22 @@ impl Sheet {
         Ok(items)
     }
 
-    /// Grades one answer, if the submission had that question as this sheet has it.
+    /// Grades one answer, if the submission had that question as it is now.
     pub fn grade_if_asked(
         &self,
         exercise: &str,
         secrets: AssignmentSecrets<'_>,
-        question: &str,
+        id: &str,
         submission: &Json,
     ) -> Result<Option<GradedItem>, Stop> {
-        let is_meant = |ask: &Ask| ask.id == question && answers::was_asked(ask, submission);
-        let Some(nth) = self.asks.iter().position(is_meant) else { return Ok(None) };
+        let is_meant = |question: &Ask| question.id == id && answers::was_asked(question, submission);
+        let Some(nth) = self.list.iter().position(is_meant) else { return Ok(None) };
 
         let answers = answers::read(self, Item::root(submission, "hand-in"))
             .map_err(|bad| Stop(HandInVerdict::Unreadable, bad.to_string()))?;
         let keys = self.keys_for_grading(exercise, secrets)?;
-        let ask = &self.asks[nth];
-        Ok(Some(ask.grade(answers[nth].trim(), keys.key_for(ask), false)))
+        let question = &self.list[nth];
+        Ok(Some(question.grade(answers[nth].trim(), keys.key_for(question), false)))
     }
 
     /// `trace` is the hash of the student's run.

@@ -15,7 +15,7 @@ use crate::json::{BadInput, Item, Object, prose};
 
 use super::fields::{id, list, words};
 
-const MAX_ASKS: usize = 20;
+const MAX_QUESTIONS: usize = 20;
 const MAX_CHOICES: usize = 20;
 const MAX_POINTS: f64 = 1_000.0;
 
@@ -24,8 +24,8 @@ const GOAL_ID: &str = "goal";
 
 /// An exercise's questions. Most exercises have none.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub(super) struct Sheet {
-    pub asks: Vec<Ask>,
+pub(super) struct Questions {
+    pub list: Vec<Ask>,
     /// Zero without a goal.
     pub goal_points: Points,
     /// How many questions come before the goal.
@@ -89,23 +89,23 @@ impl Serialize for Points {
     }
 }
 
-impl Sheet {
+impl Questions {
     pub fn read(object: &mut Object<'_>, has_goal: bool) -> Result<Self, BadInput> {
-        let asks = list(object, "asks", MAX_ASKS, Ask::read)?;
-        if !are_unique(asks.iter().map(|ask| ask.id.as_str()).chain([GOAL_ID])) {
+        let questions = list(object, "asks", MAX_QUESTIONS, Ask::read)?;
+        if !are_unique(questions.iter().map(|question| question.id.as_str()).chain([GOAL_ID])) {
             let message = format!("each question needs a unique id other than \"{GOAL_ID}\"");
             return Err(object.need("asks")?.complaint(message));
         }
 
         let goal_points = object.read("goal_points", Points::read)?.unwrap_or(Points::ONE);
         let goal_position = match object.get("goal_position") {
-            Some(item) => item.whole(0, asks.len() as u64)? as usize,
-            None => asks.len(),
+            Some(item) => item.whole(0, questions.len() as u64)? as usize,
+            None => questions.len(),
         };
         let sealed = object.read("sealed", |item| prose(item, usize::MAX))?;
 
         let goal_points = if has_goal { goal_points } else { Points::default() };
-        Ok(Self { asks, goal_points, goal_position, sealed })
+        Ok(Self { list: questions, goal_points, goal_position, sealed })
     }
 
     pub const fn has_goal(&self) -> bool {
