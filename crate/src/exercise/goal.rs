@@ -42,7 +42,7 @@ pub enum Test {
 pub enum On {
     /// The run that the student sees.
     Run,
-    /// The same actions on a Raft with every rule and every defence on.
+    /// The same actions on a Raft with every rule and every defense on.
     Correct,
 }
 

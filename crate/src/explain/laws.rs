@@ -271,7 +271,7 @@ const fn always(_: &Cluster) -> bool {
 /// Whether no member has come back without what it had stored. Staying down and rejoining by invitation are safe.
 pub(super) fn disks_are_intact(cluster: &Cluster) -> bool {
     cluster.incidents().iter().all(|incident| match incident.what {
-        Happened::Wiped => cluster.defences().on(Defence::RefuseEmptyDisk),
+        Happened::Wiped => cluster.defenses().on(Defence::RefuseEmptyDisk),
         Happened::Rejoined(_) => true,
         what => !what.loses_entries(),
     })

@@ -129,7 +129,7 @@ impl IncidentView {
         seen.filter_map(|incident| {
             let label = incident.what.label()?;
             let (from, to, text) =
-                (time(incident.at), time(incident.until), incident.text(cluster.defences()));
+                (time(incident.at), time(incident.until), incident.text(cluster.defenses()));
             Some(Self { replica: incident.replica.0, from, to, label, text })
         })
         .collect()

@@ -184,6 +184,6 @@ impl Watcher for Refuter {
 fn has_only_small_drift(cluster: &Cluster) -> bool {
     let is_small =
         |what| !matches!(what, Happened::ClockRuns(rate) if !(0.95..=1.05).contains(&rate.factor()));
-    cluster.defences().off().next().is_none()
+    cluster.defenses().off().next().is_none()
         && cluster.incidents().iter().all(|incident| is_small(incident.what))
 }

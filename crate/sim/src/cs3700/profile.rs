@@ -46,7 +46,7 @@ impl Profile {
 
         // The grader's links keep order anyway, and its clients have no sessions. So saved free play can be a profile.
         let keys = [
-            ("defences_off", scenario.defences.off().next().is_some()),
+            ("defences_off", scenario.defenses.off().next().is_some()),
             ("regions", !scenario.layout.regions.is_empty()),
             ("links", !scenario.layout.links.is_empty()),
             ("election_timeout_ms_of", !scenario.layout.timeouts.is_empty()),

@@ -336,7 +336,7 @@ fn describe_rarer(who: &str, what: &What, cluster: &Cluster) -> String {
         }
         What::Notice(number) => cluster.notices().get(number).map_or_default(|notice| notice.text(cluster)),
         What::Incident(number) => {
-            cluster.incidents().get(number).map_or_default(|incident| incident.text(cluster.defences()))
+            cluster.incidents().get(number).map_or_default(|incident| incident.text(cluster.defenses()))
         }
         What::Tuned { change } => cluster.around_change(change).as_ref().map_or_default(describe_change),
         // Described above. They are listed so that the compiler asks for a sentence when a new kind of record is added.

@@ -2,20 +2,20 @@
 
 use crate::json::{millis, plain};
 use crate::raft::Micros;
-use crate::scenario::{Defence, Defences, Rate};
+use crate::scenario::{Defence, Defenses, Rate};
 use crate::sim::cluster::incident::{Happened, Incident};
 use crate::sim::replica::fault_state::Damage;
 
 use super::narrate::entries;
 
 impl Incident {
-    /// The incident as a sentence, in a run with these defences.
+    /// The incident as a sentence, in a run with these defenses.
     #[must_use]
-    pub fn text(&self, defences: Defences) -> String {
+    pub fn text(&self, defenses: Defenses) -> String {
         let who = self.replica;
         match self.what {
             Happened::Paused => format!("{who} is paused"),
-            Happened::Resumed { after } if defences.on(Defence::ClockRunsInPause) => {
+            Happened::Resumed { after } if defenses.on(Defence::ClockRunsInPause) => {
                 format!("{who} resumes after {} ms", millis(after))
             }
             Happened::Resumed { after } => {
@@ -25,7 +25,7 @@ impl Incident {
                 )
             }
             Happened::ClockRuns(rate) => format!("{who}'s clock {}", rate.text()),
-            Happened::ClockJumped(by) if defences.on(Defence::MonotonicClock) => {
+            Happened::ClockJumped(by) if defenses.on(Defence::MonotonicClock) => {
                 format!("{who}'s wall clock jumps {}; its monotonic clock does not", jump(by))
             }
             Happened::ClockJumped(by) => {

@@ -85,11 +85,11 @@ impl<'a> Case<'a> {
 
     /// What is unusual about a replica's clock, as far as its node sees that.
     pub(crate) fn clock(self, replica: &Replica) -> Vec<Reason> {
-        let (id, defences) = (replica.id(), self.cluster.defences());
+        let (id, defenses) = (replica.id(), self.cluster.defenses());
         let drifts = |what| matches!(what, Happened::ClockRuns(_)) && replica.clock_rate() != Rate::RIGHT;
-        let jumps = |what| matches!(what, Happened::ClockJumped(_)) && !defences.on(Defence::MonotonicClock);
+        let jumps = |what| matches!(what, Happened::ClockJumped(_)) && !defenses.on(Defence::MonotonicClock);
         let stood =
-            |what| matches!(what, Happened::Resumed { .. }) && !defences.on(Defence::ClockRunsInPause);
+            |what| matches!(what, Happened::Resumed { .. }) && !defenses.on(Defence::ClockRunsInPause);
         let kinds: [&dyn Fn(Happened) -> bool; 3] = [&drifts, &jumps, &stood];
         let found = kinds.iter().filter_map(|is| self.last_incident(id, |incident| is(incident.what)));
         found.map(|number| self.describe(number)).collect()

@@ -102,17 +102,17 @@ pub(super) const CLAIMS: &[Claim] = &[
         Some(said.after(step, replica(record.subject)?).role.is_none())
     }),
     ("so the pause does not extend a lease", |said, _| {
-        Some(said.cluster.defences().on(Defence::ClockRunsInPause))
+        Some(said.cluster.defenses().on(Defence::ClockRunsInPause))
     }),
     ("So a lease can outlive the pause", |said, _| {
-        Some(!said.cluster.defences().on(Defence::ClockRunsInPause))
+        Some(!said.cluster.defenses().on(Defence::ClockRunsInPause))
     }),
     ("a monotonic clock, which never jumps", |said, _| {
-        Some(said.cluster.defences().on(Defence::MonotonicClock))
+        Some(said.cluster.defenses().on(Defence::MonotonicClock))
     }),
-    ("because RefuseEmptyDisk is off", |said, _| Some(!said.cluster.defences().on(Defence::RefuseEmptyDisk))),
+    ("because RefuseEmptyDisk is off", |said, _| Some(!said.cluster.defenses().on(Defence::RefuseEmptyDisk))),
     ("because RefuseDamagedLog is off", |said, _| {
-        Some(!said.cluster.defences().on(Defence::RefuseDamagedLog))
+        Some(!said.cluster.defenses().on(Defence::RefuseDamagedLog))
     }),
     ("promise not to vote, a read can be stale", |said, _| {
         Some(said.cluster.blueprint().settings.reads == ReadWay::Lease)

@@ -7,7 +7,7 @@ use crate::scenario::captions::{captions, predicate};
 use crate::scenario::limits::{self, Cast, LATEST, MAX_PACKETS};
 use crate::scenario::settings::{Kind, ROWS, Row, of_section};
 use crate::scenario::{
-    ClusterAction, Defence, Defences, GraderVersion, Revision, Scenario, Site, Timed, Workload, layout_keys,
+    ClusterAction, Defence, Defenses, GraderVersion, Revision, Scenario, Site, Timed, Workload, layout_keys,
     read_action,
 };
 
@@ -54,7 +54,7 @@ impl Scenario {
             scenario.script =
                 in_order(actions.items()?.map(|item| read_timed(item, cast)).collect::<Result<_, _>>()?);
         }
-        object.set(&mut scenario.defences, "defences_off", defences)?;
+        object.set(&mut scenario.defenses, "defences_off", defenses)?;
         object.set(&mut scenario.start_with_sessions, "start_with_sessions", Item::flag)?;
         if let Some(item) = object.get("revision") {
             scenario.revision = Revision::numbered(item.whole(1, Revision::NEWEST.number().into())? as u8);
@@ -131,9 +131,9 @@ pub(super) fn is_from_our_writer(json: &Json) -> bool {
     SECTIONS.iter().all(|(name, keys)| json.get(name).is_some_and(|section| has_all(section, keys)))
 }
 
-/// All defences except the named ones.
-fn defences(off: Item<'_>) -> Result<Defences, BadInput> {
-    off.items()?.try_fold(Defences::default(), |all, item| Ok(all.without(item.derived::<Defence>()?)))
+/// All defenses except the named ones.
+fn defenses(off: Item<'_>) -> Result<Defenses, BadInput> {
+    off.items()?.try_fold(Defenses::default(), |all, item| Ok(all.without(item.derived::<Defence>()?)))
 }
 
 /// Reads the texts, the members and the settings.

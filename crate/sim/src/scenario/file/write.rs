@@ -42,7 +42,7 @@ impl Scenario {
         if !off.is_empty() {
             line("rules_off", &list(&off));
         }
-        let off: Vec<_> = self.defences.off().map(|defence| written(&defence)).collect();
+        let off: Vec<_> = self.defenses.off().map(|defense| written(&defense)).collect();
         if !off.is_empty() {
             line("defences_off", &list(&off));
         }

@@ -369,9 +369,9 @@ fn the_reference_lists_every_setting() {
 }
 
 #[test]
-fn the_reference_names_every_defence() {
-    for defence in Defence::ALL {
-        assert!(REFERENCE.contains(&format!("`{defence:?}`")), "{defence:?}");
+fn the_reference_names_every_defense() {
+    for defense in Defence::ALL {
+        assert!(REFERENCE.contains(&format!("`{defense:?}`")), "{defense:?}");
     }
 }
 

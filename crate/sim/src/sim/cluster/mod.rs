@@ -21,7 +21,7 @@ use std::rc::Rc;
 
 use crate::kv::{DecodeCache, Op};
 use crate::raft::{Change, Configuration, Message, Micros, Node, NodeId, NodeSet, ReadWay, Role};
-use crate::scenario::{Address, ClientId, Defences, GraderVersion, Layout, Scenario, Target, Workload};
+use crate::scenario::{Address, ClientId, Defenses, GraderVersion, Layout, Scenario, Target, Workload};
 use crate::sim::clients::initial_sessions::initial_store;
 use crate::sim::clients::operator::Operator;
 use crate::sim::clients::workload::Generator;
@@ -73,7 +73,7 @@ pub struct Cluster {
     deadlines: Deadlines,
     pub(super) operator: Operator,
     changes: Changes,
-    pub(super) defences: Defences,
+    pub(super) defenses: Defenses,
     pub(super) incidents: Vec<Incident>,
     pub(super) injector: Injector,
     pub(super) notices: Vec<Notice>,
@@ -139,7 +139,7 @@ impl Cluster {
             deadlines: Deadlines::new(Vec::new()),
             operator: Operator::default(),
             changes: Changes::default(),
-            defences: scenario.defences,
+            defenses: scenario.defenses,
             incidents: Vec::new(),
             injector: Injector::new(seed, behavior.keeps_lasting_faults),
             notices: Vec::new(),

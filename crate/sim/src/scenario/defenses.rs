@@ -1,8 +1,8 @@
-//! What a host does against its faults. Like a rule of Raft, each defence can be switched off to see what it is for.
+//! What a host does against its faults. Like a rule of Raft, each defense can be switched off to see what it is for.
 
 use serde::{Deserialize, Serialize};
 
-/// One defence of a host.
+/// One defense of a host.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[cfg_attr(target_arch = "wasm32", derive(tsify::Tsify))]
 pub enum Defence {
@@ -17,32 +17,32 @@ pub enum Defence {
 }
 
 impl Defence {
-    /// Every defence.
+    /// Every defense.
     pub const ALL: &[Self] =
         &[Self::ClockRunsInPause, Self::MonotonicClock, Self::RefuseEmptyDisk, Self::RefuseDamagedLog];
 }
 
-/// The defences in force: all of them, unless a scenario switches some off.
+/// The defenses in force: all of them, unless a scenario switches some off.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Defences {
+pub struct Defenses {
     off: u32,
 }
 
-impl Defences {
-    /// Whether `defence` is in force.
+impl Defenses {
+    /// Whether `defense` is in force.
     #[must_use]
-    pub const fn on(self, defence: Defence) -> bool {
-        self.off >> defence as u8 & 1 == 0
+    pub const fn on(self, defense: Defence) -> bool {
+        self.off >> defense as u8 & 1 == 0
     }
 
-    /// These defences without `defence`.
+    /// These defenses without `defense`.
     #[must_use]
-    pub const fn without(self, defence: Defence) -> Self {
-        Self { off: self.off | 1 << defence as u8 }
+    pub const fn without(self, defense: Defence) -> Self {
+        Self { off: self.off | 1 << defense as u8 }
     }
 
-    /// The defences that are switched off.
+    /// The defenses that are switched off.
     pub fn off(self) -> impl Iterator<Item = Defence> {
-        Defence::ALL.iter().copied().filter(move |&defence| !self.on(defence))
+        Defence::ALL.iter().copied().filter(move |&defense| !self.on(defense))
     }
 }
